@@ -1,6 +1,6 @@
 import type { ClusterMap } from '../algorithms/cluster-map.ts';
 import type { NodeId } from '../host.ts';
-import type { ProcessState } from '../record/load/node-table.ts';
+import type { ProcessState } from '../record/cluster/node-table.ts';
 import type { CheckResult } from '../record/schema.ts';
 import type { StoreEvent } from '../store/events.ts';
 import { CheckSet, MOST_KEYS } from './check-set.ts';

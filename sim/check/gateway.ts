@@ -1,6 +1,6 @@
 import type { ClusterMap } from '../algorithms/cluster-map.ts';
 import type { NodeId } from '../host.ts';
-import type { OperationEvent } from '../record/clients/operations.ts';
+import type { OperationEvent } from '../record/operations.ts';
 import type { CheckResult } from '../record/schema.ts';
 import type { StoreEvent } from '../store/events.ts';
 import { type Check, Tally } from './check.ts';

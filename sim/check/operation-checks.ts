@@ -1,5 +1,5 @@
 import type { NodeId } from '../host.ts';
-import type { OperationEvent } from '../record/clients/operations.ts';
+import type { OperationEvent } from '../record/operations.ts';
 import type { OneContentCheck } from './consensus/one-content.ts';
 import { IntegrityCheck } from './consistency/integrity.ts';
 import type { KeyModel } from './consistency/key-model.ts';

@@ -10,7 +10,7 @@ import { UserError } from '../experiment/user-error.ts';
 import { writeWhole } from '../files.ts';
 import { commandLine } from '../installation.ts';
 import { didYouMean } from '../names.ts';
-import { FIGURES } from '../record/clients/figures.ts';
+import { FIGURES } from '../record/figures.ts';
 import { type CheckResult, isViolated, type RunRecord } from '../record/schema.ts';
 import { AVAILABILITY_SLACK, both, duel, type Finding, type Outcome, type Pair, type Play } from '../search/duel.ts';
 import { BASES, type Case, scenarioOf } from '../search/duel-cases.ts';

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { OperationEvent } from '../record/clients/operations.ts';
+import type { OperationEvent } from '../record/operations.ts';
 import { loadScenario, resolveVariant } from './load.ts';
 import { resemblanceOf } from './resemblance.ts';
 import { ROOT, trialOf } from './testdata/trials.ts';

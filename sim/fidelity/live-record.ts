@@ -1,7 +1,7 @@
 import type { ClusterNode } from '../experiment/cluster/components.ts';
 import { LiveRoles } from '../experiment/cluster/live-roles.ts';
 import type { NodeId } from '../host.ts';
-import type { GaugeSource, NodeGauges } from '../record/load/gauges.ts';
+import type { GaugeSource, NodeGauges } from '../record/cluster/gauges.ts';
 import { Recorder } from '../record/recorder.ts';
 import type { FaultRecord, RunRecord } from '../record/schema.ts';
 import type { ClusterLog } from './live-cluster.ts';

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../host.ts';
-import type { OperationEvent } from '../../record/clients/operations.ts';
+import type { OperationEvent } from '../../record/operations.ts';
 import type { CheckResult } from '../../record/schema.ts';
 import { type Check, Tally } from '../check.ts';
 import type { BlockAccepted } from './fencing.ts';

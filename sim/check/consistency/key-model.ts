@@ -1,4 +1,4 @@
-import type { OperationEvent } from '../../record/clients/operations.ts';
+import type { OperationEvent } from '../../record/operations.ts';
 import { KeyHistory } from './key-history.ts';
 
 /** Is notified of the keys that are followed. */

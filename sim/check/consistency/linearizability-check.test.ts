@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { OperationEvent } from '../../record/clients/operations.ts';
+import type { OperationEvent } from '../../record/operations.ts';
 import { LinearizabilityCheck, type LinearizabilityScope } from './linearizability-check.ts';
 
 const BASE: OperationEvent = {

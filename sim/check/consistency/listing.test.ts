@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { OperationEvent } from '../../record/clients/operations.ts';
+import type { OperationEvent } from '../../record/operations.ts';
 import type { Listing } from '../../store/events.ts';
 import { operation, said } from '../testdata/events.ts';
 import { KeyModel } from './key-model.ts';

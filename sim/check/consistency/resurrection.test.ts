@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { OperationEvent } from '../../record/clients/operations.ts';
+import type { OperationEvent } from '../../record/operations.ts';
 import { Checker } from '../checker.ts';
 import { operation } from '../testdata/events.ts';
 

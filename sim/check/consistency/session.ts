@@ -1,4 +1,4 @@
-import type { OperationEvent } from '../../record/clients/operations.ts';
+import type { OperationEvent } from '../../record/operations.ts';
 import type { CheckResult } from '../../record/schema.ts';
 import { type Check, Tally, type Violation } from '../check.ts';
 import type { KeyHistory, KnownVersion } from './key-history.ts';

@@ -1,4 +1,4 @@
-import type { OperationEvent } from '../../record/clients/operations.ts';
+import type { OperationEvent } from '../../record/operations.ts';
 import type { SequentialModel } from './model.ts';
 
 /**

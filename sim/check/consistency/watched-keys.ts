@@ -1,5 +1,5 @@
 import { murmur3 } from '../../algorithms/hashes/hash.ts';
-import { TopK } from '../../record/load/top-k.ts';
+import { TopK } from '../../record/cluster/top-k.ts';
 import type { KeyHistory } from './key-history.ts';
 import { KeyWatch, type WatchListener } from './key-watch.ts';
 import type { KeyState } from './store-model.ts';

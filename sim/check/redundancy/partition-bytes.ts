@@ -1,4 +1,4 @@
-import type { OperationEvent } from '../../record/clients/operations.ts';
+import type { OperationEvent } from '../../record/operations.ts';
 import type { BlockLayout } from '../block-layout.ts';
 
 /** Bytes of the newest versions by partition, by the answers that clients got. */

@@ -1,6 +1,6 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { Check } from '../check.ts';
-import type { OperationEvent } from '../../record/clients/operations.ts';
+import type { OperationEvent } from '../../record/operations.ts';
 
 /** A verdict in one line. */
 export function said(check: Pick<Check, 'result'>): string {

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../host.ts';
-import type { GaugeSource, NodeGauges } from '../../record/load/gauges.ts';
+import type { GaugeSource, NodeGauges } from '../../record/cluster/gauges.ts';
 import type { World } from '../../simulator/world.ts';
 
 /** The recorder's eyes in the simulated world. */

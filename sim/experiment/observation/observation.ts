@@ -3,7 +3,7 @@ import { crc32c } from '../../algorithms/hashes/hash.ts';
 import { Checker } from '../../check/checker.ts';
 import type { NodeId, TraceEvent } from '../../host.ts';
 import { niceBucketWidthMs } from '../../record/buckets.ts';
-import type { EndedOperation, Unanswered } from '../../record/clients/operations.ts';
+import type { EndedOperation, Unanswered } from '../../record/operations.ts';
 import { Recorder } from '../../record/recorder.ts';
 import type { CheckResult, FaultRecord, RunRecord } from '../../record/schema.ts';
 import type { DiskEvent, WorldEvent } from '../../simulator/events.ts';

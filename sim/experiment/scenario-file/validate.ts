@@ -14,7 +14,7 @@ import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import { checkIds } from '../../check/check-set.ts';
 import { MUTANTS } from '../../mutants/mutants.ts';
 import { didYouMean } from '../../names.ts';
-import { figureNames } from '../../record/clients/loads.ts';
+import { figureNames } from '../../record/loads.ts';
 import { clientConfigSchema } from '../../store/client/config.ts';
 import { metadataConfigSchema } from '../../store/metadata/config.ts';
 import type { CustomCheck, CustomFigure } from '../custom-parts.ts';

@@ -1,5 +1,5 @@
 import type { Body } from '../../host.ts';
-import type { EndedOperation } from '../../record/clients/operations.ts';
+import type { EndedOperation } from '../../record/operations.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import type { ListQuery } from '../../store/client/list-query.ts';
 import type { Outcome, OutcomeHandler } from '../../store/client/outcome.ts';

@@ -2,12 +2,12 @@ import type { Membership } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
-import type { NodeChange } from '../load/hotspot-end.ts';
-import type { NodeTable, ProcessState } from '../load/node-table.ts';
 import type { RunRecord } from '../schema.ts';
 import { Decisions } from './decisions.ts';
 import { Durability, type ReducedTimes } from './durability.ts';
+import type { NodeChange } from './hotspot-end.ts';
 import type { Ledger } from './ledger.ts';
+import type { NodeTable, ProcessState } from './node-table.ts';
 import { ReplicaTruth } from './replica-truth.ts';
 
 /** All events except the three kinds that occur for every request. */

@@ -1,7 +1,7 @@
 import type { StoreEvent } from '../../store/events.ts';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { checkRecord } from '../read.ts';
-import type { GaugeSource, NodeGauges } from '../load/gauges.ts';
+import type { GaugeSource, NodeGauges } from '../cluster/gauges.ts';
 import { Recorder, type RecorderEnd, type RecorderInput } from '../recorder.ts';
 import type { RunRecord } from '../schema.ts';
 

@@ -1,9 +1,9 @@
-import type { StoreEvent } from '../../store/events.ts';
-import type { Buckets } from '../buckets.ts';
-import { Histogram } from '../histogram.ts';
-import { roundGap } from '../round.ts';
-import type { OperationRecord } from '../schema.ts';
+import type { StoreEvent } from '../store/events.ts';
+import type { Buckets } from './buckets.ts';
+import { Histogram } from './histogram.ts';
 import { LatencyTrack } from './latency-track.ts';
+import { roundGap } from './round.ts';
+import type { OperationRecord } from './schema.ts';
 
 /** A client operation ended. */
 export type OperationEvent = Extract<StoreEvent, { kind: 'operation' }>;

@@ -1,10 +1,10 @@
-import { Histogram } from '../histogram.ts';
-import { evenness } from '../load/evenness.ts';
-import { LoadSpan } from '../load/load-span.ts';
-import type { TrackedNode } from '../load/node-table.ts';
-import { roundGap, roundValue } from '../round.ts';
-import type { PhaseRecord } from '../schema.ts';
+import { evenness } from './cluster/evenness.ts';
+import { LoadSpan } from './cluster/load-span.ts';
+import type { TrackedNode } from './cluster/node-table.ts';
+import { Histogram } from './histogram.ts';
 import type { OperationEvent } from './operations.ts';
+import { roundGap, roundValue } from './round.ts';
+import type { PhaseRecord } from './schema.ts';
 
 /** A fault as scheduled. */
 export interface PlannedFault {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { loggedSchema } from '../schema/clients.ts';
 import { loggedTimes } from './logged-times.ts';
+import { loggedSchema } from './schema/clients.ts';
 
 const timesOf = (...tookMs: readonly number[]) => loggedTimes([{ op: 'get', tookMs }]);
 

@@ -1,11 +1,11 @@
-import type { Buckets } from '../buckets.ts';
-import type { ReducedTimes } from '../cluster/durability.ts';
-import { Histogram } from '../histogram.ts';
-import type { WholeRun } from '../load/whole-run.ts';
-import { roundGap } from '../round.ts';
-import type { FaultRecord, Figure, MoveCause, RunRecord, RunState } from '../schema.ts';
+import type { Buckets } from './buckets.ts';
+import type { ReducedTimes } from './cluster/durability.ts';
+import type { WholeRun } from './cluster/whole-run.ts';
+import { Histogram } from './histogram.ts';
 import type { LatencyTrack } from './latency-track.ts';
 import { type AtLeast, timeToRecoverMs } from './recovery.ts';
+import { roundGap } from './round.ts';
+import type { FaultRecord, Figure, MoveCause, RunRecord, RunState } from './schema.ts';
 import { timeToBalanceMs } from './time-to-balance.ts';
 
 /** Inputs of the figures: most of the finished record, and what it does not hold. */

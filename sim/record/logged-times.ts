@@ -1,6 +1,6 @@
-import { Histogram } from '../histogram.ts';
-import type { LoggedTimes } from '../schema.ts';
+import { Histogram } from './histogram.ts';
 import { latencyRecord } from './operations.ts';
+import type { LoggedTimes } from './schema.ts';
 
 /** Grids that logs write their times in, in ms, the coarsest first. */
 const GRIDS_MS = [1_000, 100, 10, 1];

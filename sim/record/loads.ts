@@ -1,7 +1,7 @@
-import type { Buckets } from '../buckets.ts';
-import type { Figure } from '../schema.ts';
+import type { Buckets } from './buckets.ts';
 import { FIGURES, figuresOf, type Measured } from './figures.ts';
 import { type EndedOperation, Operations } from './operations.ts';
+import type { Figure } from './schema.ts';
 
 /** Figures that are also computed for each load. */
 const PER_LOAD = ['goodputPerS', 'availability', 'getP50Ms', 'getP99Ms', 'putP99Ms'];

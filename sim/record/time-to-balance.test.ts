@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { Buckets } from '../buckets.ts';
-import type { LedgerEntry, MoveCause } from '../schema.ts';
+import { Buckets } from './buckets.ts';
+import type { LedgerEntry, MoveCause } from './schema.ts';
 import { type BalanceInput, timeToBalanceMs } from './time-to-balance.ts';
 
 const none = Array<null>(10).fill(null);

@@ -1,5 +1,5 @@
-import type { Buckets } from '../buckets.ts';
-import { Histogram, type SparseHistogram } from '../histogram.ts';
+import type { Buckets } from './buckets.ts';
+import { Histogram, type SparseHistogram } from './histogram.ts';
 
 /** With fewer samples the p99 would be the maximum. */
 export const SAMPLES_OF_P99 = 100;

@@ -1,6 +1,6 @@
-import type { Buckets } from '../buckets.ts';
-import type { FaultRecord, RunRecord } from '../schema.ts';
+import type { Buckets } from './buckets.ts';
 import type { AtLeast } from './recovery.ts';
+import type { FaultRecord, RunRecord } from './schema.ts';
 
 /** Imbalance counts as undisturbed up to this share above its level before the first fault; the HDFS balancer, too, leaves 10 %. */
 const BAND = 0.1;

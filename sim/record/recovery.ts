@@ -1,6 +1,6 @@
-import type { Buckets } from '../buckets.ts';
-import type { FaultRecord, PhaseRecord, RunState } from '../schema.ts';
+import type { Buckets } from './buckets.ts';
 import type { AnswersInSpan, LatencyTrack } from './latency-track.ts';
+import type { FaultRecord, PhaseRecord, RunState } from './schema.ts';
 
 /** The p99 has recovered if it is below this multiple of its level before the faults. */
 const RECOVERED = 1.5;
