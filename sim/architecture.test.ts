@@ -19,7 +19,7 @@ interface Source {
 
 const sources = ['sim', 'scenarios', 'reports'].flatMap((folder) => read(folder));
 const product = sources.filter(
-  ({ file }) => !/\.(test|suite|bench|conformance)\.ts$/.test(file) && !file.includes('/testdata/'),
+  ({ file }) => !/\.(test|suite|theory|bench|conformance)\.ts$/.test(file) && !file.includes('/testdata/'),
 );
 
 /**

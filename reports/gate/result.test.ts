@@ -118,11 +118,11 @@ describe('its outputs', () => {
   );
 
   it('are Markdown that names each failure, by how much, how sure, and what was allowed', async () => {
-    await expect(markdown(mixed)).toMatchFileSnapshot('testdata/result.md');
+    await expect(markdown(mixed)).toMatchFileSnapshot('../testdata/gate-result.md');
   });
 
   it('are JUnit XML with a case a figure, and the reason of a failure where GitLab and others look', async () => {
-    await expect(junitXml(mixed)).toMatchFileSnapshot('testdata/result.xml');
+    await expect(junitXml(mixed)).toMatchFileSnapshot('../testdata/gate-result.xml');
   });
 
   it('are annotations, a line each', () => {

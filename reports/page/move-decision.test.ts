@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { smallScenario, trialOf, variantOf } from '../../sim/experiment/testdata/trials.ts';
 import { runTrial } from '../../sim/experiment/trial.ts';
 import type { RunRecord } from '../../sim/record/schema.ts';
+import { smallScenario, trialOf, variantOf } from '../../sim/testdata/trials.ts';
 import { decisionTable, movesTable } from './lists.ts';
 import { decisionBehind } from './move-decision.ts';
 

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { compare } from 'evenkeel/compare';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { evenkeel } from './testdata/command-line.ts';
+import { evenkeel } from '../testdata/command-line.ts';
 
 /** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 240_000;

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import { capacityOf, monthsUntil, type Probe } from '../../reports/studies/capacity-estimate.ts';
+import { evenkeel } from '../testdata/command-line.ts';
 import { monthlyGrowth } from './capacity.ts';
 import { parseObjectives } from './capacity-objectives.ts';
 import { planCapacity } from './capacity-plan.ts';
-import { evenkeel } from './testdata/command-line.ts';
 
 /** `capacity.theory.ts` holds whole searches to queueing theory. */
 

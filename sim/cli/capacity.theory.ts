@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { evenkeel } from './testdata/command-line.ts';
+import { evenkeel } from '../testdata/command-line.ts';
 
 /**
  * Three nodes hold all data and are picked at random, and each serves a read in an exponential time of 20 ms: three M/M/1 queues. The

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readComparison } from '../record/comparison-file.ts';
 import { recordSchema } from '../record/schema.ts';
+import { evenkeel, evenkeelProcess, shell } from '../testdata/command-line.ts';
 import { planSession } from './session.ts';
-import { evenkeel, evenkeelProcess, shell } from './testdata/command-line.ts';
 
-const SCENARIO = 'sim/experiment/testdata/two-variants.ts';
+const SCENARIO = 'sim/testdata/two-variants.ts';
 /** Sound enough to be recognised as common log format … */
 const LOG = Array.from(
   { length: 40 },

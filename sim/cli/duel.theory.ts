@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { DuelFigures } from '../../reports/studies/duel.ts';
 import { readComparison } from '../record/comparison-file.ts';
-import { evenkeel } from './testdata/command-line.ts';
+import { evenkeel } from '../testdata/command-line.ts';
 
 const out = mkdtempSync(join(tmpdir(), 'duel test '));
 afterAll(() => rmSync(out, { recursive: true }));

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { evenkeel } from './testdata/command-line.ts';
+import { evenkeel } from '../testdata/command-line.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'evenkeel-durability-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { evenkeel } from './testdata/command-line.ts';
+import { evenkeel } from '../testdata/command-line.ts';
 
 it('the loss that the model finds is a loss in the real store, and none with one more replica', async () => {
   const out = await mkdtemp(join(tmpdir(), 'evenkeel-durability-'));

@@ -2,7 +2,7 @@ import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { evenkeel } from './testdata/command-line.ts';
+import { evenkeel } from '../testdata/command-line.ts';
 
 const folder = mkdtemp(join(tmpdir(), 'evenkeel-cli-fuzz-'));
 afterAll(async () => rm(await folder, { recursive: true, force: true }));

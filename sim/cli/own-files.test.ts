@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readComparison } from '../record/comparison-file.ts';
-import { evenkeel } from './testdata/command-line.ts';
+import { evenkeel } from '../testdata/command-line.ts';
 
 /** Two seconds on six data nodes, with a crash at 0.5 s. */
-const SCENARIO = 'sim/experiment/testdata/two-variants.ts';
+const SCENARIO = 'sim/testdata/two-variants.ts';
 
 const OUTAGES = `host,down since,up,reason
 ceph-02,2024-05-03 08:15,2024-05-03 09:40,fan

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { writeWhole } from '../files.ts';
+import { evenkeel, shell } from '../testdata/command-line.ts';
 import { COMMANDS } from './commands.ts';
-import { evenkeel, shell } from './testdata/command-line.ts';
 
 /** The command line in a user's project. `package/installed.suite.ts` installs it there for real. */
 

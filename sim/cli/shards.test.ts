@@ -1,16 +1,17 @@
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { evenkeel } from './testdata/command-line.ts';
+import { evenkeel } from '../testdata/command-line.ts';
+import { TINY, VIOLATED, writeSuite } from '../testdata/gate-suites.ts';
 
 /** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 240_000;
-const SUITE = 'sim/cli/testdata/gate';
 
 let folder = '';
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'evenkeel-ci-'));
+  await writeSuite(join(folder, 'suite'), TINY);
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
@@ -21,7 +22,15 @@ describe('several machines', { timeout: TIMEOUT_MS }, () => {
     const manual = await readFile('reports/gate/README.md', 'utf8');
     const steps = [...manual.matchAll(/^ {6}- run: npm run gate -- (.*)$/gm)].map(([, words = '']) => words);
     const machines = /shard: \[(.*)\]/.exec(manual)?.[1]?.split(', ') ?? [];
-    const suite = ['--suite', SUITE, '--baselines', join(folder, 'baselines'), '--quiet', '--jobs', '1'];
+    const suite = [
+      '--suite',
+      join(folder, 'suite'),
+      '--baselines',
+      join(folder, 'baselines'),
+      '--quiet',
+      '--jobs',
+      '1',
+    ];
     expect((await evenkeel('gate', 'accept', '--reason', 'first', ...suite, ...out('one'))).code).toBe(0);
     const alone = await evenkeel('gate', ...suite, ...out('one'));
     expect(alone).toMatchObject({ code: 0, stdout: expect.stringContaining('passed') });
@@ -35,16 +44,11 @@ describe('several machines', { timeout: TIMEOUT_MS }, () => {
     const words = merge.split(' ').flatMap((word) => (word === 'reports/out/shards/*' ? folders : [word]));
     expect(await evenkeel('gate', ...words, ...suite, ...out('all'))).toEqual(alone);
 
-    const changed = join(folder, 'changed');
-    await mkdir(changed);
-    const tiny = JSON.stringify(resolve(SUITE, 'tiny.ts'));
-    await writeFile(
-      join(changed, 'tiny.ts'),
-      `import tiny from ${tiny};\nexport default { ...tiny, duration: '1s' };\n`,
-    );
+    const changed = await writeSuite(join(folder, 'changed'), { ...TINY, duration: '1s' });
+    const other = await writeSuite(join(folder, 'other'), ...VIOLATED);
     for (const [strange, complaint] of [
       [changed, /--merge: the shards of tiny ran other code, another scenario or another trace than those here/],
-      [`${SUITE}-violated`, /--merge: found no shard of \w+; accepted: shards of every scenario of the suite/],
+      [other, /--merge: found no shard of \w+; accepted: shards of every scenario of the suite/],
     ] as const) {
       const refused = await evenkeel('gate', 'accept', '--reason', 'x', ...words, ...out('no'), '--suite', strange);
       expect(refused).toMatchObject({ code: 2, stderr: expect.stringMatching(complaint) });
@@ -53,7 +57,7 @@ describe('several machines', { timeout: TIMEOUT_MS }, () => {
 
   it('compare as one does', async () => {
     const compare = (...words: string[]) =>
-      evenkeel('compare', 'sim/cli/testdata/gate/tiny.ts', '--quiet', '--jobs', '1', ...words);
+      evenkeel('compare', join(folder, 'suite/tiny.ts'), '--quiet', '--jobs', '1', ...words);
     const alone = await compare(...out('whole'));
     for (const shard of ['1/2', '2/2']) {
       const { code, stdout } = await compare('--shard', shard, ...out(shard.replace('/', '-')));

@@ -2,7 +2,7 @@ import { cp, mkdtemp, readdir, rm, symlink, utimes, writeFile } from 'node:fs/pr
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { shell } from './testdata/command-line.ts';
+import { shell } from '../testdata/command-line.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 /** Far more than it takes: a busy machine is no failure. */

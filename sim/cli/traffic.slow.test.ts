@@ -3,13 +3,13 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { ROOT } from '../experiment/testdata/trials.ts';
+import { evenkeel } from '../testdata/command-line.ts';
+import { ROOT } from '../testdata/trials.ts';
 import type { RunOptions } from './options.ts';
 import { planSession } from './session.ts';
-import { evenkeel } from './testdata/command-line.ts';
 
 /** Two seconds on six data nodes, with a crash at 0.5 s. */
-const SCENARIO = 'sim/experiment/testdata/two-variants.ts';
+const SCENARIO = 'sim/testdata/two-variants.ts';
 
 /** Ten minutes from 10:00 of the log's clock on: 3 requests a second, and 60 in the fourth minute. */
 const LOG = Array.from({ length: 600 }, (_, second) => {

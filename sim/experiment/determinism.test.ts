@@ -2,9 +2,9 @@ import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { expectSameDraws } from '../simulator/kernel/draw-log.ts';
+import { ROOT, smallScenario, trialOf, variantOf } from '../testdata/trials.ts';
 import { loadScenario, resolveVariant } from './load.ts';
 import { unwatchedFingerprint } from './observation/determinism-check.ts';
-import { ROOT, smallScenario, trialOf, variantOf } from './testdata/trials.ts';
 import { playTrial, runTrial, trafficOf } from './trial.ts';
 
 /** Far more than it takes: a busy machine is no failure. */
@@ -76,7 +76,7 @@ describe('the gate suite', () => {
           lines.push(`${loaded.scenario.name.padEnd(12)}${name.padEnd(14)}seed 1  ${fingerprint}  ${events} events`);
         }
       }
-      await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('testdata/gate-fingerprints.txt');
+      await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('../testdata/gate-fingerprints.txt');
     },
     TIMEOUT_MS,
   );

@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { ROOT, smallScenario } from '../testdata/trials.ts';
 import { lint } from './lint.ts';
 import { type LoadedScenario, loadScenario } from './load.ts';
 import { type ScenarioInput, scenarioSchema } from './scenario.ts';
 import { scenarioNames } from './scenario-file/find.ts';
-import { ROOT, smallScenario } from './testdata/trials.ts';
 
 const compared = { random: { balancer: 'random' }, choices: { balancer: 'power-of-two' } } as const;
 

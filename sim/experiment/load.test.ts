@@ -2,12 +2,12 @@ import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { ROOT } from '../testdata/trials.ts';
 import { loadScenario, resolveVariant } from './load.ts';
 import { scenarioNames } from './scenario-file/find.ts';
-import { ROOT } from './testdata/trials.ts';
 import { checkTrial } from './trial.ts';
 
-const REFERENCE = 'sim/experiment/testdata/two-variants.ts';
+const REFERENCE = 'sim/testdata/two-variants.ts';
 
 const load = (...sets: string[]) => loadScenario(ROOT, REFERENCE, sets);
 const message = (work: Promise<unknown>) =>

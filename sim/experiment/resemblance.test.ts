@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { OperationEvent } from '../record/operations.ts';
+import { ROOT, trialOf } from '../testdata/trials.ts';
 import { loadScenario, resolveVariant } from './load.ts';
 import { resemblanceOf } from './resemblance.ts';
-import { ROOT, trialOf } from './testdata/trials.ts';
 import { runTrial } from './trial.ts';
 
 const REQUESTS = 500;

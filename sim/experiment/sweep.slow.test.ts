@@ -4,15 +4,15 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readComparison } from '../record/comparison-file.ts';
 import type { StoreEvent } from '../store/events.ts';
+import { ROOT, trialOf } from '../testdata/trials.ts';
 import { loadScenario, resolveVariant } from './load.ts';
 import { type SweepProgress, type SweepResult, sweep } from './sweep.ts';
-import { ROOT, trialOf } from './testdata/trials.ts';
 import { runTrial } from './trial.ts';
 
 /** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 120_000;
 
-const REFERENCE = 'sim/experiment/testdata/two-variants.ts';
+const REFERENCE = 'sim/testdata/two-variants.ts';
 const SILENT: SweepProgress = { onStart: () => {}, onTrial: () => {} };
 
 let folder = '';

@@ -9,7 +9,7 @@ import { readComparison } from '../record/comparison-file.ts';
 import type { LiveComparison } from '../record/schema.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'evenkeel-fidelity-'));
-const QUICK = join(HOME, 'sim/fidelity/testdata/quick.yaml');
+const QUICK = join(HOME, 'sim/testdata/live-quick.yaml');
 const evenkeel = (...words: string[]) =>
   promisify(execFile)(process.execPath, [join(HOME, 'sim/cli/start.mjs'), ...words, '--data', '.'], { cwd });
 afterAll(() => rmSync(cwd, { recursive: true }));

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Boot, NodeId, TraceEvent } from '../host.ts';
 import { hostConformance } from '../simulator/host.conformance.ts';
-import { CONFORMANCE_CAPACITY_BYTES, type HostHarness } from '../simulator/testdata/host-bench.ts';
+import { CONFORMANCE_CAPACITY_BYTES, type HostHarness } from '../testdata/host-bench.ts';
 import type { Address } from './connection.ts';
 import { type LiveHost, startLive } from './host.ts';
 

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
-import { input, NODES, operation, served, stage } from './testdata/stage.ts';
+import { input, NODES, operation, served, stage } from '../testdata/recorder-stage.ts';
 
 describe('Recorder', () => {
   it('makes a valid record of a run in which nothing happens', () => {

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { WholeStore } from '../store/testdata/whole-store.ts';
+import { numbered, startRig } from '../testdata/s3-rig.ts';
 import { startS3Endpoint } from './endpoint.ts';
 import { newId, PARTS, STAGED, UPLOADS } from './layout.ts';
 import { sweepParts } from './multipart.ts';
 import { sweepStaged } from './staging.ts';
-import { numbered, startRig } from './testdata/rig.ts';
 
 const md5 = (data: string | Buffer) => createHash('md5').update(data).digest();
 const etag = (text: string) => `"${md5(text).toString('hex')}"`;

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { FOUND, findScenario, scenarioNames } from '../experiment/scenario-file/find.ts';
-import { smallScenario } from '../experiment/testdata/trials.ts';
+import { smallScenario } from '../testdata/trials.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';
 import { drawTrial } from './fuzz-trial.ts';
 import { judgeTrial, type Verdict } from './judge.ts';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { byName } from '../names.ts';
-import { CONFORMANCE_CAPACITY_BYTES, HostBench, type HostHarness } from './testdata/host-bench.ts';
-import { body, readBack, text } from './testdata/probe.ts';
+import { CONFORMANCE_CAPACITY_BYTES, HostBench, type HostHarness } from '../testdata/host-bench.ts';
+import { body, readBack, text } from '../testdata/probe.ts';
 
 /**
  * What every implementation of the ports promises, each promise of host.ts one case. The simulated host and the live

@@ -1,7 +1,7 @@
 import type { TraceEvent } from '../host.ts';
+import { CONFORMANCE_CAPACITY_BYTES, type HostHarness } from '../testdata/host-bench.ts';
 import { hostConformance } from './host.conformance.ts';
 import { Kernel } from './kernel/kernel.ts';
-import { CONFORMANCE_CAPACITY_BYTES, type HostHarness } from './testdata/host-bench.ts';
 import { smallDisk, smallNetwork, smallNode } from './testing.ts';
 import { World } from './world.ts';
 

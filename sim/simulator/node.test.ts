@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { pair } from './testdata/pair.ts';
+import { pair } from '../testdata/pair.ts';
 import { instantNetwork } from './testing.ts';
 
 describe('a machine that loses power', () => {

@@ -1,7 +1,7 @@
 import type { Boot, Message, NodeId, RandomStream, Service } from '../host.ts';
 import type { SimulatedCall } from './call.ts';
 import { Cpu } from './cpu.ts';
-import { SimulatedDisk } from './disk/disk.ts';
+import { SimulatedDisk } from './disk.ts';
 import type { DriftingClock } from './drifting-clock.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { LoadReading } from './load-gauge.ts';

@@ -1,5 +1,5 @@
 import type { Boot, NodeId, RandomStream, TraceEvent } from '../host.ts';
-import type { DiskDamage } from './disk/disk-damage.ts';
+import type { DiskDamage } from './disk-damage.ts';
 import type { CrashMode, DiskEvent, WorldEvent } from './events.ts';
 import { Fabric, type MessageCounts } from './fabric.ts';
 import type { Kernel } from './kernel/kernel.ts';

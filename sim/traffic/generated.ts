@@ -1,16 +1,16 @@
 import type { RandomStream } from '../host.ts';
+import { type Arrivals, arrivalKinds } from './arrivals.ts';
+import type { ClosedLoop } from './closed-loop.ts';
 import { Details } from './details.ts';
-import { type Arrivals, arrivalKinds } from './generated/arrivals.ts';
-import type { ClosedLoop } from './generated/closed-loop.ts';
-import { phaseKinds, type Redirect } from './generated/phases.ts';
-import { type Popularity, popularityKinds } from './generated/popularity.ts';
-import { sizeKinds } from './generated/sizes.ts';
 import { folderOf, KeySpace, NewKeys } from './keys.ts';
 import type { LoadPlan } from './load-plan.ts';
 import { Mix } from './mix.ts';
+import { phaseKinds, type Redirect } from './phases.ts';
+import { type Popularity, popularityKinds } from './popularity.ts';
 import { RateCurve, type RateWalk } from './rate-curve.ts';
 import type { TrafficRequest } from './request.ts';
 import type { GeneratedSpec } from './schema.ts';
+import { sizeKinds } from './sizes.ts';
 import type { Streams, TrafficSource } from './source.ts';
 
 /** Traffic drawn from distributions. The seed decides which keys are hot and how large each object is. */

@@ -1,7 +1,7 @@
-import type { SizeModel } from './generated/sizes.ts';
 import { mixPair } from './hash.ts';
 import { Permutation } from './permutation.ts';
 import type { StoredObject } from './request.ts';
+import type { SizeModel } from './sizes.ts';
 
 /** Names and sizes of this many of the hottest ranks are cached; the others are computed at each use. */
 const keptRanks = 1 << 20;

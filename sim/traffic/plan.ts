@@ -1,4 +1,4 @@
-import type { ClosedLoop } from './generated/closed-loop.ts';
+import type { ClosedLoop } from './closed-loop.ts';
 import type { LoadPlan, LoggedAnswers, Replay } from './load-plan.ts';
 import type { StoredObject } from './request.ts';
 import type { Streams, TrafficSource } from './source.ts';

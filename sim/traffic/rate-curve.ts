@@ -1,4 +1,4 @@
-import type { FactorKnot } from './generated/phases.ts';
+import type { FactorKnot } from './phases.ts';
 
 /** The rate from `fromMs` on: `perMs` there, changing by `slope` per ms, until the next piece. */
 export interface RatePiece {

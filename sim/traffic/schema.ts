@@ -1,13 +1,13 @@
 import { z } from 'zod';
+import { arrivalKinds } from './arrivals.ts';
+import { type closedLoopSchema, withClosedLoop } from './closed-loop.ts';
 import { accepted, isObject, numberField, positive, show, strict, text, wholeFromOne } from './fields.ts';
-import { arrivalKinds } from './generated/arrivals.ts';
-import { type closedLoopSchema, withClosedLoop } from './generated/closed-loop.ts';
-import { phaseKinds } from './generated/phases.ts';
-import { popularityKinds } from './generated/popularity.ts';
-import { sizeKinds } from './generated/sizes.ts';
 import { traceMoment } from './log-clock.ts';
 import { shapedMixSchema } from './mix.ts';
+import { phaseKinds } from './phases.ts';
+import { popularityKinds } from './popularity.ts';
 import type { TraceFormat } from './readers/format.ts';
+import { sizeKinds } from './sizes.ts';
 import { byteSize, duration, timeUnit } from './units.ts';
 import { type WorkloadName, withWorkload } from './workloads.ts';
 

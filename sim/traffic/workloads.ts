@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { isObject, show } from './fields.ts';
-import type { popularityKinds } from './generated/popularity.ts';
 import type { shapedMixSchema } from './mix.ts';
+import type { popularityKinds } from './popularity.ts';
 
 /** 1,000 records of ten fields of 100 bytes. */
 const records = (popularity: z.input<typeof popularityKinds.schema>, mix: z.input<typeof shapedMixSchema>) => ({

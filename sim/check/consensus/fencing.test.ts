@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { said } from '../testdata/events.ts';
+import { said } from '../../testdata/check-events.ts';
 import { type BlockAccepted, FencingCheck } from './fencing.ts';
 import { OneContentCheck } from './one-content.ts';
 

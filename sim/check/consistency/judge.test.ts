@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isLinearizable } from '../testdata/brute-force.ts';
-import { type RegisterOp, registerModel, type TextOp, textModel } from '../testdata/recorded-histories.ts';
+import { isLinearizable } from '../../testdata/brute-force.ts';
+import { type RegisterOp, registerModel, type TextOp, textModel } from '../../testdata/recorded-histories.ts';
 import { explain, judge, judgeByKey, type RecordedOperation } from './judge.ts';
 
 const read = (value: string): RegisterOp => ({ kind: 'read', value });

@@ -7,7 +7,7 @@ import {
   textHistory,
   textModel,
   verdicts,
-} from '../testdata/recorded-histories.ts';
+} from '../../testdata/recorded-histories.ts';
 import { explain, judge, judgeByKey, type Verdict } from './judge.ts';
 
 const WHY_NOT = HISTORIES_ARE_THERE ? '' : ' (skipped: ../shared/external/porcupine is not there)';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { said } from '../testdata/events.ts';
+import { said } from '../../testdata/check-events.ts';
 import { type Leftovers, LeftoversCheck, type LeftoversDue } from './leftovers.ts';
 
 const IDLE = { leader: 'm', repairs: 0, moves: 0, transfers: 0 };

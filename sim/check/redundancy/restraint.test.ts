@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { FaultRecord } from '../../record/schema.ts';
-import { mapOf, said } from '../testdata/events.ts';
+import { mapOf, said } from '../../testdata/check-events.ts';
 import { RestraintCheck } from './restraint.ts';
 
 const IDS = ['a', 'b', 'c', 'd'];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mapOf, said } from '../testdata/events.ts';
+import { mapOf, said } from '../../testdata/check-events.ts';
 import { ZonesCheck } from './zones.ts';
 
 /** A partition on a and b, another one whose two replicas stand in the same zone. */

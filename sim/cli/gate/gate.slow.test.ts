@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { readBaseline, writeBaseline } from '../../../reports/gate/baseline.ts';
 import { resultSchema } from '../../../reports/gate/result.ts';
-import { evenkeel } from '../testdata/command-line.ts';
+import { evenkeel } from '../../testdata/command-line.ts';
+import { TINY, TYPO, VIOLATED, writeSuite } from '../../testdata/gate-suites.ts';
 
 /** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 240_000;
-const SUITE = 'sim/cli/testdata/gate';
 
 let folder = '';
 let baseline = '';
@@ -18,7 +18,7 @@ const gate = (...words: string[]) =>
     'gate',
     ...words,
     '--suite',
-    SUITE,
+    join(folder, 'suite'),
     '--baselines',
     folder,
     '--out',
@@ -31,6 +31,9 @@ const gate = (...words: string[]) =>
 beforeAll(async () => {
   vi.stubEnv('GITHUB_ACTIONS', 'true');
   folder = await mkdtemp(join(tmpdir(), 'evenkeel-gate-'));
+  await writeSuite(join(folder, 'suite'), TINY);
+  await writeSuite(join(folder, 'typo'), TYPO);
+  await writeSuite(join(folder, 'violating'), ...VIOLATED);
   vi.stubEnv('GITHUB_STEP_SUMMARY', join(folder, 'summary.md'));
   expect((await gate('accept', '--reason', 'the first one')).code).toBe(0);
   baseline = await readFile(join(folder, 'tiny.json'), 'utf8');
@@ -92,7 +95,7 @@ describe('a violated check', { timeout: TIMEOUT_MS }, () => {
   const violated = (...words: string[]) => {
     const folders = [
       '--suite',
-      `${SUITE}-violated`,
+      join(folder, 'violating'),
       '--baselines',
       join(folder, 'violated'),
       '--out',
@@ -166,10 +169,7 @@ describe('a gate that cannot judge', { timeout: TIMEOUT_MS }, () => {
       ['--baselines', 'FOLDER/none'],
       /no baseline in .*none; accept the current figures: npm run gate -- accept --reason/,
     ],
-    [
-      ['--suite', 'sim/cli/testdata/gate-typo'],
-      /typo\.ts: gate: found 'getP99'; accepted: .*, did you mean 'getP99Ms'\?/,
-    ],
+    [['--suite', 'FOLDER/typo'], /typo\.ts: gate: found 'getP99'; accepted: .*, did you mean 'getP99Ms'\?/],
     [['--suite', 'FOLDER/none'], /--suite: found no scenario in '.*none'/],
     [['--only', 'tinny'], /--only: found 'tinny'; accepted: tiny, did you mean 'tiny'\?/],
     [['--junit', 'FOLDER/tiny.json/x.xml'], /--junit: '.*x\.xml' can't be written \(.*(ENOTDIR|EEXIST).*\)/],
@@ -189,7 +189,7 @@ describe('a gate that cannot judge', { timeout: TIMEOUT_MS }, () => {
     const placed = words.map((word) => word.replace('FOLDER', folder));
     const { code, stdout, stderr } = await evenkeel(
       'gate',
-      ...['--suite', SUITE, '--baselines', folder, '--out', join(folder, 'out'), '--quiet'].filter(
+      ...['--suite', join(folder, 'suite'), '--baselines', folder, '--out', join(folder, 'out'), '--quiet'].filter(
         (_, i, all) => !placed.includes(all[i - (i % 2)] ?? ''),
       ),
       ...placed,

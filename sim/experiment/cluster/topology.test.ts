@@ -2,10 +2,10 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { ROOT, smallScenario } from '../../testdata/trials.ts';
 import { sharedData } from '../../traffic/testing.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 import { defineScenario } from '../scenario.ts';
-import { ROOT, smallScenario } from '../testdata/trials.ts';
 import { checkTrial } from '../trial.ts';
 import { readDevices } from './read.ts';
 

@@ -3,10 +3,10 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { balancerSource, placementSource, rebalancerSource } from '../../testdata/algorithms.ts';
+import { ROOT, smallScenario } from '../../testdata/trials.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 import { type SweepResult, sweep } from '../sweep.ts';
-import { balancerSource, placementSource, rebalancerSource } from '../testdata/algorithms.ts';
-import { ROOT, smallScenario } from '../testdata/trials.ts';
 import { allowChanceAndClock, forbidChanceAndClock, loadedWithoutChance } from './forbidden.ts';
 
 /** Far more than it takes: a busy machine is no failure. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import type { ScenarioInput } from '../scenario.ts';
-import { smallScenario, trialOf, variantOf } from '../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
 import { inStep, outageNotes } from './in-step.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { RunRecord } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
+import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import type { TrialState } from '../observation/watcher.ts';
 import type { FaultInput, ScenarioInput } from '../scenario.ts';
 import { scenarioSchema } from '../scenario.ts';
-import { smallScenario, trialOf, variantOf } from '../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
 
 /** Far more than it takes: a busy machine is no failure. */

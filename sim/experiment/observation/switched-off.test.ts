@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { switchedOff } from '../../../reports/compare/switched-off.ts';
-import { smallScenario, trialOf, variantOf } from '../testdata/trials.ts';
+import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
 
 it('a record says which policy did nothing, and why', async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { smallScenario, trialOf, variantOf } from '../testdata/trials.ts';
+import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { playTrial, runTrial, trafficOf } from '../trial.ts';
 import { withDeterminism } from './determinism-check.ts';
 

@@ -3,13 +3,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { balancers } from '../../algorithms/balancers/registry.ts';
+import { balancerSource } from '../../testdata/algorithms.ts';
+import { ROOT } from '../../testdata/trials.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 import { reproductionCommand } from '../sweep/command.ts';
-import { balancerSource } from '../testdata/algorithms.ts';
-import { ROOT } from '../testdata/trials.ts';
 import { settingsOf } from './algorithm-list.ts';
 
-const REFERENCE = 'sim/experiment/testdata/two-variants.ts';
+const REFERENCE = 'sim/testdata/two-variants.ts';
 
 let home = '';
 beforeAll(async () => {

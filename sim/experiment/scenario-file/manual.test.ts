@@ -2,8 +2,8 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { ROOT } from '../../testdata/trials.ts';
 import { loadScenario } from '../load.ts';
-import { ROOT } from '../testdata/trials.ts';
 
 it('the scenario in the manual loads, and is the same in YAML', async () => {
   const manual = await readFile(join(ROOT, 'scenarios/README.md'), 'utf8');

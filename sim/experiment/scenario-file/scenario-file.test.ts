@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
+import twoVariants from '../../testdata/two-variants.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
-import twoVariants from '../testdata/two-variants.ts';
 import { findScenario, scenarioNames } from './find.ts';
 
 const YAML = `name: slow-node

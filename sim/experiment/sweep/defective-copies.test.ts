@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readComparison } from '../../record/comparison-file.ts';
+import { ROOT, trialOf } from '../../testdata/trials.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 import { type SweepProgress, sweep } from '../sweep.ts';
-import { ROOT, trialOf } from '../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
 
-const REFERENCE = 'sim/experiment/testdata/defective-variant.ts';
+const REFERENCE = 'sim/testdata/defective-variant.ts';
 
 let folder = '';
 beforeAll(async () => {

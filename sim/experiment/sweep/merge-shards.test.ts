@@ -2,14 +2,14 @@ import { cp, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { ROOT } from '../../testdata/trials.ts';
 import { loadScenario } from '../load.ts';
 import { sweep } from '../sweep.ts';
-import { ROOT } from '../testdata/trials.ts';
 import { mergeShards } from './merge-shards.ts';
 
 /** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 240_000;
-const REFERENCE = 'sim/experiment/testdata/two-variants.ts';
+const REFERENCE = 'sim/testdata/two-variants.ts';
 const NAME = 'two-variants';
 const SHARDS = 3;
 

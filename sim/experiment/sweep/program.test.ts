@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
-import { ROOT } from '../testdata/trials.ts';
+import { ROOT } from '../../testdata/trials.ts';
 
 it('the digest of a program changes with any code that it holds, and not with a comment', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'evenkeel-program-'));

@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { mean } from 'simple-statistics';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { ROOT, smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import type { TrafficInput } from '../../traffic/schema.ts';
-import { ROOT, smallScenario, trialOf, variantOf } from '../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
 
 const TRACE = '../shared/data/nasa-http-1995-08-01/nasa_19950801_pseudonymised.clf.log.gz';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { smallScenario, trialOf, variantOf } from '../testdata/trials.ts';
+import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
 
 it('reads back no faster than a store with short time-outs can answer', async () => {

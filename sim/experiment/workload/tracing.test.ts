@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { smallScenario, trialOf, variantOf } from '../testdata/trials.ts';
+import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
 
 const run = (changes: Parameters<typeof smallScenario>[0]) =>

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { RandomStream } from '../../host.ts';
-import { type DiskOperation, type DiskOperationKind, type DiskOverlay, FAILED } from '../disk/disk-operation.ts';
+import { type DiskOperation, type DiskOperationKind, type DiskOverlay, FAILED } from '../disk-operation.ts';
 import { defineFault, type FaultContext } from './fault.ts';
 import { layOver } from './lay-over.ts';
 import { percent } from './percent.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { RandomStream } from '../../host.ts';
-import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
+import type { DiskOperation, DiskOverlay } from '../disk-operation.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { defineFault } from './fault.ts';
 import { layOver } from './lay-over.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { DiskScript, stage } from '../testdata/stage.ts';
+import { DiskScript, stage } from '../../testdata/fault-stage.ts';
 
 it('drifting-space: what is free is another each time, now and then nothing, and all of it again in the end', () => {
   const { kernel, host, world, effects } = stage({

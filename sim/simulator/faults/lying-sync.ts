@@ -1,4 +1,4 @@
-import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
+import type { DiskOperation, DiskOverlay } from '../disk-operation.ts';
 import { defineFault } from './fault.ts';
 import { layOver } from './lay-over.ts';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { DiskOperation, DiskOverlay } from '../disk/disk-operation.ts';
+import type { DiskOperation, DiskOverlay } from '../disk-operation.ts';
 import { defineFault } from './fault.ts';
 import { layOver } from './lay-over.ts';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type DiskOperation, type DiskOverlay, FAILED } from '../disk/disk-operation.ts';
+import { type DiskOperation, type DiskOverlay, FAILED } from '../disk-operation.ts';
 import { defineFault } from './fault.ts';
 import { Supervisor } from './supervisor.ts';
 

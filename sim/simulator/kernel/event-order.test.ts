@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { contender, DELAYS, expectSameAsHeap, oracle, Restless } from '../testdata/players.ts';
+import { contender, DELAYS, expectSameAsHeap, oracle, Restless } from '../../testdata/players.ts';
 import { HeapKernel } from './heap-kernel.ts';
 import { type EventHandler, Kernel } from './kernel.ts';
 import { SeededStream } from './random-stream.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../host.ts';
-import { flippedBit } from '../../simulator/disk/disk-damage.ts';
+import { flippedBit } from '../../simulator/disk-damage.ts';
 import { HEARTBEAT_MS } from '../testdata/data-node-metadata.ts';
 import { Rig } from '../testdata/data-node-rig.ts';
 import { ReadCounter, ReadFailure, Rot } from '../testdata/disk-overlays.ts';

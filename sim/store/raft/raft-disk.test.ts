@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { DiskOperation, DiskOverlay } from '../../simulator/disk/disk-operation.ts';
-import { FAILED } from '../../simulator/disk/disk-operation.ts';
+import type { DiskOperation, DiskOverlay } from '../../simulator/disk-operation.ts';
+import { FAILED } from '../../simulator/disk-operation.ts';
 import { Bench } from '../testdata/bench.ts';
 
 /** Makes operations of one kind fail. */

@@ -1,4 +1,4 @@
-import type { DiskOperation, DiskOverlay } from '../../simulator/disk/disk-operation.ts';
+import type { DiskOperation, DiskOverlay } from '../../simulator/disk-operation.ts';
 
 /** Changes one bit of a block's record in every read that passes over it, as if the disk had rotted there. */
 export class Rot implements DiskOverlay {

@@ -1,5 +1,4 @@
 import type { RandomStream } from '../../host.ts';
-import type { SizeModel } from '../generated/sizes.ts';
 import { mixPair, toUnit } from '../hash.ts';
 import { folderOf, KeySpace } from '../keys.ts';
 import type { LoadPlan } from '../load-plan.ts';
@@ -7,6 +6,7 @@ import { Mix } from '../mix.ts';
 import { RateCurve, type RatePiece, type RateWalk } from '../rate-curve.ts';
 import type { StoredObject, TrafficRequest } from '../request.ts';
 import type { ProfileSpec } from '../schema.ts';
+import type { SizeModel } from '../sizes.ts';
 import type { Streams, TrafficSource } from '../source.ts';
 import { countsOf } from './popularity-curve.ts';
 import { Quantiles } from './quantiles.ts';

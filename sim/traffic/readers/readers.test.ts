@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { commonLog } from './common-log.ts';
 import type { LineParser, TraceFormat, TraceRecord } from './format.ts';
 import { ibmCos } from './ibm-cos.ts';
 import { libCacheSimCsv } from './libcachesim-csv.ts';
-import { commonLog } from './logs/common-log.ts';
 import { mooncake } from './mooncake.ts';
 import { msrCambridge } from './msr-cambridge.ts';
 import { oracleGeneral } from './oracle-general.ts';

@@ -4,28 +4,28 @@ import { TrafficError } from '../traffic-error.ts';
 import { arc, identities } from './arc.ts';
 import { azureBlob } from './azure-blob.ts';
 import { alibabaBlock, diskSim, k5Cloud, tencentCbs } from './block-devices.ts';
+import { commonLog } from './common-log.ts';
+import { customFormat, isCustomFormat } from './custom-format.ts';
 import { dockerRegistry } from './docker-registry.ts';
 import type { TraceFormat } from './format.ts';
 import { ibmCos } from './ibm-cos.ts';
+import { jsonLogs } from './json-logs.ts';
 import { libCacheSimCsv } from './libcachesim-csv.ts';
 import { cut } from './lines.ts';
-import { commonLog } from './logs/common-log.ts';
-import { customFormat, isCustomFormat } from './logs/custom-format.ts';
-import { jsonLogs } from './logs/json-logs.ts';
-import { jsonLines, missingColumn, table } from './logs/named-columns.ts';
-import { spacedLogs } from './logs/spaced-logs.ts';
-import { w3cLog } from './logs/w3c-log.ts';
-import { wrappedFormat } from './logs/wrapping.ts';
 import { metaCache, tectonic } from './meta.ts';
 import { mooncake } from './mooncake.ts';
 import { msrCambridge } from './msr-cambridge.ts';
+import { jsonLines, missingColumn, table } from './named-columns.ts';
 import { oracleGeneral } from './oracle-general.ts';
+import { spacedLogs } from './spaced-logs.ts';
 import { swim } from './swim.ts';
 import { twitter } from './twitter.ts';
 import { vscsi1, vscsi2 } from './vscsi.ts';
+import { w3cLog } from './w3c-log.ts';
 import { wikiBench } from './wikibench.ts';
 import { wikimedia, wikimedia2016 } from './wikimedia.ts';
 import { worldCup98 } from './world-cup-98.ts';
+import { wrappedFormat } from './wrapping.ts';
 
 /** All formats of recorded traffic that can be read. */
 export const traceFormats: readonly TraceFormat[] = [

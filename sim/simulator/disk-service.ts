@@ -1,0 +1,130 @@
+import type { DiskContent } from './disk-content.ts';
+import { ACCESSED, type DiskOperation, type DiskOverlay, SERVED } from './disk-operation.ts';
+import { Fifo } from './fifo.ts';
+import type { Kernel } from './kernel/kernel.ts';
+import { LoadGauge } from './load-gauge.ts';
+import { Overlays } from './overlays.ts';
+import type { PauseGate } from './pause-gate.ts';
+import type { SharedHost } from './shared-host.ts';
+
+/**
+ * When the operations of a disk are over. Up to `queueDepth` are served at once, the rest wait first in first out. Each has an
+ * access time, in which operations overlap, and a transfer, for which they share one channel. A sync waits for the appends
+ * before it. Operations that change a file finish in the order in which they were issued; reads may overtake them.
+ */
+export class DiskService {
+  readonly gauge: LoadGauge;
+  readonly overlays = new Overlays<DiskOverlay>();
+  readonly gate: PauseGate;
+  /** Distinguishes the operations of this process from those of the one before. */
+  round = 0;
+  readonly #kernel: Kernel;
+  readonly #queueDepth: number;
+  readonly #content: DiskContent;
+  readonly #host: SharedHost | undefined;
+  readonly #queue = new Fifo<DiskOperation>();
+  readonly #channel = new Channel();
+  #running = 0;
+
+  /**
+   * @param content - Notified of each operation that was served.
+   */
+  constructor(kernel: Kernel, gate: PauseGate, queueDepth: number, content: DiskContent, host?: SharedHost) {
+    this.#host = host;
+    this.#kernel = kernel;
+    this.gate = gate;
+    this.#queueDepth = queueDepth;
+    this.#content = content;
+    this.gauge = new LoadGauge(queueDepth);
+  }
+
+  submit(operation: DiskOperation): void {
+    this.gauge.arrive(this.#kernel.nowMs);
+    if (this.#running < this.#queueDepth) this.#begin(operation);
+    else this.#queue.push(operation);
+  }
+
+  /** Only now does a read want the channel, which others may have used until here. */
+  accessed(operation: DiskOperation): void {
+    const endMs = this.#channel.take(this.#kernel.nowMs, operation.transferMs);
+    this.#kernel.scheduleAt(endMs, operation, SERVED, undefined);
+  }
+
+  /** The operation's time is over. */
+  served(operation: DiskOperation): void {
+    this.#running--;
+    this.gauge.complete(this.#kernel.nowMs);
+    this.#content.served(operation);
+    const next = this.#queue.shift();
+    if (next !== undefined) this.#begin(next);
+  }
+
+  /** Ends all operations without a result. */
+  crash(): void {
+    this.round++;
+    this.#running = 0;
+    this.#queue.clear();
+    this.#channel.clear(this.#kernel.nowMs);
+    this.gauge.empty(this.#kernel.nowMs);
+  }
+
+  /** Time up to now in which the channel transferred, in ms: starts at 0 and only grows. */
+  get channelBusyMs(): number {
+    return this.#channel.busyMs(this.#kernel.nowMs);
+  }
+
+  #begin(operation: DiskOperation): void {
+    const nowMs = this.#kernel.nowMs;
+    // Booked at its healthy time: a fault of one node does not slow its neighbours.
+    const waitMs = this.#host?.bookDisk(nowMs, operation.accessMs, operation.transferMs);
+    for (const overlay of this.overlays.active) overlay.apply(operation);
+    if (waitMs !== undefined) operation.accessMs += waitMs;
+    const { file, kind, accessMs, transferMs } = operation;
+    this.#running++;
+    this.gauge.begin(nowMs);
+    if (kind === 'read' && accessMs > 0 && transferMs > 0) {
+      this.#kernel.scheduleAt(nowMs + accessMs, operation, ACCESSED, undefined);
+      return;
+    }
+    let startMs = nowMs;
+    // A sync writes down what came before it; so it starts once that has arrived.
+    if (kind === 'sync' && file !== undefined) startMs = Math.max(startMs, file.lastChangeMs);
+    let endMs = startMs + accessMs;
+    // Of the changes only appends transfer, before their access: the order of changes is known as they begin.
+    if (transferMs > 0) endMs = this.#channel.take(nowMs, transferMs) + accessMs;
+    if (kind !== 'read' && file !== undefined) {
+      endMs = Math.max(endMs, file.lastChangeMs);
+      file.lastChangeMs = endMs;
+    }
+    this.#kernel.scheduleAt(endMs, operation, SERVED, undefined);
+  }
+}
+
+/** A channel that carries one transfer at a time, first come first served, and knows how long it has been busy. */
+class Channel {
+  #busySinceMs = 0;
+  #freeMs = 0;
+  /** Of the busy periods before the last one. */
+  #earlierBusyMs = 0;
+
+  /** Queues a transfer behind those that came before; returns when it will have ended. */
+  take(nowMs: number, transferMs: number): number {
+    if (this.#freeMs < nowMs) {
+      this.#earlierBusyMs += this.#freeMs - this.#busySinceMs;
+      this.#busySinceMs = nowMs;
+      this.#freeMs = nowMs;
+    }
+    this.#freeMs += transferMs;
+    return this.#freeMs;
+  }
+
+  /** Drops the transfers that have not ended. */
+  clear(nowMs: number): void {
+    this.#freeMs = Math.min(this.#freeMs, nowMs);
+  }
+
+  /** The time up to now in which it transferred, in ms: starts at 0 and only grows. */
+  busyMs(nowMs: number): number {
+    return this.#earlierBusyMs + Math.min(nowMs, this.#freeMs) - this.#busySinceMs;
+  }
+}

@@ -1,0 +1,177 @@
+import type { DiskHandler, DiskResult, FileInfo, RandomStream } from '../host.ts';
+import { DiskContent } from './disk-content.ts';
+import type { DamagedPlace, DiskDamage } from './disk-damage.ts';
+import { DiskOperation, type DiskOperationKind, type DiskOverlay, FAILED, OK } from './disk-operation.ts';
+import { DiskService } from './disk-service.ts';
+import type { Kernel } from './kernel/kernel.ts';
+import type { LoadGauge } from './load-gauge.ts';
+import type { Overlays } from './overlays.ts';
+import type { PauseGate } from './pause-gate.ts';
+import { Sampler } from './sampler.ts';
+import type { SharedHost } from './shared-host.ts';
+import type { SimulatedFile } from './simulated-file.ts';
+import type { DiskSpec, Distribution } from './spec.ts';
+
+/**
+ * The disk of a node, which outlives the processes that use it: `Disk` of host.ts. The content changes at once, so that a read
+ * sees all that was issued before it; the time passes after ({@link DiskService}), and only then is a change durable
+ * ({@link DiskContent}).
+ *
+ * By default an append has no access time (a log on a write-back cache).
+ */
+export class SimulatedDisk {
+  readonly capacityBytes: number;
+  /** Space that something else on the machine takes: the process sees it as used. */
+  foreignBytes: number;
+  readonly #seek: AccessTime;
+  readonly #append: AccessTime;
+  readonly #sync: AccessTime;
+  readonly #stream: RandomStream;
+  readonly #msPerByte: number;
+  readonly #content = new DiskContent();
+  readonly #service: DiskService;
+
+  constructor(kernel: Kernel, gate: PauseGate, spec: DiskSpec, stream: RandomStream, host?: SharedHost) {
+    this.#seek = accessTime(spec.seekMs);
+    this.#append = accessTime(spec.appendMs ?? 0);
+    this.#sync = accessTime(spec.syncMs);
+    this.#stream = stream;
+    this.#msPerByte = 1000 / spec.bandwidthBytesPerS;
+    this.capacityBytes = spec.capacityBytes;
+    this.foreignBytes = spec.foreignBytes ?? 0;
+    this.#service = new DiskService(kernel, gate, spec.queueDepth, this.#content, host);
+  }
+
+  get usedBytes(): number {
+    return this.#content.usedBytes;
+  }
+
+  get gauge(): LoadGauge {
+    return this.#service.gauge;
+  }
+
+  get overlays(): Overlays<DiskOverlay> {
+    return this.#service.overlays;
+  }
+
+  append(name: string, bytes: Uint8Array, chargedBytes: number, handler: DiskHandler, tag: number): number {
+    requireSize('chargedBytes', chargedBytes);
+    const before = this.#content.file(name);
+    const offset = before?.lengthBytes ?? 0;
+    if (this.usedBytes + this.foreignBytes + chargedBytes > this.capacityBytes) {
+      this.#submit('append', name, before, 0, 0, FAILED['no-space'], handler, tag);
+      return offset;
+    }
+    const file = this.#content.append(name, bytes, chargedBytes);
+    this.#submit('append', name, file, this.#append, chargedBytes * this.#msPerByte, OK, handler, tag);
+    return offset;
+  }
+
+  read(
+    name: string,
+    offset: number,
+    lengthBytes: number,
+    chargedBytes: number,
+    handler: DiskHandler,
+    tag: number,
+  ): void {
+    requireSize('offset', offset);
+    requireSize('lengthBytes', lengthBytes);
+    requireSize('chargedBytes', chargedBytes);
+    const file = this.#content.file(name);
+    const inside = file !== undefined && offset + lengthBytes <= file.lengthBytes;
+    const result: DiskResult = inside
+      ? { ok: true, bytes: file.read(offset, lengthBytes) }
+      : FAILED[file === undefined ? 'not-found' : 'out-of-range'];
+    const transferMs = inside ? chargedBytes * this.#msPerByte : 0;
+    this.#submit('read', name, file, this.#seek, transferMs, result, handler, tag);
+  }
+
+  sync(name: string, handler: DiskHandler, tag: number): void {
+    const file = this.#content.file(name);
+    const result = file === undefined ? FAILED['not-found'] : OK;
+    const operation = this.#submit('sync', name, file, this.#sync, 0, result, handler, tag);
+    if (file !== undefined) this.#content.sync(operation, file);
+  }
+
+  truncate(name: string, lengthBytes: number, handler: DiskHandler, tag: number): void {
+    requireSize('lengthBytes', lengthBytes);
+    const file = this.#content.file(name);
+    const inside = file !== undefined && lengthBytes <= file.lengthBytes;
+    const result = inside ? OK : FAILED[file === undefined ? 'not-found' : 'out-of-range'];
+    const operation = this.#submit('truncate', name, file, this.#seek, 0, result, handler, tag);
+    if (inside) this.#content.truncate(operation, file, lengthBytes);
+  }
+
+  list(handler: DiskHandler, tag: number): void {
+    this.#submit('list', '', undefined, this.#seek, 0, { ok: true, files: this.files() }, handler, tag);
+  }
+
+  remove(name: string, handler: DiskHandler, tag: number): void {
+    const file = this.#content.file(name);
+    const operation = this.#submit('remove', name, file, this.#seek, 0, OK, handler, tag);
+    if (file !== undefined) this.#content.remove(operation, file);
+  }
+
+  /** All files by name, ascending: for checks. */
+  files(): FileInfo[] {
+    return this.#content.list();
+  }
+
+  /** Damages durable data in the files that `wanted` accepts. The store is not notified; a checksum may show it. */
+  suffer(damage: DiskDamage, random: RandomStream, wanted: (file: string) => boolean): readonly DamagedPlace[] {
+    return damage(
+      this.#content.namedFiles().filter(({ name }) => wanted(name)),
+      random,
+    );
+  }
+
+  /** Replaces the content by the durable content of another disk. Call it after {@link crash}. */
+  become(other: SimulatedDisk): void {
+    this.#content.become(other.#content);
+  }
+
+  /** Loses all that it holds, as if replaced by a new one; returns how many files that were. Call it after {@link crash}. */
+  wipe(): number {
+    return this.#content.wipe();
+  }
+
+  /** Ends all operations, and loses or tears what was not synced. */
+  crash(): void {
+    this.#service.crash();
+    this.#content.crash(this.#stream);
+  }
+
+  /** Time up to now in which its channel transferred, in ms: starts at 0 and only grows. */
+  get channelBusyMs(): number {
+    return this.#service.channelBusyMs;
+  }
+
+  #submit(
+    kind: DiskOperationKind,
+    name: string,
+    file: SimulatedFile | undefined,
+    access: AccessTime,
+    transferMs: number,
+    result: DiskResult,
+    handler: DiskHandler,
+    tag: number,
+  ): DiskOperation {
+    const accessMs = typeof access === 'number' ? access : access.sample(this.#stream);
+    const operation = new DiskOperation(this.#service, kind, name, file, accessMs, transferMs, result, handler, tag);
+    this.#service.submit(operation);
+    return operation;
+  }
+}
+
+type AccessTime = number | Sampler;
+
+function accessTime(time: number | Distribution): AccessTime {
+  return typeof time === 'number' ? time : new Sampler(time);
+}
+
+function requireSize(what: string, value: number): void {
+  if (!(value >= 0 && value < Number.POSITIVE_INFINITY)) {
+    throw new RangeError(`${what} must be a finite number of at least 0, found ${value}`);
+  }
+}

@@ -1,0 +1,92 @@
+import { z } from 'zod';
+import type { RandomStream } from '../host.ts';
+import { closedLoopSchema } from './closed-loop.ts';
+import { numberField, strict } from './fields.ts';
+import { kindsFor } from './kinds.ts';
+import { ModulatedArrivals } from './modulated.ts';
+import { duration } from './units.ts';
+
+/**
+ * When requests arrive, at unit rate: a rate curve then stretches this time, so that any arrivals follow any
+ * load over time (the time-rescaling theorem: a Poisson process stays one).
+ */
+export interface Arrivals {
+  /** Time from one request to the next, with mean 1; the first call returns the time from the start. */
+  gap(stream: RandomStream): number;
+  /** A word for people: `Poisson`. */
+  describe(): string;
+}
+
+const poisson: Arrivals = { gap: (stream) => stream.exponential(1), describe: () => 'Poisson' };
+const constant: Arrivals = { gap: () => 1, describe: () => 'constant' };
+
+const length = duration.refine((value) => value > 0, 'accepted: longer than 0 ms');
+
+/** Independent requests of many clients. */
+const poissonSchema = strict({ kind: z.literal('poisson') });
+
+/** Equal gaps, as a load generator with a pacer sends. */
+const constantSchema = strict({ kind: z.literal('constant') });
+
+/**
+ * Bursts that come and go at random: a Markov-modulated Poisson process of two states (Fischer & Meier-Hellstern, "The
+ * Markov-modulated Poisson process cookbook", 1993). The mean rate is the traffic's.
+ */
+const mmppSchema = strict({
+  kind: z.literal('mmpp'),
+  /** The rate in a burst, as a multiple of the rate between bursts. */
+  factor: numberField('a number from 1', (value) => value >= 1).default(10),
+  /** Share of the time that is burst. */
+  share: numberField('a number between 0 and 1', (value) => value > 0 && value < 1).default(0.1),
+  /** Mean length of a burst at the traffic's base rate; at twice that rate bursts are half as long. */
+  burst: length.default(1000),
+});
+
+/**
+ * Requests come for a while, then none for a while; both lengths are Pareto, so some are very long. This is what makes
+ * network traffic bursty on every time scale (Willinger et al., "Self-similarity through high-variability", 1997).
+ * The mean rate is the traffic's, but a short run may be far from it.
+ */
+const onOffSchema = strict({
+  kind: z.literal('on-off'),
+  /** Mean lengths at the traffic's base rate. */
+  on: length.default(1000),
+  off: length.default(1000),
+  /** Tail exponent: the nearer to 1, the longer the longest; below 2 the variance is infinite. */
+  shape: numberField('a number above 1', (value) => value > 1).default(1.5),
+});
+
+/** When requests arrive. Built with the traffic's mean rate per ms, for lengths that are stated in ms. */
+export const arrivalKinds = kindsFor<number, Arrivals>()(
+  { schema: poissonSchema, build: () => poisson },
+  { schema: constantSchema, build: () => constant },
+  {
+    schema: mmppSchema,
+    build({ factor, share, burst }, perMs) {
+      const calmRate = 1 / (1 - share + share * factor);
+      const burstMean = burst * perMs;
+      const calmMean = (burstMean * (1 - share)) / share;
+      return new ModulatedArrivals(
+        `bursts of ${factor} times the load`,
+        { rate: calmRate, lasts: (stream) => stream.exponential(calmMean) },
+        { rate: calmRate * factor, lasts: (stream) => stream.exponential(burstMean) },
+        share,
+      );
+    },
+  },
+  {
+    schema: onOffSchema,
+    build({ on, off, shape }, perMs) {
+      const pareto = (mean: number) => (stream: RandomStream) =>
+        ((mean * (shape - 1)) / shape) * Math.exp(stream.exponential(1 / shape));
+      return new ModulatedArrivals(
+        'on and off',
+        { rate: 0, lasts: pareto(off * perMs) },
+        { rate: (on + off) / on, lasts: pareto(on * perMs) },
+        on / (on + off),
+      );
+    },
+  },
+  // The upper bound of a closed loop: the load if every answer came at once.
+  { schema: closedLoopSchema, build: () => poisson },
+);

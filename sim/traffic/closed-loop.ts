@@ -1,0 +1,30 @@
+import { z } from 'zod';
+import { strict, wholeFromOne } from './fields.ts';
+import { duration } from './units.ts';
+
+/**
+ * Users who wait for each answer, think, and send the next request. While the store is slow they send fewer requests, so slow periods
+ * are underrepresented in their latencies: coordinated omission. Use it only for a load that really comes from so few users.
+ */
+export const closedLoopSchema = strict({
+  kind: z.literal('closed-loop'),
+  users: wholeFromOne,
+  /** Mean of exponential draws. */
+  thinkTime: duration.refine((value) => value >= 1, 'accepted: 1 ms or more'),
+});
+
+export type ClosedLoop = z.output<typeof closedLoopSchema>;
+
+/** Adds the highest rate that a closed loop can reach, if every answer came at once. */
+export function withClosedLoop(load: object, context: z.RefinementCtx): object {
+  const parsed = 'arrivals' in load ? closedLoopSchema.safeParse(load.arrivals) : undefined;
+  if (!parsed?.success) return load;
+  const refuse = (field: string, message: string) =>
+    context.addIssue({ code: 'custom', path: [field], message: `a closed loop ${message}`, input: load });
+  if ('rate' in load) refuse('rate', 'has the rate that users and thinkTime give it; accepted: none');
+  if ('phases' in load && Array.isArray(load.phases) && load.phases.some((phase) => phase?.kind !== 'hot-key'))
+    refuse('phases', 'has no rate that could change; accepted: hot-key');
+  if ('herd' in load) refuse('herd', 'has its users wait by itself; accepted: none');
+  const { users, thinkTime } = parsed.data;
+  return { ...load, rate: (1000 * users) / thinkTime };
+}

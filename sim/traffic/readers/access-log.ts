@@ -1,0 +1,102 @@
+import { InputError } from '../../input/input-error.ts';
+import type { TimeUnit } from '../../input/moments.ts';
+import type { LineParser, TraceFormat } from './format.ts';
+import { LoggedRequest } from './logged-request.ts';
+import { RequestTranslator, siteOf } from './request-translator.ts';
+
+/** Reads the lines of one file. */
+export interface LineReader {
+  /**
+   * Parses a line into an empty request.
+   *
+   * @returns false if the line is well formed, but not a request
+   * @throws InputError if it is malformed
+   */
+  take(line: string, request: LoggedRequest): boolean;
+  notes?(): readonly string[];
+  /** Granularity of its times, if that differs from file to file. */
+  readonly gridMs?: number;
+  readonly hasEpoch?: boolean;
+}
+
+interface AccessLog {
+  readonly name: string;
+  readonly title: string;
+  /** See {@link TraceFormat}. */
+  readonly gridMs: number;
+  readonly durations?: string;
+  /** True if a line fits the format; by default if it can be parsed. */
+  readonly matches?: (line: string) => boolean;
+  /** Creates a reader from the first lines of a file, which together may show more than a single one. */
+  readonly reader: (first: readonly string[], unit: TimeUnit | undefined) => LineReader;
+}
+
+/** What the durations of a cache's log cover. */
+export const WITH_CACHE = 'from the request to the last byte sent, of answers from the cache too';
+
+/** A log format with one HTTP request per line. */
+export function accessLog({ reader, matches, ...about }: AccessLog): TraceFormat {
+  const format: TraceFormat = {
+    ...about,
+    hasEpoch: true,
+    unknownSizeBytes: 4096,
+    matches: matches ?? ((line) => requestOf(reader([line], undefined), line) !== undefined),
+    parser: () => fitted([]).parser(),
+    fitted,
+  };
+  return format;
+
+  function fitted(first: readonly string[], unit?: TimeUnit): TraceFormat {
+    const { gridMs = about.gridMs, hasEpoch = true } = reader(first, unit);
+    const parser = () => new LogParser(reader(first, unit), sitesOf(reader(first, unit), first) > 1);
+    return { ...format, gridMs, hasEpoch, parser };
+  }
+}
+
+class LogParser implements LineParser {
+  readonly #reader: LineReader;
+  readonly #translator: RequestTranslator;
+  readonly #request = new LoggedRequest();
+
+  constructor(reader: LineReader, hasSites: boolean) {
+    this.#reader = reader;
+    this.#translator = new RequestTranslator(hasSites);
+  }
+
+  parse(line: string) {
+    this.#request.clear();
+    return this.#reader.take(line, this.#request) ? this.#translator.recordsOf(this.#request) : [];
+  }
+
+  rest() {
+    return this.#translator.rest();
+  }
+
+  notes() {
+    return this.#reader.notes?.() ?? [];
+  }
+}
+
+/** The reader that most of the first lines fit. */
+export function bestReader(readers: readonly (() => LineReader)[], first: readonly string[]): LineReader {
+  const fits = (make: () => LineReader) => first.filter((line) => requestOf(make(), line) !== undefined).length;
+  const [best] = readers.toSorted((a, b) => fits(b) - fits(a));
+  if (best === undefined) throw new Error('a log has one reader at the least');
+  return best();
+}
+
+function sitesOf(reader: LineReader, lines: readonly string[]): number {
+  const hosts = lines.map((line) => requestOf(reader, line)?.host ?? '').filter((host) => host !== '' && host !== '-');
+  return new Set(hosts.map(siteOf)).size;
+}
+
+/** The request of a line; undefined if it can't be parsed. */
+function requestOf(reader: LineReader, line: string): LoggedRequest | undefined {
+  const request = new LoggedRequest();
+  try {
+    return reader.take(line, request) ? request : undefined;
+  } catch (error) {
+    if (error instanceof InputError) return undefined;
+    throw error;
+  }
+}

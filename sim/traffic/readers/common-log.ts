@@ -1,0 +1,89 @@
+import { accessLog, type LineReader } from './access-log.ts';
+import { fieldsOf } from './fields.ts';
+import { BadField } from './format.ts';
+import type { LoggedRequest } from './logged-request.ts';
+import { type Tail, tailOf } from './tail.ts';
+import { Tokens } from './tokens.ts';
+
+/**
+ * Common Log Format of web servers, and Combined, which adds referrer and agent. Apache's vhost formats put the site first. Fields that servers are configured
+ * to append are recognised by their form (`tail.ts`).
+ */
+export const commonLog = accessLog({
+  name: 'common-log',
+  title: 'Common or Combined Log Format',
+  gridMs: 1000,
+  reader: (first) => new CommonLineReader(first),
+});
+
+/** The fields that every line has, from its time on. */
+const FIELDS = fieldsOf('time request status sent');
+/** Two processes that write into one file can run their lines into each other. */
+const SECOND_LINE = /\d\/[A-Z][a-z]{2}\/\d{4}:.*\[\d+\/[A-Z][a-z]{2}\/\d{4}:/;
+const COUNT = /^\d+$/;
+const SITE = /^[\w.-]+(?::\d+)?$/;
+
+class CommonLineReader implements LineReader {
+  readonly #first: readonly string[];
+  readonly #tokens = new Tokens();
+  /** The appended fields, by their number. */
+  readonly #tails = new Map<number, Tail>();
+
+  constructor(first: readonly string[]) {
+    this.#first = first;
+  }
+
+  take(line: string, request: LoggedRequest): boolean {
+    const tokens = this.#tokens;
+    const end = this.#takeFixed(line, request);
+    // Most logs end with referrer and agent, which are not used.
+    if (end === tokens.count || (end + 2 === tokens.count && tokens.isQuoted(end + 1))) return true;
+    const count = tokens.count - end;
+    let tail = this.#tails.get(count);
+    if (tail === undefined) {
+      if (SECOND_LINE.test(line)) throw new BadField('line', line, 'one request a line');
+      tail = tailOf(this.#endsLike(count, line));
+      this.#tails.set(count, tail);
+      this.#takeFixed(line, request);
+    }
+    tokens.take(tail.fields, request, end);
+    return true;
+  }
+
+  notes(): readonly string[] {
+    return [...new Set(Array.from(this.#tails.values(), ({ notes }) => notes).flat())];
+  }
+
+  /** Parses the fields that every line has. @returns their number */
+  #takeFixed(line: string, request: LoggedRequest): number {
+    const tokens = this.#tokens;
+    tokens.split(line, 0);
+    let time = 3;
+    if (!tokens.isBracketed(time)) for (time = 1; time < tokens.count && !tokens.isBracketed(time); ) time++;
+    const client = clientAt(tokens, time);
+    if (client < 0) throw new BadField('client', line, 'client ident user [time] "request" status bytes');
+    if (client > 0) request.host = tokens.text(0);
+    request.client = tokens.text(client);
+    tokens.take(FIELDS, request, time);
+    return time + FIELDS.length;
+  }
+
+  /** Bytes and appended fields of this line, and of the first lines with as many fields. */
+  #endsLike(count: number, line: string): readonly (readonly string[])[] {
+    const tokens = new Tokens();
+    return [...this.#first, line].flatMap((each) => {
+      tokens.split(each, 0);
+      const texts = Array.from({ length: tokens.count }, (_, at) => tokens.text(at));
+      const bytes = texts.length - count - 1;
+      return COUNT.test(texts[bytes - 1] ?? '') && tokens.isQuoted(bytes - 2) ? [texts.slice(bytes)] : [];
+    });
+  }
+}
+
+/** Index of the client, which is followed by ident, user and time; -1 if there is none. A user's name may have blanks, and a site may come first. */
+function clientAt(tokens: Tokens, time: number): number {
+  if (tokens.count < FIELDS.length || tokens.isQuoted(0)) return -1;
+  if (time <= 3 || tokens.text(1) === '-') return 0;
+  const isBehindSite = SITE.test(tokens.text(0)) && (time === 4 || tokens.text(2) === '-');
+  return isBehindSite ? 1 : -1;
+}

@@ -1,0 +1,90 @@
+import { TrafficError } from '../traffic-error.ts';
+import { accessLog } from './access-log.ts';
+import { type Field, fieldsOf } from './fields.ts';
+import { BadField, type TraceFormat } from './format.ts';
+
+/** Variables of nginx and directives of Apache, with their names in `fields.ts`. Others are not used. */
+const VARIABLES: Readonly<Record<string, string>> = {
+  $time_local: 'time',
+  '%t': 'time',
+  $time_iso8601: 'isoTime',
+  $msec: 'epochTime',
+  $remote_addr: 'client',
+  '%h': 'client',
+  '%a': 'client',
+  $http_x_forwarded_for: 'forwarded',
+  '%{X-Forwarded-For}i': 'forwarded',
+  $request: 'request',
+  '%r': 'request',
+  $request_method: 'method',
+  '%m': 'method',
+  $request_uri: 'url',
+  $uri: 'url',
+  '%U': 'url',
+  $args: 'query',
+  $query_string: 'query',
+  $status: 'status',
+  '%s': 'status',
+  $body_bytes_sent: 'sent',
+  $bytes_sent: 'sent',
+  '%b': 'sent',
+  '%B': 'sent',
+  '%O': 'sent',
+  $request_length: 'received',
+  '%I': 'received',
+  $request_time: 'seconds',
+  '%T': 'seconds',
+  '%{ms}T': 'milliseconds',
+  '%D': 'microseconds',
+  '%{us}T': 'microseconds',
+  $host: 'host',
+  $http_host: 'host',
+  $server_name: 'host',
+  '%v': 'host',
+  '%V': 'host',
+  '%{Host}i': 'host',
+};
+
+const VARIABLE = /(\$\w+|\$\{\w+\}|%[<>]?(?:\{[^}]*\})?[a-z])/i;
+
+/** True if this is a server's log configuration, not the name of a format. */
+export function isCustomFormat(text: string): boolean {
+  return VARIABLE.test(text);
+}
+
+/** The format that nginx's `log_format` or Apache's `LogFormat` describes. @throws TrafficError if it lacks a time or a request */
+export function customFormat(text: string): TraceFormat {
+  const fields: (Field | undefined)[] = [];
+  const names: string[] = [];
+  // Both configurations have quotes of their own around it.
+  const parts = text.replaceAll('\\"', '"').replace(/'\s*'/g, '').split(VARIABLE);
+  const pattern = parts.map((part, i) => {
+    if (i % 2 === 0) return part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, ' +');
+    const name = VARIABLES[part.replace(/^\$\{(\w+)\}$/, '$$$1').replace(/^%[<>]/, '%')] ?? '-';
+    names.push(name);
+    fields.push(...fieldsOf(name));
+    if (part === '%t') return '\\[(.*?)\\]';
+    return parts[i - 1]?.endsWith('"') ? '((?:[^"\\\\]|\\\\.)*?)' : '(.*?)';
+  });
+  const hasTarget = names.includes('request') || names.includes('url');
+  if (!hasTarget || !names.some((name) => /time$/i.test(name)))
+    throw new TrafficError(`traffic.format: found '${text}'; accepted: a log format with a time and a request`);
+  const line = new RegExp(`^${pattern.join('')}$`);
+  return accessLog({
+    name: 'own-format',
+    title: text,
+    gridMs: names.includes('epochTime') ? 0 : 1000,
+    reader: () => ({
+      take(found, request) {
+        const [, ...texts] = line.exec(found) ?? [];
+        if (texts.length === 0) throw new BadField('line', found, text);
+        for (const [i, field] of fields.entries()) {
+          const value = texts[i] ?? '';
+          if (field?.take(request, value, 0, value.length) === false)
+            throw new BadField(field.name, value, field.accepted);
+        }
+        return true;
+      },
+    }),
+  });
+}

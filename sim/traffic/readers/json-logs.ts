@@ -1,0 +1,144 @@
+import { accessLog, type LineReader } from './access-log.ts';
+import { type Field, fieldsOf } from './fields.ts';
+import { BadField, type TraceFormat } from './format.ts';
+import { isObject, jsonLine } from './json-line.ts';
+import type { LoggedRequest } from './logged-request.ts';
+
+/** A log whose lines are JSON objects. */
+interface JsonLog {
+  readonly name: string;
+  readonly title: string;
+  /** Distinguishes its lines from others. */
+  readonly mark: string;
+  /** Its fields, by their names in `fields.ts`, and where an object holds them; versions may have other places. */
+  readonly fields: Readonly<Record<string, string>>;
+}
+
+const LOGS: readonly JsonLog[] = [
+  {
+    // docs/logging/README.md of MinIO
+    name: 'minio-audit',
+    title: 'MinIO audit log',
+    mark: '"deploymentid"',
+    fields: {
+      isoTime: 'time',
+      client: 'remotehost',
+      call: 'api.name',
+      bucket: 'api.bucket',
+      object: 'api.object',
+      query: 'requestQuery',
+      status: 'api.statusCode',
+      received: 'api.rx requestHeader.Content-Length',
+      sent: 'api.tx responseHeader.Content-Length',
+      range: 'requestHeader.Range',
+      longest: 'api.timeToResponse',
+    },
+  },
+  {
+    // cmd/admin-trace.go of mc
+    name: 'minio-trace',
+    title: 'MinIO trace (mc admin trace --json)',
+    mark: '"callStats"',
+    fields: {
+      isoTime: 'time',
+      client: 'client request.client',
+      call: 'api',
+      place: 'path request.path',
+      query: 'query request.rawQuery',
+      status: 'statusCode response.statusCode',
+      received: 'callStats.rx',
+      sent: 'callStats.tx',
+      nanoseconds: 'callStats.duration',
+    },
+  },
+  {
+    // https://doc.traefik.io/traefik/observability/access-logs/
+    name: 'traefik',
+    title: 'Traefik, JSON',
+    mark: '"DownstreamStatus"',
+    fields: {
+      isoTime: 'StartUTC StartLocal time',
+      client: 'ClientHost',
+      method: 'RequestMethod',
+      url: 'RequestPath',
+      host: 'RequestHost',
+      status: 'DownstreamStatus',
+      received: 'RequestContentSize',
+      sent: 'DownstreamContentSize',
+      nanoseconds: 'Duration',
+    },
+  },
+  {
+    // https://caddyserver.com/docs/logging
+    name: 'caddy',
+    title: 'Caddy',
+    mark: '"http.log.access',
+    fields: {
+      anyTime: 'ts timestamp',
+      client: 'request.client_ip request.remote_ip request.remote_addr',
+      method: 'request.method',
+      url: 'request.uri',
+      host: 'request.host',
+      status: 'status',
+      received: 'bytes_read',
+      sent: 'size',
+      seconds: 'duration',
+    },
+  },
+];
+
+export const jsonLogs: readonly TraceFormat[] = LOGS.map(({ mark, fields, ...about }) =>
+  accessLog({ ...about, gridMs: 0, reader: () => new JsonLineReader(mark, fields) }),
+);
+
+class JsonLineReader implements LineReader {
+  readonly #mark: string;
+  readonly #fields: readonly { readonly field: Field; readonly places: readonly (readonly string[])[] }[];
+
+  constructor(mark: string, fields: JsonLog['fields']) {
+    this.#mark = mark;
+    this.#fields = Object.entries(fields).flatMap(([name, places]) =>
+      fieldsOf(name)
+        .flatMap((field) => field ?? [])
+        .map((field) => ({ field, places: placesOf(places) })),
+    );
+  }
+
+  take(line: string, request: LoggedRequest): boolean {
+    // A server writes other messages into the same log.
+    if (!line.includes(this.#mark) && line.endsWith('}')) return false;
+    const object = jsonLine(line);
+    for (const { field, places } of this.#fields) {
+      const value = valueAt(object, places);
+      if (value === undefined) {
+        if (request.timeMs < 0) throw new BadField(field.name, undefined, field.accepted);
+        continue;
+      }
+      const text = typeof value === 'string' ? value : textOf(value);
+      if (!field.take(request, text, 0, text.length)) throw new BadField(field.name, text, field.accepted);
+    }
+    return true;
+  }
+}
+
+/** `a.b c` is b in a, or c. */
+function placesOf(text: string): readonly (readonly string[])[] {
+  return text.split(' ').map((place) => place.split('.'));
+}
+
+function valueAt(object: Readonly<Record<string, unknown>>, places: readonly (readonly string[])[]): unknown {
+  for (const place of places) {
+    let value: unknown = object;
+    for (const name of place) value = isObject(value) ? value[name] : undefined;
+    if (value !== undefined && value !== null) return value;
+  }
+  return undefined;
+}
+
+/** A number as it is written, parameters as a query has them. */
+function textOf(value: unknown): string {
+  if (!isObject(value)) return String(value);
+  return Object.entries(value)
+    .map(([name, each]) => `${name}=${encodeURIComponent(String(each))}`)
+    .join('&');
+}

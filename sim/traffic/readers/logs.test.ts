@@ -1,0 +1,352 @@
+import { describe, expect, it } from 'vitest';
+import type { TraceRecord } from './format.ts';
+import { formatOf } from './registry.ts';
+
+/** Records and notes of a file with these lines. */
+function read(...lines: readonly string[]) {
+  const format = formatOf(lines);
+  const parser = format?.parser();
+  const records = lines.flatMap((line) => parser?.parse(line) ?? []);
+  return { name: format?.name, records: [...records, ...(parser?.rest?.() ?? [])], notes: parser?.notes?.() ?? [] };
+}
+
+const day = (time: string) => Date.parse(`2024-05-13T${time}Z`);
+
+/** A GET of 2,000 bytes as each server logs it. The key, the time and the bytes are what differs by its habits. */
+const get = { op: 'get', missing: false, client: '192.0.2.7', key: '/pics/a b.png', sizeBytes: 2000 } as const;
+const stamp = '[13/May/2024:08:15:00 +0200]';
+const clf = `192.0.2.7 - - ${stamp} "GET /pics/a%20b.png HTTP/1.1" 200 2000`;
+const combined = `${clf} "-" "curl/8.5"`;
+const fields =
+  '#Fields: date time x-edge-location sc-bytes c-ip cs-method cs(Host) cs-uri-stem sc-status cs(Referer) cs(User-Agent) cs-uri-query time-taken sc-content-len sc-range-start sc-range-end';
+
+describe('a GET', () => {
+  it.each<[title: string, format: string, lines: readonly string[], differs: Partial<TraceRecord>]>([
+    ['common', 'common-log', [clf], {}],
+    ['combined', 'common-log', [combined], {}],
+    ['nginx, with its duration', 'common-log', [`${combined} 0.120`], { tookMs: 120 }],
+    ['nginx, with that of the server behind it', 'common-log', [`${combined} 0.119 0.120 .`], { tookMs: 120 }],
+    ['nginx, with names', 'common-log', [`${combined} rt=0.120 uct="0.001" urt="0.119"`], { tookMs: 120 }],
+    ['nginx behind a proxy', 'common-log', [`${combined} "198.51.100.9, 10.0.0.1"`], { client: '198.51.100.9' }],
+    [
+      'ingress-nginx',
+      'common-log',
+      [`${combined} 310 0.120 [default-store-80] [] 10.0.3.1:9000 2000 0.119 200 5ab3`],
+      { tookMs: 120 },
+    ],
+    ['Apache with %D', 'common-log', [`${combined} 120000`], { tookMs: 120 }],
+    ['Apache, combinedio', 'common-log', [`${combined} 310 2290`], {}],
+    ['Apache, vhost_combined', 'common-log', [`a.example:443 ${combined}`], {}],
+    ['Traefik, common', 'common-log', [`${combined} 42 "web@docker" "http://10.0.3.1:9000" 120ms`], { tookMs: 120 }],
+    ['Squid, combined', 'common-log', [`${combined.replace('/pics', 'http://a.example/pics')} TCP_HIT:HIER_NONE`], {}],
+    ['a user with a blank in the name', 'common-log', [combined.replace('- - [', '- Ann Lee [')], {}],
+    [
+      'S3',
+      's3-access',
+      [
+        `0f1e pics ${stamp} 192.0.2.7 - 3E57 REST.GET.OBJECT a%2520b.png "GET /pics/a%20b.png HTTP/1.1" 200 - 2000 2000 120 9 "-" "curl/8.5" - x=`,
+      ],
+      { key: 'pics/a b.png', tookMs: 120 },
+    ],
+    [
+      'AWS Application Load Balancer',
+      'alb',
+      [
+        'https 2024-05-13T06:15:00.250000Z app/front/0a1b 192.0.2.7:4111 10.0.3.1:9000 0.010 0.100 0.010 200 200 310 2000 "GET https://a.example:443/pics/a%20b.png HTTP/2.0" "curl/8.5" TLS_AES_128_GCM_SHA256 TLSv1.3',
+      ],
+      { timeMs: day('06:15:00.250'), tookMs: 120 },
+    ],
+    [
+      'AWS Classic Load Balancer',
+      'elb',
+      [
+        '2024-05-13T06:15:00.250000Z front 192.0.2.7:4111 10.0.3.1:80 0.010 0.100 0.010 200 200 0 2000 "GET http://a.example:80/pics/a%20b.png HTTP/1.1" "curl/8.5" - -',
+      ],
+      { timeMs: day('06:15:00.250'), tookMs: 120 },
+    ],
+    [
+      'Ceph',
+      'ceph-rgw',
+      [
+        '2024-05-13T08:15:00.371+0200 7f2a4c7f8700  1 ====== starting new request req=0x7f29b4116d0 =====',
+        '2024-05-13T08:15:00.371+0200 7f2a4c7f8700  1 beast: 0x7f29b4116d0: 192.0.2.7 - ann [13/May/2024:08:15:00.250 +0200] "GET /pics/a%20b.png HTTP/1.1" 200 2000 - "curl/8.5" - latency=0.120000000s',
+      ],
+      { timeMs: day('06:15:00.250'), tookMs: 120 },
+    ],
+    [
+      'HAProxy',
+      'haproxy',
+      [
+        '192.0.2.7:4111 [13/May/2024:06:15:00.250] web~ store/s1 1/0/2/100/120 200 2000 - - ---- 1/1/0/0/0 0/0 {a.example|curl/8.5 x} {} "GET /pics/a%20b.png HTTP/1.1"',
+      ],
+      { timeMs: day('06:15:00.250'), tookMs: 120 },
+    ],
+    [
+      'Envoy',
+      'envoy',
+      [
+        '[2024-05-13T06:15:00.250Z] "GET /pics/a%20b.png HTTP/1.1" 200 - 0 2000 120 119 "192.0.2.7" "curl/8.5" "0f1c" "a.example" "10.0.3.1:9000"',
+      ],
+      { timeMs: day('06:15:00.250'), tookMs: 120 },
+    ],
+    [
+      'Istio',
+      'envoy',
+      [
+        '[2024-05-13T06:15:00.250Z] "GET /pics/a%20b.png HTTP/1.1" 200 - via_upstream - "-" 0 2000 120 119 "192.0.2.7" "curl/8.5" "0f1c" "a.example" "10.0.3.1:9000" inbound|9000||',
+      ],
+      { timeMs: day('06:15:00.250'), tookMs: 120 },
+    ],
+    [
+      'Squid',
+      'squid',
+      [
+        '1715580900.250    120 192.0.2.7 TCP_MISS/200 2000 GET http://a.example/pics/a%20b.png - HIER_DIRECT/10.0.3.1 image/png',
+      ],
+      { timeMs: day('06:15:00.250'), tookMs: 120 },
+    ],
+    [
+      'CloudFront',
+      'w3c-extended',
+      [
+        '#Version: 1.0',
+        fields,
+        '2024-05-13\t06:15:00\tDUB56-P1\t2410\t192.0.2.7\tGET\td1.cloudfront.net\t/pics/a%20b.png\t200\t-\tcurl/8.5\t-\t0.120\t2000\t-\t-',
+      ],
+      { tookMs: 120 },
+    ],
+    [
+      'CloudFront, without its header',
+      'w3c-extended',
+      [
+        '2024-05-13\t06:15:00\tDUB56-P1\t2000\t192.0.2.7\tGET\td1.cloudfront.net\t/pics/a%20b.png\t200\t-\tcurl/8.5\t-\t-\tHit',
+      ],
+      {},
+    ],
+    [
+      'IIS',
+      'w3c-extended',
+      [
+        '#Fields: date time s-ip cs-method cs-uri-stem cs-uri-query s-port c-ip cs(User-Agent) sc-status sc-bytes time-taken',
+        '2024-05-13 06:15:00 10.0.0.1 GET /pics/a%20b.png - 443 192.0.2.7 curl/8.5 200 2000 120',
+      ],
+      { tookMs: 120 },
+    ],
+    [
+      'MinIO, audit',
+      'minio-audit',
+      [
+        '{"version":"1","deploymentid":"5b0c","time":"2024-05-13T06:15:00.250000001Z","api":{"name":"GetObject","bucket":"pics","object":"a b.png","status":"OK","statusCode":200,"rx":0,"tx":2000,"timeToResponse":"120000000ns"},"remotehost":"192.0.2.7"}',
+      ],
+      { timeMs: day('06:15:00.250') + 1e-6, key: 'pics/a b.png', tookMs: 120 },
+    ],
+    [
+      'MinIO, trace',
+      'minio-trace',
+      [
+        '{"status":"success","time":"2024-05-13T06:15:00.25Z","client":"","type":"storage","api":"storage.ReadXL","path":"/disk1 pics/a"}',
+        '{"status":"success","host":"h:9000","time":"2024-05-13T06:15:00.25Z","client":"192.0.2.7","callStats":{"rx":90,"tx":2000,"duration":120000000},"type":"s3","api":"s3.GetObject","path":"/pics/a b.png","query":"","statusCode":200}',
+      ],
+      { timeMs: day('06:15:00.250'), key: 'pics/a b.png', tookMs: 120 },
+    ],
+    [
+      'Traefik, JSON',
+      'traefik',
+      [
+        '{"ClientHost":"192.0.2.7","DownstreamContentSize":2000,"DownstreamStatus":200,"Duration":120000000,"RequestContentSize":0,"RequestHost":"a.example","RequestMethod":"GET","RequestPath":"/pics/a%20b.png","StartUTC":"2024-05-13T06:15:00.25Z"}',
+      ],
+      { timeMs: day('06:15:00.250'), tookMs: 120 },
+    ],
+    [
+      'Caddy',
+      'caddy',
+      [
+        '{"level":"info","ts":1715580899.1,"logger":"tls","msg":"cleaning storage unit"}',
+        '{"level":"info","ts":1715580900.25,"logger":"http.log.access.log0","msg":"handled request","request":{"remote_ip":"192.0.2.7","method":"GET","host":"a.example","uri":"/pics/a%20b.png"},"bytes_read":0,"duration":0.12,"size":2000,"status":200}',
+      ],
+      { timeMs: day('06:15:00.250'), tookMs: 120 },
+    ],
+  ])('in the log of %s', (_title, name, lines, differs) => {
+    const found = read(...lines);
+    expect(found).toMatchObject({ name, records: [{ ...get, timeMs: day('06:15:00'), ...differs }] });
+    expect(found.records).toHaveLength(1);
+    if (differs.tookMs === undefined) expect(found.records[0]).not.toHaveProperty('tookMs');
+  });
+});
+
+/** A common log of these requests, each as `METHOD URL status bytes`. */
+function common(...requests: readonly string[]): readonly string[] {
+  return requests.map((request, i) => {
+    const [, asked, answer] = /^(\S+ \S+) (.*)$/.exec(request) ?? [];
+    return `192.0.2.${i} - - ${stamp} "${asked} HTTP/1.1" ${answer}`;
+  });
+}
+
+/** The parts of the records that matter here: operation, key, size and least size. */
+function requests(lines: readonly string[]) {
+  return read(...lines).records.map(({ op, key, sizeBytes, leastBytes }) =>
+    [op, key, sizeBytes ?? (leastBytes === undefined ? undefined : `≥ ${leastBytes}`)].filter(
+      (each) => each !== undefined,
+    ),
+  );
+}
+
+describe('a request in a log', () => {
+  it('is for an object, whose key has no signature and is decoded once', () => {
+    const lines = common(
+      'GET /b/a%2520b?X-Amz-Signature=1&X-Amz-Date=2&x-id=GetObject 200 5',
+      'GET /b/a%2520b?GoogleAccessId=x&Expires=1&Signature=y 200 5',
+      'GET /b/a%2520b?sv=2022&sr=b&sig=1&se=2024 200 5',
+      'GET /b/a%2520b?Policy=x&Signature=y&Key-Pair-Id=z 200 5',
+      'GET /page?se=3&comp=x&policy=7 200 5',
+      'GET /100%/%FF 200 5',
+    );
+    const key = '/b/a%20b';
+    expect(requests(lines).map(([, name]) => name)).toEqual([
+      ...[key, key, key, key],
+      '/page?se=3&comp=x&policy=7',
+      '/100%/%FF',
+    ]);
+  });
+
+  it('is a list if it is for names', () => {
+    const lines = common(
+      'GET /b?list-type=2&prefix=a%2F 200 5',
+      'GET /b/?prefix=a 200 5',
+      'GET /b/?uploads 200 5',
+      'GET /search/all?prefix=a 200 5',
+      'GET /b?comp=list&restype=container 200 5',
+    );
+    expect(requests(lines)).toEqual([
+      ['list', '/b/a/'],
+      ['list', '/b/a'],
+      ['list', '/b/'],
+      ['get', '/search/all?prefix=a', 5],
+      ['list', '/b/'],
+    ]);
+  });
+
+  it('is skipped if it is for properties of an object', () => {
+    expect(
+      requests(common('PUT /b/a?tagging 200 0', 'GET /b?policy 200 9', 'OPTIONS /b/a 200 0', 'GET /b/a 200 1')),
+    ).toEqual([['get', '/b/a', 1]]);
+  });
+
+  it('is a part of an upload, which is one put of all its bytes when it is complete', () => {
+    const part = (method: string, query: string, received: number) =>
+      `[2024-05-13T06:15:00.250Z] "${method} /b/a?${query} HTTP/1.1" 200 - ${received} 0 9 8 "192.0.2.7" "-" "-" "h" "-"`;
+    const parts = [
+      part('POST', 'uploads', 0),
+      part('PUT', 'partNumber=1&uploadId=x', 500),
+      part('PUT', 'partNumber=2&uploadId=x', 70),
+      part('PUT', 'partNumber=2&uploadId=x', 80),
+      part('PUT', 'partNumber=1&uploadId=y', 900),
+    ];
+    expect(requests([...parts, part('POST', 'uploadId=x', 90), part('DELETE', 'uploadId=y', 0)])).toEqual([
+      ['put', '/b/a', 580],
+    ]);
+    // The log ends before.
+    expect(requests(parts)).toEqual([
+      ['put', '/b/a', '≥ 580'],
+      ['put', '/b/a', '≥ 900'],
+    ]);
+  });
+
+  it('has the least size of an object in a range, and none in an answer without a body', () => {
+    expect(
+      requests(common('GET /a 206 700', 'GET /a 200 -', 'GET /a 304 -', 'GET /a 404 153', 'PUT /a 200 0')),
+    ).toEqual([
+      ['get', '/a', '≥ 700'],
+      ['get', '/a', 0],
+      ['head', '/a'],
+      ['get', '/a'],
+      ['put', '/a'],
+    ]);
+  });
+
+  it('has its site in the key if the log has several', () => {
+    const [a = '', b = ''] = common('GET /x 200 1', 'GET /x 200 1');
+    const keys = (...lines: readonly string[]) => requests(lines).map(([, key]) => key);
+    expect(keys(`a.example:443 ${a}`, `b.example:443 ${b}`)).toEqual(['a.example/x', 'b.example/x']);
+    expect(keys(`a.example:443 ${a}`, `A.example:80 ${b}`)).toEqual(['/x', '/x']);
+  });
+});
+
+describe('a log', () => {
+  const journal = (text: string) =>
+    JSON.stringify({ log: `${text}\n`, stream: 'stdout', time: '2024-05-13T06:15:01Z' });
+  it.each<[string, (line: string) => string]>([
+    ['syslog', (line) => `May 13 08:15:01 edge-1 nginx[7]: ${line}`],
+    ['syslog with ISO times', (line) => `2024-05-13T08:15:01.123+02:00 edge-1 nginx: ${line}`],
+    ['RFC 5424', (line) => `<190>1 2024-05-13T06:15:01Z edge-1 nginx 7 - - ${line}`],
+    ["Docker's json-file", journal],
+    ['docker logs --timestamps', (line) => `2024-05-13T06:15:01.123456789Z ${line}`],
+    ['docker compose logs', (line) => `web-1  | ${line}`],
+    ['Kubernetes', (line) => `2024-05-13T06:15:01.123456789Z stdout F ${line}`],
+  ])('may come out of %s, with other messages of its server', (_title, wrap) => {
+    const lines = ['start worker process 30', combined, `${combined} 0.120`, 'exiting'].map(wrap);
+    const record = { ...get, timeMs: day('06:15:00') };
+    expect(read(...lines)).toMatchObject({ name: 'common-log', records: [record, { ...record, tookMs: 120 }] });
+    const parser = formatOf(lines)?.parser();
+    expect(() => parser?.parse(wrap(combined.replace(' 200 ', ' 2x0 ')))).toThrow('field status: found "2x0"');
+  });
+
+  it('notes which number is taken for a duration, and which fields are not read', () => {
+    expect(read(`${combined} 120000`)).toMatchObject({
+      records: [{ tookMs: 120 }],
+      notes: [expect.stringMatching(/µs.*%D/)],
+    });
+    // Seconds, as %T has them: most are 0.
+    expect(read(`${combined} 0`, `${combined} 1`).records[1]).not.toHaveProperty('tookMs');
+    expect(read(`${combined} "abc"`).notes).toEqual([expect.stringContaining('"abc"')]);
+    expect(read(combined, `${combined} "-"`).notes).toEqual([]);
+    expect(() =>
+      formatOf([combined])
+        ?.parser()
+        .parse(combined + combined),
+    ).toThrow('accepted: one request a line');
+  });
+
+  it.each([
+    [
+      's3-access',
+      `0f1e pics ${stamp} 192.0.2.7 - 3E57 REST.GET.OBJECT a "GET /a HTTP/1.1" 200 - 5 x5 1 1`,
+      'field object size: found "x5"',
+    ],
+    ['haproxy', '192.0.2.7:4111 [13/May/2024:06:15:00.250] web~ store/s1 1/0/2/100/120 200', 'field bytes: missing'],
+    ['w3c-extended', '2024-05-13\t06:15:61\tDUB56-P1', 'field time: found "06:15:61"; accepted: 09:26:53'],
+    ['minio-audit', '{"deploymentid":"5b0c","api":{}}', 'field time: missing'],
+    ['traefik', '{"DownstreamStatus":200,', 'accepted: a JSON object'],
+  ])('of %s is refused by field', (name, line, complaint) => {
+    expect(() => formatOf([], name)?.parser().parse(line)).toThrow(complaint);
+  });
+});
+
+describe("a log in a server's custom format", () => {
+  const asked = (format: string, line: string) => {
+    const parser = formatOf([line], format)?.parser();
+    return parser?.parse(line);
+  };
+
+  it.each([
+    [
+      'nginx',
+      '$remote_addr|$msec|"$request_method $request_uri"|$status|$body_bytes_sent|$request_time|$upstream_addr',
+      '192.0.2.7|1715580900.250|"GET /pics/a%20b.png"|200|2000|0.120|10.0.3.1:9000',
+    ],
+    [
+      'Apache',
+      '%h %{us}T \\"%r\\" %>s %b %t',
+      `192.0.2.7 120000 "GET /pics/a%20b.png HTTP/1.1" 200 2000 ${stamp.replace(':00 ', ':00.250 ')}`,
+    ],
+  ])('is read by the configuration of %s', (_server, format, line) => {
+    expect(asked(format, line)).toEqual([{ ...get, timeMs: day('06:15:00.250'), tookMs: 120 }]);
+  });
+
+  it('must have a time and a request, and be so', () => {
+    expect(() => asked('$remote_addr $status', '192.0.2.7 200')).toThrow(
+      'accepted: a log format with a time and a request',
+    );
+    expect(() => asked('%h %t "%r"', combined)).toThrow('field line: found');
+  });
+});

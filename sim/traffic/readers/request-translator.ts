@@ -1,0 +1,180 @@
+import type { RecordedOperation } from '../request.ts';
+import type { TraceRecord } from './format.ts';
+import type { LoggedRequest } from './logged-request.ts';
+import { decoded, NO_QUERY, type Query, readQuery } from './url.ts';
+
+/** What a request does: an operation on an object, a step of an upload in parts, or neither. */
+type Action = RecordedOperation | 'part' | 'complete' | 'abort' | 'none';
+
+type Writable<T> = { -readonly [Field in keyof T]: T[Field] };
+
+/** An object that is being uploaded in parts. */
+interface Upload {
+  readonly key: string;
+  readonly client: string;
+  /** Bytes of each part; -1 if not recorded. */
+  readonly parts: Map<string, number>;
+  lastMs: number;
+}
+
+const METHODS: ReadonlyMap<string, RecordedOperation> = new Map([
+  ['GET', 'get'],
+  ['HEAD', 'head'],
+  ['PUT', 'put'],
+  ['POST', 'put'],
+  ['DELETE', 'delete'],
+  ['LIST', 'list'],
+]);
+
+/** Names of requests for objects in the logs of object stores. Other calls, such as those for access rights, are skipped. */
+const CALLS: ReadonlyMap<string, Action> = new Map([
+  ...calls('get', 'GetObject REST.GET.OBJECT WEBSITE.GET.OBJECT REST.COPY.OBJECT_GET REST.COPY.PART_GET'),
+  ...calls('head', 'HeadObject REST.HEAD.OBJECT WEBSITE.HEAD.OBJECT'),
+  ...calls('put', 'PutObject PostPolicyBucket CopyObject REST.PUT.OBJECT REST.POST.OBJECT REST.COPY.OBJECT'),
+  ...calls('delete', 'DeleteObject REST.DELETE.OBJECT BATCH.DELETE.OBJECT'),
+  ...calls('list', 'ListObjectsV1 ListObjectsV2 ListObjectVersions ListMultipartUploads'),
+  ...calls('list', 'REST.GET.BUCKET REST.GET.BUCKETVERSIONS REST.GET.UPLOADS'),
+  ...calls('part', 'PutObjectPart CopyObjectPart REST.PUT.PART REST.COPY.PART'),
+  ...calls('complete', 'CompleteMultipartUpload REST.POST.UPLOAD'),
+  ...calls('abort', 'AbortMultipartUpload REST.DELETE.UPLOAD'),
+]);
+
+function calls(action: Action, names: string): [string, Action][] {
+  return names.split(' ').map((name) => [name, action]);
+}
+
+/**
+ * Translates the HTTP requests of access logs to operations on objects.
+ *
+ * GET, HEAD, PUT or POST, and DELETE are get, head, put and delete. A GET answered 304 is a head, since no body was sent; 404 and 410 mean that
+ * there is no such object. A multipart upload is one put, when it completes. A request for names is a list, whose key is their prefix. Other methods, and requests for
+ * properties of an object or a bucket, such as access rights, are skipped.
+ */
+export class RequestTranslator {
+  /** True if all keys begin with their site. Otherwise only those of further sites do: in a log of one site the name is redundant. */
+  readonly #hasSites: boolean;
+  #firstSite = '';
+  readonly #uploads = new Map<string, Upload>();
+
+  constructor(hasSites: boolean) {
+    this.#hasSites = hasSites;
+  }
+
+  recordsOf(request: LoggedRequest): readonly TraceRecord[] {
+    const mark = request.target.indexOf('?');
+    const path = mark < 0 ? request.target : request.target.slice(0, mark);
+    const asked = mark < 0 ? request.query : request.target.slice(mark + 1);
+    const query = asked === '' ? NO_QUERY : readQuery(asked, isOfBucket(request, path));
+    const action = actionOf(request, query);
+    if (action === 'none') return [];
+    const key =
+      request.bucket === '' && request.object === ''
+        ? this.#urlKey(request, path, query, action)
+        : storedKey(request, query, action);
+    if (action === 'part' || action === 'complete' || action === 'abort')
+      return request.status >= 400 ? [] : this.#upload(request, key, query, action);
+    const op = action === 'get' && request.status === 304 ? 'head' : action;
+    const record: Writable<TraceRecord> = {
+      timeMs: request.timeMs,
+      op,
+      key,
+      // The key of a list is a prefix, not an object.
+      missing: request.status === 404 || request.status === 410 || op === 'list',
+    };
+    if (request.client !== '') record.client = request.client;
+    if (request.tookMs >= 0) record.tookMs = request.tookMs;
+    addSize(record, request, query.purpose === 'part');
+    return [record];
+  }
+
+  /** Uploads whose completion is not in the log. */
+  rest(): readonly TraceRecord[] {
+    return Array.from(this.#uploads.values(), (upload) => putOf(upload, upload.lastMs, false));
+  }
+
+  #urlKey({ host }: LoggedRequest, path: string, query: Query, action: Action): string {
+    const key = `${this.#site(host)}${decoded(path)}`;
+    if (action !== 'list') return key + query.name;
+    return `${key}${key.endsWith('/') ? '' : '/'}${query.prefix}`;
+  }
+
+  #site(host: string): string {
+    if (host === '' || host === '-') return '';
+    const name = siteOf(host);
+    if (this.#hasSites) return name;
+    this.#firstSite ||= name;
+    return name === this.#firstSite ? '' : name;
+  }
+
+  #upload(
+    { timeMs, client, receivedBytes, objectBytes }: LoggedRequest,
+    key: string,
+    { uploadId, part }: Query,
+    action: 'part' | 'complete' | 'abort',
+  ): readonly TraceRecord[] {
+    const id = `${uploadId} ${key}`;
+    const upload = this.#uploads.get(id) ?? { key, client, parts: new Map(), lastMs: timeMs };
+    if (action === 'part') {
+      upload.parts.set(part, receivedBytes);
+      upload.lastMs = timeMs;
+      this.#uploads.set(id, upload);
+      return [];
+    }
+    this.#uploads.delete(id);
+    if (action === 'abort') return [];
+    const put = putOf(upload, timeMs, true);
+    return [objectBytes > 0 ? { ...put, sizeBytes: objectBytes } : put];
+  }
+}
+
+function actionOf({ method, call, bucket, object }: LoggedRequest, { purpose }: Query): Action {
+  if (call !== '') return CALLS.get(call) ?? 'none';
+  const op = METHODS.get(method);
+  if (op === undefined || purpose === 'detail') return 'none';
+  if (purpose === 'listing' || purpose === 'start' || (bucket !== '' && object === ''))
+    return op === 'get' ? 'list' : 'none';
+  if (purpose === 'part') return op === 'put' ? 'part' : op;
+  if (purpose === 'upload') return op === 'put' ? 'complete' : op === 'delete' ? 'abort' : 'none';
+  return op;
+}
+
+/** The name of a site, without its port. */
+export function siteOf(host: string): string {
+  return host.replace(/:\d+$/, '').toLowerCase();
+}
+
+function isOfBucket({ bucket, object }: LoggedRequest, path: string): boolean {
+  if (bucket !== '') return object === '';
+  const slash = path.indexOf('/', 1);
+  return slash < 0 || slash === path.length - 1;
+}
+
+function storedKey({ bucket, object }: LoggedRequest, { prefix }: Query, action: Action): string {
+  const name = action === 'list' && prefix !== '' ? prefix : object;
+  return bucket === '' ? name : `${bucket}/${name}`;
+}
+
+function addSize(record: Writable<TraceRecord>, request: LoggedRequest, isPart: boolean): void {
+  const { op } = record;
+  const { status, objectBytes, sentBytes, receivedBytes } = request;
+  if (objectBytes > 0 || (objectBytes === 0 && (op === 'get' || op === 'put'))) record.sizeBytes = objectBytes;
+  else if (op === 'put' && receivedBytes >= 0 && status < 400) record.sizeBytes = receivedBytes;
+  else if (op === 'get' && sentBytes >= 0 && (status === 200 || status === 206 || status === -1)) {
+    if (status !== 206 && !isPart && !request.isCut) record.sizeBytes = sentBytes;
+    else record.leastBytes = request.firstByte + sentBytes;
+  }
+}
+
+function putOf({ key, client, parts }: Upload, timeMs: number, isComplete: boolean): TraceRecord {
+  const sizes = [...parts.values()];
+  const bytes = sizes.reduce((sum, size) => sum + Math.max(size, 0), 0);
+  const isKnown = isComplete && sizes.length > 0 && sizes.every((size) => size >= 0);
+  return {
+    timeMs,
+    op: 'put',
+    key,
+    missing: false,
+    ...(client === '' ? {} : { client }),
+    ...(isKnown ? { sizeBytes: bytes } : bytes > 0 ? { leastBytes: bytes } : {}),
+  };
+}

@@ -1,0 +1,109 @@
+import { accessLog, bestReader, type LineReader, WITH_CACHE } from './access-log.ts';
+import { type Field, fieldsOf } from './fields.ts';
+import type { TraceFormat } from './format.ts';
+import type { LoggedRequest } from './logged-request.ts';
+import { Tokens } from './tokens.ts';
+
+/** A log with fields that are separated by blanks. */
+interface SpacedLog {
+  readonly name: string;
+  readonly title: string;
+  /** 1,000 if it holds whole seconds. */
+  readonly gridMs: number;
+  readonly durations?: string;
+  /** Text that precedes the fields, after the time that the server's general log puts first. */
+  readonly behind?: string;
+  /** Its fields, by their names in `fields.ts`, for each of its versions and usual configurations. A dash is a field that is not used, like those after the last one. */
+  readonly orders: readonly string[];
+}
+
+/** Durations of load balancers, which log how long they waited for the header of the answer. */
+const UNTIL_ANSWERED = 'from the request to the beginning of the answer';
+
+const LOGS: readonly SpacedLog[] = [
+  {
+    // https://docs.aws.amazon.com/AmazonS3/latest/userguide/LogFormat.html
+    name: 's3-access',
+    title: 'Amazon S3 server access log',
+    gridMs: 1000,
+    orders: ['- bucket time client - - call s3Key request status - sent size milliseconds'],
+  },
+  {
+    // https://docs.aws.amazon.com/elasticloadbalancing/latest/application/load-balancer-access-logs.html
+    name: 'alb',
+    title: 'AWS Application Load Balancer',
+    gridMs: 0,
+    durations: UNTIL_ANSWERED,
+    orders: ['- isoTime - clientPort - seconds seconds seconds status - received sent request'],
+  },
+  {
+    // https://docs.aws.amazon.com/elasticloadbalancing/latest/classic/access-log-collection.html
+    name: 'elb',
+    title: 'AWS Classic Load Balancer',
+    gridMs: 0,
+    durations: UNTIL_ANSWERED,
+    orders: ['isoTime - clientPort - seconds seconds seconds status - received sent request'],
+  },
+  {
+    // rgw_asio_frontend.cc of Ceph: it counts the bytes of request and answer together.
+    name: 'ceph-rgw',
+    title: 'Ceph Object Gateway (beast)',
+    gridMs: 0,
+    behind: 'beast: ',
+    orders: [
+      '- client - - time request status transferred - - range longest',
+      '- client - - time request status transferred',
+    ],
+  },
+  {
+    // https://docs.haproxy.org/2.8/configuration.html#8.2.3
+    name: 'haproxy',
+    title: 'HAProxy (option httplog)',
+    gridMs: 0,
+    orders: ['clientPort time - - timers status sent - - termination - - request'],
+  },
+  {
+    // https://www.envoyproxy.io/docs/envoy/latest/configuration/observability/access_log/usage; the second is Istio's.
+    name: 'envoy',
+    title: 'Envoy',
+    gridMs: 0,
+    orders: [
+      'isoTime request status flags received sent milliseconds - forwarded - - host',
+      'isoTime request status flags - - - received sent milliseconds - forwarded - - host',
+    ],
+  },
+  {
+    // https://www.squid-cache.org/Doc/config/logformat
+    name: 'squid',
+    title: 'Squid',
+    gridMs: 0,
+    durations: WITH_CACHE,
+    orders: ['epochTime milliseconds client resultStatus sent method url'],
+  },
+];
+
+export const spacedLogs: readonly TraceFormat[] = LOGS.map(({ orders, behind = '', ...about }) => {
+  const readers = orders.map((order) => () => new SpacedLineReader(fieldsOf(order), behind));
+  return accessLog({ ...about, reader: (first) => bestReader(readers, first) });
+});
+
+class SpacedLineReader implements LineReader {
+  readonly #fields: readonly (Field | undefined)[];
+  readonly #behind: string;
+  readonly #tokens = new Tokens();
+
+  constructor(fields: readonly (Field | undefined)[], behind: string) {
+    this.#fields = fields;
+    this.#behind = behind;
+  }
+
+  take(line: string, request: LoggedRequest): boolean {
+    const behind = this.#behind === '' ? 0 : line.indexOf(this.#behind);
+    // The server's own log holds more than requests.
+    if (behind < 0) return false;
+    const tokens = this.#tokens;
+    tokens.split(line, behind + this.#behind.length, this.#fields.length);
+    tokens.take(this.#fields, request);
+    return true;
+  }
+}
