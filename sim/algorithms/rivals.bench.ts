@@ -1,3 +1,4 @@
+import { median } from 'simple-statistics';
 import { type Contestant, contests, type Finder } from '../store/testdata/finders.ts';
 import type { PickRequest } from './balancers/balancer.ts';
 import { hashKey } from './hashes/hash.ts';
@@ -183,8 +184,4 @@ class Keys {
 function requestOf(i: number): PickRequest {
   const key = Buffer.from(`photos/2024/${i * 7919}.jpg`).toString('latin1');
   return { key, keyHash: hashKey(key) };
-}
-
-function median(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[values.length >> 1] ?? Number.NaN;
 }

@@ -69,7 +69,7 @@ describe('a log in place of the traffic', () => {
     expect(replay?.times).toBeGreaterThan(5);
     expect(warnings.map(({ message }) => message)).toEqual([
       expect.stringMatching(
-        /^the played part has few requests \(50\) and is played \d+ times over: .*; a longer log tells more$/,
+        /^the played part has few requests \(50\) and is played \d+ times over: .*; use a longer log$/,
       ),
     ]);
   });

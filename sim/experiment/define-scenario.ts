@@ -8,11 +8,10 @@ type ImportingScenario = Omit<ScenarioInput, 'cluster'> & {
   cluster: Omit<ClusterInput, 'zones' | 'data'> & { import: ImportInput; data?: Omit<ClusterInput['data'], 'count'> };
 };
 
-/** What {@link defineScenario} takes and returns. */
 export type ScenarioDefinition = ScenarioInput | ImportingScenario;
 
 /**
- * Types a scenario where it is written. What it says is checked when it is loaded.
+ * Gives a scenario its types. The values are validated when it is loaded.
  *
  * @example
  * ```ts

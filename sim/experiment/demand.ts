@@ -8,22 +8,22 @@ import { type Machine, machineOf } from './cluster/machines.ts';
 import type { ClusterSpec, TrialScenario } from './scenario.ts';
 
 /**
- * Shares of their time for which data nodes should be busy. Below the least, requests hardly ever queue. Above the most, a node
- * that crashes or slows down takes the others down with it. `second` is the limit for a single second.
+ * Target utilisation of data nodes. Below `least`, requests rarely queue. Above `most`, one failed node overloads the others. `second`
+ * is the limit for a single second.
  */
 export const BUSY = { least: 0.2, aim: 0.4, most: 0.7, second: 0.9 };
 
-/** The most requests that are examined; more would hardly change the result. */
+/** Sample size; a larger one barely changes the result. */
 const MOST_REQUESTS = 50_000;
 const SECOND_MS = 1_000;
 
-/** What traffic asks of the data nodes at the least: spread in proportion to what each can do, with no retries and no repairs. */
+/** A lower bound of the load on data nodes: perfectly balanced, without retries or repairs. */
 export interface Demand {
-  /** Share of the time for which their CPUs or their disks are busy, whichever is more, over the whole run; above 1 it is too much. */
+  /** Mean utilisation of CPU or disk, whichever is higher. Above 1 is overload. */
   readonly mean: number;
-  /** The same of the busiest second. */
+  /** Utilisation in the busiest second. */
   readonly peak: number;
-  /** Share of their disks that is taken by what a recorded trace finds there; 0 of other traffic. */
+  /** Share of disk space that a recorded trace's initial objects take; 0 for other traffic. */
   readonly stored: number;
   readonly requestsPerS: number;
   /** Requests of each operation after warm-up. */
@@ -37,7 +37,7 @@ interface Asked {
   putBytes: number;
 }
 
-/** Counts the work in the beginning of the traffic, without a cluster. */
+/** Estimates the demand from the first requests, without running a cluster. */
 export function demandOf({ cluster, warmup }: TrialScenario, plan: TrafficPlan, mostRequests = MOST_REQUESTS): Demand {
   const kernel = new Kernel('lint');
   const seenShare = Math.min(1, mostRequests / plan.expectedRequests);
@@ -61,7 +61,7 @@ export function demandOf({ cluster, warmup }: TrialScenario, plan: TrafficPlan, 
   const busy = (asked: Asked, ms: number) => busyShare(asked, ms, nodes, cluster.replication);
   const mean = busy(all, seenMs);
   return {
-    // Who waits for answers never asks for too much.
+    // A closed loop cannot overload the cluster.
     mean: plan.isClosed ? Math.min(mean, 1) : mean,
     stored: plan.replay === undefined ? 0 : storedShare(plan.keySpace, nodes, cluster.replication),
     peak: Math.max(0, ...[...seconds.values()].map((asked) => busy(asked, Math.min(SECOND_MS, seenMs)))),
@@ -71,14 +71,14 @@ export function demandOf({ cluster, warmup }: TrialScenario, plan: TrafficPlan, 
 }
 
 /** Gets per second of objects of this size that keep all data nodes busy, if they are spread evenly. */
-export function bearableGetsPerS(cluster: ClusterSpec, meanBytes: number): number {
+export function maxGetsPerS(cluster: ClusterSpec, meanBytes: number): number {
   const one: Asked = { gets: 1, getBytes: meanBytes, puts: 0, putBytes: 0 };
   return 1 / busyShare(one, SECOND_MS, dataNodes(cluster), cluster.replication);
 }
 
 /**
- * The largest object that a data node can read out in time while it has others to serve: in a tenth of the time that a gateway waits
- * for it. Stores that hold larger ones keep them in parts of about this size.
+ * The largest object that a data node reads in a tenth of the gateway's timeout. Real stores split larger objects into parts of about
+ * this size.
  */
 export function deliverableBytes(cluster: ClusterSpec): number {
   const waits = gatewayConfigSchema.shape.attemptTimeoutMs.safeParse(cluster.settings.gateway['attemptTimeoutMs']);

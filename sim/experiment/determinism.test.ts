@@ -7,10 +7,9 @@ import { loadScenario, resolveVariant } from './load.ts';
 import { unwatchedFingerprint } from './observation/determinism-check.ts';
 import { playTrial, runTrial, trafficOf } from './trial.ts';
 
-/** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 120_000;
 
-/** Something of everything that draws: faults at random targets, lost packets, retries, repairs, a node that joins. */
+/** Uses every source of randomness: random fault targets, packet loss, retries, repairs and a join. */
 const busy = variantOf(
   smallScenario({
     cluster: { ...smallScenario().cluster, data: { count: 6, standby: 1 } },
@@ -25,7 +24,7 @@ const busy = variantOf(
 );
 
 describe('a trial', { timeout: TIMEOUT_MS }, () => {
-  it('draws the same at each run, draw for draw', async () => {
+  it('makes the same random draws in each run', async () => {
     const trial = trialOf(busy, 1);
     const plan = await trafficOf(trial.root, trial.variant, trial.seed);
     const draws = expectSameDraws((log) => {
@@ -38,13 +37,13 @@ describe('a trial', { timeout: TIMEOUT_MS }, () => {
     expect(draws).toBeGreaterThan(10_000);
   });
 
-  it('leaves the same bytes for the same seed, and takes another course for another', async () => {
+  it('gives the same bytes for the same seed, and other events for another', async () => {
     const [first, again, other] = await Promise.all([1, 1, 2].map((seed) => runTrial(trialOf(busy, seed))));
     expect(JSON.stringify(again)).toBe(JSON.stringify(first));
     expect(other?.fingerprint).not.toBe(first?.fingerprint);
   });
 
-  it('takes the same course whether or not anybody looks on', async () => {
+  it('has the same events with and without observers', async () => {
     const trial = trialOf(busy, 1);
     const watched = { originMs: 0, fingerprint: '' };
     let heard = 0;
@@ -65,7 +64,7 @@ describe('a trial', { timeout: TIMEOUT_MS }, () => {
 
 describe('the gate suite', () => {
   it(
-    'takes the course that it has always taken (vitest -u where that was meant to change)',
+    'keeps its golden fingerprints (vitest -u after an intended change)',
     async () => {
       const folder = 'scenarios/gate';
       const lines: string[] = [];

@@ -1,4 +1,4 @@
-import { medianSorted } from 'simple-statistics';
+import { median } from 'simple-statistics';
 import { now } from 'tinybench';
 import type { NodeId, TraceEvent } from '../host.ts';
 import { Kernel } from '../simulator/kernel/kernel.ts';
@@ -17,7 +17,7 @@ export interface FullStackCluster {
   readonly clients: number;
   readonly partitions: number;
   readonly keys: number;
-  /** Of the Zipf law by which keys are popular: so that no node is asked for more than it can do. */
+  /** Zipf exponent of key popularity, low enough that no node is overloaded. */
   readonly exponent: number;
   /** Requests per second of virtual time: at most half of what the disks can do. */
   readonly rate: number;
@@ -58,8 +58,8 @@ export const HUGE: FullStackCluster = {
 };
 
 /**
- * Logs, their snapshots and what waits to be collected make memory rise and fall in cycles of hundreds of thousands of
- * requests. With these limits a cycle takes a few thousand, so that what would grow without limit shows.
+ * Logs, snapshots and uncollected garbage make memory cycle over hundreds of thousands of requests. These limits shorten a cycle to a
+ * few thousand, so that a leak shows.
  */
 const SHORT_CYCLES: Scenario['cluster']['settings'] = {
   client: {},
@@ -68,17 +68,15 @@ const SHORT_CYCLES: Scenario['cluster']['settings'] = {
   metadata: { snapshotBytes: 256 * 1024, tokenRevisions: 1_024, garbageGraceMs: 5_000 },
 };
 
-/** One run: requests through client, gateway, metadata and data node, and back. */
 export interface FullStackRun {
   readonly requests: number;
   /** Kernel events. */
   readonly events: number;
-  /** Of the traffic alone: start-up, filling and read-back are left out. */
+  /** Covers only the traffic, without start-up, filling and read-back. */
   readonly wallMs: number;
   readonly cpuMs: number;
 }
 
-/** A benchmark ready to be run. */
 export class FullStack {
   readonly #variant: ResolvedVariant;
   readonly #plan: TrafficPlan;
@@ -144,7 +142,7 @@ export class FullStack {
   }
 }
 
-/** What recorder and checks cost, and what is left without them. Interleaved, so that a slow spell of the machine hits both. */
+/** Throughput with and without recorder and checks. Runs are interleaved, so that noise affects both. */
 export interface FullStackFigures {
   readonly cluster: FullStackCluster;
   readonly eventsPerRequest: number;
@@ -153,7 +151,7 @@ export interface FullStackFigures {
   readonly median: number;
   /** Without recorder and checks, median. */
   readonly bareMedian: number;
-  /** Median over the rounds of processor time observed over processor time bare, less 1. */
+  /** Overhead of the observers in processor time, median of the rounds. */
   readonly observers: number;
 }
 
@@ -201,7 +199,6 @@ export async function writes(keys: number, rounds: number): Promise<WriteFigures
   return { microsecondsPerPut: median(runs.map(({ cpuMs, requests }) => (1_000 * cpuMs) / requests)), fillSeconds };
 }
 
-/** What stays in memory after a number of requests. */
 export interface MemoryFigure {
   readonly requests: number;
   /** Processor time since the trial began, without the forced garbage collections. */
@@ -228,7 +225,7 @@ export async function memory(
   stack.observed((ended) => {
     if (!marks.includes(ended)) return;
     const seconds = cpuSeconds() - start;
-    // The second one frees what the first one has only found.
+    // The second collection frees what the first has only marked.
     collect();
     collect();
     const { heapUsed, external } = process.memoryUsage();
@@ -299,8 +296,4 @@ function variantOf(
 function cpuSeconds(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6;
-}
-
-function median(values: readonly number[]): number {
-  return medianSorted([...values].sort((a, b) => a - b));
 }

@@ -5,26 +5,28 @@ const direction = {
   better: z
     .enum(['lower', 'higher'], { error: 'accepted: lower or higher' })
     .optional()
-    .describe('which way is better, where that is not what the figure says'),
+    .describe('overrides the direction in which the figure is better'),
 };
 
 const allowance = {
   worsePercent: notNegative.describe(
     'how much worse than the baseline the mean over seeds may be, in % of the baseline',
   ),
-  worseAbsolute: notNegative.default(0).describe("… or in the figure's unit; the larger of the two counts"),
+  worseAbsolute: notNegative
+    .default(0)
+    .describe("the same allowance in the figure's unit; the larger of the two counts"),
 };
 
 const kinds = [
   strict({ kind: z.literal('paired'), ...allowance, ...direction }).describe(
-    'regressed only if the difference, paired by seed, is surely more than allowed: for what any change of the course shakes',
+    'regressed only if the difference, paired by seed, significantly exceeds the allowance; for noisy figures',
   ),
   strict({ kind: z.literal('band'), ...allowance, ...direction }).describe(
     'regressed if the mean over exactly these seeds is worse by more than allowed',
   ),
-  strict({ kind: z.literal('exact'), ...direction }).describe('on each seed what it was'),
+  strict({ kind: z.literal('exact'), ...direction }).describe('must equal the baseline on each seed'),
   strict({ kind: z.literal('ratchet'), ...direction }).describe(
-    'on no seed worse than it was; what has become better and was accepted is never given up again',
+    'must be no worse than the baseline on any seed; accepted improvements become the new limit',
   ),
   strict({ kind: z.literal('budget'), max: z.number().optional(), min: z.number().optional(), ...direction })
     .refine(
@@ -35,10 +37,10 @@ const kinds = [
       path: ['min'],
       error: 'found more than max; accepted: at most that',
     })
-    .describe('within limits on each seed, whatever it was'),
+    .describe('must be within fixed limits on each seed'),
 ] as const;
 
-/** What `evenkeel gate` asks of one figure; `reports/gate` judges by it. */
+/** The gate's policy for one figure, applied by `reports/gate`. */
 export const gatePolicySchema = z.discriminatedUnion(
   'kind',
   kinds,

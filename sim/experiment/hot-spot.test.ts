@@ -6,7 +6,7 @@ import { runTrial } from './trial.ts';
 
 type Cluster = Partial<ScenarioInput['cluster']>;
 
-/** Few keys that are much asked for, on nine nodes; figures are of the last seconds, after the moves. */
+/** A few hot keys on nine nodes. Figures cover the last seconds, after the moves. */
 function run(cluster: Cluster): Promise<RunRecord> {
   const scenario = smallScenario({
     duration: '20s',
@@ -26,7 +26,7 @@ const peakToMean = ({ figures }: RunRecord) => figures['peakToMean']?.value ?? N
 const violated = ({ checks }: RunRecord) => checks.filter(({ verdict }) => verdict === 'violated');
 
 describe('a hot spot', { timeout: 60_000 }, () => {
-  it('is relieved by those who move what is hot, or copy it', async () => {
+  it('is relieved by rebalancers that move or copy hot data', async () => {
     const still = peakToMean(await run({}));
     expect(still).toBeGreaterThan(1.5);
     for (const rebalancer of ['heat-split', { name: 'hot-keys', options: { over: 'none' } }]) {

@@ -36,7 +36,7 @@ export async function importData(path: string): Promise<Exports> {
   return exported === undefined || holdsCode(exported) ? importModule(path) : exported;
 }
 
-/** The same for a caller that runs none of the module's functions, and so needs no source maps for their errors. */
+/** Like {@link importData}, for callers that run none of the module's functions and so need no source maps. */
 export async function importToList(path: string): Promise<Exports> {
   return (await evaluated(path).catch(() => undefined)) ?? importModule(path);
 }

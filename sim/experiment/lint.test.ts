@@ -10,7 +10,7 @@ import { scenarioNames } from './scenario-file/find.ts';
 
 const compared = { random: { balancer: 'random' }, choices: { balancer: 'power-of-two' } } as const;
 
-/** Paths and messages of what is said about a sound comparison of two balancers, changed so. */
+/** The warnings for a valid comparison of two balancers with these changes. */
 async function warningsOf(changes: Partial<ScenarioInput>): Promise<readonly string[]> {
   const raw = smallScenario({ variants: compared, ...changes });
   const loaded: LoadedScenario = { file: 'a test', scenario: scenarioSchema.parse(raw), raw, sets: [] };
@@ -38,7 +38,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 describe('the linter', () => {
-  it('says nothing of the scenarios of the project', async () => {
+  it('has no warning for the shipped scenarios', async () => {
     for (const name of [
       ...(await scenarioNames(ROOT)),
       ...['busy', 'steady', 'crash', 'join'].map((name) => `scenarios/gate/${name}.ts`),
@@ -48,7 +48,7 @@ describe('the linter', () => {
     }
   }, 60_000);
 
-  it('tells what was assumed of a recorded log', async () => {
+  it('reports assumptions about a recorded log', async () => {
     const trace = join(folder, 'log.csv');
     const lines = Array.from({ length: 900 }, (_, i) => `${i},k${i % 9},get,9`);
     writeFileSync(trace, `time,key,op,size\n${lines.join('\n')}`);
@@ -86,7 +86,7 @@ describe('the linter', () => {
     [
       'nodes for nothing',
       { cluster: { data: { count: 6, standby: 2 } } },
-      /^cluster\.data\.standby: nobody switches these nodes on; add add-nodes/,
+      /^cluster\.data\.standby: these nodes are never started; add add-nodes/,
     ],
     [
       'a latency below that of a disk',
@@ -107,7 +107,7 @@ describe('the linter', () => {
     [
       'variants that are equal',
       { variants: { plain: {}, same: { balancer: 'power-of-two' } } },
-      /^variants\.same: runs the very same as plain/,
+      /^variants\.same: is identical to plain/,
     ],
     [
       'seconds that are milliseconds',
@@ -122,7 +122,7 @@ describe('the linter', () => {
       },
       /^variants\.turns\.balancer: round-robin ignores weight/,
     ],
-    ['a single seed', { seeds: 1 }, /^seeds: with one seed no variant can be said to win/],
+    ['a single seed', { seeds: 1 }, /^seeds: one seed cannot show a significant difference/],
   ])('warns of %s, and of nothing else', async (_what, changes, warning) => {
     expect(await warningsOf(changes)).toEqual([expect.stringMatching(warning)]);
   });
@@ -153,7 +153,7 @@ describe('the linter', () => {
       { trace: 'large.trace', timeScale: 40, loops: 9 },
       /^traffic: the objects of the trace take \d+ % of the disks, with 3 copies of each; .*cluster\.data\.disk\.capacity/,
     ],
-  ])('warns of %s, with the setting that mends it', async (_what, traffic, warning) => {
+  ])('warns of %s, with the setting that fixes it', async (_what, traffic, warning) => {
     const spec = { trace: 'thin.trace', ...traffic };
     const found = await warningsOf({
       traffic: { ...spec, trace: join(folder, spec.trace) },
@@ -172,7 +172,7 @@ describe('the linter', () => {
       'much traffic for clients that remember',
       { ...traffic(3_000), cluster: { data: { count: 6 }, client: { cacheBytes: '1mb' } } },
     ],
-  ])('says nothing of %s', async (_what, changes) => {
+  ])('does not warn of %s', async (_what, changes) => {
     expect(await warningsOf(changes)).toEqual([]);
   });
 });

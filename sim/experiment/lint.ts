@@ -2,27 +2,27 @@ import type { Comparison } from '../record/schema.ts';
 import type { TrafficPlan } from '../traffic/plan.ts';
 import { demandOf } from './demand.ts';
 import { type LoadedScenario, resolveVariant } from './load.ts';
-import { assumed, fewRequests, idle, noReserve, overEarly, overfull, overload, slowedDown } from './load-rules.ts';
+import { assumed, fewRequests, idle, noReserve, overfull, overload, slowedDown, traceEndsEarly } from './load-rules.ts';
 import { tooFewSamples, unreachable } from './objective-rules.ts';
 import type { TrialScenario } from './scenario.ts';
-import { equalVariants, neverSwitchedOn, oneSeed, overAtOnce, struckInWarmup } from './script-rules.ts';
+import { equalVariants, faultInWarmup, oneSeed, subSecondDuration, unusedStandby } from './script-rules.ts';
 import { trafficOf } from './trial.ts';
 import { placed } from './user-error.ts';
 import type { LintedVariant, Rule, Warning } from './warning.ts';
 import { slowStartWithoutWeight } from './weight-rules.ts';
 
 const RULES: readonly Rule[] = [
-  overAtOnce,
+  subSecondDuration,
   idle,
   overload,
   noReserve,
   slowedDown,
   overfull,
-  overEarly,
+  traceEndsEarly,
   assumed,
   fewRequests,
-  struckInWarmup,
-  neverSwitchedOn,
+  faultInWarmup,
+  unusedStandby,
   unreachable,
   tooFewSamples,
   equalVariants,
@@ -30,17 +30,14 @@ const RULES: readonly Rule[] = [
   oneSeed,
 ];
 
-/** What can be said of a scenario before it runs. */
 export interface Outlook {
-  /** What about it is hardly meant. */
   readonly warnings: readonly Warning[];
-  /** Of the first variant. */
+  /** How the first variant replays its trace. */
   readonly replay?: Comparison['replay'];
 }
 
 /**
- * Looks for settings that can run and will hardly answer the scenario's question. It counts the traffic without running the
- * cluster.
+ * Looks for settings that are valid but unlikely to answer the scenario's question. It counts the traffic without running the cluster.
  *
  * @param names - The variants that are to run.
  * @param seeds - How many are to run.
@@ -57,7 +54,7 @@ export async function lint(
   for (const name of names) {
     const variant = resolveVariant(loaded, name);
     const { traffic, cluster, duration, warmup } = variant.scenario;
-    // Most variants ask the same of the same machines.
+    // Most variants share traffic and hardware, so the demand is cached.
     const asked = JSON.stringify([traffic, cluster.data, cluster.replication, duration, warmup]);
     const load =
       loads.get(asked) ??

@@ -1,16 +1,13 @@
 import { BUSY } from './demand.ts';
 import type { LintedVariant, Rule } from './warning.ts';
 
-/** Below this utilisation a request hardly ever queues, so a balancer can gain hardly anything. */
+/** Below this utilisation requests rarely queue, so balancers barely differ. */
 const IDLE = 0.02;
 
-/** With fewer requests than these, repeated again and again, a few objects decide the result. */
+/** A looped trace with fewer requests is dominated by a few objects. */
 const FEW_REQUESTS = 1_000;
 
-/**
- * A comparison of balancers in which no request waits. With faults, little traffic may be meant, so only recorded traffic is
- * judged then.
- */
+/** Warns if no request queues in a comparison of balancers. With faults, light synthetic traffic may be intended. */
 export const idle: Rule = ({ faults }, variants) => {
   const busiest = Math.max(...variants.map(({ demand }) => demand.peak));
   const isReplay = variants.every(({ replay }) => replay !== undefined);
@@ -23,7 +20,7 @@ export const idle: Rule = ({ faults }, variants) => {
   return [
     {
       path: 'traffic',
-      message: `data nodes are busy for ${percent(busiest)} of the busiest second: nobody waits, so no balancer can be told from another; half their time takes about ${Math.round(0.5 / busiest)} times as many requests${rateFor(variants, 0.5 / busiest)}`,
+      message: `data nodes are busy for ${percent(busiest)} of the busiest second: no request queues, so all balancers perform alike; 50 % takes about ${Math.round(0.5 / busiest)} times as many requests${rateFor(variants, 0.5 / busiest)}`,
     },
   ];
 };
@@ -31,7 +28,7 @@ export const idle: Rule = ({ faults }, variants) => {
 /** More work than the data nodes can do, whatever the balancer. */
 export const overload: Rule = (_scenario, variants) => {
   const least = Math.min(...variants.map(({ demand }) => demand.mean));
-  // Clients with a cache send fewer requests, and an author who states the expected result means the load.
+  // Client caches reduce the load, and a variant with `expect` is overloaded on purpose.
   if (least <= 1 || variants.some((variant) => remembers(variant) || variant.expect !== undefined)) return [];
   return [
     {
@@ -81,7 +78,7 @@ export const overfull: Rule = (_scenario, variants) => {
 };
 
 /** A trace that ends before the scenario does. */
-export const overEarly: Rule = ({ duration, traffic }, variants) => {
+export const traceEndsEarly: Rule = ({ duration, traffic }, variants) => {
   const [{ replay } = {}] = variants;
   if (replay === undefined || 'loads' in traffic || traffic.duration !== undefined) return [];
   const { playedMs, lengthMs, timeScale } = replay;
@@ -90,16 +87,16 @@ export const overEarly: Rule = ({ duration, traffic }, variants) => {
   return [
     {
       path: 'traffic.loops',
-      message: `the trace is over after ${Number((playedMs / 1_000).toPrecision(3))} s of ${duration / 1_000} s, and nobody asks for anything afterwards; play it ${loops} times (--set traffic.loops=${loops}), or slower`,
+      message: `the trace is over after ${Number((playedMs / 1_000).toPrecision(3))} s of ${duration / 1_000} s, and the cluster is idle afterwards; play it ${loops} times (--set traffic.loops=${loops}), or slower`,
     },
   ];
 };
 
-/** A log that lacks some of what is played of it, so that it had to be assumed. */
+/** Reports values that were assumed because the log lacks them. */
 export const assumed: Rule = (_scenario, variants) =>
   [...new Set(variants.flatMap(({ notes }) => notes))].map((message) => ({ path: 'traffic', message }));
 
-/** A few lines of a log, over and over. */
+/** A very short log that is looped. */
 export const fewRequests: Rule = (_scenario, variants) => {
   const [{ replay } = {}] = variants;
   const requests = replay === undefined ? FEW_REQUESTS : (replay.recordedPerS * replay.lengthMs) / 1_000;
@@ -107,7 +104,7 @@ export const fewRequests: Rule = (_scenario, variants) => {
   return [
     {
       path: 'traffic',
-      message: `the played part has few requests (${Math.round(requests)}) and is played ${Math.round(replay.times)} times over: a few objects decide what comes of it; a longer log tells more`,
+      message: `the played part has few requests (${Math.round(requests)}) and is played ${Math.round(replay.times)} times over: a few objects decide the result; use a longer log`,
     },
   ];
 };
@@ -120,7 +117,7 @@ function rateFor([variant]: readonly LintedVariant[], factor: number): string {
   return ` (--rate ${Number((variant.demand.requestsPerS * factor).toPrecision(2))})`;
 }
 
-/** The setting that brings enough nodes, where all are alike. */
+/** The setting that adds enough nodes, if all are alike. */
 function nodesFor([variant]: readonly LintedVariant[], busyShare: number): string {
   if (variant === undefined) return '';
   const { count, overrides } = variant.scenario.cluster.data;

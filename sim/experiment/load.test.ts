@@ -113,7 +113,7 @@ describe('loadScenario', () => {
 });
 
 describe('resolveVariant', () => {
-  it('puts algorithms and settings of the variant over the scenario, and says what differs', async () => {
+  it('applies the algorithms and settings of a variant, and lists the differences', async () => {
     const loaded = await load('variants.choices.set={"traffic.rate":7,"cluster.balancer":{"name":"random"}}');
     const { scenario, settings } = resolveVariant(loaded, 'choices');
     expect(scenario.traffic).toMatchObject({ rate: 7 });
@@ -122,7 +122,7 @@ describe('resolveVariant', () => {
     expect(loaded.scenario.cluster.balancer.name).toBe('power-of-two');
   });
 
-  it('refuses a variant that there is not', async () => {
+  it('refuses an unknown variant', async () => {
     const loaded = await load();
     expect(() => resolveVariant(loaded, 'choice')).toThrow(
       "--variants: found 'choice'; accepted in two-variants: chance, choices, did you mean 'choices'?",

@@ -19,13 +19,13 @@ import { UserError } from './user-error.ts';
 
 /** A scenario file with the settings of the command line, before a variant is chosen. */
 export interface LoadedScenario {
-  /** Where it was found, relative to the root where it lies within: how errors name it. */
+  /** Its name in errors: relative to the root if inside it. */
   readonly file: string;
   readonly scenario: Scenario;
   readonly raw: unknown;
   /** `--set` texts, as they were given. */
   readonly sets: readonly string[];
-  /** What about an imported cluster or a failure log is hardly meant. */
+  /** Warnings about an imported cluster or a failure log. */
   readonly warnings?: Rewritten['warnings'];
 }
 
@@ -33,12 +33,12 @@ export interface LoadedScenario {
 export interface ResolvedVariant {
   readonly name: string;
   readonly scenario: TrialScenario;
-  /** What differs from the scenario, readable. */
+  /** Differences from the scenario, for display. */
   readonly settings: Readonly<Record<string, string>>;
   /** The planted defect in the copy of the store that runs. */
   readonly defect?: Mutant;
   readonly expect?: Expectation;
-  /** Of all that shapes the run: cluster, traffic, faults, times. Not of prose, seeds, SLOs or budgets. */
+  /** Covers cluster, traffic, faults and times, but not prose, seeds, SLOs or budgets. */
   readonly digest: string;
 }
 
@@ -90,7 +90,7 @@ export function resolveVariant(loaded: LoadedScenario, name: string): ResolvedVa
     ...Object.entries(variant.set).map(([path, value]) => ({ path, value })),
   ];
   const place = `${loaded.file}: variants.${name}`;
-  // The other variants were checked when the scenario was loaded: with dozens of them, each would be read for each.
+  // The other variants were validated at load time. Validating them again for each variant would be quadratic.
   const alone = [...settings, { path: 'variants', value: { [name]: {} } }, { path: 'baseline', value: undefined }];
   const whole = parseScenario(place, applySettings(loaded.raw, alone), settings);
   checkScenario(place, whole);
@@ -118,7 +118,7 @@ function parseScenario(place: string, raw: unknown, settings: readonly Setting[]
   if (parsed.success) return parsed.data;
   const lines = parsed.error.issues.map((issue) => {
     const path = issue.path.join('.');
-    // Where the command line put the value, name it rather than the file, which is right.
+    // If the command line set the value, blame the option instead of the file.
     const setting = settings.find(
       (candidate) =>
         path === candidate.path || candidate.path.startsWith(`${path}.`) || path.startsWith(`${candidate.path}.`),

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { smallScenario, trialOf, variantOf } from '../testdata/trials.ts';
 import { runTrial } from './trial.ts';
 
-it('a node that joins fills with what is new, and nothing is copied to it, where new data goes to the emptier of two', {
+it('a new node fills without copying if new data goes to the emptier of two', {
   timeout: 60_000,
 }, async () => {
   const scenario = smallScenario({

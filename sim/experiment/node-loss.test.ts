@@ -29,20 +29,20 @@ function convergence({ checks }: RunRecord) {
   return checks.find(({ id }) => id === 'I8');
 }
 
-describe('nodes that are lost for good', { timeout: TIMEOUT_MS }, () => {
-  it('are given up after the time that metadata waits for them, and all is whole again', async () => {
+describe('permanently lost nodes', { timeout: TIMEOUT_MS }, () => {
+  it('are replaced after the timeout, and redundancy is restored', async () => {
     const { record, why } = await lose(['data-1', 'data-2']);
     expect(why).toEqual(['rebuild its replicas elsewhere: down for 60 s']);
     expect(convergence(record)?.verdict).toBe('held');
     expect(record.checks.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
   });
 
-  it('are not given up by themselves where they are a whole zone, which is said', async () => {
+  it('are not replaced automatically if they are a whole zone, and the reason is logged', async () => {
     const { why } = await lose(['data-1', 'data-4'], { replaceAfterMs: 10_000 });
     expect(why).toEqual(['wait: all 2 nodes of zone a are down']);
   });
 
-  it('take with them what only they held: no promise is broken if that is stated', async () => {
+  it('lose data that only they held, which violates no check if it is reported', async () => {
     const target = ['data-1', 'data-3', 'data-5'];
     const judged = async (fault: object) => {
       const metadata = { replaceAfterMs: 10_000, zoneGuard: { maxFraction: 1, wholeZone: true } };
@@ -62,7 +62,7 @@ describe('nodes that are lost for good', { timeout: TIMEOUT_MS }, () => {
     for (const kind of ['crash', 'pause', 'isolate']) expect(await judged({ kind }), kind).toMatch(away);
   });
 
-  it('add the wait for them to the time in which the store must be whole', () => {
+  it('extend the convergence limit by the replacement timeout', () => {
     const timeFor = (changes: Partial<ScenarioInput>) => convergenceMs(scenarioSchema.parse(smallScenario(changes)));
     const crash = { kind: 'crash', target: 'data-1', at: '1s' };
     expect(timeFor({})).toBe(30_000);

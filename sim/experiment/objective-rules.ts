@@ -1,7 +1,7 @@
 import { machineOf } from './cluster/machines.ts';
 import type { LintedVariant, Rule, Warning } from './warning.ts';
 
-/** Figures of latency: of which operation, and which quantile. */
+/** Operation and quantile of each latency figure. */
 const LATENCIES: Readonly<Record<string, readonly [op: 'get' | 'put', quantile: number]>> = {
   getP50Ms: ['get', 0.5],
   getP99Ms: ['get', 0.99],
@@ -10,7 +10,7 @@ const LATENCIES: Readonly<Record<string, readonly [op: 'get' | 'put', quantile: 
   putP99Ms: ['put', 0.99],
 };
 
-/** Ratios to the mean, which no maximum can be below. */
+/** Peak-to-mean ratios, which are at least 1. */
 const PEAKS = ['peakToMean', 'worstPeakToMean', 'storedPeakToMean', 'busyPeakToMean', 'bytesPeakToMean'];
 
 /** Objectives that an idle cluster misses. */
@@ -35,7 +35,7 @@ export const unreachable: Rule = ({ slo }, variants) =>
     return [];
   });
 
-/** Objectives for a quantile above which no request is expected: it has no sample then, and nothing is judged. */
+/** Objectives for a quantile that has too few samples to be judged. */
 export const tooFewSamples: Rule = ({ slo }, variants) =>
   Object.keys(slo).flatMap((figure) => {
     const [op, quantile] = LATENCIES[figure] ?? [];
@@ -47,7 +47,7 @@ export const tooFewSamples: Rule = ({ slo }, variants) =>
     return [{ path: `slo.${figure}`, message }];
   });
 
-/** What the fastest disk of a variant needs for one operation without a queue; 0 if clients have a cache. */
+/** Service time of a variant's fastest disk; 0 if clients have a cache. */
 function diskMs({ scenario: { cluster } }: LintedVariant, op: 'get' | 'put'): number {
   if (op === 'get' && (cluster.client?.cacheBytes ?? cluster.settings.client['cacheBytes'])) return 0;
   const disks = [{}, ...Object.values(cluster.data.overrides)].map((own) => machineOf('data', cluster.data, own).disk);

@@ -18,7 +18,7 @@ const options: Readonly<Record<string, Record<string, unknown>>> = {
   'swift-ring': { partPower: 6 },
 };
 
-/** They hand on the same as `jump`, `anchor` or `copysets`. */
+/** These keep the same state as `jump`, `anchor` or `copysets`. */
 const likeOthers: readonly string[] = ['jump-back', 'binomial', 'power', 'flip', 'dx', 'memento', 'tiered-replication'];
 const remembering = [...placements.keys()].filter(
   (name) => !likeOthers.includes(name) && createPlacement(name, {}, nodes).table !== undefined,
@@ -29,10 +29,9 @@ const weightless = new Set(
     .map(([name]) => name),
 );
 
-/** The nodes of each partition, sorted. */
 type Owners = readonly (readonly NodeId[])[];
 
-/** Follows the maps, and notes the nodes that hold data each time that these or their weights have changed. */
+/** Records the data nodes at each change of membership or weight. */
 class Members {
   readonly history: (readonly MapNode[])[] = [];
   map: ClusterMap | undefined;
@@ -48,7 +47,7 @@ class Members {
     this.#last = now;
   }
 
-  /** By change, whom the placement gives each partition: made for the first members, and from itself for each change since. */
+  /** The expected owners after each change, with each placement derived from the previous one. */
   promised(name: string): Owners[] {
     let placement: Placement | undefined;
     return this.history.map((members) => {
@@ -63,7 +62,7 @@ class Members {
   }
 }
 
-/** Replicas that go to another node where one placement after the other is carried out. */
+/** Counts the replicas that move through a sequence of placements. */
 function movesThrough([first = [], ...others]: readonly Owners[]): number {
   let moves = 0;
   let before = first;
@@ -84,7 +83,7 @@ async function changed(name: string, faults: FaultInput[], more: Partial<Scenari
   return { members, checks, moves: ledger.entries.filter(({ outcome }) => outcome === 'done').length };
 }
 
-describe('a placement that remembers, in the store', { timeout: TIMEOUT_MS }, () => {
+describe('a stateful placement in the store', { timeout: TIMEOUT_MS }, () => {
   it.each(remembering)('%s: a join, a leave and a change of weight move what it promises', async (name) => {
     const faults: FaultInput[] = [
       { kind: 'add-nodes', target: 'data-9', at: '1s' },
@@ -93,25 +92,28 @@ describe('a placement that remembers, in the store', { timeout: TIMEOUT_MS }, ()
     if (!weightless.has(name)) faults.push({ kind: 'set-weight', target: 'data-5', weight: 2, at: '31s' });
     const { members, checks, moves } = await changed(name, faults);
     expect(members.history).toHaveLength(faults.length + 1);
-    // Metadata carries out no more of it than evens out the nodes.
+    // Metadata makes only the moves that improve balance.
     expect(moves).toBeLessThanOrEqual(movesThrough(members.promised(name)));
     expect(checks.find(({ id }) => id === 'I9')).toMatchObject({ verdict: 'held' });
   });
 
-  it.each(['directory', 'swift-ring'])('%s goes on after changes of leaders, restarts and snapshots', async (name) => {
-    const restart = { kind: 'crash', duration: '500ms', mode: 'machine' } as const;
-    const faults: FaultInput[] = [
-      { kind: 'add-nodes', target: 'data-9', at: '1s' },
-      { ...restart, target: 'metadata-1', at: '12s' },
-      { ...restart, target: 'metadata-2', at: '12s' },
-      { ...restart, target: 'metadata-3', at: '12s' },
-      { kind: 'drain', target: 'data-3', at: '16s' },
-      { kind: 'transfer-leader', target: 'metadata-1', at: '18s' },
-      { kind: 'transfer-leader', target: 'metadata-2', at: '21s' },
-    ];
-    const settings = { metadata: { snapshotBytes: 1_024 } };
-    const { members, checks } = await changed(name, faults, { metadata: { count: 3 }, settings });
-    expect(members.owners).toEqual(members.promised(name).at(-1));
-    expect(checks.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
-  });
+  it.each(['directory', 'swift-ring'])(
+    '%s keeps its state across leader changes, restarts and snapshots',
+    async (name) => {
+      const restart = { kind: 'crash', duration: '500ms', mode: 'machine' } as const;
+      const faults: FaultInput[] = [
+        { kind: 'add-nodes', target: 'data-9', at: '1s' },
+        { ...restart, target: 'metadata-1', at: '12s' },
+        { ...restart, target: 'metadata-2', at: '12s' },
+        { ...restart, target: 'metadata-3', at: '12s' },
+        { kind: 'drain', target: 'data-3', at: '16s' },
+        { kind: 'transfer-leader', target: 'metadata-1', at: '18s' },
+        { kind: 'transfer-leader', target: 'metadata-2', at: '21s' },
+      ];
+      const settings = { metadata: { snapshotBytes: 1_024 } };
+      const { members, checks } = await changed(name, faults, { metadata: { count: 3 }, settings });
+      expect(members.owners).toEqual(members.promised(name).at(-1));
+      expect(checks.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+    },
+  );
 });

@@ -28,7 +28,7 @@ function answersOf({ seekMs, networkMs, mibPerS }: Machines, largestMib: number)
   ];
 }
 
-/** What is proposed where the log comes from other machines than the simulated ones. */
+/** The proposed settings for a log from different hardware. */
 async function remedies(other: Partial<Machines>, { largestMib = 0.1, ops = ['get', 'put'] } = {}) {
   const pick = (machines: Machines) =>
     loggedTimes(answersOf(machines, largestMib)).operations.filter(({ op }) => ops.includes(op));
@@ -57,7 +57,7 @@ describe('the settings that bring simulated times to logged ones', () => {
     expect(await remedies(machines, { largestMib })).toEqual([option]);
   });
 
-  it('are all of which each would do, where the log has nothing to tell them apart', async () => {
+  it('are all listed if the log cannot distinguish them', async () => {
     const found = await remedies({ seekMs: 10.6 }, { ops: ['get'] });
     expect(found.sort()).toEqual([NETWORK, '--set cluster.data.disk.seek=11ms']);
   });

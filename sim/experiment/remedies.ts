@@ -10,19 +10,19 @@ type Remedy = Resemblance['remedies'][number];
 /** Compares the times again, with one more `--set`. */
 export type Attempt = (set: string) => Promise<readonly ComparedTime[]>;
 
-/** A setting that answers depend on in a straight line, as long as few requests wait for others. */
+/** A setting on which latency depends linearly while queues are short. */
 interface MachineSetting {
   readonly path: string;
-  /** What the scenario says, in a unit of which more makes answers slower. */
+  /** The scenario's value, in a unit in which higher is slower. */
   readonly now: number;
-  /** What machines are like that are in use today. */
+  /** The range of current hardware. */
   readonly least: number;
   readonly most: number;
   /** As `--set` takes it. */
   write(value: number): string;
 }
 
-/** What one value of a setting came to: simulated times in the order of the logged ones. */
+/** The simulated times for one value, in the order of the logged ones. */
 interface Tried {
   readonly value: number;
   readonly simulatedMs: readonly number[];
@@ -30,21 +30,20 @@ interface Tried {
 
 const MIB = 1024 * 1024;
 
-/** Times are together when the worst is off by 1.4 × at the most: half of what is too far apart, as a logarithm. */
-const TOGETHER = Math.log(FACTOR) / 2;
+/** Times match if the worst is off by at most 1.4 ×: half of {@link FACTOR} on a log scale. */
+const MATCH = Math.log(FACTOR) / 2;
 
-/** Values of one setting that are tried. */
 const MOST_TRIES = 4;
 
-/** Values that the best one is looked for among. */
+/** Grid points in the search for the best value. */
 const STEPS = 200;
 
-/** What leaves the times off by a tenth more is worse; by a tenth at all, good enough. */
+/** Errors within 10 % count as equal. */
 const SAME = Math.log(1.1);
 
 /**
- * Settings each of which alone brings the simulated times to the logged ones: the best, and those that the log cannot distinguish
- * from it. Each was tried in a run. Empty if no single setting does.
+ * Finds single settings that bring the simulated times to the logged ones: the best, and those that the log cannot distinguish from
+ * it. Each was tried in a run. Empty if no single setting does.
  */
 export async function remediesOf(
   cluster: ClusterSpec,
@@ -61,7 +60,7 @@ export async function remediesOf(
   return found.filter((each) => off(each) <= least + SAME).sort((one, other) => off(one) - off(other));
 }
 
-/** What each request takes of a disk, what it takes and no other waits for, and what grows with its size. */
+/** Disk access time, network latency and disk bandwidth. */
 function machineSettings({ data, network, zones, racksPerZone }: ClusterSpec): readonly MachineSetting[] {
   const { disk } = machineOf('data', data);
   const distance = zones.length > 1 ? 'cross-zone' : racksPerZone > 1 ? 'zone' : 'rack';
@@ -111,20 +110,20 @@ async function remedyOf(
     const next = { value, simulatedMs: found.map(({ simulatedMs }) => simulatedMs) };
     if (off(next) < off(best)) best = next;
     const wanted = bestOnLine(setting, times, last, next);
-    // What would take the slowest machines has another cause, such as clients with slow lines.
-    if (off(next) < SAME || off(wanted) > TOGETHER || wanted.value >= setting.most) break;
+    // If only the slowest hardware would fit, the cause is elsewhere, such as slow client connections.
+    if (off(next) < SAME || off(wanted) > MATCH || wanted.value >= setting.most) break;
     last = next;
     value = wanted.value;
   }
-  if (best.value >= setting.most || off(best) > TOGETHER) return undefined;
+  if (best.value >= setting.most || off(best) > MATCH) return undefined;
   return { option: `--set ${quoted(setOf(best.value))}`, simulatedMs: [...best.simulatedMs] };
 }
 
-/** The value that brings simulated times closest to the logged ones, if they follow the line through two that were tried. */
+/** The best value by linear interpolation between two tried values. */
 function bestOnLine({ least, most }: MachineSetting, times: readonly ComparedTime[], one: Tried, other: Tried): Tried {
   const at = (value: number): Tried => {
     const share = (value - one.value) / (other.value - one.value);
-    // Nothing answers in no time.
+    // Latency must stay positive.
     const between = (ms: number, i: number) => Math.max(0.01, ms + share * ((other.simulatedMs[i] ?? ms) - ms));
     return { value, simulatedMs: one.simulatedMs.map(between) };
   };

@@ -5,13 +5,12 @@ import { smallScenario, trialOf, variantOf } from '../testdata/trials.ts';
 import type { FaultInput, ScenarioInput } from './scenario.ts';
 import { runTrial } from './trial.ts';
 
-/** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 120_000;
 
 const each = (fault: (target: string, at: string) => FaultInput): FaultInput[] =>
   ['metadata-1', 'metadata-2', 'metadata-3'].map((target, i) => fault(target, `${1 + 4 * i}s`));
 
-/** Every member is struck in turn, so that the leader is at least once. */
+/** Every member fails in turn, so the leader fails at least once. */
 const FAULTS: readonly (readonly [name: string, faults: FaultInput[]])[] = [
   ['crash', each((target, at) => ({ kind: 'crash', target, at, duration: '3s', mode: 'machine' }))],
   ['are cut off from everybody', each((target, at) => ({ kind: 'isolate', target, at, duration: '3s' }))],
@@ -71,7 +70,7 @@ describe('metadata on several members', { timeout: TIMEOUT_MS }, () => {
     expect(leaders.at(-1)).toBe('metadata-1');
   });
 
-  // Seed 5: a leader that was paused wakes up deposed, and must not plan on what it remembers.
+  // Seed 5: a leader that was paused wakes up deposed, and must not plan on stale state.
   it.each([
     [3, 5],
     [5, 6],

@@ -9,7 +9,7 @@ const compare = (logged: readonly number[], simulated: readonly number[], op = '
   compareTimes(timesOf(op, logged), timesOf(op, simulated).operations);
 
 describe('logged and simulated times', () => {
-  it('are compared by median and p99, with the interval that chance gives the logged ones', () => {
+  it('are compared by median and p99, with the confidence interval of the logged ones', () => {
     const [median, p99] = compare(upTo(100, 10_000), upTo(120, 10_000));
     expect(median).toMatchObject({ op: 'get', quantile: 0.5, answers: 10_000, apart: 'no' });
     expect(median?.loggedMs).toBeCloseTo(50, 0);
@@ -30,7 +30,7 @@ describe('logged and simulated times', () => {
     expect(compare(upTo(logged, count), upTo(simulated, count))[0]?.apart).toBe(apart);
   });
 
-  it('are not blamed for what the log rounds: 0 ms may be almost 1', () => {
+  it('allow for rounding in the log: 0 ms may be almost 1', () => {
     const [median] = compare(new Array(1_000).fill(0).with(0, 1), new Array(1_000).fill(1.9));
     expect(median).toMatchObject({ loggedMs: 0, lowMs: 0, highMs: 1, apart: 'perhaps' });
   });

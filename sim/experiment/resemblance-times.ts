@@ -7,8 +7,8 @@ type Latency = OperationRecord['latency'];
 export type ComparedTime = Resemblance['times'][number];
 
 /**
- * How many times as long simulated answers may take as logged ones, or the reverse, before they are those of another cluster. Measured on web-day:
- * disks twice as slow (2.5 ms for an access, not 1.25) moved the lead of least-outstanding over random in p99 from 2.5 × to 15 ×.
+ * Simulated and logged times that differ by more than this factor do not describe the same cluster. Measured on web-day: disks twice
+ * as slow (2.5 ms for an access, not 1.25) moved the lead of least-outstanding over random in p99 from 2.5 × to 15 ×.
  */
 export const FACTOR = 2;
 
@@ -48,25 +48,23 @@ function howFar(one: Estimate, other: Estimate): ComparedTime['apart'] {
   return one.ms > FACTOR * other.ms || other.ms > FACTOR * one.ms ? 'perhaps' : 'no';
 }
 
-/** Are they those of another cluster? */
 export function isApart(times: readonly ComparedTime[]): boolean {
   return times.some(({ apart }) => apart !== 'no');
 }
 
-/** By how much the worst of the times is off, as a logarithm. */
+/** The largest error among the times, on a log scale. */
 export function misfit(times: readonly ComparedTime[], simulatedMs: readonly number[]): number {
   const off = times.map(({ loggedMs, highMs }, i) => Math.log((simulatedMs[i] ?? 0) / (loggedMs || highMs)));
   return Math.max(...off.map(Math.abs));
 }
 
-/** With its 95 % interval. */
 interface Estimate {
   readonly ms: number;
   readonly lowMs: number;
   readonly highMs: number;
 }
 
-/** A quantile: its interval follows from the binomial law of how many answers are quicker. */
+/** Estimates a quantile, with a binomial confidence interval. */
 function estimate(latency: Latency, quantile: number): Estimate {
   const histogram = Histogram.fromSparse(latency.histogram, latency);
   const spread = ERRORS * Math.sqrt((quantile * (1 - quantile)) / latency.count);

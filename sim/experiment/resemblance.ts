@@ -12,15 +12,14 @@ import { sweep } from './sweep.ts';
 import { trafficOf } from './trial.ts';
 import { isMistake } from './user-error.ts';
 
-/** The log is played until so many gets were answered … */
+/** The log is played until this many gets were answered, within the two limits below. */
 const ANSWERS = 5 * LEAST_ANSWERS;
-/** … or for so long, if it is thin, … */
 const LONGEST_MS = 600_000;
-/** … and at least for so long, if there is so much of it: queues take some time to form. */
+/** Queues need some time to form. */
 const SHORTEST_MS = 3_000;
 const WARMUP_MS = 1_000;
 
-/** Share of the time for which data nodes are busy that can't keep up. */
+/** Utilisation from which data nodes count as overloaded. */
 const OVERLOADED = 0.9;
 
 /** A variant of a scenario, and how it may run. */
@@ -84,13 +83,13 @@ async function compareWithLog(
   };
 }
 
-/** Too few nodes for the log's own load: then no other disk or network makes them those behind the log. */
+/** With too few nodes for the log's load, no disk or network setting can match its times. */
 function isOverloaded({ nodes }: RunRecord): boolean {
   const busy = nodes.filter(({ role }) => role === 'data').flatMap(({ series }) => series.utilisation);
   return busy.reduce((sum, share) => sum + share, 0) > OVERLOADED * busy.length;
 }
 
-/** The same part of the log at its own pace, and no faults, in place of what was set of these. */
+/** Settings that play the same part of the log at its recorded pace, without faults. */
 function atLoggedPace(
   sets: readonly string[],
   { rate, until, timeScale, loops, ...traffic }: TraceSpec,

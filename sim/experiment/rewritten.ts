@@ -1,6 +1,6 @@
-/** A scenario with what a file of its user's says in place of the file's name. */
+/** A scenario in which a reference to a user's file has been expanded. */
 export interface Rewritten {
   readonly raw: unknown;
-  /** What about it is allowed, and hardly meant: where in the scenario, and what to do. */
+  /** Settings that are valid but probably unintended. */
   readonly warnings: readonly { readonly path: string; readonly message: string }[];
 }

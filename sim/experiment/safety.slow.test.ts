@@ -9,7 +9,6 @@ import type { Cluster } from './cluster/cluster.ts';
 import type { FaultInput, ScenarioInput } from './scenario.ts';
 import { runTrial } from './trial.ts';
 
-/** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 120_000;
 
 const crash = (target: unknown, at: string, mode: 'process' | 'machine'): FaultInput => ({
@@ -21,7 +20,7 @@ const crash = (target: unknown, at: string, mode: 'process' | 'machine'): FaultI
 });
 const some = (count: number) => ({ random: count, of: 'role:data' });
 
-/** What the store must survive without losing or inventing a byte. */
+/** The store must survive these without losing or corrupting data. */
 const FAULTS: readonly (readonly [name: string, faults: readonly FaultInput[]])[] = [
   ['crashed processes', [crash(some(1), '500ms', 'process'), crash(some(2), '2s', 'process')]],
   ['lost machines', [crash(some(1), '500ms', 'machine'), crash(some(2), '2s', 'machine')]],
@@ -56,7 +55,7 @@ const FAULTS: readonly (readonly [name: string, faults: readonly FaultInput[]])[
 
 const SEEDS = [1, 2, 3];
 
-/** A run under faults, with the answers that clients got and what was found afterwards, kept apart from the product's checks. */
+/** Runs under faults, and keeps a ledger of answers that is independent of the product's checks. */
 async function run(scenario: ScenarioInput, seed: number): Promise<{ record: RunRecord; ledger: Ledger }> {
   const ledger = new Ledger();
   const record = await runTrial(trialOf(variantOf(scenario, 'only'), seed), ledger);
@@ -67,7 +66,7 @@ function violations({ checks }: RunRecord): readonly string[] {
   return checks.filter(({ verdict }) => verdict === 'violated').map(({ id, detail }) => `${id}: ${detail}`);
 }
 
-describe('what was acknowledged survives', { timeout: TIMEOUT_MS }, () => {
+describe('an acknowledged write', { timeout: TIMEOUT_MS }, () => {
   it.each(FAULTS)('%s', async (_name, faults) => {
     for (const seed of SEEDS) {
       const { record, ledger } = await run(smallScenario({ duration: '4s', faults: [...faults] }), seed);
@@ -78,7 +77,7 @@ describe('what was acknowledged survives', { timeout: TIMEOUT_MS }, () => {
     }
   });
 
-  it('is not taken for lost when a client ends before it gets the answers to its writes', async () => {
+  it('is not reported lost when a client crashes before its answers arrive', async () => {
     const goes: FaultInput = { kind: 'crash', target: 'client-1', at: '1500ms' };
     const stands: FaultInput = { kind: 'pause', target: 'client-1', at: '1500ms' };
     for (const faults of [[crash('client-1', '1500ms', 'process')], [goes], [stands]]) {
@@ -90,7 +89,7 @@ describe('what was acknowledged survives', { timeout: TIMEOUT_MS }, () => {
     }
   });
 
-  it('is not taken for lost when nobody is left to answer', async () => {
+  it('is not reported lost when no node is left to answer', async () => {
     for (const [faults, error] of [
       [[{ kind: 'crash', target: 'role:gateway', at: '2s' }], 'no gateway can be reached'],
       [[{ kind: 'isolate', target: 'role:metadata', at: '2s' }], 'no majority of metadata can be reached'],
@@ -115,7 +114,7 @@ describe('what was acknowledged survives', { timeout: TIMEOUT_MS }, () => {
     expect(violations(record)).toEqual([]);
   });
 
-  it('is read back only once metadata knows which disks are gone, and has stated what went with them', async () => {
+  it('is read back only after metadata has reported the lost disks and their data', async () => {
     const wiped: FaultInput = { kind: 'wipe-disk', target: 'role:data', at: '2900ms', duration: '50ms' };
     const { record, ledger } = await run(smallScenario({ faults: [wiped] }), 1);
     expect(ledger.complaints().length, 'keys that are gone').toBeGreaterThan(50);
@@ -123,7 +122,7 @@ describe('what was acknowledged survives', { timeout: TIMEOUT_MS }, () => {
     expect(violations(record)).toEqual([]);
   });
 
-  it('is lost, and seen to be lost, where data nodes acknowledge before they sync', async () => {
+  it('is detected as lost if data nodes acknowledge before they sync', async () => {
     const careless = smallScenario({
       duration: '4s',
       faults: [crash('role:data', '2s', 'machine')],
@@ -135,7 +134,7 @@ describe('what was acknowledged survives', { timeout: TIMEOUT_MS }, () => {
   });
 });
 
-describe('a rotten disk', { timeout: TIMEOUT_MS }, () => {
+describe('bit rot', { timeout: TIMEOUT_MS }, () => {
   /** Three nodes hold everything, reads only. From the twelfth second on only the one whose disk rotted is there. */
   const scenario = smallScenario({
     duration: '15s',
@@ -156,7 +155,7 @@ describe('a rotten disk', { timeout: TIMEOUT_MS }, () => {
     faults: [{ kind: 'crash', target: ['data-2', 'data-3'], at: '12s', duration: '2500ms' }],
   });
 
-  it('never shows in an answer, and is made good from the other replicas', async () => {
+  it('never shows in an answer, and is repaired from the other replicas', async () => {
     const found = new Set<string>();
     const served = { early: 0, late: 0 };
     const answers: { status: string; missing: boolean; checksum: number }[] = [];
@@ -193,7 +192,7 @@ describe('a rotten disk', { timeout: TIMEOUT_MS }, () => {
 /** Shorter than any record, so that each is hit; no divisor of their length, so that some are hit in the header and some only in the body. */
 const STRIDE_BYTES = 61;
 
-/** Turns one bit over in every so many bytes that data-1 has on its disk, and gives their number. */
+/** Flips one bit per stride on the disk of data-1, and returns the count. */
 function rot(cluster: Cluster): number {
   const node = cluster.world.node('data-1');
   let flips = 0;
@@ -204,7 +203,7 @@ function rot(cluster: Cluster): number {
   return flips;
 }
 
-/** Reads one byte and changes it in place: what a disk hands out is a view of what it holds. */
+/** Changes one byte in place: a simulated read returns a view of the disk's content. */
 class BitFlip implements DiskHandler {
   constructor(node: SimulatedNode, name: string, at: number) {
     node.disk.read(name, at, 1, 0, this, 0);

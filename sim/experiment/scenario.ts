@@ -26,7 +26,7 @@ import { byteSize, duration } from '../traffic/units.ts';
 import type { CustomCheck, CustomFigure } from './custom-parts.ts';
 import { gatePolicySchema } from './gate-policy.ts';
 
-/** The scenario file: cluster + traffic + faults + variants + checks, as its author writes it and as it is run. */
+/** The schema of a scenario: cluster, traffic, faults, variants and checks. */
 
 /** A part by name, by the path of a file or as a custom definition; alone or with options. */
 function part<Definition extends { readonly name: string }>() {
@@ -67,9 +67,9 @@ const accessTime = z.union(
 
 const disk = strict({
   capacity: byteSize.optional(),
-  used: byteSize.optional().describe('taken by what is not simulated'),
+  used: byteSize.optional().describe('space used by data outside the simulation'),
   seek: accessTime.optional(),
-  append: accessTime.optional().describe('beside the transfer; none by default'),
+  append: accessTime.optional().describe('in addition to the transfer; none by default'),
   bandwidthPerS: byteSize.optional(),
   sync: accessTime.optional(),
   queueDepth: wholeFromOne.optional().describe('operations in progress at once'),
@@ -109,15 +109,13 @@ const client = strict({
   cacheBytes: byteSize
     .optional()
     .describe('memory for versions and small bodies; a body is used only once metadata has confirmed its version'),
-  staleWithin: duration
-    .optional()
-    .describe('how old a read may be; by default it sees all that was acknowledged before'),
+  staleWithin: duration.optional().describe('maximum staleness of a read; by default reads are linearizable'),
   hedge: strict({
-    quantile: fraction.optional().describe('of recent latencies, after which a get is late; 0.95 by default'),
+    quantile: fraction.optional().describe('quantile of recent latencies after which a get is hedged; 0.95 by default'),
     maxExtra: fraction.optional().describe('hedges per get; 0.05 by default'),
   })
     .optional()
-    .describe('late gets are asked for a second time through another gateway'),
+    .describe('repeats slow gets through another gateway'),
   retryBudget: strict({ ratio: fraction.optional(), burst: notNegative.optional() })
     .optional()
     .describe(
@@ -126,22 +124,25 @@ const client = strict({
   reads: z
     .enum(['leader', 'any'], { error: 'accepted: leader or any' })
     .optional()
-    .describe('which members of the metadata service are asked for what changes nothing'),
+    .describe('the metadata members that serve reads'),
 });
 
 const clusterSchema = strict({
   zones: z.array(text).min(1).default(['a', 'b', 'c']),
   racksPerZone: wholeFromOne.default(1),
   data: strict({
-    count: wholeFromOne.describe('data nodes that are there from the start: data-1, data-2, …, zone by zone'),
+    count: wholeFromOne.describe('initial data nodes: data-1, data-2, …, zone by zone'),
     standby: wholeFromZero.default(0).describe('further nodes, switched off until the operation add-nodes starts them'),
     weight: positive.default(1),
-    overrides: z.record(z.string(), dataNodeOverride).default({}).describe('by node: what is different about it'),
+    overrides: z.record(z.string(), dataNodeOverride).default({}).describe('settings of single nodes, by name'),
     ...machine,
   }),
   gateways: strict({ count: wholeFromOne.default(2), ...machine }).prefault({}),
   metadata: strict({
-    count: z.literal([1, 3, 5], { error: 'accepted: 1, 3 or 5' }).default(1).describe('members that found the group'),
+    count: z
+      .literal([1, 3, 5], { error: 'accepted: 1, 3 or 5' })
+      .default(1)
+      .describe('initial members of the Raft group'),
     standby: wholeFromZero
       .default(0)
       .describe('further metadata nodes, switched off until the operation add-metadata-member starts them'),
@@ -153,8 +154,8 @@ const clusterSchema = strict({
     })
     .prefault({}),
   clients: strict({ count: wholeFromOne.default(3), ...machine }).prefault({}),
-  hosts: strict(hostSpecSchema.shape).optional().describe('what the nodes of one host share; nothing by default'),
-  client: client.optional().describe('what every client does beyond the plain way; settings.client has the rest'),
+  hosts: strict(hostSpecSchema.shape).optional().describe('resources shared by the nodes of one host; none by default'),
+  client: client.optional().describe('optional client features; settings.client has the rest'),
   network: network.prefault({}),
   replication: wholeFromOne.default(3),
   writeQuorum: wholeFromOne.default(2),
@@ -173,14 +174,14 @@ const expectation = strict({
   runState: z
     .enum(RUN_STATES, { error: `accepted: ${RUN_STATES.join(', ')}` })
     .optional()
-    .describe('how the store stands once the faults are gone'),
+    .describe('the state of the store after the faults have ended'),
   violates: z
     .array(text)
     .min(1, 'found none; accepted: at least one check')
     .optional()
     .describe('checks: the first is violated, further ones may be, and no others'),
   figures: z.record(z.string(), limits).default({}).describe('limits, by figure'),
-}).describe('what this variant comes to, on every seed: the run fails where it does not');
+}).describe('the expected outcome on every seed; any other fails the run');
 
 const prediction = strict({
   figure: text,
@@ -195,10 +196,8 @@ const variantSchema = strict({
   balancer: balancer.optional(),
   placement: placement.optional(),
   rebalancer: rebalancer.optional(),
-  set: z.record(z.string(), z.unknown()).default({}).describe('any path of the scenario to another value'),
-  defect: text
-    .optional()
-    .describe('runs a copy of the store that is broken in a known way: a name of sim/mutants/README.md'),
+  set: z.record(z.string(), z.unknown()).default({}).describe('overrides, by path in the scenario'),
+  defect: text.optional().describe('runs the store with a planted defect, by its name in sim/mutants/README.md'),
   expect: expectation.optional(),
 });
 
@@ -211,14 +210,14 @@ export const scenarioSchema = strict({
   predictions: z
     .array(prediction)
     .optional()
-    .describe('what the hypothesis says of the variants, in figures: the report says whether it came true'),
+    .describe('the hypothesis in figures; the report says whether it came true'),
   incident: strict({
     story: text.describe('what happened, in two sentences'),
     source: text.describe('who published it'),
     url: z.url({ protocol: /^https?$/, error: 'accepted: an address that begins with https://' }).optional(),
   })
     .optional()
-    .describe('what the scenario plays again'),
+    .describe('the incident that the scenario replays'),
   duration: duration.refine((value) => value > 0, 'accepted: more than 0'),
   warmup: duration.default(0).describe('cut from all figures'),
   cluster: clusterSchema,
@@ -254,14 +253,12 @@ export const scenarioSchema = strict({
     .min(1)
     .max(4_000)
     .optional()
-    .describe(
-      'about how many requests are followed from node to node, for the slowest to be explained; each costs some time',
-    ),
+    .describe('approximate number of requests traced across nodes, to explain the slowest; tracing costs time'),
   hotspot: strict({ factor: positive.default(2), for: duration.default(1_000) }).prefault({}),
   convergeWithin: duration
     .default(30_000)
     .describe(
-      'after the last fault and the end of traffic, all must be whole again within this time, and that for which metadata waits for a node that never comes back (safeMode.limitMs, downAfterMs and replaceAfterMs)',
+      'time limit for full redundancy after the last fault and the end of traffic; the wait for a lost node is added (safeMode.limitMs, downAfterMs and replaceAfterMs)',
     ),
   checks: strict({
     custom: z.array(part<CustomCheck>(), accepted('a list of files')).optional().describe('custom checks'),
@@ -275,24 +272,21 @@ export const scenarioSchema = strict({
       .describe('whether the trial is run again, with and without observers, and must give the same events'),
     rest: duration
       .default(0)
-      .describe(
-        'how long the store is watched at rest when all is whole: what is left over is judged only after its time',
-      ),
+      .describe('idle time after convergence; leftovers are judged only once their grace period has passed'),
   })
     .prefault({})
     .describe('how thorough the checks are; all others are always on'),
-  gate: z.record(z.string(), gatePolicySchema).default({}).describe('by figure: what `evenkeel gate` asks of it'),
+  gate: z.record(z.string(), gatePolicySchema).default({}).describe('the policy of `evenkeel gate` for each figure'),
 });
 
-/** What a scenario file's author writes. */
+/** A scenario as written, before defaults. */
 export type ScenarioInput = z.input<typeof scenarioSchema>;
-/** A scenario that was checked, with all its defaults. */
+/** A validated scenario, with defaults. */
 export type Scenario = z.output<typeof scenarioSchema>;
-/** The part of a scenario that one trial sees: neither the other variants nor what is asked of the figures. */
+/** The part of a scenario that one trial needs: no other variants, no objectives. */
 export type TrialScenario = Omit<Scenario, 'variants' | 'baseline' | 'seeds' | 'gate'>;
 export type ClusterSpec = Scenario['cluster'];
 export type Expectation = z.output<typeof expectation>;
-/** The families that a scenario and its variants choose from. */
 export const families = ['balancer', 'placement', 'rebalancer'] as const;
 export type Family = (typeof families)[number];
 

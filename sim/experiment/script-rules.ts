@@ -7,7 +7,7 @@ import type { Rule } from './warning.ts';
  * Faults whose beginning, or whole duration, is cut from the figures. A fault from the start to the end is a condition of the
  * scenario and no mistake.
  */
-export const struckInWarmup: Rule = ({ faults, warmup }) =>
+export const faultInWarmup: Rule = ({ faults, warmup }) =>
   faultSpecs(
     faults,
     faultRegistry(() => undefined),
@@ -22,16 +22,16 @@ export const struckInWarmup: Rule = ({ faults, warmup }) =>
 
 const SECOND_MS = 1_000;
 
-/** A run that is over within a second, as a plain number says: seconds were meant. */
-export const overAtOnce: Rule = ({ duration }, _variants, written) => {
+/** A duration under a second, given as a plain number, was probably meant in seconds. */
+export const subSecondDuration: Rule = ({ duration }, _variants, written) => {
   const isNumber = z.object({ duration: z.number() }).safeParse(written).success;
   if (duration >= SECOND_MS || !isNumber) return [];
   const message = `the run lasts ${duration} ms: a plain number is milliseconds; write '${duration}s' for seconds`;
   return [{ path: 'duration', message }];
 };
 
-/** Nodes that stand by to the end. */
-export const neverSwitchedOn: Rule = ({ cluster, faults }) =>
+/** Standby nodes that are never started. */
+export const unusedStandby: Rule = ({ cluster, faults }) =>
   (
     [
       ['data', 'add-nodes'],
@@ -43,7 +43,7 @@ export const neverSwitchedOn: Rule = ({ cluster, faults }) =>
       : [
           {
             path: `cluster.${role}.standby`,
-            message: `nobody switches these nodes on; add ${kind} to faults, or leave them out`,
+            message: `these nodes are never started; add ${kind} to faults, or leave them out`,
           },
         ],
   );
@@ -60,19 +60,18 @@ export const equalVariants: Rule = (_scenario, variants) => {
       : [
           {
             path: `variants.${name}`,
-            message: `runs the very same as ${other}: what it sets is so anyway; set something else, or leave one out`,
+            message: `is identical to ${other}: its settings change nothing; set something else, or leave one out`,
           },
         ];
   });
 };
 
-/** One seed names no winner. */
 export const oneSeed: Rule = ({ seeds }, variants) =>
   seeds !== 1 || variants.length < 2
     ? []
     : [
         {
           path: 'seeds',
-          message: 'with one seed no variant can be said to win, since nobody knows how much is chance; 5 are a start',
+          message: 'one seed cannot show a significant difference, so no variant can win; use 5 or more',
         },
       ];

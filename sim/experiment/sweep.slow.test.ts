@@ -9,7 +9,6 @@ import { loadScenario, resolveVariant } from './load.ts';
 import { type SweepProgress, type SweepResult, sweep } from './sweep.ts';
 import { runTrial } from './trial.ts';
 
-/** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 120_000;
 
 const REFERENCE = 'sim/testdata/two-variants.ts';
@@ -27,7 +26,6 @@ interface Wish {
   readonly sets?: readonly string[];
   readonly progress?: Partial<SweepProgress>;
   readonly interrupt?: AbortSignal;
-  /** A folder of the test's. */
   readonly cache?: string;
 }
 
@@ -49,7 +47,6 @@ async function sweepTwo({ out, jobs = 2, sets = [], progress, interrupt, cache }
   );
 }
 
-/** Every file of a folder, by name. */
 async function filesIn(path: string): Promise<Record<string, string>> {
   const names = (await readdir(path)).sort();
   return Object.fromEntries(
@@ -109,7 +106,7 @@ describe('a sweep', { timeout: TIMEOUT_MS }, () => {
     expect(await readdir(folder)).not.toContain('nothing');
   });
 
-  it('leaves earlier results as they were when a trial fails, and passes on what the mistake was', async () => {
+  it('keeps earlier results when a trial fails, and reports the error', async () => {
     const earlier = join(folder, 'failing', 'two-variants');
     await mkdir(earlier, { recursive: true });
     await writeFile(join(earlier, 'comparison.json'), 'of an earlier sweep');
@@ -123,7 +120,7 @@ describe('a sweep', { timeout: TIMEOUT_MS }, () => {
 });
 
 describe('a sweep with a cache', { timeout: TIMEOUT_MS }, () => {
-  it('runs only what it has no sound record of, and leaves the same bytes', async () => {
+  it('runs only trials without a valid cached record, and gives the same bytes', async () => {
     const notes: string[] = [];
     const progress = { onNote: (text: string) => notes.push(text.replaceAll(folder, '')) };
     const first = await filesIn((await sweepTwo({ out: 'first', cache: 'cache', progress })).folder);
@@ -143,8 +140,8 @@ describe('a sweep with a cache', { timeout: TIMEOUT_MS }, () => {
 });
 
 describe('the variants of a comparison', { timeout: TIMEOUT_MS }, () => {
-  /** What clients asked for and when, and where faults struck, whatever became of it. */
-  async function course(name: string): Promise<{ asked: readonly string[]; struck: readonly string[] }> {
+  /** The requests and faults of a trial, without their outcomes. */
+  async function inputsOf(name: string): Promise<{ asked: readonly string[]; struck: readonly string[] }> {
     const loaded = await loadScenario(ROOT, REFERENCE, []);
     const asked: string[] = [];
     let originMs = Number.POSITIVE_INFINITY;
@@ -163,7 +160,7 @@ describe('the variants of a comparison', { timeout: TIMEOUT_MS }, () => {
   }
 
   it('see the same requests at the same times, and the same faults', async () => {
-    const [chance, choices] = [await course('chance'), await course('choices')];
+    const [chance, choices] = [await inputsOf('chance'), await inputsOf('choices')];
     expect(chance.asked.length).toBeGreaterThan(500);
     expect(choices.asked).toEqual(chance.asked);
     expect(choices.struck).toEqual(chance.struck);

@@ -20,20 +20,20 @@ import { nothingMeasured, type TrialReport } from './sweep/trial-report.ts';
 import type { TrialFailure, TrialTask } from './sweep/worker.ts';
 import { UserError } from './user-error.ts';
 
-/** Is notified of each trial that ended, in the order in which they end. */
+/** Progress callbacks. Trials are reported in the order in which they end. */
 export interface SweepProgress {
-  /** Is called again, with the new total, whenever a sequential sweep adds trials. */
+  /** Called again with the new total whenever a sequential sweep adds trials. */
   onStart(trials: number): void;
   onTrial(report: TrialReport, finished: number): void;
-  /** A variant failed, by its author's own algorithm: no more of its trials are run. */
+  /** A variant's custom code failed; its remaining trials are skipped. */
   onFailure?(failure: TrialFailure): void;
-  /** Something about the course of the sweep that changes no result. */
+  /** Information that affects no result. */
   onNote?(text: string): void;
   /** No further calls follow. */
   onEnd?(): void;
 }
 
-/** What a sweep leaves: a folder with `comparison.json` and the records that it names. */
+/** A folder with `comparison.json` and its records. */
 export interface SweepResult {
   readonly folder: string;
   readonly comparison: Comparison;
@@ -42,12 +42,13 @@ export interface SweepResult {
 }
 
 /**
- * Runs variants × seeds on worker threads. Records are written by the workers, each whole or not at all, into a folder that
- * takes the place of an earlier one only at the end. The results do not depend on the number of workers.
+ * Runs variants × seeds on worker threads. Records are written by the workers, atomically, into a folder that replaces an earlier one
+ * only at the end. The results do not depend on the number of workers.
  *
- * A variant whose own algorithm fails drops out; the others go on.
+ * A variant whose custom algorithm fails drops out; the others go on.
  *
- * @throws UserError if the output folder can't be written, or every variant failed; the first error of a trial otherwise. Nothing is left behind then.
+ * @throws UserError if the output folder can't be written, or every variant failed; the first error of a trial otherwise. Nothing is
+ * left behind then.
  */
 export async function sweep(plan: SweepPlan, progress: SweepProgress, interrupt: AbortSignal): Promise<SweepResult> {
   const shard = plan.shard && { ...plan.shard, inputs: await inputsDigest(plan) };
@@ -116,7 +117,7 @@ export async function sweep(plan: SweepPlan, progress: SweepProgress, interrupt:
     if (failures.length === plan.variants.length) throw new UserError(failures.map(described).join('\n'));
     if (failures.length > 0 && shard !== undefined)
       throw new UserError(
-        `${failures.map(described).join('\n')}\n--shard: the other shards can't know of that; mend the variant or choose others with --variants`,
+        `${failures.map(described).join('\n')}\n--shard: the other shards can't know of that; fix the variant or choose others with --variants`,
       );
   } catch (error) {
     if (!interrupt.aborted || reports.length === 0) {
@@ -129,7 +130,7 @@ export async function sweep(plan: SweepPlan, progress: SweepProgress, interrupt:
   const whole = soundReports();
   const sound = soundPlan();
   const { name, warmup: warmupMs, duration: durationMs } = plan.loaded.scenario;
-  // One part of the trials may have none by chance: merging them judges.
+  // A shard may have no samples by chance, so this is checked when shards are merged.
   const why = shard === undefined ? nothingMeasured(whole, { name, warmupMs, durationMs }) : undefined;
   if (why !== undefined) {
     await staged.drop();
@@ -194,7 +195,7 @@ function combinedDigest({ loaded, variants }: SweepPlan): string {
   return hash.digest('hex').slice(0, 16);
 }
 
-/** A worker that was stopped may have left the beginnings of a record. */
+/** A terminated worker may have left a partial record. */
 async function dropAllBut(files: ReadonlySet<string>, folder: string): Promise<void> {
   const strays = (await readdir(folder)).filter((file) => !files.has(file));
   await Promise.all(strays.map((file) => rm(join(folder, file), { recursive: true, force: true })));

@@ -5,7 +5,7 @@ import { at, clients, dataNodes, gateways, metadataNodes, some } from './time-li
 
 const registry = faultRegistry(() => undefined);
 
-describe('a line of the time line', () => {
+describe('an entry built with at()', () => {
   it.each([
     [
       at('60s').cut(gateways, dataNodes).for('10s'),
@@ -45,7 +45,7 @@ describe('a line of the time line', () => {
     }
   });
 
-  it('is held to its kind by its types', () => {
+  it('is type-checked against its kind', () => {
     // @ts-expect-error: a slow disk has a factor
     at(0).slowDisk('data-1');
     // @ts-expect-error: a partition has another side

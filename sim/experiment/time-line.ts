@@ -4,9 +4,8 @@ import type { TargetSelector } from '../simulator/faults/targets.ts';
 import type { OperationKind } from './faults/operations.ts';
 
 /**
- * The time line of a scenario, readable aloud: `at('60s').cut(gateways, dataNodes).for('10s')`. Each line gives the plain value
- * that `faults` takes. The verbs are the kinds of fault in camel case. They follow from the types alone, so a new kind has its
- * verb at once.
+ * A builder for faults: `at('60s').cut(gateways, dataNodes).for('10s')`. Each line gives the plain value that `faults` takes. The
+ * verbs are the kinds of fault in camel case. They follow from the types alone, so a new kind has its verb at once.
  */
 
 /** Targets of faults: all nodes of a role. */
@@ -16,7 +15,7 @@ export const dataNodes = 'role:data';
 export const metadataNodes = 'role:metadata';
 
 /**
- * So many of a group, drawn by the trial's seed.
+ * Selects `random` nodes of a group, drawn by the trial's seed.
  *
  * @example `at('5s').crash(some(2, dataNodes)).for('10s')`
  */
@@ -25,7 +24,7 @@ export function some(random: number, of: string | string[]): TargetSelector {
 }
 
 /**
- * What happens at a moment: ms, or a text such as `'60s'`. There is a verb for each kind of fault and operation.
+ * Schedules a fault at a time: ms, or a text such as `'60s'`. There is a verb for each kind of fault and operation.
  *
  * @example `at('60s').cut(gateways, dataNodes).for('10s')`
  */
@@ -41,7 +40,7 @@ export function at(time: string | number): Verbs {
         ...(words.find((word) => !isGroup(word)) as object | undefined),
         at: time,
       };
-      // Not a field of the fault, which stays plain data.
+      // `for` is not enumerable, so the fault stays plain data.
       return Object.defineProperty(fault, 'for', { value: (duration: unknown) => ({ ...fault, duration }) });
     };
   return new Proxy({} as Verbs, { get: (_, verb) => (typeof verb === 'string' ? strike(verb) : undefined) });
@@ -50,12 +49,11 @@ export function at(time: string | number): Verbs {
 type Kind = WorldFault | OperationKind;
 type VerbsOfKinds = { readonly [K in Kind as CamelCase<K['kind']>]: (...words: Words<K>) => Line<K['duration']> };
 
-/** One verb a kind, and `cut` for the partition that everybody calls so. */
+/** One verb for each kind; `cut` is an alias of the network partition. */
 export interface Verbs extends VerbsOfKinds {
   readonly cut: VerbsOfKinds['partition'];
 }
 
-/** One entry of a scenario's `faults`. */
 interface Fault {
   readonly kind: string;
   readonly [field: string]: unknown;

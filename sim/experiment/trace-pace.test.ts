@@ -17,7 +17,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(root, { recursive: true }));
 
-/** A log of so many requests a second, one after the other; each `every`-th is a put. */
+/** A log at a constant rate; every `every`-th request is a put. */
 function traceOf(perS: number, seconds: number, every = 1e9, bytes = 1_000): TraceSpec {
   const name = `${perS}-${seconds}-${every}-${bytes}.trace`;
   const lines = Array.from({ length: perS * seconds }, (_, i) => {
@@ -30,7 +30,7 @@ function traceOf(perS: number, seconds: number, every = 1e9, bytes = 1_000): Tra
   return spec;
 }
 
-/** How it is played, and for what share of their time that keeps the data nodes busy. */
+/** The chosen pace and the resulting utilisation. */
 async function played(trace: TraceSpec) {
   const pace = await fittingPace(root, scenario, trace);
   const plan = await openTraffic({ ...trace, ...pace }, { root, durationMs: scenario.duration });
@@ -39,7 +39,7 @@ async function played(trace: TraceSpec) {
 }
 
 describe('the pace of a trace that suits a cluster', () => {
-  it("is the trace's own, where that is enough and not too much", async () => {
+  it('is the recorded one if that gives a moderate load', async () => {
     expect(await played(traceOf(450, 20))).toMatchObject({ timeScale: 1, loops: 1 });
   });
 

@@ -1,25 +1,25 @@
 import { openTraffic } from '../traffic/open.ts';
 import type { TraceSpec } from '../traffic/schema.ts';
 import { type Pace, TracePacing } from '../traffic/trace/pace.ts';
-import { BUSY, bearableGetsPerS, demandOf } from './demand.ts';
+import { BUSY, demandOf, maxGetsPerS } from './demand.ts';
 import type { TrialScenario } from './scenario.ts';
 
-/** How much a first estimate of what requests cost may be off. */
+/** Accepted relative error of the estimated cost per request. */
 const TOLERANCE = 0.1;
 
-/** Estimates of what requests cost, until one is close: each takes to read the trace. */
+/** Limit on refinements of the estimate; each reads the trace. */
 const ROUNDS = 3;
 
 /**
- * The pace of a trace that suits a scenario's cluster: its own, where that keeps the data nodes busy enough and not too busy;
- * otherwise as much faster or slower as that takes. It lasts as long as the scenario's traffic.
+ * Chooses the replay speed of a trace: the recorded one if it loads the data nodes moderately, else faster or slower. The replay lasts
+ * as long as the scenario's traffic.
  *
  * @throws TrafficError if the trace can't be read
  */
 export async function fittingPace(root: string, scenario: TrialScenario, trace: TraceSpec): Promise<Pace> {
   const pacing = await pacingOf(root, scenario, trace);
   const meanBytes = Math.min(pacing.meanBytes, trace.largest ?? Number.POSITIVE_INFINITY);
-  let bearablePerS = bearableGetsPerS(scenario.cluster, meanBytes) / trace.sample;
+  let bearablePerS = maxGetsPerS(scenario.cluster, meanBytes) / trace.sample;
   for (let round = 1; ; round++) {
     const pace = pacing.at(fittingScale(pacing, bearablePerS));
     if (round === ROUNDS) return pace;
@@ -32,7 +32,7 @@ export async function fittingPace(root: string, scenario: TrialScenario, trace: 
   }
 }
 
-/** What a trace comes to while a scenario plays it. @throws TrafficError if it can't be read */
+/** Statistics of a trace as the scenario plays it. @throws TrafficError if it can't be read */
 export function pacingOf(root: string, { duration }: TrialScenario, trace: TraceSpec): Promise<TracePacing> {
   return TracePacing.of(trace, Math.min(duration, trace.duration ?? duration), root);
 }

@@ -6,6 +6,6 @@ export interface Trial {
   readonly root: string;
   readonly variant: ResolvedVariant;
   readonly seed: number;
-  /** What the record gives as the command that runs it again. */
+  /** The command that reproduces the trial, for its record. */
   readonly command: string;
 }

@@ -4,19 +4,19 @@ import { RecordError } from '../record/read.ts';
 import { TrafficError } from '../traffic/traffic-error.ts';
 
 /**
- * A mistake of the user's: a wrong flag, file or scenario. The message is one line for people and names the place, what was
- * found and what is accepted; the command line prints it without a stack and exits with 2.
+ * A wrong flag, file or scenario. The message is one line that names the place, what was found and what is accepted; the command line
+ * prints it without a stack and exits with 2.
  */
 export class UserError extends Error {
   override readonly name = 'UserError';
 }
 
-/** Is the error a mistake of the user's, rather than a defect of evenkeel? */
+/** Whether the error comes from bad input, not from a defect in evenkeel. */
 export function isMistake(error: unknown): error is Error {
   return [UserError, WriteError, TrafficError, AlgorithmError, RecordError].some((kind) => error instanceof kind);
 }
 
-/** What `work` gives; a mistake that it finds is named with the place where it was made. */
+/** Runs `work`, and prefixes its user errors with `place`. */
 export async function placed<T>(place: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();

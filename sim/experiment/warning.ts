@@ -3,7 +3,7 @@ import type { Demand } from './demand.ts';
 import type { ResolvedVariant } from './load.ts';
 import type { Scenario } from './scenario.ts';
 
-/** Something about a scenario that is allowed, and hardly meant. */
+/** A setting that is valid but probably unintended. */
 export interface Warning {
   /** Where in the scenario: `traffic`, `faults.0.at`. */
   readonly path: string;
@@ -11,17 +11,17 @@ export interface Warning {
   readonly message: string;
 }
 
-/** One variant, and what its traffic asks of its cluster. */
+/** A variant with its estimated load. */
 export interface LintedVariant extends ResolvedVariant {
   readonly demand: Demand;
-  /** Of a recorded trace that is all of its traffic. */
+  /** Set if the traffic is a single recorded trace. */
   readonly replay?: Comparison['replay'];
-  /** What was assumed of its recorded traffic. */
+  /** Assumptions about its recorded traffic. */
   readonly notes: readonly string[];
 }
 
 /**
- * Looks for one kind of accident. It stays silent where the author may mean it: a warning that is often wrong is not read. `written` is the
- * scenario as its author wrote it.
+ * Detects one kind of mistake. A rule stays silent if the setting may be intended, because false warnings get ignored. `written` is
+ * the scenario before defaults.
  */
 export type Rule = (scenario: Scenario, variants: readonly LintedVariant[], written: unknown) => readonly Warning[];

@@ -6,10 +6,10 @@ import type { ClusterSpec } from './scenario.ts';
 import type { Rule } from './warning.ts';
 
 const REQUESTS = 200;
-/** Open at once, so that balancers that count them have something to count. */
+/** Concurrent requests, so that load-aware balancers see some load. */
 const OPEN = 5;
 
-/** Slow start lowers the weight of a node that comes back: nothing happens where the balancer doesn't look at it. */
+/** Slow start only lowers a returning node's weight, so it has no effect on balancers that ignore weight. */
 export const slowStartWithoutWeight: Rule = (_scenario, variants) =>
   variants.flatMap(({ name, scenario: { cluster } }) => {
     const { balancer, settings } = cluster;
@@ -20,17 +20,17 @@ export const slowStartWithoutWeight: Rule = (_scenario, variants) =>
     return [{ path: `variants.${name}.balancer`, message }];
   });
 
-/** Does it choose alike whether a node has its full weight or a tenth of it? */
+/** Whether the picks stay the same when a node's weight drops to a tenth. */
 function ignoresWeight(balancer: ClusterSpec['balancer']): boolean {
   try {
     return picks(balancer, 1) === picks(balancer, 0.1);
   } catch {
-    // One that fails is reported by the run, with the place in its code.
+    // The run reports a failing balancer, with its stack.
     return false;
   }
 }
 
-/** The nodes that it picks, one after the other, of three, the last of which has this weight. */
+/** A sequence of picks among three nodes, the last of which has this weight. */
 function picks({ name, options }: ClusterSpec['balancer'], weight: number): string {
   const kernel = new Kernel('lint');
   let nowMs = 0;

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import bytes from 'bytes';
 import { layOut } from '../experiment/cluster/components.ts';
 import { customParts } from '../experiment/custom/load-parts.ts';
-import { bytesANode } from '../experiment/faults/in-step.ts';
+import { bytesPerNode } from '../experiment/faults/scaled-repair.ts';
 import type { ResolvedVariant } from '../experiment/load.ts';
 import { trafficOf } from '../experiment/trial.ts';
 import { UserError } from '../experiment/user-error.ts';
@@ -83,7 +83,7 @@ export async function checkPlayable(variant: ResolvedVariant, { root, folder }: 
   const [processes, most] = [layOut(cluster).length, Math.floor(totalmem() / PROCESS_BYTES)];
   if (processes > most)
     throw new UserError(`cluster: found ${processes} nodes and clients; accepted with this machine's memory: ${most}`);
-  const storedBytes = cluster.data.count * bytesANode(cluster, (await trafficOf(root, variant, 1)).keySpace);
+  const storedBytes = cluster.data.count * bytesPerNode(cluster, (await trafficOf(root, variant, 1)).keySpace);
   const { bavail, bsize } = await statfs(folder);
   if (2 * storedBytes > bavail * bsize)
     throw new UserError(

@@ -154,7 +154,7 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
         file: 'sim/store/raft/raft-log.ts',
         find: 'if (found.bootstrap !== undefined) this.#resume(found.bootstrap, found);',
         replace:
-          'if (found.bootstrap !== undefined) {\n      this.#remains = found.files;\n      this.#beginAs(id);\n    }',
+          'if (found.bootstrap !== undefined) {\n      this.#formerFiles = found.files;\n      this.#beginAs(id);\n    }',
       },
     ],
     expects: [...LOSS, 'I4', 'I5', 'exception'],

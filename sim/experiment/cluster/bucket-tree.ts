@@ -4,7 +4,7 @@ import type { Device } from './device.ts';
 /** A node of a CRUSH hierarchy: a device, or a bucket that holds others. */
 export interface Bucket {
   readonly name: string;
-  /** `osd`, `host`, `rack`, `root`, or a type of the operator's own. */
+  /** `osd`, `host`, `rack`, `root`, or a type that the operator defined. */
   readonly type: string;
   readonly children: readonly string[];
   readonly weight?: number | undefined;
@@ -13,7 +13,7 @@ export interface Bucket {
   readonly usedBytes?: number | undefined;
 }
 
-/** Types of Ceph's default map between host and root that are no zone of their own. */
+/** Bucket types of Ceph's default map that count as a rack, not as a zone. */
 const RACKS: ReadonlySet<string> = new Set(['chassis', 'rack']);
 
 /** The devices below all roots: the highest level over the racks is the zone. Devices without weight or capacity are out of the cluster. */

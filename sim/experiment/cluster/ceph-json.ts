@@ -10,7 +10,7 @@ const nodeSchema = z.object({
   children: z.array(z.number()).default([]),
   device_class: z.string().optional(),
   crush_weight: z.number().optional(),
-  /** What an operator leaves of that weight: 0 takes a disk out. */
+  /** The operator's factor on the CRUSH weight; 0 marks the disk out. */
   reweight: z.number().optional(),
   status: z.string().optional(),
   kb: z.number().optional(),
@@ -30,7 +30,7 @@ const dumpSchema = z.object({
   ),
 });
 
-/** `ceph report`, which also knows what operators left of the weights. */
+/** `ceph report`, which includes the reweights. */
 const reportSchema = z.object({
   crushmap: dumpSchema,
   osdmap: z.object({ osds: z.array(z.object({ osd: z.number(), weight: z.number() })) }).optional(),
@@ -38,11 +38,11 @@ const reportSchema = z.object({
 
 const ACCEPTED = 'accepted: what ceph osd df tree -f json prints';
 
-/** The hierarchy that Ceph's commands print as JSON. @throws InputError if it is none */
+/** Parses the hierarchy that Ceph's commands print as JSON. @throws InputError on any other text */
 export function cephJson(text: string): Map<string, Bucket> {
   let value: unknown;
   try {
-    // Shells add lines above and below; and Ceph prints what it can't divide as nan, which is no JSON.
+    // Shells add lines above and below. Ceph prints 0/0 as nan, which is not valid JSON.
     const json = text.slice(text.search(/^\s*[[{]/m)).replace(/```\s*$/, '');
     value = JSON.parse(json.replace(/:\s*-?nan\b/g, ':0'));
   } catch (error) {
@@ -78,11 +78,11 @@ function ofTree(nodes: readonly z.infer<typeof nodeSchema>[]): Map<string, Bucke
     node.name,
     {
       name: node.name,
-      // Operators may call devices otherwise; their ids count from 0, those of buckets from -1 down.
+      // Operators may rename the device type, so go by id: devices count up from 0, buckets down from -1.
       type: node.id < 0 ? node.type : 'osd',
       weight: node.status === 'destroyed' ? 0 : (node.crush_weight ?? 0) * (node.reweight ?? 1),
       deviceClass: node.device_class,
-      // Printed for one class, pool or host, buckets still name all that they hold.
+      // In output filtered by class, pool or host, buckets still list all their children.
       children: node.children.flatMap((id) => names.get(id) ?? []),
       capacityBytes: node.kb === undefined ? undefined : node.kb * 1024,
       usedBytes: node.kb_used === undefined ? undefined : node.kb_used * 1024,

@@ -17,14 +17,14 @@ function configOf(cluster: object) {
   return made.clients[0]?.config;
 }
 
-describe('what a scenario says of its clients', () => {
-  it('is off by default, and leaves no trace in the scenario: its digest stays', () => {
+describe('client settings of a scenario', () => {
+  it('are off by default, and then do not change the digest', () => {
     expect(configOf({})).toMatchObject({ cacheBytes: 0, staleWithinMs: 0, metadataReads: 'leader' });
     expect(configOf({})).not.toHaveProperty('hedge');
     expect(scenarioOf({}).cluster).not.toHaveProperty('client');
   });
 
-  it('reaches them, in units that people write', () => {
+  it('reach the clients, with units converted', () => {
     const client = { cacheBytes: '64mb', staleWithin: '2s', hedge: {}, retryBudget: { ratio: 0.02 }, reads: 'any' };
     expect(configOf({ client })).toMatchObject({
       ...{ cacheBytes: 64 * 1024 * 1024, staleWithinMs: 2_000, metadataReads: 'any' },
@@ -33,7 +33,7 @@ describe('what a scenario says of its clients', () => {
     });
   });
 
-  it('gives way to the settings of the component', () => {
+  it('are overridden by settings.client', () => {
     expect(configOf({ client: { cacheBytes: 5 }, settings: { client: { cacheBytes: 7 } } })).toMatchObject({
       cacheBytes: 7,
     });
@@ -44,7 +44,7 @@ describe('what a scenario says of its clients', () => {
     [{ cacheBytes: -1 }, /cacheBytes/],
     [{ hedge: { maxExtra: 2 } }, /found 2; accepted: a number from 0 to 1/],
     [{ cach: 1 }, /unknown field cach; accepted: cacheBytes, staleWithin/],
-  ])('is refused where it makes no sense: %o', (client, message) => {
+  ])('are refused if invalid: %o', (client, message) => {
     expect(() => scenarioOf({ client })).toThrow(message);
   });
 });

@@ -23,7 +23,7 @@ export class Cluster {
   readonly #dataNodes = new Map<NodeId, DataNode>();
   readonly #metadataViews = new Map<NodeId, MetadataView>();
 
-  /** `onHost` may put something between a process and its host. */
+  /** `onHost` may wrap the host of a process. */
   constructor(
     kernel: Kernel,
     scenario: TrialScenario,
@@ -45,12 +45,11 @@ export class Cluster {
     for (const node of this.nodes) this.#add(node, cluster);
   }
 
-  /** Starts all nodes except the standbys. */
   start(): void {
     for (const { id, standby } of this.nodes) if (!standby) this.world.start(id);
   }
 
-  /** Do all clients know the map and all gateways serve, so that traffic can begin? */
+  /** Whether traffic can start: all clients have the map and all gateways serve. */
   get ready(): boolean {
     return (
       this.clients.length > 0 &&
@@ -65,17 +64,17 @@ export class Cluster {
     return this.clients.filter((_, position) => this.world.node(ids[position] ?? '').state === 'up');
   }
 
-  /** By gateway: what can be read off each of its processes, the present or last one last. Each counts from its start. */
+  /** For each gateway, a view of each of its processes, oldest first. Counters start at 0 in each. */
   get gatewayViews(): ReadonlyMap<NodeId, readonly GatewayView[]> {
     return this.#gatewayViews;
   }
 
-  /** The data nodes' present or last processes; of one that has ended only the disk is left, not what it shows. */
+  /** The latest process of each data node. If it has ended, only its disk is still valid. */
   get dataNodes(): ReadonlyMap<NodeId, DataNode> {
     return this.#dataNodes;
   }
 
-  /** What can be read off the metadata nodes' present or last processes. */
+  /** A view of the latest process of each metadata node. */
   get metadataViews(): ReadonlyMap<NodeId, MetadataView> {
     return this.#metadataViews;
   }

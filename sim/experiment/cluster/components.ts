@@ -12,9 +12,8 @@ import type { ClusterSpec } from '../scenario.ts';
 import { type Machine, machineOf, type Role } from './machines.ts';
 import { parseSettings } from './settings.ts';
 
-/** The nodes of a cluster and what each is started with, for simulated and real processes alike. */
+/** Builds the nodes of a cluster and their configurations, for simulated and real processes alike. */
 
-/** A node as the recorder lists it. */
 export interface ClusterNode {
   readonly id: NodeId;
   readonly role: Role;
@@ -31,7 +30,7 @@ export type Component =
   | { readonly role: 'metadata'; readonly config: MetadataSettings }
   | { readonly role: 'client'; readonly config: ClientConfig };
 
-/** By role: gets the component at each of its starts. */
+/** Callbacks by role, called each time a component starts. */
 export interface OnStart {
   readonly data?: (node: DataNode) => void;
   readonly gateway?: (view: GatewayView) => void;
@@ -112,13 +111,13 @@ export function bootOf({ role, config }: Component, onStart: OnStart = {}): Boot
   }
 }
 
-/** What a scenario says of its clients, in the component's words; `settings`, which has these already, has the last one. */
+/** Translates `cluster.client` into the client's settings. `settings.client` takes precedence. */
 function clientSettings({ client = {}, settings }: ClusterSpec): Readonly<Record<string, unknown>> {
   const { staleWithin, reads, ...rest } = client;
   return { ...rest, staleWithinMs: staleWithin, metadataReads: reads, ...settings.client };
 }
 
-/** Names and places: nodes of a role go round the zones, then round the racks of each zone. */
+/** Names the nodes, and assigns those of each role round robin to zones, then to the racks of each zone. */
 export function layOut(cluster: ClusterSpec): readonly ClusterNode[] {
   const { zones, racksPerZone, data, gateways, metadata, clients } = cluster;
   const place = (position: number) => ({

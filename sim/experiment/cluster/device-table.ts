@@ -3,7 +3,7 @@ import { numbersLike } from '../../input/numbers.ts';
 import { type Row, type Table, tableOf } from '../../input/table.ts';
 import type { Device } from './device.ts';
 
-/** Under which names the columns occur. */
+/** Accepted titles of each column. */
 const COLUMNS = {
   weight: ['weight', 'crush_weight'],
   host: ['host', 'hostname', 'node', 'server'],
@@ -46,7 +46,7 @@ export function deviceTable(text: string): Device[] {
   );
 }
 
-/** Reads names of places. Those typed in another letter case are the same, by their first spelling. */
+/** Reads location names case-insensitively, keeping the first spelling. */
 function placesIn(): (row: Row<Column>, column: Column) => string {
   const spellings = new Map<string, string>();
   return ({ cell }, column) => {

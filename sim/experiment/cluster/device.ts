@@ -1,4 +1,3 @@
-/** One disk of a cluster, and where it stands. */
 export interface Device {
   /** Its share of the data, in proportion to the others'; Ceph gives TiB. */
   readonly weight: number;

@@ -13,14 +13,13 @@ import { readDevices } from './read.ts';
 import { withStandIns } from './stand-ins.ts';
 
 /**
- * The scenario as its file wrote it, with the data nodes of a real cluster in place of `cluster.import`. What the scenario says of single
- * nodes itself stays over them.
+ * Replaces `cluster.import` with the data nodes of the imported cluster. The scenario's per-node overrides take precedence.
  *
- * @param file - Of the scenario.
- * @param started - Where evenkeel was started: the import is relative to it, or else to the scenario.
- * @param place - How errors name it.
- * @param keepsFaults - Whether the faults were written for this very cluster, so that a node that it lacks is a mistake.
- * @throws UserError if there is no such file, or no cluster in it.
+ * @param file - The scenario's file.
+ * @param started - The working directory. The import is relative to it, or else to the scenario.
+ * @param place - The scenario's name in errors.
+ * @param keepsFaults - Whether the faults were written for this cluster, so that an unknown node is an error.
+ * @throws UserError if the file is missing or describes no cluster.
  */
 export async function withImportedCluster(
   raw: unknown,
@@ -65,7 +64,7 @@ export async function withImportedCluster(
   }
 }
 
-/** The scenario's faults, where it names nodes of a cluster that it makes up itself. */
+/** Retargets faults that name nodes of the scenario's synthetic cluster. */
 function faultsOn(count: number, raw: Readonly<Record<string, unknown>>, madeUp: Readonly<Record<string, unknown>>) {
   const before = z.object({ count: z.number(), standby: z.number().default(0) }).safeParse(madeUp).data;
   const written = z.array(z.looseObject({})).safeParse(raw['faults']).data;
@@ -79,7 +78,7 @@ interface Replicas {
   readonly writeQuorum: number;
 }
 
-/** As many replicas as the nodes can hold; undefined where the scenario asks for no more. */
+/** Caps replication at the number of nodes; undefined if no cap is needed. */
 function replicasOn(count: number, cluster: Readonly<Record<string, unknown>>): Replicas | undefined {
   const { replication, writeQuorum } = scenarioSchema.shape.cluster.shape;
   const asked = replication.safeParse(cluster['replication']).data ?? 0;
@@ -90,7 +89,6 @@ function replicasOn(count: number, cluster: Readonly<Record<string, unknown>>): 
   };
 }
 
-/** What about the imported cluster is hardly meant. */
 function warningsOf(devices: readonly Device[], replicas: Replicas | undefined): Rewritten['warnings'] {
   const warnings = [];
   if (replicas !== undefined)
@@ -102,12 +100,12 @@ function warningsOf(devices: readonly Device[], replicas: Replicas | undefined):
   if (classes.length > 1)
     warnings.push({
       path: 'cluster.import.class',
-      message: `the disks are of several classes, taken for alike; choose ${classes.join(' or ')}`,
+      message: `the disks are of several classes, simulated alike; choose ${classes.join(' or ')}`,
     });
   if (devices.every(({ host }) => /^osd\.\d+$/.test(host)))
     warnings.push({
       path: 'cluster.import',
-      message: 'the file names no hosts, and each disk is taken for one; ceph osd df tree -f json names them',
+      message: 'the file names no hosts, so each disk counts as one; ceph osd df tree -f json names them',
     });
   return warnings;
 }

@@ -4,10 +4,10 @@ import { machineOf } from './machines.ts';
 
 const TIB = 1024 * 1024 * 1024 * 1024;
 
-/** The part of a scenario's `cluster` that a real cluster gives. */
+/** The fields of `cluster` that an import sets. */
 export interface ImportedLayout {
   readonly zones: readonly string[];
-  /** `weight` is that of nodes that join later. */
+  /** `weight` applies to nodes that join later. */
   readonly data: {
     readonly count: number;
     readonly weight: number;
@@ -19,10 +19,7 @@ interface Machine extends Device {
   readonly disks: number;
 }
 
-/**
- * Devices as data nodes, `data-1` and on in the order of the file, with the weights that it gives them. Where it gives no capacity, a weight
- * is taken for TiB, as Ceph has it.
- */
+/** Turns devices into data nodes, numbered in file order. If the file has no capacities, weights are read as TiB, as in Ceph. */
 export function layOutDevices(devices: readonly Device[], each: Import['each']): ImportedLayout {
   const machines = each === 'disk' ? devices.map((device) => ({ ...device, disks: 1 })) : hostsOf(devices);
   const overrides = machines.map(({ weight, zone, rack, host, capacityBytes, usedBytes, disks }, i) => [
@@ -33,7 +30,7 @@ export function layOutDevices(devices: readonly Device[], each: Import['each']):
       disk: {
         capacity: capacityBytes ?? Math.round(weight * TIB),
         ...(usedBytes === undefined ? {} : { used: usedBytes }),
-        // As many spindles, each served by itself.
+        // The disks of a host work in parallel.
         ...(disks === 1 ? {} : { queueDepth: disks, bandwidthPerS: disks * machineOf('data').disk.bandwidthBytesPerS }),
       },
     },

@@ -9,14 +9,14 @@ function election(term: number, leader: string): StoreEvent {
 
 const replica = { kind: 'replica', partition: 3, node: 'data-3', complete: false };
 
-describe('the data nodes of the moment', () => {
+describe('dynamic targets among data nodes', () => {
   const served = { kind: 'served' };
   const map = (epoch: number, replicas: readonly string[][]) => ({
     kind: 'epoch',
     map: { epoch, replication: 2, nodes: [], partitions: replicas.map((nodes) => ({ replicas: nodes, joining: [] })) },
   });
 
-  it('hottest: who has answered most of late, not ever', () => {
+  it('hottest: the node with the most recent answers', () => {
     const roles = new LiveRoles();
     expect(roles.resolve('hottest')).toEqual([]);
     for (let i = 0; i < 5_000; i++) roles.onEvent('data-1', served);
@@ -38,8 +38,8 @@ describe('the data nodes of the moment', () => {
   });
 });
 
-describe('the metadata leader of the moment', () => {
-  it('is who won the highest term, whatever order the news come in', () => {
+describe('the current metadata leader', () => {
+  it('is the winner of the highest term, in any order of events', () => {
     const roles = new LiveRoles();
     expect(roles.resolve('leader')).toEqual([]);
     roles.onEvent('metadata-1', election(2, 'metadata-2'));
@@ -48,7 +48,7 @@ describe('the metadata leader of the moment', () => {
     expect(roles.resolve('leader')).toEqual(['metadata-3']);
   });
 
-  it('alone reports what replicas hold: one that was deposed and does not know it is outdated', () => {
+  it('is the only valid source of replica reports: those of a deposed leader are outdated', () => {
     const roles = new LiveRoles();
     expect(roles.isOutdated('metadata-1', replica)).toBe(false);
     roles.onEvent('metadata-1', election(1, 'metadata-1'));

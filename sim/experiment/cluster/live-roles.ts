@@ -4,7 +4,7 @@ import type { NodeId, TraceEvent } from '../../host.ts';
 import type { DynamicTargets } from '../../simulator/faults/targets.ts';
 import type { StoreEvent } from '../../store/events.ts';
 
-/** After so many answers the older ones count half, so a node that was hot a while ago is forgotten without a clock. */
+/** Counts are halved after this many answers, so old heat decays without a clock. */
 const MEMORY_ANSWERS = 1_000;
 
 /**
@@ -37,10 +37,7 @@ export class LiveRoles implements DynamicTargets {
     }
   }
 
-  /**
-   * Whether a deposed leader that does not know it yet reports replicas. It believes the state from when it led, and has no
-   * effect on the store.
-   */
+  /** Whether the event is a replica report of a deposed leader. Such reports are stale and have no effect on the store. */
   isOutdated(node: NodeId, event: TraceEvent): boolean {
     return event.kind === 'replica' && this.#leader !== undefined && node !== this.#leader;
   }

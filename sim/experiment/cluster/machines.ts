@@ -2,9 +2,8 @@ import type { CpuSpec, DiskSpec, ServiceTime } from '../../simulator/spec.ts';
 import type { ClusterSpec } from '../scenario.ts';
 
 /**
- * The machines that a scenario gets unless it says otherwise. A data node is one spindle behind a small server, so that
- * queues form at hundreds of requests a second and a run of a minute stays affordable; gateways and metadata are fast
- * enough not to be the bottleneck.
+ * Default hardware. A data node is one spindle behind a small server, so that queues form at hundreds of requests a second and a run
+ * of a minute stays affordable; gateways and metadata are fast enough not to be the bottleneck.
  */
 
 type MachineInput = Pick<ClusterSpec['data'], 'cpu' | 'disk'>;
@@ -62,7 +61,7 @@ const MACHINES = {
 
 export type Role = keyof typeof MACHINES;
 
-/** The machine of a role, with what the scenario says of all of them, then of this one. */
+/** The default machine of a role, with the overrides applied in order. */
 export function machineOf(role: Role, ...wanted: readonly MachineInput[]): Machine {
   let { cpu, disk }: Machine = MACHINES[role];
   for (const want of wanted) {
@@ -85,7 +84,7 @@ export function machineOf(role: Role, ...wanted: readonly MachineInput[]): Machi
   return { cpu, disk };
 }
 
-/** Without the fields that are undefined, so that spreading it overwrites nothing with nothing. */
+/** Drops undefined fields, so that spreading the result does not erase defaults. */
 function defined<T extends object>(fields: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
   const entries = Object.entries(fields).filter(([, value]) => value !== undefined);
   return Object.fromEntries(entries) as { [K in keyof T]?: Exclude<T[K], undefined> };

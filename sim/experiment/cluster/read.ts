@@ -1,17 +1,15 @@
 import { InputError } from '../../input/input-error.ts';
 import type { Import } from '../cluster-import.ts';
-import { devicesIn } from './bucket-tree.ts';
+import { type Bucket, devicesIn } from './bucket-tree.ts';
 import { cephJson } from './ceph-json.ts';
-import { crushMap } from './crush-map.ts';
 import type { Device } from './device.ts';
 import { deviceTable } from './device-table.ts';
 
 /**
- * The disks that a file describes, in any of the formats.
+ * Reads the disks of a cluster description in any supported format.
  *
- * @param root - Only those below it; by default below the root that has most.
- * @param deviceClass - Only those of this class.
- * @throws InputError if there are none
+ * @param root - The CRUSH root to read; by default the one with the most disks.
+ * @throws InputError if no disk matches
  */
 export function readDevices(
   text: string,
@@ -34,12 +32,39 @@ export function readDevices(
 }
 
 /** The header of `ceph osd tree` and `osd df`. */
-const FOR_PEOPLE = /^ *ID +(?:CLASS +)?WEIGHT +/m;
+const PLAIN_TEXT_HEADER = /^ *ID +(?:CLASS +)?WEIGHT +/m;
 
 function devicesOf(text: string): readonly Device[] {
-  if (FOR_PEOPLE.test(text))
+  if (PLAIN_TEXT_HEADER.test(text))
     throw new InputError('is what ceph prints for people; print it again with -f json: ceph osd df tree -f json');
   if (/^device \d+ /m.test(text)) return devicesIn(crushMap(text));
   if (/^\s*[[{]/m.test(text)) return devicesIn(cephJson(text));
   return deviceTable(text);
+}
+
+const DEVICE = /^device \d+ (\S+)(?: class (\S+))?/;
+const BUCKET = /^(\w[\w-]*) (\S+) \{$/;
+const ITEM = /^item (\S+)(?: weight ([\d.]+))?/;
+
+/** Parses the output of `crushtool -d`. Ignores rules, tunables and choose_args. */
+function crushMap(text: string): Map<string, Bucket> {
+  const buckets = new Map<string, Bucket>();
+  let open: { readonly name: string; readonly type: string; readonly children: string[] } | undefined;
+  for (const line of text.split('\n').map((each) => each.replace(/#.*/, '').trim())) {
+    const [, device, deviceClass] = DEVICE.exec(line) ?? [];
+    if (device !== undefined) buckets.set(device, { name: device, type: 'osd', children: [], deviceClass });
+    const [, type, name] = BUCKET.exec(line) ?? [];
+    if (type !== undefined && name !== undefined && type !== 'rule' && type !== 'choose_args') {
+      open = { name, type, children: [] };
+      buckets.set(name, open);
+    }
+    const [, item, weight = '0'] = ITEM.exec(line) ?? [];
+    if (item !== undefined && open !== undefined) {
+      open.children.push(item);
+      const held = buckets.get(item);
+      if (held !== undefined) buckets.set(item, { ...held, weight: Number(weight) });
+    }
+    if (line === '}') open = undefined;
+  }
+  return buckets;
 }

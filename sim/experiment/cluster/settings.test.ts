@@ -5,7 +5,7 @@ import { parseSettings } from './settings.ts';
 
 const place = { metadata: ['metadata-1'], zone: 'a', rack: '1', host: 'data-1' };
 
-describe('settings of a component that make no sense', () => {
+describe('invalid component settings', () => {
   it.each([
     ['scrubBytesPerSecond', 0, 'scrubBytesPerSecond: found 0, accepted: more than 0'],
     ['repairReserve', -0.1, 'repairReserve: found -0.1, accepted: at least 0'],
@@ -31,7 +31,7 @@ describe('settings of a component that make no sense', () => {
     );
   });
 
-  it('are refused with what is accepted where the name is wrong, or is not for the scenario to say', () => {
+  it('are refused with the accepted names if the name is unknown or reserved', () => {
     expect(() => parseSettings('dataNode', dataNodeConfigSchema, { scrubPasMs: 1 }, place)).toThrow(
       /^dataNode: found 'scrubPasMs'; accepted: .*did you mean 'scrubPassMs'\?$/,
     );

@@ -6,7 +6,7 @@ import type { ClusterSpec } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 
 /**
- * The settings of a component: what the cluster dictates, and over the component's defaults what the scenario says.
+ * Merges a component's defaults, the scenario's settings and the values that the cluster fixes.
  *
  * @throws UserError naming the path, what was found and what is accepted.
  */
@@ -30,7 +30,7 @@ export function parseSettings<Settings>(
   throw new UserError(lines.join('\n'));
 }
 
-/** The settings of metadata in a cluster; undefined if they will be refused when the cluster is built. */
+/** Undefined if the settings are invalid; building the cluster reports that. */
 export function metadataSettings({ settings }: ClusterSpec): MetadataSettings | undefined {
   return metadataConfigSchema.safeParse({ ...settings.metadata, members: ['-'] }).data;
 }

@@ -1,7 +1,7 @@
 import type { Rewritten } from '../rewritten.ts';
 
 /** The number of data nodes that a scenario generates, without standbys. */
-export interface MadeUp {
+export interface SyntheticNodes {
   readonly count: number;
   readonly standby: number;
 }
@@ -19,7 +19,7 @@ const GROUPS = ['target', 'other'];
  */
 export function withStandIns(
   faults: Faults,
-  before: MadeUp,
+  before: SyntheticNodes,
   count: number,
 ): { faults: Faults } & Pick<Rewritten, 'warnings'> {
   const named = new Set(faults.flatMap((fault) => GROUPS.flatMap((group) => namesIn(fault[group]))));
@@ -52,7 +52,6 @@ export function withStandIns(
   return { faults: renamed, warnings };
 }
 
-/** The data nodes that a selector of targets names. */
 function namesIn(selector: unknown): readonly string[] {
   if (typeof selector === 'string') return Number.isNaN(numberOf(selector)) ? [] : [selector];
   if (Array.isArray(selector)) return selector.flatMap(namesIn);
@@ -69,7 +68,7 @@ function isDraw(selector: unknown): selector is { readonly of: unknown } {
   return typeof selector === 'object' && selector !== null && 'of' in selector;
 }
 
-/** 8 of `data-8`; NaN of any other selector. */
+/** 8 for `data-8`; NaN for other selectors. */
 function numberOf(name: string): number {
   return Number(/^data-(\d+)$/.exec(name)?.[1]);
 }

@@ -29,7 +29,6 @@ const DF_TREE = JSON.stringify({
   ],
 }).replace('"utilization":0}]', '"utilization":-nan}]');
 
-/** The same with other fields of some disks, by their ids. */
 function df(changes: Readonly<Record<number, object>>): string {
   const { nodes } = JSON.parse(DF_TREE.replace('-nan', '0'));
   return JSON.stringify({ nodes: nodes.map((node: { id: number }) => ({ ...node, ...changes[node.id] })) });
@@ -69,7 +68,7 @@ const CRUSH_DUMP = JSON.stringify({
 });
 
 describe('the disks of a cluster', () => {
-  it('are read with their places from what ceph osd df tree prints', () => {
+  it('are read with their locations from ceph osd df tree', () => {
     const place = { root: 'default', zone: 'north', rack: 'r1', host: 'h1', deviceClass: '' };
     expect(readDevices(DF_TREE)).toEqual([
       { ...place, weight: 2, capacityBytes: 2 * MIB, usedBytes: MIB },
@@ -94,7 +93,7 @@ describe('the disks of a cluster', () => {
     expect(readDevices(text).map(({ weight }) => weight)).toEqual(weights);
   });
 
-  it('weigh what an operator left of their weight; those that are out are none', () => {
+  it('are weighted by their reweight, and dropped if out', () => {
     const text = df({ 0: { reweight: 0.5 }, 1: { reweight: 0, kb: 0 }, 2: { status: 'destroyed' } });
     expect(readDevices(text).map(({ weight }) => weight)).toEqual([1]);
   });
@@ -110,7 +109,7 @@ describe('the disks of a cluster', () => {
     ]);
   });
 
-  it('are those of one class, where one is chosen', () => {
+  it('can be filtered by class', () => {
     const text = df({ 0: { device_class: 'ssd' }, 1: { device_class: 'hdd' }, 2: { device_class: 'hdd' } });
     expect(readDevices(text, { class: 'hdd' }).map(({ weight }) => weight)).toEqual([2, 5]);
     expect(readDevices(CRUSH_MAP, { class: 'hdd' }).map(({ weight }) => weight)).toEqual([1.5]);
@@ -132,7 +131,7 @@ describe('the disks of a cluster', () => {
     ]);
   });
 
-  it('stand in one zone where its name is typed in another letter case', () => {
+  it('share a zone whose name differs only in case', () => {
     expect(readDevices('zone,weight\nNorth,1\nNORTH,2').map(({ zone }) => zone)).toEqual(['North', 'North']);
   });
 
@@ -190,7 +189,7 @@ describe('cluster.import', () => {
     return loadScenario(ROOT, file, []);
   }
 
-  it('gives zones, racks, hosts, weights and disks; what the scenario says of a node stays over it', async () => {
+  it('gives zones, racks, hosts, weights and disks; per-node overrides win', async () => {
     const loaded = await load({ import: './df.json', data: { overrides: { 'data-2': { weight: 9 } } } });
     const { zones, data } = loaded.scenario.cluster;
     expect({ zones, count: data.count }).toEqual({ zones: ['north', 'south'], count: 3 });
@@ -202,7 +201,7 @@ describe('cluster.import', () => {
     await checkTrial(ROOT, resolveVariant(loaded, 'only'));
   });
 
-  it('is found from where evenkeel is started, too', async () => {
+  it('is also found relative to the working directory', async () => {
     const file = join(folder, 'scenario.json');
     await writeFile(file, JSON.stringify(smallScenario()));
     const inner = join(folder, 'inner');
@@ -212,7 +211,7 @@ describe('cluster.import', () => {
     expect(scenario.cluster.data.count).toBe(3);
   });
 
-  it('has other nodes stand in for those that faults name and a smaller cluster lacks, and says which', async () => {
+  it('retargets faults whose nodes a smaller cluster lacks, and warns', async () => {
     const file = join(folder, 'scenario.json');
     const faults = [
       { kind: 'crash', target: 'data-3', at: 100, duration: 100 },
@@ -238,7 +237,7 @@ describe('cluster.import', () => {
       { path: 'faults.1.target', message: 'the imported cluster has no data-5; data-2 stands in for it' },
     ]);
     await checkTrial(ROOT, resolveVariant(loaded, 'only'));
-    // Whoever names nodes beside the cluster means this one.
+    // A target that is set together with the import refers to the imported cluster.
     const own = await loadScenario(ROOT, file, [importing, 'faults.0.target=data-5']);
     await expect(checkTrial(ROOT, resolveVariant(own, 'only'))).rejects.toThrow('target "data-5" matches no node');
   });
@@ -251,7 +250,7 @@ describe('cluster.import', () => {
     expect(hosts.warnings).toMatchObject([{ path: 'cluster.replication' }]);
   });
 
-  it('may take hosts for nodes, with all their disks', async () => {
+  it('can make one node of each host', async () => {
     const { data } = (await load({ import: { file: 'df.json', each: 'host' }, replication: 2 })).scenario.cluster;
     expect(data.count).toBe(2);
     expect(data.overrides['data-1']?.disk).toEqual({

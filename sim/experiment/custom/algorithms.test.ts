@@ -7,9 +7,8 @@ import { balancerSource, placementSource, rebalancerSource } from '../../testdat
 import { ROOT, smallScenario } from '../../testdata/trials.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 import { type SweepResult, sweep } from '../sweep.ts';
-import { allowChanceAndClock, forbidChanceAndClock, loadedWithoutChance } from './forbidden.ts';
+import { allowNondeterminism, forbidNondeterminism, loadDeterministically } from './forbidden.ts';
 
-/** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 120_000;
 
 let home = '';
@@ -45,7 +44,7 @@ async function run(name: string, variants: Variants, files: Readonly<Record<stri
   return sweep(plan, { onStart: () => {}, onTrial: () => {} }, new AbortController().signal);
 }
 
-/** Runs a CommonJS module, and what lies beside it, even if another test has loaded them before. */
+/** Runs a CommonJS module and its neighbours, bypassing the require cache. */
 function requiredAnew(file: string): unknown {
   const load = createRequire(file);
   for (const known of Object.keys(load.cache)) if (known.startsWith(home)) delete load.cache[known];
@@ -55,9 +54,9 @@ function requiredAnew(file: string): unknown {
 const custom = (file: string) => ({ balancer: `./${file}.ts` });
 
 describe('custom algorithms', { timeout: TIMEOUT_MS }, () => {
-  afterEach(allowChanceAndClock);
+  afterEach(allowNondeterminism);
 
-  it('run beside the classics from outside the project, and fail their variant alone', async () => {
+  it('run beside shipped ones from outside the project, and fail only their variant', async () => {
     const page = await readFile(join(ROOT, 'sim/algorithms/README.md'), 'utf8');
     const [, example = ''] = /```ts\n(import type \{ CustomBalancer \}[^`]*)```/.exec(page) ?? [];
     expect(example).toContain('fewest-open');
@@ -114,17 +113,17 @@ describe('custom algorithms', { timeout: TIMEOUT_MS }, () => {
 
   it.each([
     ['as the machine has it', () => {}],
-    ['as threads that run trials replace it', forbidChanceAndClock],
-  ])('are not blamed for the clock that a compiler reads for what they import, the clock %s', async (_, prepare) => {
+    ['as threads that run trials replace it', forbidNondeterminism],
+  ])('are not blamed when the compiler reads the clock for their imports, the clock %s', async (_, prepare) => {
     prepare();
     const file = join(home, 'mine.cjs');
     await writeFile(file, "module.exports = require('./imported.cjs');");
     await writeFile(join(home, 'imported.cjs'), 'module.exports = Date.now();');
     const load = async (): Promise<unknown> => requiredAnew(file);
-    await expect(loadedWithoutChance(file, load)).resolves.toBeGreaterThan(0);
+    await expect(loadDeterministically(file, load)).resolves.toBeGreaterThan(0);
     await writeFile(join(home, 'late.cjs'), 'module.exports = Date.now();');
     const late = join(home, 'late.cjs');
-    await expect(loadedWithoutChance(late, async () => requiredAnew(late))).rejects.toThrow('it uses Date.now');
+    await expect(loadDeterministically(late, async () => requiredAnew(late))).rejects.toThrow('it uses Date.now');
   });
 
   it.each([

@@ -25,48 +25,47 @@ export const calls = [
 ] as const;
 export type Call = (typeof calls)[number];
 
-/** Words of the memory that a worker shares with the thread that watches it: how many outermost calls began and ended, and the innermost one. */
+/** Slots of the pulse, the memory that a worker shares with its watchdog: a counter of outermost calls, and the innermost call. */
 const COUNT = 0;
 const LATEST = 1;
 
-/** Memory for the pulse of one worker. */
 export function createPulse(): Int32Array<SharedArrayBuffer> {
   return new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
 }
 
-/** What a pulse shows: a number that changes with every call that begins or ends, and the call that is running, if one is. */
+/** `count` changes whenever a call begins or ends. */
 export function readPulse(pulse: Int32Array): { readonly count: number; readonly running: Call | undefined } {
   const count = Atomics.load(pulse, COUNT);
   return { count, running: count % 2 === 0 ? undefined : calls[Atomics.load(pulse, LATEST)] };
 }
 
 let pulse: Int32Array = new Int32Array(2);
-/** What the running call did against the contract. The part may have caught the error that reported it. */
+/** The running call's contract violation. It is kept because the part may catch the error. */
 let violation: string | undefined;
-/** The same of the call that ended last. */
+/** The violation of the last finished call. */
 let lastViolation: string | undefined;
 /** Calls nest: a layer passes a request on, and a balancer picks. For each running call, the state of its caller. */
 const callers: { readonly call: number; readonly violation: string | undefined }[] = [];
 
-/** From now on calls on this thread show in `shared`. */
+/** Publishes this thread's calls in `shared`. */
 export function showPulseIn(shared: Int32Array): void {
   pulse = shared;
 }
 
-/** Called by what a custom part must not use. @throws Error if one is running. */
+/** Called by forbidden globals. @throws Error if a custom part is running. */
 export function refuseInCall(what: string): void {
   if (callers.length === 0) return;
   violation = `used ${what}`;
   throw new Error(violation);
 }
 
-/** For calls that were terminated, and so never left. */
+/** Resets the state after a call was terminated. */
 export function leaveAllCalls(): void {
   if (callers.length > 0) Atomics.add(pulse, COUNT, 1);
   callers.length = 0;
 }
 
-/** What a part returned, on one short line. */
+/** Formats a returned value on one short line. */
 export function shown(value: unknown): string {
   return inspect(value, { depth: 0, breakLength: Infinity, maxArrayLength: 3, maxStringLength: 60 });
 }
@@ -75,7 +74,7 @@ export function messageOf(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** What a part may use in place of the machine's clock and random numbers. */
+/** Names the allowed alternatives to the system clock and `Math.random`. */
 function allowedFor(kind: PartKind): string {
   if (kind === 'layer') return 'random, clock and timers that create is given';
   if (kind === 'log format') return 'only what the lines say';
@@ -83,7 +82,7 @@ function allowedFor(kind: PartKind): string {
   return 'context.random for chance, context.nowMs for time';
 }
 
-/** Runs the calls of one custom part: they show in the pulse, and what they throw or use fails the variant. */
+/** Runs the calls of one custom part under the watchdog. An exception or a forbidden global fails the variant. */
 export class CallWatch {
   readonly #kind: PartKind;
   readonly #name: string;
@@ -93,7 +92,7 @@ export class CallWatch {
     this.#name = name;
   }
 
-  /** A call begins. It must be followed by {@link leave}. */
+  /** Must be paired with {@link leave}. */
   enter(call: Call): void {
     callers.push({ call: Atomics.load(pulse, LATEST), violation });
     violation = undefined;
@@ -109,12 +108,11 @@ export class CallWatch {
     if (callers.length === 0) Atomics.add(pulse, COUNT, 1);
   }
 
-  /** After a call that returned. @throws PartFailure if it used what it must not. */
+  /** Ends a call that returned. @throws PartFailure if it used a forbidden global. */
   settle(call: Call): void {
     if (lastViolation !== undefined) throw this.failure(call, `${lastViolation}; accepted: ${allowedFor(this.#kind)}`);
   }
 
-  /** What to throw where a call threw. */
   thrown(call: Call, error: unknown): PartFailure {
     if (error instanceof PartFailure) return error;
     const what =

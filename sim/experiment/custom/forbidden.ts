@@ -28,7 +28,7 @@ function refuse(holder: object, name: string, what: string): void {
  * From now on, a custom part on this thread fails its variant if it uses `Math.random`, the clock or timers of the machine.
  * All other code may use them. To be called on worker threads before a custom part is loaded.
  */
-export function forbidChanceAndClock(): void {
+export function forbidNondeterminism(): void {
   if (replaced.length > 0) return;
   refuse(Math, 'random', 'Math.random');
   refuse(performance, 'now', 'performance.now');
@@ -51,19 +51,19 @@ export function forbidChanceAndClock(): void {
   replace(globalThis, 'Date', refusingDate);
 }
 
-/** Runs `work` under {@link forbidChanceAndClock}, and leaves the thread as it was. */
-export function withoutChanceAndClock(work: () => void): void {
+/** Runs `work` under {@link forbidNondeterminism}, and leaves the thread as it was. */
+export function withoutNondeterminism(work: () => void): void {
   if (replaced.length > 0) return work();
-  forbidChanceAndClock();
+  forbidNondeterminism();
   try {
     work();
   } finally {
-    allowChanceAndClock();
+    allowNondeterminism();
   }
 }
 
-/** Undoes {@link forbidChanceAndClock}. */
-export function allowChanceAndClock(): void {
+/** Undoes {@link forbidNondeterminism}. */
+export function allowNondeterminism(): void {
   for (let undo = replaced.pop(); undo !== undefined; undo = replaced.pop()) undo();
 }
 
@@ -72,7 +72,7 @@ export function allowChanceAndClock(): void {
  *
  * @throws Error if it reads one
  */
-export async function loadedWithoutChance<Module>(file: string, load: () => Promise<Module>): Promise<Module> {
+export async function loadDeterministically<Module>(file: string, load: () => Promise<Module>): Promise<Module> {
   // Workers load it a second time, and their built-ins can't be replaced: see freezeBuiltIns.
   if (Object.isFrozen(Math)) return load();
   const watched = [

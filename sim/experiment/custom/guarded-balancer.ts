@@ -27,7 +27,6 @@ export function guardedBalancer(
 class GuardedBalancer implements Balancer {
   readonly #inner: Balancer;
   readonly #watch: CallWatch;
-  /** What it was given for the present pick. */
   readonly #given: Backend[] = [];
   readonly #loads: number[] = [];
 

@@ -76,7 +76,7 @@ class GuardedLayer implements Middleware {
   }
 
   modifyResponse(context: RequestContext, given: GatewayReply): GatewayReply {
-    // The layer's own answers pass here first. Those of inner layers are valid.
+    // Only the layer's own answers need a check; inner layers were checked already.
     this.#check('handle', context, given);
     if (this.#inner.modifyResponse === undefined) return given;
     const modified = this.#run('modifyResponse', context, () => this.#inner.modifyResponse?.(context, given)) ?? given;

@@ -8,7 +8,7 @@ import { operations } from '../../traffic/request.ts';
 import { TrafficError } from '../../traffic/traffic-error.ts';
 import type { CustomLogFormat } from '../custom-parts.ts';
 import { CallWatch, leaveAllCalls, messageOf, shown } from './call-watch.ts';
-import { withoutChanceAndClock } from './forbidden.ts';
+import { withoutNondeterminism } from './forbidden.ts';
 import { CALL_LIMIT_MS } from './hang-watch.ts';
 import { PartFailure } from './part-failure.ts';
 
@@ -26,8 +26,8 @@ const recordSchema = strict({
 }).refine(({ op, key }) => key !== '' || op === 'list', { path: ['key'], error: 'found "", accepted: a name' });
 
 /**
- * A custom format as the readers take it, checked against its contract at every line. A line on which it throws, or of which it
- * makes an invalid request, is malformed; any other violation throws a TrafficError.
+ * Wraps a custom format for the readers, and checks its contract at every line. A line is malformed if the format throws or returns an
+ * invalid request. Any other violation throws a TrafficError.
  */
 export function guardedLogFormat(definition: CustomLogFormat, title: string, limitMs = CALL_LIMIT_MS): TraceFormat {
   const { name, gridMs = 0, hasEpoch = false, unknownSizeBytes = 64 * 1024 } = definition;
@@ -61,7 +61,7 @@ export function guardedLogFormat(definition: CustomLogFormat, title: string, lim
     // Logs are read on the main thread, which has neither the guards of a worker nor another thread to watch it.
     guard(work) {
       try {
-        withoutChanceAndClock(() => runInContext('work()', Object.assign(scope, { work }), { timeout: limitMs }));
+        withoutNondeterminism(() => runInContext('work()', Object.assign(scope, { work }), { timeout: limitMs }));
       } catch (error) {
         leaveAllCalls();
         const isLate = isObject(error) && 'code' in error && error.code === 'ERR_SCRIPT_EXECUTION_TIMEOUT';

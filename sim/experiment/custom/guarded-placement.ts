@@ -55,7 +55,7 @@ class GuardedPlacement implements Placement {
     return set;
   }
 
-  /** It goes through a log: what would come out of that as something else would make the next placement another one. */
+  /** The table is stored in the Raft log. If serialization changed it, the next placement would differ. */
   #plainTable(): PlacementTable {
     const table = this.#watch.run('table', () => this.#inner.table?.());
     const isPlain = table?.rows.every((row) => Array.isArray(row) && row.every(Number.isSafeInteger)) === true;

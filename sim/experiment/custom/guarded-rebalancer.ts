@@ -76,7 +76,7 @@ class GuardedRebalancer implements Rebalancer {
 
   /** Runs a call that looks at the view and returns a list. */
   #listed<Item>(call: Call, what: string, view: RebalanceView, work: () => readonly Item[]): readonly Item[] {
-    // The view holds lists of the live state: they can't be frozen, so they are compared.
+    // The view shares lists with the live state, so they are compared instead of frozen.
     const before = JSON.stringify(view);
     const items: unknown = this.#watch.run(call, work);
     if (!isListOf<Item>(items)) {
@@ -95,12 +95,12 @@ function isStandstill(value: unknown): value is Standstill {
   return typeof value.rule === 'string' && isListOf<object>(value.nodes) && value.nodes.every(areWords);
 }
 
-/** Of objects, at least: what is in them is checked one by one. */
+/** Checks only that the items are objects; callers check the fields. */
 function isListOf<Item>(value: unknown): value is readonly Item[] {
   return Array.isArray(value) && value.every((item) => typeof item === 'object' && item !== null);
 }
 
-/** What can't be meant; what is only unwise, the leader refuses move by move. */
+/** Finds impossible moves. The leader refuses merely unsafe ones itself. */
 function faultIn({ nodes, partitions }: RebalanceView, { partition: number, from, to, cause, why }: PlannedMove) {
   if (!MOVE_CAUSES.includes(cause)) return `found the cause ${String(cause)}; accepted: ${MOVE_CAUSES.join(', ')}`;
   if (typeof why !== 'string') return `found ${String(why)} as why; accepted: words`;

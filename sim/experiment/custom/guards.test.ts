@@ -11,7 +11,7 @@ import type {
   RebalanceView,
 } from '../../algorithms/rebalancers/rebalancer.ts';
 import { createPulse, readPulse, showPulseIn } from './call-watch.ts';
-import { allowChanceAndClock, forbidChanceAndClock } from './forbidden.ts';
+import { allowNondeterminism, forbidNondeterminism } from './forbidden.ts';
 import { guardedBalancer } from './guarded-balancer.ts';
 import { guardedPlacement } from './guarded-placement.ts';
 import { guardedRebalancer } from './guarded-rebalancer.ts';
@@ -20,10 +20,9 @@ import { PartFailure } from './part-failure.ts';
 const about: AlgorithmInfo = { name: 'mine', summary: 'x', source: 'x', complexity: 'x', weakness: 'x' };
 const request = { key: 'key', keyHash: 1 };
 
-beforeAll(forbidChanceAndClock);
-afterAll(allowChanceAndClock);
+beforeAll(forbidNondeterminism);
+afterAll(allowNondeterminism);
 
-/** What a guarded call throws: always the same kind of error. */
 function failureOf(call: () => unknown): string {
   try {
     call();
@@ -48,7 +47,6 @@ describe('a guarded balancer', () => {
     const definition = guardedBalancer(
       completed<CustomBalancer>({
         ...about,
-        // A user's code is not held to `readonly` by anything but its good will.
         create: () => ({ update() {}, pick: pick as unknown as Balancer['pick'], onDone() {}, ...extra }),
       }),
     );
@@ -80,7 +78,7 @@ describe('a guarded balancer', () => {
     expect(failureOf(() => guarded(pick).pick(table(), request))).toContain(message);
   });
 
-  it('that swallows the refusal is reported all the same', () => {
+  it('that catches the error is still reported', () => {
     const sly = guarded((eligible) => {
       try {
         return eligible[Math.floor(Math.random() * 2)];
@@ -91,7 +89,7 @@ describe('a guarded balancer', () => {
     expect(failureOf(() => sly.pick(table(), request))).toContain('pick used Math.random');
   });
 
-  it('does what it did unguarded, and others may use the clock', () => {
+  it('behaves as it does unguarded, and other code may use the clock', () => {
     const backends = table();
     expect(guarded((eligible) => eligible[1]).pick(backends, request)).toBe(backends[1]);
     expect(Math.random()).toBeLessThan(1);
@@ -113,14 +111,14 @@ describe('a guarded balancer', () => {
     expect(guarded((eligible) => eligible[0]).onFeedback).toBeUndefined();
   });
 
-  it('may ask for load between requests, at times that lie ahead', () => {
+  it('may schedule load probes between requests', () => {
     const refreshed = (refresh: Partial<Balancer>) => guarded((eligible) => eligible[0], refresh).refresh?.(table());
     expect(refreshed({ refresh: () => 5 })).toBe(5);
     expect(refreshed({})).toBe(Number.POSITIVE_INFINITY);
     expect(failureOf(() => refreshed({ refresh: () => 0 }))).toContain('refresh returned 0; accepted: ms until');
   });
 
-  it('shows the call that runs', () => {
+  it('publishes the running call', () => {
     const pulse = createPulse();
     showPulseIn(pulse);
     let seen: unknown;
@@ -164,7 +162,7 @@ describe('a guarded placement', () => {
   });
 });
 
-describe('a guarded placement that remembers', () => {
+describe('a guarded stateful placement', () => {
   const nodes = ['a', 'b'].map((id): PlacementNode => ({ id, weight: 1, zone: id, rack: id, host: id }));
   const guarded = (rows: readonly (readonly number[])[]) =>
     guardedPlacement(
@@ -189,7 +187,7 @@ describe('a guarded placement that remembers', () => {
     ).toEqual(['b']);
   });
 
-  it.each([[[[0.5]]], [[Int32Array.of(1)]]])('must give one that a log can keep, and not %j', (rows) => {
+  it.each([[[[0.5]]], [[Int32Array.of(1)]]])('must return a serializable table, not %j', (rows) => {
     const reported = failureOf(() =>
       guarded(rows as unknown as number[][])
         .create(nodes, {})
@@ -235,7 +233,7 @@ describe('a guarded rebalancer', () => {
     expect(failureOf(() => saying({ rule: 'x', nodes: [{ node: 'a' }] }))).toMatch(/accepted/);
   });
 
-  it('may say who serves reads, of those that hold a copy', () => {
+  it('may pick the reader among the nodes that hold a copy', () => {
     const change = (node: string) => ({ kind: 'prefer' as const, partition: 0, node, why: '' });
     const serving = (node: string) =>
       guarded(
@@ -270,7 +268,7 @@ describe('a guarded rebalancer', () => {
   });
 });
 
-describe('what has another shape than its type says', () => {
+describe('a part that does not match its type', () => {
   const created = (value: unknown) => {
     const custom = { ...about, create: () => value } as CustomRebalancer;
     return () => guardedRebalancer(completed(custom)).create(undefined, {});

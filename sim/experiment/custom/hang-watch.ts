@@ -1,6 +1,6 @@
 import { type Call, readPulse } from './call-watch.ts';
 
-/** How long one call of a custom part may take, in ms of the wall clock: far more than any that ends. */
+/** Wall-clock limit for one call of a custom part. */
 export const CALL_LIMIT_MS = 10_000;
 
 /**

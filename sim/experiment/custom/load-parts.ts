@@ -20,7 +20,7 @@ import { checkDefinition, importPart } from './part-file.ts';
 export interface PartOrigin {
   readonly kind: PartKind;
   readonly name: string;
-  /** Where its code begins: the file that a scenario names, or the scenario itself. */
+  /** The entry file: the one that the scenario names, or the scenario itself. */
   readonly file: string;
   /** Its name, with path and digest of its file. */
   readonly label: string;
@@ -43,16 +43,16 @@ export function isPath(choice: string): boolean {
   return MODULE_PATH.test(choice);
 }
 
-/** A slash is no sign here: a server's `log_format` may have some. */
+/** A slash does not imply a path here: a server's `log_format` may contain slashes. */
 export function isFormatFile(format: string): boolean {
   return MODULE.test(format);
 }
 
 /**
- * The scenario as its file wrote it, with the definition in place of each path of a custom part, and every definition guarded.
+ * Replaces each path of a custom part with its definition, and guards every definition.
  *
- * @param file - Of the scenario: paths are relative to it, or else to `root`.
- * @param place - How errors name it.
+ * @param file - The scenario's file. Paths are relative to it, or else to `root`.
+ * @param place - The scenario's name in errors.
  * @throws UserError if a file can't be loaded or exports no definition.
  */
 export async function withCustomParts(raw: unknown, file: string, root: string, place: string): Promise<unknown> {
@@ -99,7 +99,7 @@ export async function logFormatOf(format: string, root: string, place: string): 
   const file = resolve(root, format);
   const { definition, label } = await importPart('log format', file, format, place);
   const origin: PartOrigin = { kind: 'log format', name: definition.name, file, label };
-  // As JSON it is its path again: commands pass traffic on as settings.
+  // Serializes to its path, because commands pass traffic on as settings.
   return Object.assign(guardedLogFormat(definition as CustomLogFormat, label), { origin, toJSON: () => format });
 }
 
@@ -144,7 +144,6 @@ function isLoaded(part: unknown): part is { readonly origin: PartOrigin } {
   return isObject(part) && 'origin' in part;
 }
 
-/** Files in which custom code begins. */
 export function customFiles(scenario: TrialScenario): readonly string[] {
   return customParts(scenario).map(({ file }) => file);
 }

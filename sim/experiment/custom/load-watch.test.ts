@@ -10,7 +10,7 @@ beforeAll(async () => {
 });
 afterAll(() => rm(home, { recursive: true, force: true }));
 
-describe('loading a module of the user’s', () => {
+describe('loading a custom module', () => {
   it.each([
     ['loops', 'for (;;) {}'],
     ['waits for what never comes', 'await new Promise(() => {}); export {};'],
@@ -18,10 +18,10 @@ describe('loading a module of the user’s', () => {
   ])('is refused if it %s', async (name, source) => {
     const file = join(home, `${name}.mts`);
     await writeFile(file, source);
-    await expect(refuseEndlessLoad(file, 200)).rejects.toThrow('it never came to its end while it was loaded');
+    await expect(refuseEndlessLoad(file, 200)).rejects.toThrow('it never finished loading');
   });
 
-  it('is left to whoever loads it in earnest if it ends, well or not', async () => {
+  it('passes if it terminates, with or without an error', async () => {
     const file = join(home, 'throws.mts');
     await writeFile(file, "throw new Error('told later');");
     await expect(refuseEndlessLoad(file)).resolves.toBeUndefined();

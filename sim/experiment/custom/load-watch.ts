@@ -2,7 +2,7 @@ import { pathToFileURL } from 'node:url';
 import { isMainThread, Worker } from 'node:worker_threads';
 import { TYPESCRIPT_LOADERS } from '../../installation.ts';
 
-/** How long a user's module may take to load, in ms of the wall clock: far more than any that ends, also on a busy machine. */
+/** Wall-clock limit for loading a custom module; generous enough for a busy machine. */
 const LOAD_LIMIT_MS = 20_000;
 
 /**
@@ -18,7 +18,7 @@ const LOADER = `
     .then(ended, ended);
 `;
 
-/** Modules that came to an end. */
+/** Modules known to finish loading. */
 const ended = new Set<string>();
 
 /**
@@ -27,7 +27,7 @@ const ended = new Set<string>();
  * @throws Error if it does not finish within the limit
  */
 export async function refuseEndlessLoad(file: string, limitMs = LOAD_LIMIT_MS): Promise<void> {
-  // Threads that run trials load what came to its end before they began.
+  // Workers load only modules that the main thread has checked.
   if (!isMainThread || ended.has(file)) return;
   const worker = new Worker(LOADER, {
     eval: true,
@@ -46,11 +46,11 @@ export async function refuseEndlessLoad(file: string, limitMs = LOAD_LIMIT_MS): 
       else timer = setTimeout(resolve, limitMs, false);
     });
     worker.once('error', () => resolve(true));
-    // It waits for what never comes, or has ended its thread.
+    // The module awaits a promise that never settles, or has exited its thread.
     worker.once('exit', () => resolve(false));
   });
   clearTimeout(timer);
   await worker.terminate();
-  if (!hasEnded) throw new Error('it never came to its end while it was loaded');
+  if (!hasEnded) throw new Error('it never finished loading');
   ended.add(file);
 }

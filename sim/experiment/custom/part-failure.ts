@@ -1,6 +1,6 @@
 import type { Family } from '../scenario.ts';
 
-/** What a user may supply as code. */
+/** The kinds of code that a user can supply. */
 export type PartKind = Family | 'figure' | 'check' | 'layer' | 'log format';
 
 /** A custom part threw or broke its contract while it ran. Its variant fails with this message; the other variants go on. */

@@ -8,7 +8,7 @@ import { accepted, isObject, notNegative, strict, text, wholeFromOne } from '../
 import { importModule } from '../import-module.ts';
 import { UserError } from '../user-error.ts';
 import { messageOf } from './call-watch.ts';
-import { loadedWithoutChance } from './forbidden.ts';
+import { loadDeterministically } from './forbidden.ts';
 import { refuseEndlessLoad } from './load-watch.ts';
 import type { PartKind } from './part-failure.ts';
 
@@ -68,7 +68,7 @@ export async function importPart(kind: PartKind, file: string, written: string, 
   const definition = definitionIn(module, kind, where);
   checkDefinition(kind, definition, where);
   const digest = createHash('sha256').update(source).digest('hex').slice(0, 16);
-  // A digest must be the same wherever the project lies.
+  // The digest must not depend on the project's location.
   const called = isAbsolute(written) ? basename(written) : written;
   return { definition, label: `${definition.name} (${called}, sha256 ${digest})` };
 }
@@ -77,7 +77,7 @@ async function imported(file: string, where: string) {
   try {
     const source = await readFile(file, 'utf8');
     await refuseEndlessLoad(file);
-    return { source, module: await loadedWithoutChance(file, () => importModule(file)) };
+    return { source, module: await loadDeterministically(file, () => importModule(file)) };
   } catch (error) {
     const [first = '', ...more] = messageOf(error).split('\n');
     // The compiler's message has a separate line with the mistake and its place.

@@ -11,14 +11,14 @@ import { loadScenario, resolveVariant } from '../load.ts';
 import type { ScenarioInput } from '../scenario.ts';
 import { shapeOf } from '../scenario-file/shape.ts';
 import { runTrial } from '../trial.ts';
-import { allowChanceAndClock, forbidChanceAndClock } from './forbidden.ts';
+import { allowNondeterminism, forbidNondeterminism } from './forbidden.ts';
 import { guardedLogFormat } from './guarded-log-format.ts';
 import { customFiles, withCustomParts } from './load-parts.ts';
 import * as loadWatch from './load-watch.ts';
 import { differenceInRerun } from './rerun.ts';
 
 afterEach(() => {
-  allowChanceAndClock();
+  allowNondeterminism();
   vi.restoreAllMocks();
 });
 
@@ -73,7 +73,7 @@ const check = (create: CustomCheck['create']) => ({
 const layer = (create: CustomLayer['create']) => ({
   cluster: { ...cluster, settings: { gateway: { middleware: [{ name: 'mine', create }] } } },
 });
-/** What JavaScript lets a user write. */
+/** Bypasses the types, as plain JavaScript does. */
 const untyped = (value: unknown) => value as never;
 
 async function variantWith(changes: Partial<ScenarioInput>, root = ROOT) {
@@ -157,7 +157,7 @@ describe('custom figures, checks and layers', () => {
       layer(({ timers }) => ({ handle: () => timers.after(1, { onTimer: Math.random }, 0) })),
     ],
     [
-      // After a call within the call has ended.
+      // The violation follows a nested call.
       'handle used Math.random',
       layer(() => ({
         handle: (context) => [context.refuse('overloaded', 0, 0, 0), Math.random()],
@@ -165,7 +165,7 @@ describe('custom figures, checks and layers', () => {
       })),
     ],
   ])('are held to their contract: %s', async (message, changes) => {
-    forbidChanceAndClock();
+    forbidNondeterminism();
     await expect(play(changes)).rejects.toThrow(message);
   });
 

@@ -7,26 +7,26 @@ import { metadataSettings } from '../cluster/settings.ts';
 import type { Rewritten } from '../rewritten.ts';
 import { dataNodeIds, type FaultInput, type Scenario, scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
-import { replayText, replayWarnings } from './described.ts';
 import type { Failure, Outage } from './failure.ts';
 import { FAILURE_FORMATS, formatOf } from './formats.ts';
-import { bytesANode, copySpeed } from './in-step.ts';
 import { replay, type Stage } from './replay.ts';
+import { replayText, replayWarnings } from './replay-notes.ts';
+import { bytesPerNode, copySpeed } from './scaled-repair.ts';
 import { type FailureLog, failureLogSchema } from './schema.ts';
 
-/** More crashes than this are a slip of `timeScale`, and no report could show them. */
+/** More crashes than this suggest a wrong `timeScale`, and no report could show them. */
 const MOST_OUTAGES = 1_000;
 
-/** Share of the measured time that passes before the first failure of a log that is to fit: the figures need a before. */
+/** With `fit`, this share of the measured time passes before the first failure, as a baseline for the figures. */
 const BEFORE = 0.1;
-/** What a data node takes to serve again, and a copy to begin, beside the work of disks, in ms. */
+/** Fixed overhead of restarting a data node or starting a copy. */
 const STARTING_MS = 100;
-/** How much longer than reading a disk it takes to copy what it held, while clients are served. */
+/** Ratio of the time to copy a disk under client load to the time to read it. */
 const COPY_FACTOR = 3;
 
 /**
- * The scenario as its file has it, with the crashes of a recorded log in place of each `failure-log` among its faults. So they
- * are checked, drawn, counted and part of the digest like all other faults.
+ * Replaces each `failure-log` fault with the crashes in its log. They are then checked, drawn, counted and part of the digest like all
+ * other faults.
  *
  * @param root - Files are relative to it.
  * @param place - How errors name the scenario.
@@ -70,7 +70,7 @@ export async function withFailureLogs(raw: unknown, root: string, place: string)
     };
     faults.push(...played.outages.map(crashOf));
     warnings.push(
-      ...replayWarnings(path, log, played, { replacedMs: replacedMs(scenario), copyMs: stage.room.copyMs }),
+      ...replayWarnings(path, log, played, { replacedMs: replacedMs(scenario), copyMs: stage.budget.copyMs }),
     );
   }
   return { raw: { ...raw, faults, outages }, warnings };
@@ -84,16 +84,16 @@ async function stageOf(scenario: Scenario, root: string): Promise<Stage> {
   const { cluster, traffic, warmup, duration, faults } = scenario;
   const { count, overrides } = cluster.data;
   const ids = dataNodeIds(scenario).slice(0, count);
-  // How much a node holds matters only where repairs keep step.
+  // The stored bytes matter only if repairs are scaled.
   const stored = faults.some(({ timeScale, repairTime }) => timeScale === 'fit' || repairTime !== undefined)
     ? (await openTraffic(traffic, { root, seed: 1, durationMs: duration })).keySpace
     : [];
-  const diskMs = (1_000 * bytesANode(cluster, stored)) / machineOf('data', cluster.data).disk.bandwidthBytesPerS;
+  const diskMs = (1_000 * bytesPerNode(cluster, stored)) / machineOf('data', cluster.data).disk.bandwidthBytesPerS;
   const atMs = warmup + BEFORE * (duration - warmup);
   return {
     nodes: ids.map((id) => ({ id, host: overrides[id]?.host })),
     endMs: duration,
-    room: {
+    budget: {
       atMs,
       lengthMs: duration - atMs,
       restartMs: STARTING_MS + diskMs,
@@ -126,7 +126,7 @@ function parseLog(fault: FaultInput, where: string): FailureLog {
   );
 }
 
-/** @throws UserError that begins with `where`, if the file is no failure log. */
+/** @throws UserError prefixed with `where`, if the file is not a failure log. */
 export async function readFailures(
   { file, format }: Pick<FailureLog, 'file' | 'format'>,
   root: string,
@@ -135,7 +135,7 @@ export async function readFailures(
   try {
     const text = await readText(resolve(root, file));
     const failures = FAILURE_FORMATS[format ?? formatOf(text)](text);
-    // Names and causes are printed: a terminal must not take them for orders.
+    // Names and causes are printed, so control characters are removed.
     const plain = (words: string) => words.replace(/\p{Cc}+/gu, ' ');
     return failures.map((failure) => ({ ...failure, node: plain(failure.node), cause: plain(failure.cause) }));
   } catch (error) {

@@ -120,7 +120,7 @@ describe('failure-log among the faults of a scenario', () => {
     ]);
   });
 
-  it('is played in a pace of its own, which is said, with what is hardly meant about it', async () => {
+  it('reports its time scale, and warns of doubtful settings', async () => {
     const DAYS = 'x,2024-05-03 08:00,2024-05-03 09:00,fan\ny,2024-05-19 08:00,,\u001b[31mred\n';
     const played = async (lines: string, log: object, changes: Partial<ScenarioInput> = {}) => {
       writeFileSync(join(folder, 'log.csv'), `node,start,end,cause\n${lines}`);

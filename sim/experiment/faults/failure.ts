@@ -1,6 +1,5 @@
-/** One line of a recorded failure log: a machine was out of service. */
 export interface Failure {
-  /** As the log calls it. */
+  /** The machine's name in the log. */
   readonly node: string;
   /** On the log's own clock, in ms. */
   readonly startMs: number;
@@ -10,18 +9,18 @@ export interface Failure {
   readonly cause: string;
 }
 
-/** A machine of the cluster that is away. */
+/** Downtime of a machine in the simulated cluster. */
 export interface Outage {
   /** A node, or all of a host: `host:ceph-07`. */
   readonly target: string;
   readonly startMs: number;
-  /** Infinity: for good. */
+  /** Infinity if it never returns. */
   readonly endMs: number;
   readonly cause: string;
 }
 
 /**
- * Makes failures of a whole log of one format.
+ * Parses a whole log of one format.
  *
  * @throws InputError naming the line, what was found and what is accepted.
  */

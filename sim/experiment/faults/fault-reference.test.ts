@@ -78,7 +78,7 @@ Commas, semicolons, tabs or \`|\` separate the columns, in any encoding. A date 
 month.
 `;
 
-it('the list of faults in the documentation is what the code can do', async () => {
+it('the manual lists exactly the registered faults', async () => {
   const kinds = faultRegistry(() => undefined).kinds();
   const operations = kinds.filter((kind) => !WORLD_FAULTS.includes(kind));
   const text = `${HEAD}\n## Faults\n\n${table(WORLD_FAULTS)}\n## Operations\n\n${table(operations)}\n${LOG}${fieldLines(failureLogSchema)}${PACE}${OWN_LOG}`;

@@ -6,7 +6,7 @@ import type { FaultInput } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 
 /**
- * Faults as scenarios write them (`at: '10s'`, `duration: '5s'`, or numbers in ms) in the form that the simulator takes.
+ * Converts a scenario's faults (`at: '10s'`, `duration: '5s'`, or numbers in ms) to the simulator's form.
  *
  * @throws UserError naming the fault by its position, the field, what was found and what is accepted.
  */
@@ -33,7 +33,7 @@ function timeField(place: string, name: string, value: unknown): Record<string, 
   );
 }
 
-/** The scenario's name of a field of the world's. */
+/** Maps a simulator field to its name in scenarios. */
 function asWritten(field: PropertyKey): string {
   return String(field).replace(/^(at|duration)Ms$/, '$1');
 }

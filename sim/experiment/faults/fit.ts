@@ -2,28 +2,28 @@ import type { Outage } from './failure.ts';
 
 const HALVINGS = 40;
 
-/** What a run has for a log, in its own ms. */
-export interface Room {
+/** The time available for a log, in simulated ms. */
+export interface TimeBudget {
   readonly lengthMs: number;
-  /** What a machine takes to serve again once its power is back. */
+  /** Time from power-on until a machine serves again. */
   readonly restartMs: number;
-  /** What disks take at the least to copy what a lost machine held: no faster can the store keep step with a log. */
+  /** Minimum time to copy a lost machine's data. It limits the time scale. */
   readonly copyMs: number;
 }
 
 /** Outages on the time line of a run, which begins with the first of them. */
 export interface Fitted {
   readonly outages: readonly Outage[];
-  /** How many times faster than the log the run is while something happens. */
+  /** Speed-up over the log, outside the skipped quiet periods. */
   readonly timeScale: number;
 }
 
-/** A machine goes or returns. */
-interface Turn {
+/** A machine fails or returns. */
+interface Transition {
   readonly outage: number;
   readonly returns: boolean;
   readonly atMs: number;
-  /** From then on all is as it was before, or will stay: what a machine held is copied, or what it missed. */
+  /** When the resulting repair or catch-up is complete. */
   readonly settledMs: number;
 }
 
@@ -35,14 +35,14 @@ interface Turn {
  * @param outages - In the log's time; no two of a target overlap.
  * @param repairTime - How long it takes to copy what a lost machine held, in the log's time.
  */
-export function fitted(outages: readonly Outage[], room: Room, repairTime: number): Fitted {
-  const turns = outages
+export function fitted(outages: readonly Outage[], budget: TimeBudget, repairTime: number): Fitted {
+  const transitions = outages
     .flatMap((outage, position) => turnsOf(outage, position, repairTime))
     // At equal times, a return counts before a failure.
     .sort((a, b) => a.atMs - b.atMs || Number(b.returns) - Number(a.returns));
-  const fits = (scale: number) => timesOf(turns, scale, room.restartMs).endMs <= room.lengthMs;
-  const timeScale = readable(least(Math.max(1, repairTime / room.copyMs), fits));
-  const { startMs, returnMs } = timesOf(turns, timeScale, room.restartMs);
+  const fits = (scale: number) => timesOf(transitions, scale, budget.restartMs).endMs <= budget.lengthMs;
+  const timeScale = readable(least(Math.max(1, repairTime / budget.copyMs), fits));
+  const { startMs, returnMs } = timesOf(transitions, timeScale, budget.restartMs);
   return {
     timeScale,
     outages: outages.map((outage, position) => ({
@@ -53,22 +53,22 @@ export function fitted(outages: readonly Outage[], room: Room, repairTime: numbe
   };
 }
 
-function turnsOf({ startMs, endMs }: Outage, outage: number, repairTime: number): Turn[] {
+function turnsOf({ startMs, endMs }: Outage, outage: number, repairTime: number): Transition[] {
   const goes = { outage, returns: false, atMs: startMs, settledMs: Math.min(endMs, startMs + repairTime) };
   if (endMs === Number.POSITIVE_INFINITY) return [goes];
   return [goes, { outage, returns: true, atMs: endMs, settledMs: endMs + Math.min(endMs - startMs, repairTime) }];
 }
 
 /** When each outage starts and ends in the run, and when all is settled. */
-function timesOf(turns: readonly Turn[], timeScale: number, restartMs: number) {
+function timesOf(transitions: readonly Transition[], timeScale: number, restartMs: number) {
   const startMs = new Map<number, number>();
   const returnMs = new Map<number, number>();
   let nowMs = 0;
   let settledMs = Number.NEGATIVE_INFINITY;
-  for (const [i, turn] of turns.entries()) {
+  for (const [i, turn] of transitions.entries()) {
     (turn.returns ? returnMs : startMs).set(turn.outage, nowMs);
     settledMs = Math.max(settledMs, turn.settledMs);
-    const next = turns[i + 1];
+    const next = transitions[i + 1];
     const busyMs = Math.max(0, Math.min(settledMs, next?.atMs ?? settledMs) - turn.atMs);
     const leastMs = turn.returns && next?.returns === false ? restartMs : 0;
     nowMs += Math.max(busyMs / timeScale, leastMs);
@@ -76,7 +76,7 @@ function timesOf(turns: readonly Turn[], timeScale: number, restartMs: number) {
   return { startMs, returnMs, endMs: nowMs };
 }
 
-/** The least scale from 1 on that is enough, or the most. */
+/** The smallest sufficient scale between 1 and `most`; `most` if none suffices. */
 function least(most: number, isEnough: (scale: number) => boolean): number {
   let [low, high] = [1, most];
   if (isEnough(low)) return low;
@@ -88,7 +88,7 @@ function least(most: number, isEnough: (scale: number) => boolean): number {
   return high;
 }
 
-/** Three digits, and no less than the value. */
+/** Rounds up to three significant digits. */
 function readable(value: number): number {
   const rounded = Number(value.toPrecision(3));
   return rounded >= value ? rounded : Number((value * 1.005).toPrecision(3));

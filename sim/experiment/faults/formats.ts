@@ -4,10 +4,9 @@ import { timesLike } from '../../input/moments.ts';
 import { type Row, tableOf } from '../../input/table.ts';
 import type { Failure, FailureReader } from './failure.ts';
 
-/** Formats of failure logs, by the name that a scenario gives. */
 export const FAILURE_FORMATS = {
   /** One failure a line, in columns that a header names. */
-  csv: ownTable,
+  csv: csvTable,
   /** Los Alamos National Laboratory, "Raw operational failure data", LA-UR-05-7318: 21 systems over ten years. */
   lanl,
   /** Google cluster data 2011, `machine_events`: a machine is gone from its REMOVE to its next ADD. */
@@ -27,7 +26,7 @@ const UNITS: Readonly<Record<string, number>> = {
   ...{ h: 3_600_000, hour: 3_600_000, hours: 3_600_000, d: 86_400_000, day: 86_400_000, days: 86_400_000 },
 };
 
-/** The names under which the columns of a custom table are known. */
+/** Accepted titles of each column. */
 const COLUMNS = {
   node: 'node, host, hostname, machine, server, instance, device, system, name'.split(', '),
   start: 'start, start time, started, started at, begin, from, down since, down, failed at, time'.split(', '),
@@ -42,7 +41,7 @@ const COLUMNS = {
 /** Values that mean that there is no end. */
 const NO_END = /^(?:-+|n\/?a|null|\\n|none|nan|nat|open|ongoing)?$/i;
 
-function ownTable(text: string): Failure[] {
+function csvTable(text: string): Failure[] {
   const table = tableOf(text, COLUMNS, { order: ['node', 'start', 'end', 'cause'], rest: 'cause' });
   const missing = (['node', 'start'] as const).find((column) => table?.columns[column] === undefined);
   if (table === undefined || missing !== undefined)

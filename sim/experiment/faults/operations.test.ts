@@ -7,12 +7,11 @@ import type { FaultInput, ScenarioInput } from '../scenario.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { runTrial } from '../trial.ts';
 
-/** Far more than it takes: a busy machine is no failure. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 const cluster = { data: { count: 6 }, gateways: { count: 2 }, clients: { count: 2 }, partitions: 32 };
 
-/** Reads only: what was moved away can be dropped as soon as its grace is over. */
+/** Reads only, so moved replicas can be dropped right after the grace period. */
 const traffic: ScenarioInput['traffic'] = {
   rate: 100,
   keys: { count: 150, popularity: { kind: 'uniform' } },
@@ -22,7 +21,6 @@ const traffic: ScenarioInput['traffic'] = {
 
 interface Played {
   readonly record: RunRecord;
-  /** What the store reported from time 0 on. */
   readonly events: readonly { readonly node: string; readonly said: StoreEvent }[];
 }
 
@@ -46,8 +44,8 @@ async function play(faults: FaultInput[], changes: Partial<ScenarioInput> = {}, 
 
 const effects = ({ record }: Played) => record.faults.map((fault) => fault.effects);
 
-describe('operations', { timeout: PATIENCE_MS }, () => {
-  it('leave: the node moves all it has elsewhere, serves on meanwhile, and is notified that it may stop', async () => {
+describe('operations', { timeout: TIMEOUT_MS }, () => {
+  it('leave: the node serves until it is empty, then is notified that it may stop', async () => {
     let shown: unknown;
     const played = await play(
       [{ kind: 'leave', target: 'data-2', at: '1s' }],
@@ -71,7 +69,7 @@ describe('operations', { timeout: PATIENCE_MS }, () => {
     expect(states.at(-1)).toMatch(/^left/);
   });
 
-  it('add-metadata-member and remove-metadata-member: those that stood by take the place of a founder', async () => {
+  it('add-metadata-member and remove-metadata-member: standbys replace an initial member', async () => {
     const views: unknown[] = [];
     const played = await play(
       [
@@ -94,7 +92,7 @@ describe('operations', { timeout: PATIENCE_MS }, () => {
     ]);
   });
 
-  it('scrub: the nodes look through all that they hold at once', async () => {
+  it('scrub: the nodes verify all their blocks at once', async () => {
     const played = await play([{ kind: 'scrub', target: ['data-1', 'data-3'], at: '500ms' }], {
       cluster: { ...cluster, settings: { dataNode: { scrub: 'off' } } },
     });
@@ -104,8 +102,8 @@ describe('operations', { timeout: PATIENCE_MS }, () => {
   });
 });
 
-describe('an operator who asks', { timeout: PATIENCE_MS }, () => {
-  it('finds the answers in the record: how things are, what would move, and why a key is where it is', async () => {
+describe("an operator's query", { timeout: TIMEOUT_MS }, () => {
+  it('is answered in the record: status, plan and the location of a key', async () => {
     const { record } = await play(
       [
         { kind: 'ask-trace', key: 'no such key', at: '100ms' },
@@ -131,7 +129,7 @@ describe('an operator who asks', { timeout: PATIENCE_MS }, () => {
   });
 });
 
-describe('what stands by', () => {
+describe('a standby', () => {
   it('cannot join a log that is not replicated', () => {
     const scenario = smallScenario({ cluster: { ...cluster, metadata: { count: 1, standby: 1 } } });
     const { error } = scenarioSchema.safeParse(scenario);
@@ -141,8 +139,8 @@ describe('what stands by', () => {
   });
 });
 
-describe('a reload', { timeout: PATIENCE_MS }, () => {
-  it('has each gateway begin its turns anew, over and over, while all requests are answered', async () => {
+describe('a reload', { timeout: TIMEOUT_MS }, () => {
+  it("resets each gateway's balancer repeatedly, without failing a request", async () => {
     const spread = async (faults: FaultInput[]) => {
       const { record } = await play(faults, {
         traffic: { ...traffic, rate: 100 },
@@ -159,8 +157,8 @@ describe('a reload', { timeout: PATIENCE_MS }, () => {
   });
 });
 
-describe('what can be seen of a running cluster', { timeout: PATIENCE_MS }, () => {
-  it('agrees: what metadata expects of each node is what that holds, and gateways have answered every request once', async () => {
+describe('the views of a running cluster', { timeout: TIMEOUT_MS }, () => {
+  it('agree: nodes hold what metadata expects, and gateways have answered every request once', async () => {
     let judged = 0;
     await play([], {}, ({ cluster: { dataNodes, metadataViews, gatewayViews } }) => {
       const view = metadataViews.get('metadata-1');
@@ -184,8 +182,8 @@ describe('what can be seen of a running cluster', { timeout: PATIENCE_MS }, () =
   });
 });
 
-describe('a lost rack', { timeout: PATIENCE_MS }, () => {
-  it('takes its servers down and no users, who see what the rest of the store still does', async () => {
+describe('a lost rack', { timeout: TIMEOUT_MS }, () => {
+  it('takes down its servers, but no clients', async () => {
     const { record } = await play([{ kind: 'crash', target: 'rack:b/1', at: '1s' }], {
       traffic,
       cluster: { ...cluster, zones: ['a', 'b'], racksPerZone: 3 },

@@ -10,13 +10,13 @@ import { reload } from './reload.ts';
 /** The cluster that operations work on; undefined while a scenario is only being checked. */
 export type ClusterSource = () => Cluster | undefined;
 
-/** What operators do to a cluster. A scenario lists these operations among its faults. */
+/** Operator actions. A scenario lists them among its faults. */
 function operations(cluster: ClusterSource) {
   return [
     reload(cluster),
     defineFault({
       kind: 'add-nodes',
-      summary: 'switches on nodes that were standing by: they register and are given their share of the data',
+      summary: 'starts standby nodes, which register and receive their share of the data',
       counts: 'nodes started',
       target: 'nodes',
       duration: 'none',
@@ -29,8 +29,7 @@ function operations(cluster: ClusterSource) {
     }),
     defineFault({
       kind: 'drain',
-      summary:
-        'asks metadata to move all data away from nodes, which then leave; taken back after the duration, if any',
+      summary: 'asks metadata to move all data off nodes, which then leave; cancelled after the duration, if any',
       counts: 'orders accepted',
       target: 'nodes',
       duration: 'optional',
@@ -49,7 +48,7 @@ function operations(cluster: ClusterSource) {
     }),
     defineFault({
       kind: 'set-weight',
-      summary: "asks metadata to give nodes another share of the data; their machines' spec stays",
+      summary: "changes the nodes' share of the data, but not their hardware",
       counts: 'orders accepted',
       target: 'nodes',
       duration: 'none',
@@ -57,7 +56,7 @@ function operations(cluster: ClusterSource) {
         weight: z
           .number()
           .positive()
-          .describe('1 is the share of an equal; of an imported cluster, as its file weighs'),
+          .describe('1 is an equal share; in an imported cluster, use the unit of its weights'),
       },
       describe: ({ target, params }) => `weight of ${target} to ${params.weight}`,
       start: ({ targets, params }) =>
@@ -67,7 +66,7 @@ function operations(cluster: ClusterSource) {
     }),
     defineFault({
       kind: 'transfer-leader',
-      summary: 'asks the metadata service to be led by the target',
+      summary: 'transfers leadership of the metadata service to the target',
       counts: 'orders accepted',
       target: 'nodes',
       duration: 'none',
@@ -77,7 +76,7 @@ function operations(cluster: ClusterSource) {
     }),
     defineFault({
       kind: 'leave',
-      summary: 'asks nodes to leave: they have metadata move all their data away and serve on until it is',
+      summary: 'asks nodes to leave: they keep serving until metadata has moved all their data away',
       counts: 'nodes that asked',
       target: 'nodes',
       duration: 'none',
@@ -91,7 +90,7 @@ function operations(cluster: ClusterSource) {
     }),
     defineFault({
       kind: 'add-metadata-member',
-      summary: 'switches on metadata nodes that were standing by, and has the group take them in one after the other',
+      summary: 'starts standby metadata nodes and adds them to the group, one at a time',
       counts: 'orders accepted',
       target: 'nodes',
       duration: 'none',
@@ -107,8 +106,7 @@ function operations(cluster: ClusterSource) {
     }),
     defineFault({
       kind: 'remove-metadata-member',
-      summary:
-        'has the metadata group go on without nodes, one after the other; their processes stay and are asked no more',
+      summary: 'removes nodes from the metadata group, one at a time; their processes keep running',
       counts: 'orders accepted',
       target: 'nodes',
       duration: 'none',
@@ -131,7 +129,7 @@ function operations(cluster: ClusterSource) {
     }),
     defineFault({
       kind: 'pause-moves',
-      summary: 'stops what the metadata leader begins by itself: moves, repairs or all; they go on after the duration',
+      summary: 'pauses automatic moves, repairs or both; they resume after the duration',
       counts: 'orders accepted',
       target: 'none',
       duration: 'optional',
@@ -150,7 +148,7 @@ function operations(cluster: ClusterSource) {
     }),
     defineFault({
       kind: 'ask-status',
-      summary: 'asks metadata how everything is, why, and what comes next: the answer stands among the decisions',
+      summary: 'asks metadata for the cluster status; the answer is listed among the decisions',
       counts: 'questions answered',
       target: 'none',
       duration: 'none',
@@ -160,7 +158,7 @@ function operations(cluster: ClusterSource) {
     }),
     defineFault({
       kind: 'ask-plan',
-      summary: 'asks metadata what it would move now, and what that would bring; nothing moves for it',
+      summary: 'asks metadata for a dry run: the moves that it would make now, and their benefit',
       counts: 'questions answered',
       target: 'none',
       duration: 'none',
@@ -198,7 +196,6 @@ function operations(cluster: ClusterSource) {
 
 export type OperationKind = ReturnType<typeof operations>[number];
 
-/** All kinds that a scenario's `faults` may name. */
 export function faultRegistry(cluster: ClusterSource): FaultRegistry {
   return new FaultRegistry([...WORLD_FAULTS, ...operations(cluster)]);
 }

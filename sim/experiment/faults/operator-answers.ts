@@ -9,7 +9,7 @@ type AnswerLine = Extract<StoreEvent, { kind: 'decision' }>;
 /** Lines of one answer; a plan may have a move for every partition. */
 const MOST_LINES = 100;
 
-/** The answer to an operator's question, one fact a line; nothing for answers to orders. */
+/** Formats the answer to an operator's query, one fact a line. Orders give no lines. */
 export function answerInWords(reply: MetadataReply): AnswerLine[] {
   switch (reply.kind) {
     case 'admin.state':

@@ -12,7 +12,7 @@ const drain: MetadataRequest = { kind: 'admin.drain', node: 'data-1', epoch: 'an
 const undrain: MetadataRequest = { kind: 'admin.undrain', node: 'data-1', epoch: 'any' };
 const member: MetadataRequest = { kind: 'admin.member', change: 'add', member: 'metadata-4', epoch: 'any' };
 
-/** A console whose questions are answered, and whose timers fire, when a test says so. */
+/** A console whose answers and timers the test controls. */
 function stage() {
   const asked: { request: MetadataRequest; handler: MetadataHandler; tag: number }[] = [];
   const events: TraceEvent[] = [];
@@ -31,7 +31,7 @@ function stage() {
   const cluster = { clients: [console], livingClients: [console] };
   return {
     events,
-    /** What was asked for until now, in order. */
+    /** The requests so far, in order. */
     kinds: () => asked.map(({ request }) => request.kind),
     order: (request: MetadataRequest, retry?: 'until accepted') => {
       const orders = new OperatorOrders(cluster);
@@ -52,7 +52,7 @@ function stage() {
 }
 
 describe("an operator's orders", () => {
-  it('are given again until they are carried out or refused', () => {
+  it('are retried until they are carried out or refused', () => {
     const { kinds, order, answer, wait } = stage();
     const orders = order(drain);
     answer(0, unknown);
@@ -69,7 +69,7 @@ describe("an operator's orders", () => {
     expect(kinds()).toEqual(['admin.drain', 'admin.drain', 'admin.member', 'admin.member', 'admin.member']);
   });
 
-  it('are given no more once a newer one is about the same', () => {
+  it('are dropped when a newer one has the same subject', () => {
     const { kinds, order, answer, wait } = stage();
     order(drain);
     order(undrain);
@@ -79,7 +79,7 @@ describe("an operator's orders", () => {
     expect(kinds().slice(2)).not.toContain('admin.drain');
   });
 
-  it('are confirmed where they take back one that may still be on its way', () => {
+  it('are repeated if they reverse one that may still be in flight', () => {
     const { kinds, order, answer, wait } = stage();
     order(drain);
     const orders = order(undrain);
@@ -120,7 +120,7 @@ describe("an operator's orders", () => {
     ]);
   });
 
-  it('need somebody to give them', () => {
+  it('need a running client', () => {
     expect(() => new OperatorOrders({ clients: [], livingClients: [] }).give(drain)).toThrow(
       'admin.drain: no client to give the order from',
     );

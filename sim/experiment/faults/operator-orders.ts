@@ -6,7 +6,7 @@ import { answerInWords } from './operator-answers.ts';
 const DEADLINE_MS = 10_000;
 const AGAIN_MS = 1_000;
 const TRIES = 10;
-/** When an order that takes back or changes an earlier one is given once more: nothing of the earlier one is on its way by then. */
+/** An order that replaces another is repeated after this delay, when the earlier one can no longer be in flight. */
 const CONFIRM_MS = DEADLINE_MS + 5_000;
 
 /** The client from which orders are sent. */
@@ -15,13 +15,13 @@ export interface Console {
   readonly metadata: { ask(request: MetadataRequest, deadlineMs: number, handler: MetadataHandler, tag: number): void };
 }
 
-/** The consoles of a cluster; those of which the process runs are preferred. */
+/** The consoles of a cluster. Running clients are preferred. */
 export interface Consoles {
   readonly clients: readonly Console[];
   readonly livingClients: readonly Console[];
 }
 
-/** Whether an order that was refused is given up at once, or given again as one without an answer is. */
+/** Whether a refused order is dropped or retried. */
 type RetryPolicy = 'until refused' | 'until accepted';
 
 interface Order {
@@ -29,18 +29,17 @@ interface Order {
   readonly retry: RetryPolicy;
   readonly console: Console;
   tries: number;
-  /** Given once more after it was carried out. */
+  /** Whether to repeat it once after it succeeds. */
   readonly confirm: boolean;
   done: boolean;
 }
 
-/** By what it is about: the newest order in a cluster. The others are given no more. */
+/** The newest order on each subject, per cluster. Older ones are not retried. */
 const newest = new WeakMap<Consoles, Map<string, Order>>();
 
 /**
- * An operator's console on the first client that runs. Orders that get no answer are given again, as an operator would, unless
- * a newer one is about the same. One that follows another is looked after: a late arrival of the first must not undo it.
- * What a question is answered goes into the trace.
+ * Sends an operator's orders from the first running client. An unanswered order is retried unless a newer one has the same subject. An
+ * order that replaces another is repeated later, so that a late arrival of the first cannot undo it. Answers to queries are traced.
  */
 export class OperatorOrders implements MetadataHandler, TimerHandler {
   /** Orders that were carried out, and questions that were answered. */
@@ -52,7 +51,7 @@ export class OperatorOrders implements MetadataHandler, TimerHandler {
     this.#cluster = cluster;
   }
 
-  /** All orders are idempotent: one that is carried out twice does no harm. */
+  /** Orders are idempotent, so retries are safe. */
   give(request: MetadataRequest, retry: RetryPolicy = 'until refused'): void {
     const console = this.#cluster?.livingClients[0] ?? this.#cluster?.clients[0];
     if (console === undefined) throw new Error(`${request.kind}: no client to give the order from`);

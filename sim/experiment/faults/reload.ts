@@ -10,16 +10,12 @@ export function reload(cluster: () => Cluster | undefined) {
   return defineFault({
     kind: 'reload',
     summary:
-      'reloads gateways without a gap, as `nginx -s reload` does: new workers begin with the same settings and no memory, the old ones end what they have begun',
+      'reloads gateways without downtime, like `nginx -s reload`: new workers start with the same settings and no state, old ones finish their requests',
     counts: 'reloads',
     target: 'nodes',
     duration: 'optional',
     params: {
-      everyMs: z
-        .number()
-        .positive()
-        .optional()
-        .describe('time to the next reload, until it ends; by default there is one'),
+      everyMs: z.number().positive().optional().describe('interval between reloads; by default there is only one'),
     },
     describe: ({ target, params: { everyMs } }) =>
       `reload ${target}${everyMs === undefined ? '' : `, every ${everyMs} ms`}`,

@@ -12,11 +12,11 @@ const failure = (node: string, startMs: number, endMs: number | null): Failure =
 const times = ({ outages }: ReturnType<typeof replay>) =>
   outages.map(({ target, startMs, endMs }) => [target, startMs, endMs]);
 
-/** A run with these nodes; what is to fit begins after a tenth. */
+/** A run with these nodes. A fitted log starts after a tenth of it. */
 const stage = (ids: readonly string[], endMs = 1_000, hosts: readonly string[] = []) => ({
   nodes: ids.map((id, i) => ({ id, host: hosts[i] })),
   endMs,
-  room: { atMs: endMs / 10, lengthMs: (endMs * 9) / 10, restartMs: 300, copyMs: 500 },
+  budget: { atMs: endMs / 10, lengthMs: (endMs * 9) / 10, restartMs: 300, copyMs: 500 },
 });
 
 describe('a log replayed on another cluster', () => {
@@ -37,7 +37,7 @@ describe('a log replayed on another cluster', () => {
     expect(replayed({}, 4_000)).toEqual([['a', 0, 1_000]]);
   });
 
-  it('lets nodes stand for several, whose failures are one where they meet', () => {
+  it('maps several machines to one node, and merges overlapping failures', () => {
     const log = [
       failure('x', 0, 50),
       failure('y', 10, 20),
@@ -74,12 +74,12 @@ describe('a log replayed on another cluster', () => {
   });
 });
 
-describe('a log that is to fit', () => {
+describe('a fitted log', () => {
   const RUN = 40_000;
   const fitting = (log: readonly Failure[], more: object = {}, endMs = RUN) =>
     replay(log, settings({ timeScale: 'fit', ...more }), stage(['a', 'b', 'c'], endMs));
 
-  it('plays a month in the time that there is, with hours as much longer than minutes as they are', () => {
+  it('plays a month in the available time, and keeps the ratios of durations', () => {
     const log = [
       failure('x', 0, HOUR),
       failure('y', 10 * DAY, 10 * DAY + 3 * HOUR),
@@ -93,13 +93,13 @@ describe('a log that is to fit', () => {
     expect(second?.endMs).toBeCloseTo((second?.startMs ?? 0) + 3 * hourMs, 3);
     expect(within?.startMs).toBeCloseTo((second?.startMs ?? 0) + hourMs, 3);
     expect(last?.endMs).toBeCloseTo((last?.startMs ?? 0) + 5 * hourMs, 3);
-    // What the last one missed is made good by the end of the run, and not much earlier.
+    // The last node catches up just before the run ends.
     expect((last?.endMs ?? 0) + 5 * hourMs).toBeLessThanOrEqual(RUN);
     expect((last?.endMs ?? 0) + 5 * hourMs).toBeGreaterThan(0.98 * RUN);
     expect([loggedMs, omitted]).toEqual([30 * DAY + 5 * HOUR, 0]);
   });
 
-  it('has machines back before the next one fails, if they were, however short the pause is in the run', () => {
+  it('keeps the order of returns and failures, however short the gap becomes', () => {
     const restarts = [0, 1, 2].map((i) => failure(`n${i}`, DAY + 6 * i * MINUTE, DAY + (6 * i + 5) * MINUTE));
     const { outages } = fitting([failure('x', 0, 20 * HOUR), ...restarts]);
     const [, first, second, third] = outages;
@@ -107,13 +107,13 @@ describe('a log that is to fit', () => {
     expect(third?.startMs).toBeGreaterThanOrEqual((second?.endMs ?? 0) + 300);
   });
 
-  it('leaves out what a long absence changes no more, but not the copy of what was lost', () => {
+  it('skips the quiet part of a long outage, but not the repair', () => {
     const { outages, timeScale } = fitting([failure('x', 0, null), failure('y', 9 * DAY, null)], { repairTime: '4h' });
     expect(outages[1]?.startMs).toBeCloseTo(4_000 + (4 * HOUR) / timeScale, 3);
     expect(outages.map(({ endMs }) => endMs)).toEqual([Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY]);
   });
 
-  it('is never slower than it was, nor so fast that disks could not keep step', () => {
+  it('is never slower than recorded, nor faster than disks can repair', () => {
     expect(fitting([failure('x', 0, 5_000)]).timeScale).toBe(1);
     const log = Array.from({ length: 200 }, (_, i) => failure('x', i * DAY, i * DAY + 12 * HOUR));
     const { timeScale, outages, omitted } = fitting(log, { repairTime: '6h' });

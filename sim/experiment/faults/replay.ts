@@ -1,19 +1,18 @@
 import type { Failure, Outage } from './failure.ts';
-import { fitted, type Room } from './fit.ts';
+import { fitted, type TimeBudget } from './fit.ts';
 import type { FailureLog } from './schema.ts';
-import { StandIns, type StandingNode } from './stand-ins.ts';
+import { StandIns, type TargetNode } from './stand-ins.ts';
 
-/** What a recorded log comes to on one cluster. */
 export interface Replay {
   /** In the scenario's time. */
   readonly outages: readonly Outage[];
-  /** How long they took in the log, from the first start to the last end that it knows. */
+  /** Time in the log from the first start to the last known end. */
   readonly loggedMs: number;
   /** Outages that would begin after the scenario's end. */
   readonly omitted: number;
-  /** What stands for each logged machine that fails in time. */
+  /** The target of each logged machine that fails during the run. */
   readonly standIns: ReadonlyMap<string, string>;
-  /** Logged machines that the cluster lacks, where it has others by their names. */
+  /** Logged machines that are missing from a cluster whose names otherwise match. */
   readonly unknown: ReadonlySet<string>;
   readonly timeScale: number;
   /** Absent where repairs run at their real speed. */
@@ -23,28 +22,25 @@ export interface Replay {
 /** The cluster and the time that a log is played on. */
 export interface Stage {
   /** Data nodes. */
-  readonly nodes: readonly StandingNode[];
-  /** What would begin later is left out. */
+  readonly nodes: readonly TargetNode[];
+  /** Outages that start later are dropped. */
   readonly endMs: number;
-  /** What a log that is to fit has, from its beginning to the end. */
-  readonly room: Room & { readonly atMs: number };
+  /** The time available to a fitted log. */
+  readonly budget: TimeBudget & { readonly atMs: number };
 }
 
-/** Shorter outages are made so long: a process is gone for a moment at least. */
+/** Shorter outages are extended to this. */
 const SHORTEST_MS = 1;
-/**
- * The time that a cluster is assumed to need to copy what a lost machine held, if the user does not state it: a TB at some 50
- * MB/s.
- */
+/** Default time to copy a lost machine's data: 1 TB at about 50 MB/s. */
 const ASSUMED_REPAIR_MS = 21_600_000;
 
 /**
- * What a recorded log does to a cluster, in a shorter time.
+ * Maps a recorded log onto a cluster, in compressed time.
  *
- * Several logged machines may share a node; where their failures meet, it is one outage. So the correlation that the log has, bursts and
- * machines that fail again and again, stays.
+ * Several logged machines may share a node; their overlapping failures become one outage. This keeps the log's correlations: bursts,
+ * and machines that fail repeatedly.
  */
-export function replay(failures: readonly Failure[], log: FailureLog, { nodes, endMs, room }: Stage): Replay {
+export function replay(failures: readonly Failure[], log: FailureLog, { nodes, endMs, budget }: Stage): Replay {
   const { from, until = Number.POSITIVE_INFINITY, only = '', downFor = Number.POSITIVE_INFINITY } = log;
   const wanted = failures.filter(({ node }) => node.startsWith(only)).sort((a, b) => a.startMs - b.startMs);
   const firstMs = wanted[0]?.startMs ?? 0;
@@ -56,7 +52,7 @@ export function replay(failures: readonly Failure[], log: FailureLog, { nodes, e
       return target === undefined ? [] : [{ target, startMs, endMs: fixedMs ?? startMs + downFor, cause }];
     }),
   );
-  const { outages, timeScale, repairTime } = onTimeLine(logged, log, firstMs + from, room);
+  const { outages, timeScale, repairTime } = onTimeLine(logged, log, firstMs + from, budget);
   const played = outages.filter(({ startMs }) => startMs < endMs);
   const lastMs = logged[played.length - 1]?.startMs ?? firstMs;
   const names = new Set(wanted.filter(({ startMs }) => startMs <= lastMs).map(({ node }) => node));
@@ -71,12 +67,12 @@ export function replay(failures: readonly Failure[], log: FailureLog, { nodes, e
   };
 }
 
-/** The outages in the scenario's time: as much faster as is wanted, or as it takes to fit them. */
+/** Converts outages to the scenario's time, by the given scale or the one that fits. */
 function onTimeLine(
   logged: readonly Outage[],
   { at, timeScale, repairTime }: FailureLog,
   originMs: number,
-  room: Stage['room'],
+  budget: Stage['budget'],
 ): Pick<Replay, 'outages' | 'timeScale' | 'repairTime'> {
   const moved = (outages: readonly Outage[], time: (ms: number) => number) =>
     outages.map((outage) => ({ ...outage, startMs: time(outage.startMs), endMs: time(outage.endMs) }));
@@ -84,13 +80,13 @@ function onTimeLine(
     const outages = moved(logged, (ms) => (at ?? 0) + (ms - originMs) / timeScale);
     return { outages, timeScale, repairTime };
   }
-  const atMs = at ?? room.atMs;
+  const atMs = at ?? budget.atMs;
   const repairMs = repairTime ?? ASSUMED_REPAIR_MS;
-  const fit = fitted(logged, { ...room, lengthMs: room.lengthMs + room.atMs - atMs }, repairMs);
+  const fit = fitted(logged, { ...budget, lengthMs: budget.lengthMs + budget.atMs - atMs }, repairMs);
   return { outages: moved(fit.outages, (ms) => atMs + ms), timeScale: fit.timeScale, repairTime: repairMs };
 }
 
-/** One outage where those of a target meet. */
+/** Merges overlapping outages of the same target. */
 function merged(outages: readonly Outage[]): readonly Outage[] {
   const latest = new Map<string, number>();
   const result: Outage[] = [];

@@ -16,8 +16,8 @@ export const failureLogSchema = strict({
   at: duration
     .optional()
     .describe('when the first failure strikes; 0 by default, or with `fit` after a tenth of the measured time'),
-  from: duration.default(0).describe('how much of the log is skipped, in its own time'),
-  until: duration.optional().describe('where the log is left, in its own time from its first failure'),
+  from: duration.default(0).describe('time to skip at the start, on the clock of the log'),
+  until: duration.optional().describe('where to stop, on the clock of the log from its first failure'),
   timeScale: z
     .union([positive, z.literal('fit')], accepted('a number above 0, or fit'))
     .default(1)
@@ -26,9 +26,9 @@ export const failureLogSchema = strict({
     .refine((value) => value > 0, 'accepted: more than 0')
     .optional()
     .describe(
-      'how long your cluster takes to copy what a lost machine held, in the time of the log: repairs then keep step with it; at their real speed by default',
+      'time that your cluster takes to copy the data of a lost machine; repairs are then sped up with the log. By default they run at their real speed',
     ),
-  only: text.optional().describe('only nodes whose names begin so: `20/` is system 20 of lanl'),
+  only: text.optional().describe('only nodes with this prefix: `20/` is system 20 of lanl'),
   nodes: z
     .union(
       [z.array(text).min(1), z.record(text, text)],
@@ -36,11 +36,11 @@ export const failureLogSchema = strict({
     )
     .optional()
     .describe(
-      'what stands for the logged machines: a list, given out in turn as they first fail, or an object by logged name that leaves out the rest; by default the data nodes or hosts of the same name, and where the cluster has none of them, all data nodes in turn',
+      'targets for the logged machines: a list, assigned in order of first failure, or an object by logged name, which drops all others. By default the data nodes or hosts of the same name; if none match, all data nodes in turn',
     ),
   downFor: duration
     .optional()
-    .describe('how long failures without an end last, in the time of the log; for good by default'),
+    .describe('duration of failures without an end, on the clock of the log; permanent by default'),
 });
 
 export type FailureLog = z.output<typeof failureLogSchema>;

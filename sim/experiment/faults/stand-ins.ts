@@ -2,9 +2,9 @@ import type { Failure } from './failure.ts';
 import type { FailureLog } from './schema.ts';
 
 /** A data node that may stand for a logged machine. */
-export interface StandingNode {
+export interface TargetNode {
   readonly id: string;
-  /** What it runs on, if that has a name. */
+  /** Its host, if named. */
   readonly host?: string | undefined;
 }
 
@@ -15,13 +15,13 @@ export interface StandingNode {
  */
 export class StandIns {
   readonly given = new Map<string, string>();
-  /** Machines that nothing stands for. */
+  /** Machines without a target. */
   readonly unknown = new Set<string>();
-  readonly #turns: readonly string[];
+  readonly #transitions: readonly string[];
   readonly #byName: ReadonlyMap<string, string> | undefined;
 
-  constructor(chosen: FailureLog['nodes'], nodes: readonly StandingNode[], failures: readonly Failure[]) {
-    this.#turns = isList(chosen) ? chosen : nodes.map(({ id }) => id);
+  constructor(chosen: FailureLog['nodes'], nodes: readonly TargetNode[], failures: readonly Failure[]) {
+    this.#transitions = isList(chosen) ? chosen : nodes.map(({ id }) => id);
     if (chosen === undefined) this.#byName = sameNames(nodes, failures);
     else if (!isList(chosen)) this.#byName = new Map(Object.entries(chosen));
   }
@@ -29,7 +29,7 @@ export class StandIns {
   of(logged: string): string | undefined {
     const target =
       this.#byName === undefined
-        ? (this.given.get(logged) ?? this.#turns[this.given.size % this.#turns.length])
+        ? (this.given.get(logged) ?? this.#transitions[this.given.size % this.#transitions.length])
         : this.#byName.get(logged);
     if (target === undefined) this.unknown.add(logged);
     else this.given.set(logged, target);
@@ -39,7 +39,7 @@ export class StandIns {
 
 /** Logged machines that the cluster has; undefined if there are none. */
 function sameNames(
-  nodes: readonly StandingNode[],
+  nodes: readonly TargetNode[],
   failures: readonly Failure[],
 ): ReadonlyMap<string, string> | undefined {
   const targets = new Map<string, string>();
@@ -52,7 +52,7 @@ function sameNames(
   const known = new Map<string, string>();
   for (const { node } of failures) {
     const name = node.toLowerCase();
-    // A ticket often has the domain, and the cluster has not.
+    // Tickets often include the domain name, and cluster maps do not.
     const target = targets.get(name) ?? targets.get(name.replace(/\..*$/, ''));
     if (target !== undefined) known.set(node, target);
   }

@@ -14,7 +14,7 @@ import type { StoreEvent } from '../../store/events.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { CustomMeasures } from '../custom/measures.ts';
-import { outageNotes } from '../faults/in-step.ts';
+import { outageNotes } from '../faults/scaled-repair.ts';
 import type { Trial } from '../trial-input.ts';
 import type { OpenWrite } from '../workload/driver.ts';
 import type { ReadBack } from '../workload/stock.ts';

@@ -25,7 +25,7 @@ describe('a list of algorithms', () => {
     expect(variantsOf('balancers=all,./mine.ts')).toEqual(['mine', ...balancers.keys()]);
   });
 
-  it('finds files from where evenkeel was started, and calls them the same wherever that is', async () => {
+  it('finds files relative to the working directory, which does not affect their names', async () => {
     expect(settingsOf(['balancers=./mine.ts'], home)[0]).toEqual({
       path: 'variants',
       value: { mine: { balancer: { name: join(home, 'mine.ts') } } },
@@ -36,7 +36,7 @@ describe('a list of algorithms', () => {
     expect(resolveVariant(loaded, 'mine').settings['cluster.balancer']).toMatch(/^mine-own \(mine\.ts, sha256 /);
   });
 
-  it('leaves nothing of what the scenario says about its own variants', async () => {
+  it('drops the predictions about the original variants', async () => {
     const { scenario } = await loadScenario(ROOT, 'web-day', ['balancers=prequal,c3']);
     expect([scenario.baseline, scenario.predictions]).toEqual(['prequal', []]);
   });
@@ -76,7 +76,7 @@ describe('a list of algorithms', () => {
     await expect(loadScenario(ROOT, REFERENCE, [misspelt])).rejects.toThrow(/power-of-d\.balancer: .*option/);
   });
 
-  it('stands in the command that repeats a trial with that trial’s variant alone', () => {
+  it('is narrowed to one variant in the command that repeats a trial', () => {
     const command = (set: string, ...variants: string[]) => reproductionCommand('run', 'web-day', [set], variants, [3]);
     const alone = 'npm run evenkeel -- run web-day --seeds 3, --balancers=prequal';
     expect(command('balancers=all,./mine.ts', 'prequal')).toBe(alone);

@@ -17,7 +17,7 @@ import { parseSetting, type Setting } from './set-path.ts';
 
 const ALL = 'all';
 
-/** The settings that are such lists; the command line has an option for each. */
+/** Each of these settings also has a command-line option. */
 export const listNames = ['balancers', 'placements', 'rebalancers'] as const;
 
 const lists: ReadonlyMap<string, { readonly family: Family; readonly shipped: readonly string[] }> = new Map([
@@ -27,7 +27,7 @@ const lists: ReadonlyMap<string, { readonly family: Family; readonly shipped: re
 ]);
 
 interface Choice {
-  /** Of a shipped one, or the path of a file. */
+  /** The name of a shipped algorithm, or a path. */
   readonly name: string;
   readonly options?: object;
 }
@@ -43,7 +43,7 @@ export function settingsOf(sets: readonly string[], root: string): readonly Sett
   return sets.map(parseSetting).flatMap((setting) => spelledOut(setting, root));
 }
 
-/** The same as texts that other revisions and other folders understand. */
+/** Expands the settings into plain `--set` texts, which work in other revisions and folders. */
 export function plainSets(sets: readonly string[], root: string): readonly string[] {
   return settingsOf(sets, root)
     .filter((setting) => setting !== PREDICTS_NOTHING)
@@ -66,7 +66,7 @@ function spelledOut(setting: Setting, root: string): readonly Setting[] {
   return [
     { path: 'variants', value: Object.fromEntries(variants) },
     { path: 'baseline', value: variants[0]?.[0] },
-    // They speak of the variants that stood there.
+    // Predictions refer to the replaced variants.
     PREDICTS_NOTHING,
   ];
 }
@@ -89,9 +89,9 @@ export function narrowedTo(variants: readonly string[], set: string): string | u
   return `${setting.path}=${isPlain ? kept.map(({ name }) => name).join(',') : JSON.stringify(kept)}`;
 }
 
-/** What a list chooses, by the names of the variants. */
+/** The algorithms of a list, by variant name. */
 function choicesIn({ path, value }: Setting, shipped: readonly string[]): ReadonlyMap<string, Choice> {
-  // No name begins so: quotes were single, curly, or lost to the shell.
+  // This is broken JSON: its quotes were single, curly, or removed by the shell.
   if (typeof value === 'string' && /^\s*[[{]/.test(value))
     throw new UserError(
       `--${path}: found ${value}, which is no valid JSON; accepted: names in double quotes, such as '[{"name":"${shipped[0]}","options":{}}]'`,
@@ -128,7 +128,7 @@ function isCustom({ name }: Choice): boolean {
   return isPath(name);
 }
 
-/** `my-balancer` for `./my-balancer.ts`, `power-of-d d=3` for one with options; without commas, which part names on the command line. */
+/** `my-balancer` for `./my-balancer.ts`, `power-of-d d=3` for one with options; without commas, which separate names on the command line. */
 function variantName({ name, options = {} }: Choice): string {
   const settings = Object.entries(options).map(
     ([option, value]) => ` ${option}=${typeof value === 'string' ? value : JSON.stringify(value)}`,

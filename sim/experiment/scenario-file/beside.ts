@@ -6,15 +6,10 @@ import { placeOf } from './find.ts';
 
 /** Fields of a scenario that name a file. */
 const FILES: readonly (string | undefined)[] = ['import', 'file', 'trace', 'profile', 'elseProfile'];
-/** Below these lie options of custom parts, whose fields may mean anything. */
+/** These hold options of custom parts, whose fields may mean anything. */
 const PARTS: readonly (string | undefined)[] = ['balancer', 'placement', 'rebalancer', 'options'];
 
-/**
- * The scenario with each path that leads to a file beside it written from the folder in which evenkeel was started. All files are looked
- * for from there: those that are not beside their scenario, and those that the command line names.
- *
- * @param file - Of the scenario.
- */
+/** Rewrites paths of files beside the scenario `file` as relative to the working directory, from which all files are opened. */
 export function withFilesBeside(raw: unknown, file: string, started: string): unknown {
   const found = (name: string) => {
     const path = resolve(dirname(file), name);

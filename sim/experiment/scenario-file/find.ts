@@ -6,20 +6,18 @@ import { UserError } from '../user-error.ts';
 import { DEFAULT_OUT, readConfig } from './config.ts';
 
 const CATALOGUE = ['scenarios', 'scenarios/incidents'];
-/** Where the random search leaves what has failed: known by its name too, but no part of the catalogue. */
+/** The random search writes failing scenarios here. They load by name, but are not listed in the catalogue. */
 export const FOUND = `${DEFAULT_OUT}/fuzz`;
 
-/** Is a scenario of this name written as YAML or JSON? */
 export function isText(file: string): boolean {
   return /\.(ya?ml|json)$/.test(file);
 }
 
-/** Is the file TypeScript or JavaScript? */
 export function isModule(file: string): boolean {
   return /\.[cm]?[jt]s$/.test(file);
 }
 
-/** The files in a folder that may hold a scenario, ascending. Tests, and what a compiler has left beside its source, hold none. */
+/** The files in a folder that may hold a scenario, sorted. Skips tests and compiler output. */
 export async function scenarioFiles(folder: string): Promise<readonly string[]> {
   const files = await readdir(folder);
   const isCompiled = (file: string) => file.endsWith('js') && files.includes(file.replace(/js$/, 'ts'));
@@ -74,7 +72,7 @@ export async function findScenario(root: string, reference: string): Promise<str
   );
 }
 
-/** How a file is named: relative to the root where it lies within. */
+/** A path for display: relative to the root if inside it. */
 export function placeOf(root: string, file: string): string {
   const path = relative(root, file);
   return path.startsWith('..') ? file : path;

@@ -6,16 +6,16 @@ import { isText } from './find.ts';
 import { ScenarioText } from './scenario-text.ts';
 import type { Setting } from './set-path.ts';
 
-/** A scenario as its file says it; nothing of it is checked. */
+/** The content of a scenario file, not yet validated. */
 export interface WrittenScenario {
   /** How errors name the file. */
   readonly file: string;
   readonly raw: unknown;
-  /** Of YAML and JSON: the text, which knows its lines. */
+  /** The source of a YAML or JSON scenario, for line numbers. */
   readonly text?: ScenarioText;
 }
 
-/** A module that is something else: an algorithm of its author's may lie beside the scenarios. */
+/** The module exports something else, such as a custom algorithm beside the scenarios. */
 export class NoScenario extends UserError {}
 
 /** For `catch` while all files of a folder are loaded: skips those that hold no scenario. */
@@ -41,10 +41,7 @@ export async function readScenario(path: string, file: string, load = importData
   throw new NoScenario(`${file}: no scenario; accepted: export default defineScenario({ … })`);
 }
 
-/**
- * The result of `work`. If it finds a mistake in a scenario's text, the error names the line, unless the command line set the
- * value.
- */
+/** Runs `work`, and adds line numbers to its errors, unless the command line set the value. */
 export async function withLines<T>(
   { file, text }: WrittenScenario,
   settings: readonly Setting[],

@@ -78,7 +78,7 @@ describe('a scenario as YAML or JSON', () => {
     ['question: Does it show?\n', '', ': question: missing; accepted: a text'],
     ['question: Does it show?', 'question: [why', ':3:1: Flow sequence'],
     ['duration: 3s', 'name: twice', ':4:1: Map keys must be unique'],
-  ])('tells the line of a mistake: %j → %j', async (right, wrong, complaint) => {
+  ])('reports the line of a mistake: %j → %j', async (right, wrong, complaint) => {
     expect(await mistake(load(YAML.replace(right, wrong), 'wrong.yaml'))).toContain(
       complaint.startsWith(':') ? `wrong.yaml${complaint}` : complaint,
     );
@@ -93,7 +93,7 @@ describe('a scenario as YAML or JSON', () => {
 });
 
 describe('scenarios/', () => {
-  it('may hold any of the forms, each found by its name; a name that is there twice is refused', async () => {
+  it('may hold every file format; duplicate names are refused', async () => {
     const folder = join(root, 'scenarios');
     for (const name of ['one.yaml', 'two.json', 'three.ts', 'three.test.ts', 'README.md'])
       await writeFile(join(folder, name), '');

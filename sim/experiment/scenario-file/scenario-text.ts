@@ -1,13 +1,13 @@
 import { type Document, isAlias, isMap, isScalar, isSeq, LineCounter, type Node, parseDocument } from 'yaml';
 import { UserError } from '../user-error.ts';
 
-/** A scenario written as YAML or as JSON, which is YAML too: its content, and where in the text each part of it stands. */
+/** A YAML or JSON scenario, with the source position of each value. */
 export class ScenarioText {
   readonly raw: unknown;
   readonly #document: Document;
   readonly #lines = new LineCounter();
 
-  /** @throws UserError naming line and column where the text is no YAML. */
+  /** @throws UserError with line and column on a syntax error. */
   constructor(text: string, file: string) {
     this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, merge: true });
     const { errors } = this.#document;
@@ -18,10 +18,7 @@ export class ScenarioText {
     this.raw = this.#document.toJS();
   }
 
-  /**
-   * Where the part stands that a message is about, as `:12:5`. The message begins with its path; the key that it calls
-   * unknown is found too.
-   */
+  /** The position, as `:12:5`, of the path with which a message begins, or of the unknown key that it names. */
   placeOf(message: string): string {
     let node = this.#resolved(this.#document.contents);
     let at: number | undefined;
@@ -46,7 +43,7 @@ export class ScenarioText {
   }
 }
 
-/** The part of a map or list that a path leads to first. Names may have dots of their own. */
+/** Follows the first step of a path. Keys may contain dots. */
 function stepInto(node: unknown, path: string): { name: string; value: unknown; at: number | undefined } | undefined {
   const leadsTo = (name: string) => path === name || path.startsWith(`${name}.`);
   if (isSeq<Node>(node)) {

@@ -23,7 +23,7 @@ describe('parseSetting', () => {
     },
   );
 
-  it('gives back any JSON value as it went in', () => {
+  it('round-trips any JSON value', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 2 }), (value) => {
         expect(JSON.stringify(parseSetting(`a.b=${JSON.stringify(value)}`).value)).toBe(JSON.stringify(value));
@@ -54,7 +54,7 @@ describe('withSetting', () => {
     expect(scenario.faults).toHaveLength(2);
   });
 
-  it('makes what is missing on the way', () => {
+  it('creates missing parents', () => {
     expect(withSetting({}, { path: 'cluster.settings.metadata.leaseMs', value: 1 })).toEqual({
       cluster: { settings: { metadata: { leaseMs: 1 } } },
     });
@@ -66,7 +66,7 @@ describe('withSetting', () => {
     );
   });
 
-  it('keeps what it is given under a name that objects are born with', () => {
+  it('accepts the names of Object.prototype as keys', () => {
     expect(JSON.stringify(withSetting({}, { path: '__proto__.x', value: 1 }))).toBe('{"__proto__":{"x":1}}');
     expect(({} as Record<string, unknown>)['x']).toBeUndefined();
   });

@@ -28,7 +28,7 @@ function parseValue(text: string): unknown {
   }
 }
 
-/** A copy of `root` with one value replaced; objects on the way are made where they are missing. The schema judges the result. */
+/** A copy of `root` with one value replaced. Missing parents are created; the schema validates the result later. */
 export function withSetting(root: unknown, { path, value }: Setting): unknown {
   return replaced(root, path.split('.'), 0, value);
 }

@@ -5,12 +5,12 @@ import type { TrialScenario } from '../scenario.ts';
 /** All that shapes the results of a variant: cluster, traffic, faults, times, custom parts, a planted defect. Not prose, seeds, SLOs or budgets. */
 export function shapeOf(scenario: TrialScenario, defect: Mutant | undefined): object {
   const { cluster, traffic, faults, duration, warmup, convergeWithin, outages, figures, checks } = scenario;
-  // Without a repair time it says what the faults say.
+  // Without a repair time, `outages` adds nothing to the faults.
   const step =
     outages?.repairTime === undefined ? undefined : [outages.timeScale, outages.repairTime, outages.copySpeed];
   // The traffic holds only their paths.
   const formats = customParts(scenario).flatMap(({ kind, label }) => (kind === 'log format' ? [label] : []));
-  // Undefined where there are none, which leaves no trace in a digest.
+  // Undefined fields do not change the digest.
   const custom = { figures, checks: checks.custom, formats: formats.length === 0 ? undefined : formats };
   return { cluster, traffic, faults, duration, warmup, convergeWithin, step, defect: defect?.edits, ...custom };
 }

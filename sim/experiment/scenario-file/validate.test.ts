@@ -4,7 +4,7 @@ import { type ScenarioInput, scenarioSchema } from '../scenario.ts';
 import { withSetting } from './set-path.ts';
 import { checkScenario } from './validate.ts';
 
-/** The complaint about the small scenario with one path set to another value. */
+/** The error for the small scenario with one value changed. */
 function complaint(path: string, value: unknown, base: ScenarioInput = smallScenario()): string {
   const scenario = scenarioSchema.parse(withSetting(base, { path, value }));
   try {
@@ -15,8 +15,8 @@ function complaint(path: string, value: unknown, base: ScenarioInput = smallScen
   return 'none';
 }
 
-describe('a scenario that makes sense field by field, but not as a whole', () => {
-  it('passes where it does make sense', () => {
+describe('validation across fields', () => {
+  it('accepts a valid scenario', () => {
     expect(complaint('seeds', 3)).toBe('none');
   });
 
@@ -109,7 +109,7 @@ describe('a scenario that makes sense field by field, but not as a whole', () =>
     expect(complaint('cluster.writeQuorum', 4, both).split('\n')).toHaveLength(3);
   });
 
-  it('takes nodes on standby for nodes', () => {
+  it('accepts standby nodes as targets', () => {
     const base = smallScenario({ cluster: { data: { count: 6, standby: 1 } } });
     expect(complaint('cluster.data.overrides', { 'data-7': { weight: 2 } }, base)).toBe('none');
   });

@@ -24,7 +24,7 @@ import { dataNodeIds, type Scenario } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 
 /**
- * What the schema cannot say: figures that only make sense together.
+ * Validates rules that span several fields.
  *
  * @throws UserError with one line a mistake: place, path, found, accepted.
  */
@@ -69,7 +69,7 @@ function clusterMistakes({ cluster, ...rest }: Scenario): string[] {
   return mistakes;
 }
 
-/** What no object refers to is deleted after a grace: an upload that takes longer could never be committed. */
+/** Unreferenced blocks are deleted after a grace period, so a longer upload could never commit. */
 function uploadMistakes({ cluster: { settings } }: Scenario): string[] {
   const deadline = clientConfigSchema.shape.deadlineMs.safeParse(settings.client['deadlineMs']);
   const orphans = metadataConfigSchema.shape.orphans.safeParse(settings.metadata['orphans']);
@@ -79,7 +79,7 @@ function uploadMistakes({ cluster: { settings } }: Scenario): string[] {
   return [`cluster.settings.client.deadlineMs: found ${deadline.data}; accepted: ${accepted}`];
 }
 
-/** Names and options, of the scenario itself too where every variant has its own. */
+/** Checks the scenario's algorithms even if every variant overrides them. */
 function algorithmMistakes({ cluster: { balancer, placement, rebalancer, replication } }: Scenario): string[] {
   const chosen = <C, I>(
     family: string,
@@ -122,7 +122,7 @@ function customMistakes(kind: string, path: string, measures: Measures, shipped:
   });
 }
 
-/** More choices than there are replicas would be fewer than they say. */
+/** A balancer cannot sample more choices than there are replicas. */
 function choiceMistakes({ name, options }: Scenario['cluster']['balancer'], replication: number): string[] {
   const option = name === powerOfD.name ? 'd' : name === powerOfTwo.name ? 'choices' : undefined;
   const choices = option === undefined ? undefined : options[option];
@@ -163,7 +163,6 @@ function variantMistakes({ baseline, variants }: Scenario): string[] {
   return [...unknownNames('baseline', baseline === undefined ? [] : [baseline], Object.keys(variants)), ...defects];
 }
 
-/** One line for each unknown name. */
 function unknownNames(place: string, found: readonly string[], known: readonly string[]): string[] {
   return found.flatMap((name) =>
     known.includes(name) ? [] : [`${place}: found '${name}'; accepted: ${known.join(', ')}${didYouMean(name, known)}`],
@@ -178,7 +177,7 @@ function unknownMeasures(scenario: Scenario): string[] {
     ...unknownNames('answeredBy', answeredBy, known),
     ...predictions.flatMap(({ figure, best = [], worst = [] }, i) => [
       ...unknownNames(`predictions.${i}.figure`, [figure], known),
-      // For its trials a variant is checked alone, when the others have no names here.
+      // A resolved variant is validated alone, without the names of the others.
       ...(Object.keys(variants).length === 1
         ? []
         : unknownNames(`predictions.${i}`, [...best, ...worst], Object.keys(variants))),

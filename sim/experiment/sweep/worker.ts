@@ -1,7 +1,7 @@
 import type { Mutant } from '../../mutants/mutant.ts';
 import { writeRecord } from '../../record/write.ts';
 import { showPulseIn } from '../custom/call-watch.ts';
-import { forbidChanceAndClock, freezeBuiltIns } from '../custom/forbidden.ts';
+import { forbidNondeterminism, freezeBuiltIns } from '../custom/forbidden.ts';
 import { PartFailure } from '../custom/part-failure.ts';
 import { differenceInRerun } from '../custom/rerun.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
@@ -50,7 +50,7 @@ export interface TrialFailure {
 /** Entry point of a worker thread. */
 export default async function runTask(task: TrialTask): Promise<TrialReport | TrialMistake | TrialFailure> {
   try {
-    forbidChanceAndClock();
+    forbidNondeterminism();
     freezeBuiltIns();
     showPulseIn(task.pulse);
     return await run(task);

@@ -6,21 +6,21 @@ import type { Outcome, OutcomeHandler } from '../../store/client/outcome.ts';
 export type BulkStep<Item> = (client: StoreClient, item: Item, handler: OutcomeHandler, tag: number) => void;
 
 /**
- * Works through a list with a bounded number of operations open: fills the store before a run and reads it back after one.
- * What failed is tried again up to 40 times, since a fault may still be healing; an error that outlasted that for one item is
- * taken as lasting for the others too. Each failure halves the number in flight and each success adds one (AIMD), so that a store with
- * short timeouts is not overloaded by the bulk run itself.
+ * Works through a list with a bounded number of operations open: fills the store before a run and reads it back after one. An item is
+ * retried up to 40 times, since a fault may still be healing; an error that outlasts this is treated as permanent for all items. Each
+ * failure halves the number in flight and each success adds one (AIMD), so that a store with short timeouts is not overloaded by the
+ * bulk run itself.
  */
 export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
   readonly #clients: readonly StoreClient[];
   readonly #items: Iterator<Item>;
   readonly #step: BulkStep<Item>;
-  /** Operations that may be open, those that wait for another try included. */
+  /** The window, including operations that wait for a retry. */
   readonly #most: number;
   readonly #onDone: (item: Item, outcome: Outcome) => void;
   readonly #open = new Map<number, { item: Item; tries: number }>();
   readonly #lasting = new Set<string>();
-  /** Due for another try, as soon as fewer are in flight. */
+  /** Retries that wait for a free slot. */
   readonly #due: number[] = [];
   #inFlight = 0;
   #window: number;
@@ -69,7 +69,7 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
     this.#fill();
   }
 
-  /** Stops: begins nothing more, and gives the items that have not come to an end. */
+  /** Stops, and returns the unfinished items. */
   abandon(): Item[] {
     const left = [...this.#open.values()].map(({ item }) => item);
     for (let next = this.#items.next(); next.done !== true; next = this.#items.next()) left.push(next.value);
@@ -82,7 +82,7 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
     this.#fill();
   }
 
-  /** Sends as many as may be in flight: second tries before new items. */
+  /** Fills the window, retries first. */
   #fill(): void {
     while (this.#inFlight < this.#window) {
       const tag = this.#due.shift();

@@ -1,7 +1,6 @@
 import type { Message, NodeId } from '../../host.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
 
-/** A request of the traffic that is followed through the cluster. */
 export interface TracedRequest {
   readonly op: string;
   readonly key: string;
@@ -13,33 +12,33 @@ export interface TracedRequest {
   readonly spans: Span[];
 }
 
-/** A piece of work for a request: a call and its answer, the serving of one, something at a disk. */
+/** A unit of work for a request: a call, its handling, or a disk operation. */
 export interface Span {
   readonly request: TracedRequest;
-  /** What it was done for; null for the operation itself. */
+  /** Null for the root span. */
   readonly parent: Span | null;
-  /** '' for the operation itself. */
+  /** '' for the root span. */
   readonly node: NodeId;
   readonly what: string;
   readonly startMs: number;
-  /** Null while it goes on, and for ever where nobody waited for its end. */
+  /** Null while it runs, or if nothing waited for its end. */
   endMs: number | null;
-  /** '' if all was well. */
+  /** '' on success. */
   outcome: string;
 }
 
-/** More belong to no request that a person could read. */
+/** A longer trace would be unreadable. */
 const MOST_SPANS = 60;
 
 /**
- * Knows for which request the current handler works. Every handler that is called for a traced request runs under the span that
- * caused the call, so whatever it sends, reads or writes is a child of that span. Causes are known and never guessed from times
- * (as in Dapper, Sigelman et al. 2010, without a line of it in the components).
+ * Tracks the current span. Every handler that is called for a traced request runs under the span that caused the call, so whatever it
+ * sends, reads or writes is a child of that span. Causes are known and never guessed from times (as in Dapper, Sigelman et al. 2010,
+ * but without instrumenting the components).
  */
 export class Causality {
-  /** What the work of this moment is for; undefined for all that is not followed. */
+  /** Undefined outside traced requests. */
   current: Span | undefined;
-  /** The calls whose requests are on their way, by request and receiver; null where it may be one of several. */
+  /** Calls in flight, by request and receiver; null if ambiguous. */
   readonly #underWay = new WeakMap<Message, Map<NodeId, Span | null>>();
   readonly #kernel: Kernel;
 
@@ -47,13 +46,13 @@ export class Causality {
     this.#kernel = kernel;
   }
 
-  /** What the work of this moment is for, if that still goes on. */
+  /** The current span, unless it has ended. */
   get unfinished(): Span | undefined {
     const span = this.current;
     return span === undefined || span.endMs !== null || span.request.endMs !== null ? undefined : span;
   }
 
-  /** Does something that `span` has waited for, or asked for. */
+  /** Runs `work` with `span` as the current span. */
   workFor(span: Span, work: () => void): void {
     this.current = span;
     work();
@@ -64,14 +63,13 @@ export class Causality {
     return this.#kernel.nowMs;
   }
 
-  /** The operation that a new request is. */
   root(op: string, key: string): Span {
     const startMs = this.nowMs;
     const request: TracedRequest = { op, key, startMs, endMs: null, status: '', spans: [] };
     return this.#add({ request, parent: null, node: '', what: op, startMs, endMs: null, outcome: '' });
   }
 
-  /** Work for `parent` begins; undefined if that is over: what is done then is for others, or for order's sake. */
+  /** Starts a child span. Undefined if `parent` has ended: later work is background work. */
   begin(parent: Span, node: NodeId, what: string): Span | undefined {
     const { request } = parent;
     if (parent.endMs !== null || request.endMs !== null || request.spans.length >= MOST_SPANS) return undefined;
@@ -87,7 +85,7 @@ export class Causality {
     this.#underWay.set(request, receivers);
   }
 
-  /** The call that a request came with, if it is followed. */
+  /** The span of the call that sent the request, if it is traced. */
   arrived(request: Message, at: NodeId): Span | undefined {
     const receivers = this.#underWay.get(request);
     const call = receivers?.get(at);

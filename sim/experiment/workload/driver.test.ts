@@ -19,7 +19,7 @@ const operations = (rig: Rig) =>
     .map(({ op, key, status, generation, sizeBytes }) => ({ op, key, status, generation, sizeBytes }));
 
 describe('the driver of traffic', () => {
-  it('asks for ranges and copies, and counts an answer for all that it sent', () => {
+  it('sends ranges and copies, and counts an answer for each request', () => {
     const rig = new Rig();
     const driver = play(rig, [
       { op: 'put', key: 'a' },
@@ -92,7 +92,7 @@ describe('the driver of traffic', () => {
     expect([driver.sent, driver.answered]).toEqual([4, 4]);
   });
 
-  it('keeps what a write was to be until it is answered', () => {
+  it('tracks a write until it is answered', () => {
     const rig = new Rig();
     rig.metadata.script = () => 'silent';
     const driver = play(rig, [

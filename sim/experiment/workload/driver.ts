@@ -24,17 +24,17 @@ const READ = 0;
 export interface OpenWrite {
   readonly op: 'put' | 'delete' | 'copy';
   readonly key: string;
-  /** Of a put of a whole object; else empty. */
+  /** Empty unless a whole object is put. */
   readonly body: Body;
-  /** Undefined if it depends on nothing. */
+  /** Undefined for an unconditional write. */
   readonly condition?: Condition | undefined;
-  /** Of a copy, the key that is copied. */
+  /** The source key of a copy. */
   readonly from?: string | undefined;
 }
 
 type Done = (isAnswered: boolean) => void;
 
-/** Is notified when an operation of a named load ends. */
+/** Called when an operation of a named load ends. */
 export type LoadListener = (load: string, ended: EndedOperation) => void;
 
 /** Plays traffic on the clients, each load at its own pace (`load-player.ts`). */
@@ -49,9 +49,8 @@ export class TrafficDriver implements OutcomeHandler {
   /** By the number of the request. */
   readonly #openWrites = new Map<number, OpenWrite>();
   readonly #generations = new KnownGenerations();
-  /** Operations of loads with a name that have not ended yet, by load. */
+  /** Open operations of each named load. */
   readonly openByLoad = new Map<string, number>();
-  /** Requests sent. */
   sent = 0;
   /** Outcomes so far: every request gets one, unless its client's process ended. */
   answered = 0;
@@ -102,7 +101,7 @@ export class TrafficDriver implements OutcomeHandler {
     this.sent += 1;
     const condition = detail?.condition === undefined ? undefined : this.#generations.condition(key, detail.condition);
     if (op === 'put' && detail?.readFirst) {
-      // The write is a request of its own, which goes out whatever the read has given.
+      // The write is a separate request, sent whatever the read returned.
       const write = () => {
         this.sent += 1;
         this.#put(client, key, sizeBytes, condition, this.#handlerFor(load, op, done));

@@ -2,7 +2,7 @@ import type { EventHandler } from '../../simulator/kernel/kernel.ts';
 import type { Load } from '../../traffic/plan.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
 
-/** What the traffic needs of the kernel. A live trial gives it the wall clock instead. */
+/** The part of the kernel that traffic uses. A live trial implements it with the wall clock. */
 export interface Schedule {
   readonly nowMs: number;
   schedule(delayMs: number, handler: EventHandler, op: number, arg: unknown): void;
@@ -16,8 +16,8 @@ const TRY = 0;
 const RETURN = 1;
 
 /**
- * Clients that did not get what they asked for. One of them tries again now and then; once it is answered, word gets round, and all come back at
- * once. Each waits for the last thing that it did not get, so there are never more of them than clients.
+ * A thundering herd of clients whose requests failed. One probes periodically; when it succeeds, all retry at once. Each client keeps
+ * only its last failed request, which bounds the herd.
  */
 export class Herd implements EventHandler {
   readonly #kernel: Schedule;
@@ -37,7 +37,7 @@ export class Herd implements EventHandler {
     this.#send = send;
   }
 
-  /** Sends a request, which its source may overwrite after. */
+  /** The caller may reuse `request` afterwards. */
   send(request: TrafficRequest): void {
     const asked = { ...request };
     this.#send(request, (isAnswered) => {

@@ -1,13 +1,10 @@
 import type { Outcome } from '../../store/client/outcome.ts';
 import type { Condition } from '../../store/model.ts';
 
-/** Keys whose generation is remembered: those written last. */
+/** Only the most recently written keys are remembered. */
 const MOST = 4_096;
 
-/**
- * The generations that the traffic knows for its conditional writes: for each key the one that a write returned last. It costs
- * nothing until the first write with a condition on a generation.
- */
+/** The last returned generation of each key, for conditional writes. Tracking starts with the first write that needs it. */
 export class KnownGenerations {
   readonly #byKey = new Map<string, number>();
   #wanted = false;

@@ -3,10 +3,7 @@ import type { Load } from '../../traffic/plan.ts';
 import type { TrafficRequest } from '../../traffic/request.ts';
 import { Herd, type Schedule, type Send } from './herd.ts';
 
-/**
- * Plays one load from `originMs` on. It keeps one event pending, however long the load; of a closed loop one for each thinking
- * user.
- */
+/** Plays one load from `originMs` on. It keeps one event pending, however long the load; a closed loop keeps one for each thinking user. */
 export function playLoad(kernel: Schedule, load: Load, originMs: number, send: Send): void {
   if (load.closedLoop === undefined) {
     const herd = load.herd && new Herd(kernel, load.herd, originMs + load.durationMs, send);
@@ -46,7 +43,7 @@ class OpenLoop implements EventHandler {
 
 type Users = NonNullable<Load['closedLoop']>;
 
-/** Each user thinks, asks, and waits for the answer. Whose client ends before it answers asks no more. */
+/** Each user thinks, sends a request and waits for the answer. A user stops if its client crashes meanwhile. */
 class ClosedLoop implements EventHandler {
   readonly #kernel: Schedule;
   readonly #load: Load;

@@ -10,7 +10,7 @@ const run = (changes: Partial<ScenarioInput>): Promise<RunRecord> =>
 describe('several loads at once', () => {
   const users = { rate: 100, keys: { count: 60 }, sizes: { kind: 'fixed', bytes: '8kb' } } as const;
 
-  it('have figures of their own: a neighbour who asks for much makes the others wait', async () => {
+  it('have separate figures: a noisy neighbour delays the others', async () => {
     const scans = { ...users, rate: 350, sizes: { kind: 'fixed', bytes: '1mb' } } as const;
     const alone = await run({ traffic: { loads: { users } } });
     const crowded = await run({ traffic: { loads: { users, scans } } });
@@ -24,7 +24,7 @@ describe('several loads at once', () => {
 });
 
 describe('a herd', () => {
-  it('comes when the store answers again: what was not answered is asked for within a short time', async () => {
+  it('retries all failed requests soon after the store recovers', async () => {
     const traffic = { rate: 200, keys: { count: 60 } };
     const script = {
       duration: '4s',
@@ -47,7 +47,7 @@ describe('a herd', () => {
 });
 
 describe('a closed loop', () => {
-  it('keeps to the law of interactive response time: users = throughput × (think time + latency)', async () => {
+  it('obeys the interactive response time law: users = throughput × (think time + latency)', async () => {
     const arrivals = { kind: 'closed-loop', users: 60, thinkTime: '50ms' } as const;
     const record = await run({ duration: '6s', warmup: '1s', traffic: { arrivals, keys: { count: 60 } } });
     const [all] = record.operations;

@@ -14,8 +14,8 @@ const TIME_SCALE = 1_160;
 const SEEDS = [1, 2, 3];
 
 /**
- * By how much the mean over seeds may differ, relative to the trace's. The trace is one day, the profile a fresh one like it
- * for each seed: sizes and ranks are matched anew, so what hangs on the few largest or hottest objects differs most.
+ * By how much the mean over seeds may differ, relative to the trace's. The trace is one day, the profile a fresh one like it for each
+ * seed: sizes and ranks are matched anew, so a figure that depends on the few largest or hottest objects differs most.
  */
 const TOLERANCE = {
   requests: 0.01,
@@ -94,7 +94,7 @@ function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
 }
 
-// The trace is other people's and stays outside the repository.
+// The trace is third-party data and is not in the repository.
 describe.skipIf(!isThere)(
   `a run on the profile nasa-web-day and a run on its trace${isThere ? '' : ` (no ${TRACE})`}`,
   () => {

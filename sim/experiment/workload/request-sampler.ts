@@ -4,25 +4,25 @@ import type { Causality, Span, TracedRequest } from './causality.ts';
 
 type Requests = NonNullable<RunRecord['requests']>;
 
-/** Traffic may turn out to be more than expected: memory for more is not spent. */
+/** Bounds memory if there is more traffic than expected. */
 const MOST_FOLLOWED = 8_000;
-/** Pieces of a run's time, of each of which two requests are kept: the slowest, and the first as one of many. */
+/** The run is split into this many intervals. Each keeps its slowest request, and its first as a typical one. */
 const SLOTS = 20;
 
-/** Follows every n-th request of the traffic, and keeps those that show best where the time goes. */
+/** Traces every n-th request, and keeps the slowest and some typical ones. */
 export class RequestSampler {
   readonly #causality: Causality;
   readonly #every: number;
   readonly #followed: TracedRequest[] = [];
   #seen = 0;
 
-  /** `every`: one of so many requests is followed; rounded up. */
+  /** `every` is rounded up. */
   constructor(causality: Causality, every: number) {
     this.#causality = causality;
     this.#every = Math.max(1, Math.ceil(every));
   }
 
-  /** A request is about to be sent: until {@link sent}, all that is done is done for it. */
+  /** All work until {@link sent} is attributed to this request. */
   sending({ op, key }: TrafficRequest): void {
     this.#seen += 1;
     if (this.#seen % this.#every !== 0 || this.#followed.length >= MOST_FOLLOWED) return;
@@ -35,7 +35,7 @@ export class RequestSampler {
     this.#causality.current = undefined;
   }
 
-  /** What was kept, in order of time, with times from `originMs`. */
+  /** The kept requests in order of time, relative to `originMs`. */
   finish(originMs: number, durationMs: number): Requests {
     const slots = new Map<number, TracedRequest[]>();
     for (const request of this.#followed) {

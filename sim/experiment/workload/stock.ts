@@ -34,7 +34,7 @@ export function fillStore(
 export interface ReadBack {
   readonly key: string;
   readonly found: { readonly generation: number; readonly checksum: number } | undefined;
-  /** Why it could not be read. A read without an answer is no loss. */
+  /** Why the read failed. A timeout does not count as data loss. */
   readonly error: string;
 }
 

@@ -15,10 +15,7 @@ import type {
 } from '../../host.ts';
 import type { Causality, Span } from './causality.ts';
 
-/**
- * A host that keeps track of causes. It passes everything on, in the same order and with the same content, so a process has
- * the same events on it; for work that is not followed it costs a comparison.
- */
+/** Wraps a host to record spans. It changes neither the order nor the content of events, and costs untraced work one comparison. */
 export function tracedHost(host: Host, causality: Causality): Host {
   return {
     id: host.id,
@@ -59,7 +56,7 @@ function tracedNetwork(id: NodeId, network: Network, causality: Causality): Netw
   };
 }
 
-/** Ends the span of a call with its answer, and goes on with that for `cause`. */
+/** Ends the call's span when the answer arrives, and runs the handler under `cause`. */
 function tracedHandler(cause: Span, span: Span, handler: CallHandler, causality: Causality): CallHandler {
   return {
     onReply(tag: number, response: Message): void {
@@ -161,7 +158,7 @@ function tracedTrace(trace: Trace, causality: Causality): Trace {
   };
 }
 
-/** What an answer says went wrong; '' if nothing. */
+/** '' on success. */
 function errorIn(response: Message): string {
   return 'error' in response && typeof response.error === 'string' ? response.error : '';
 }

@@ -107,7 +107,7 @@ describe('a start', () => {
     [
       'with other members',
       { members: ['metadata-1', 'metadata-2', 'metadata-9'] },
-      'metadata: members: found metadata-1, metadata-2, metadata-9, accepted: metadata-1, metadata-2, metadata-3, which founded the group on this disk',
+      'metadata: members: found metadata-1, metadata-2, metadata-9, accepted: metadata-1, metadata-2, metadata-3, which bootstrapped the group on this disk',
     ],
     [
       'alone',

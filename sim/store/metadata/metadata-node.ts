@@ -76,7 +76,7 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
         : new RaftLog(host, this.#machine, this, {
             ...defaultRaftLogConfig,
             ...raft,
-            founders: members,
+            initialMembers: members,
             snapshotBytes,
           });
     const log = group ?? new SingleNodeLog(host, this.#machine, this, snapshotBytes);

@@ -1,24 +1,24 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { NodeId } from '../../host.ts';
-import { Group, Violation } from './group.ts';
-import { addressOf, newcomerAt, supersedes } from './identity.ts';
+import { Group, Violation } from '../testdata/raft-group.ts';
+import { addressOf, joiningName, supersedes } from './identity.ts';
 import { MembershipManager } from './membership-manager.ts';
 
-const founders = ['a', 'b', 'c'];
+const initialMembers = ['a', 'b', 'c'];
 const step = fc.tuple(fc.nat({ max: 99 }), fc.nat({ max: 1023 }), fc.nat({ max: 1023 }));
 const story = fc.noBias(fc.array(step, { minLength: 600, maxLength: 800 }));
 
-/** A group whose members lose their memory, one after the other, and come back under the name that `rename` gives. */
+/** A group whose members lose their disks in turn, and return under the name that `rename` gives. */
 class ForgetfulGroup {
   readonly group: Group;
   readonly #rename: (node: NodeId, time: number) => NodeId;
-  readonly #names = new Map(founders.map((node) => [node, node]));
+  readonly #names = new Map(initialMembers.map((node) => [node, node]));
   #losses = 0;
   #proposals = 0;
 
   constructor(seed: number, rename: (node: NodeId, time: number) => NodeId) {
-    this.group = new Group(founders, founders, seed);
+    this.group = new Group(initialMembers, initialMembers, seed);
     this.#rename = rename;
   }
 
@@ -26,7 +26,7 @@ class ForgetfulGroup {
     return this.#losses;
   }
 
-  /** All that there is are voters of the group under their present names, as the leader sees it. */
+  /** Whether the leader counts all members as voters under their current names. */
   get whole(): boolean {
     const voters = this.group.leader?.membership.voters ?? [];
     return [...this.#names.values()].every((name) => voters.includes(name));
@@ -52,12 +52,12 @@ class ForgetfulGroup {
     }
   }
 
-  /** What a leader does about those who ask to join. */
+  /** Lets the leader process join requests. */
   letIn(): void {
     const { leader } = this.group;
     if (leader === undefined) return;
     const membershipManager = new MembershipManager(leader, Number.POSITIVE_INFINITY);
-    for (const name of this.#names.values()) membershipManager.onApplication(name, 0);
+    for (const name of this.#names.values()) membershipManager.onJoinRequest(name, 0);
     const change = membershipManager.due(0);
     if (change !== undefined) leader.propose({ kind: 'membership', change });
   }
@@ -86,12 +86,12 @@ function heal(forgetful: ForgetfulGroup, rounds: number): void {
   }
 }
 
-describe('members that lose their memory', () => {
-  it('do no harm under a new name, and become voters again', () => {
+describe('members that lose their disks', () => {
+  it('rejoin safely under a new name, and become voters again', () => {
     let losses = 0;
     fc.assert(
       fc.property(story, fc.nat(), (steps, seed) => {
-        const forgetful = new ForgetfulGroup(seed, newcomerAt);
+        const forgetful = new ForgetfulGroup(seed, joiningName);
         heal(forgetful, 20);
         forgetful.play(steps);
         heal(forgetful, 60);
@@ -103,7 +103,7 @@ describe('members that lose their memory', () => {
     expect(losses).toBeGreaterThan(60);
   });
 
-  it('would lose what was acknowledged if they went on under their old one', () => {
+  it('would lose acknowledged entries under their old name', () => {
     const found = fc.check(
       fc.property(story, fc.nat(), (steps, seed) => {
         const forgetful = new ForgetfulGroup(seed, (node) => node);
@@ -111,7 +111,7 @@ describe('members that lose their memory', () => {
         try {
           forgetful.play(steps);
         } catch (error) {
-          // A member may notice that it lacks what it had promised, which ends the story without harm.
+          // A member may abort because it lacks acknowledged entries, which is safe.
           if (error instanceof Violation) throw error;
         }
       }),
@@ -122,9 +122,9 @@ describe('members that lose their memory', () => {
 });
 
 describe('names of members', () => {
-  it('tell the node, and which of two came later', () => {
+  it('identify the node, and order its members', () => {
     expect(addressOf('metadata-2')).toBe('metadata-2');
-    expect(addressOf(newcomerAt('metadata-2', 7))).toBe('metadata-2');
+    expect(addressOf(joiningName('metadata-2', 7))).toBe('metadata-2');
     expect(supersedes('metadata-2~10', 'metadata-2~9')).toBe(true);
     expect(supersedes('metadata-2~9', 'metadata-2~10')).toBe(false);
     expect(supersedes('metadata-2~1', 'metadata-2')).toBe(true);

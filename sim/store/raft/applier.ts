@@ -21,14 +21,11 @@ export class Applier<Command, Result> {
     this.#observer = observer;
   }
 
-  /** The last index applied. */
   get revision(): number {
     return this.#revision;
   }
 
-  /**
-   * @param replayedTo - Applied before the last start, as far as is known, so not reported again.
-   */
+  /** @param replayedTo - Entries up to here were applied before the restart, and are not reported again. */
   begin(snapshot: Snapshot | undefined, replayedTo: number): void {
     this.#replayedTo = replayedTo;
     if (snapshot !== undefined) this.restore(snapshot);
@@ -40,7 +37,7 @@ export class Applier<Command, Result> {
     this.#emit({ kind: 'raft-snapshot', index, term });
   }
 
-  /** @param digest - Of the entry, the same on all members. */
+  /** @param digest - The entry's checksum, equal on all members. */
   apply({ index, term, payload }: Entry, digest: number, core: RaftCore): void {
     this.#revision = index;
     this.#emit({ kind: 'raft-applied', index, term, digest });
@@ -64,7 +61,7 @@ export class Applier<Command, Result> {
     }
   }
 
-  /** This member no longer leads, so another decides whether its proposals are committed. */
+  /** Called on loss of leadership: the outcome of pending proposals is unknown. */
   abandon(): void {
     this.proposals.abandon();
     this.changes.abandon();

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { parseTranscript, withoutLogLines } from './format.ts';
-import { Stage } from './stage.ts';
+import { parseTranscript, withoutLogLines } from '../testdata/transcript.ts';
+import { Stage } from '../testdata/transcript-player.ts';
 
 const folder = '../shared/external/etcd-raft/testdata';
 const reason = existsSync(folder) ? '' : ` (skipped: ${folder} is not there)`;

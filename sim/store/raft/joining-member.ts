@@ -1,24 +1,22 @@
 import type { CallHandler, Host, Message, NodeId, TimerHandler } from '../../host.ts';
 import type { StoreEvent } from '../events.ts';
 import { isJoinReply, isRaftMessage, type JoinRequest, type RaftMessage } from './core/messages.ts';
-import { beginningOf, newcomerAt } from './identity.ts';
+import { generationOf, joiningName } from './identity.ts';
 import type { RaftLogConfig } from './raft-log-config.ts';
 
 const DRAWS = 1_000_000;
 
-/** Is notified if there is no group yet. */
 export interface JoiningMemberListener {
-  /** This node is to found it, with the other founders. */
-  onNothingBegun(): void;
+  /** No group exists yet, so this node must bootstrap it with the other initial members. */
+  onNoGroup(): void;
 }
 
 /**
- * A node whose disk is empty, or holds votes and entries that it may no longer rely on. It votes for nobody and acknowledges
- * nothing.
+ * A node whose disk is empty, or holds votes and entries that it may no longer rely on. It neither votes nor acknowledges.
  *
- * A founder at its first start cannot know whether another machine ran under its name before. So it asks the other founders, as
- * etcd does before it bootstraps. If all of them answer that no term has begun, no member can have voted or acknowledged
- * anything, and it founds the group with them. Otherwise, and at every later start, it asks to join under a name that was never
+ * An initial member at its first start cannot know whether another machine ran under its name before. So it asks the other initial
+ * members, as etcd does before it bootstraps. If all of them answer that no term has begun, no member can have voted or acknowledged
+ * anything, and it bootstraps the group with them. Otherwise, and at every later start, it asks to join under a name that was never
  * used, and starts when a leader addresses it by that name.
  */
 export class JoiningMember implements CallHandler, TimerHandler {
@@ -34,17 +32,16 @@ export class JoiningMember implements CallHandler, TimerHandler {
     this.#host = host;
     this.#config = config;
     this.#listener = listener;
-    this.#peers = config.founders.filter((peer) => peer !== host.id);
+    this.#peers = config.initialMembers.filter((peer) => peer !== host.id);
     this.#takeName(host.incarnation);
   }
 
-  /** The name under which it asks. */
   get member(): NodeId {
     return this.#member;
   }
 
-  /** Founds the group if there is none. */
-  foundOrJoin(): void {
+  /** Bootstraps the group if none exists. */
+  bootstrapOrJoin(): void {
     this.#state = 'asks whether to found';
     this.onTimer();
   }
@@ -55,13 +52,12 @@ export class JoiningMember implements CallHandler, TimerHandler {
     this.onTimer();
   }
 
-  /** A leader speaks to this node as to a member. */
+  /** Whether a leader addresses this node by its new name. */
   isAddressedBy(message: Message): message is RaftMessage {
     if (!isRaftMessage(message) || message.to !== this.#member) return false;
     return message.kind === 'raft.append' || message.kind === 'raft.heartbeat';
   }
 
-  /** It belongs to the group. */
   stop(): void {
     this.#state = 'done';
   }
@@ -79,8 +75,8 @@ export class JoiningMember implements CallHandler, TimerHandler {
   onReply(tag: number, reply: Message): void {
     if (this.#state === 'done' || !isJoinReply(reply)) return;
     const { begun, before } = reply;
-    if (before !== undefined && before !== this.#member && beginningOf(before) >= beginningOf(this.#member)) {
-      this.#takeName(Math.floor(beginningOf(before)) + 1);
+    if (before !== undefined && before !== this.#member && generationOf(before) >= generationOf(this.#member)) {
+      this.#takeName(Math.floor(generationOf(before)) + 1);
       if (this.#state === 'asks to join') this.#report(`${before} was there before`);
     }
     if (this.#state !== 'asks whether to found') return;
@@ -90,10 +86,10 @@ export class JoiningMember implements CallHandler, TimerHandler {
       return;
     }
     this.#unbegun.add(this.#peers[tag] ?? '');
-    if (this.#unbegun.size === this.#peers.length) this.#listener.onNothingBegun();
+    if (this.#unbegun.size === this.#peers.length) this.#listener.onNoGroup();
   }
 
-  /** Asked again in time. */
+  /** The timer retries. */
   onCallFailed(): void {}
 
   /**
@@ -101,7 +97,7 @@ export class JoiningMember implements CallHandler, TimerHandler {
    */
   #takeName(start: number): void {
     const { id, random } = this.#host;
-    this.#member = newcomerAt(id, (start * DRAWS + random.stream('raft-name').below(DRAWS)) / DRAWS);
+    this.#member = joiningName(id, (start * DRAWS + random.stream('raft-name').below(DRAWS)) / DRAWS);
   }
 
   #report(why: string): void {

@@ -1,6 +1,5 @@
 const digits = 16;
 
-/** What a file of a log is. */
 export interface LogFileName {
   readonly kind: 'log' | 'snapshot';
   /** A log holds the entries after this index; a snapshot holds the state at it. */
@@ -39,7 +38,5 @@ export class LogFileNames {
   }
 }
 
-/** Of a service of one member. */
 export const singleFiles = new LogFileNames('metadata');
-/** Of a member of several. */
 export const raftFiles = new LogFileNames('raft');

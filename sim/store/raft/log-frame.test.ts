@@ -15,7 +15,7 @@ describe('frames', () => {
     );
   });
 
-  it('cut at any byte lose only what was cut, and are torn, never corrupt', () => {
+  it('are torn, never corrupt, when truncated at any byte', () => {
     fc.assert(
       fc.property(texts, fc.nat(), (written, cut) => {
         const bytes = framesOf(written);
@@ -31,7 +31,7 @@ describe('frames', () => {
     );
   });
 
-  it('come in a buffer that is used again, without traces of what was there', () => {
+  it('reuse their buffer without leaking old content', () => {
     const frames = new FrameWriter();
     frames.add(1, 'x'.repeat(10_000));
     const first = frames.take();

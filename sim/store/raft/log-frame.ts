@@ -2,8 +2,7 @@ import { crc32c } from '../../algorithms/hashes/hash.ts';
 import { ByteArena } from '../byte-arena.ts';
 
 /**
- * The shape of the metadata log and its snapshots on disk: frames, each a header of its own checksum and a
- * checksummed payload.
+ * The format of the metadata log and its snapshots on disk: frames, each with a checksummed header and a checksummed payload.
  *
  * | offset | bytes | field |
  * | --- | --- | --- |
@@ -12,8 +11,8 @@ import { ByteArena } from '../byte-arena.ts';
  * | 8 | 8 | revision (float64) |
  * | 16 | 4 | CRC-32C of the 16 bytes above |
  *
- * The header has a checksum of its own because a damaged length would otherwise look like a torn tail, and
- * everything after it would be dropped without a word.
+ * The header has a checksum of its own because a damaged length would otherwise look like a torn tail, and everything after it would
+ * be dropped silently.
  */
 const headerBytes = 20;
 
@@ -28,14 +27,14 @@ export interface Frame {
   readonly checksum: number;
 }
 
-/** What was found where a frame should begin. `torn`: the file ends within it, as after a crash. */
+/** `torn`: the file ends inside the frame, as after a crash. */
 export type FrameRead =
   | { readonly kind: 'frame'; readonly frame: Frame; readonly endBytes: number }
   | { readonly kind: 'end' }
   | { readonly kind: 'torn' }
   | { readonly kind: 'corrupt'; readonly why: string };
 
-/** Writes frames one behind the other, into a buffer that is used again. */
+/** Appends frames to a reused buffer. */
 export class FrameWriter {
   #bytes = new Uint8Array(4_096);
   #view = new DataView(this.#bytes.buffer);
@@ -74,7 +73,6 @@ export class FrameWriter {
   }
 }
 
-/** Reads the frame at `offset`. */
 export function decodeFrame(bytes: Uint8Array, offset: number): FrameRead {
   const left = bytes.length - offset;
   if (left === 0) return { kind: 'end' };

@@ -2,7 +2,6 @@ import type { DiskHandler, DiskResult, Host } from '../../host.ts';
 import { raftFiles, singleFiles } from './log-files.ts';
 import { decodeFrame } from './log-frame.ts';
 
-/** What recovery hands over, piece by piece, and when it is through. */
 export interface RecoveryHandler {
   /** The state as of `revision`; called at most once, before any entry. */
   onSnapshot(revision: number, records: readonly string[]): void;
@@ -12,13 +11,13 @@ export interface RecoveryHandler {
 }
 
 export interface Recovered {
-  /** Where further entries go, and its length. */
+  /** The file to append to. */
   readonly file: string;
   readonly lengthBytes: number;
   readonly snapshotBytes: number;
   /** The files that were read: the snapshot first, the log to be continued last. */
   readonly used: readonly string[];
-  /** Files that a snapshot has made superfluous, and half a snapshot. */
+  /** Files that a snapshot made obsolete, and incomplete snapshots. */
   readonly stale: readonly string[];
 }
 
@@ -78,7 +77,7 @@ export class LogRecovery implements DiskHandler {
       this.#lengths.set(file.name, file.lengthBytes);
       (parsed.kind === 'log' ? this.#logs : this.#snapshots).push(parsed.revision);
     }
-    // A volume that was not mounted, or was replaced: an empty log would be taken for the truth, and all else for garbage.
+    // The volume is unmounted or was replaced. With an empty log, all stored data would be collected as garbage.
     if (this.#lengths.size === 0 && this.#host.incarnation > 1) {
       this.#host.abort(
         `metadata log: found an empty disk, accepted: the one that ${this.#host.id} had before; a new cluster begins with a node that was never started`,
@@ -107,7 +106,7 @@ export class LogRecovery implements DiskHandler {
     const revision = this.#snapshots[0] ?? 0;
     const frames = wholeSnapshot(bytes, revision);
     if (frames === undefined) {
-      // A crash while it was written leaves the older one, and the logs since, in place.
+      // A crash during a snapshot leaves the previous snapshot and the later logs intact.
       this.#snapshots.shift();
       this.#nextSnapshot();
       return;
@@ -194,7 +193,7 @@ export class LogRecovery implements DiskHandler {
   }
 }
 
-/** The records of a snapshot and the mark that shows it to be whole. */
+/** The records of a snapshot, with the marker that shows it is complete. */
 export function snapshotRecords(texts: Iterable<string>): string[] {
   const records = [...texts];
   records.push(`{"end":${records.length}}`);

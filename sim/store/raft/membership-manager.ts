@@ -4,8 +4,8 @@ import type { MembershipChange } from './core/entry.ts';
 import { majority } from './core/quorum.ts';
 import { addressOf, supersedes } from './identity.ts';
 
-/** Fewer voters than this would make the log as mortal as one disk. */
-const fewestVoters = 2;
+/** With fewer voters, one disk failure would lose the log. */
+const minVoters = 2;
 
 /**
  * Changes the members of the group, on the leader. A node that has lost its disk asks to join under a new name. One entry removes
@@ -20,25 +20,24 @@ export class MembershipManager {
   readonly #core: RaftCore;
   readonly #electionTicks: number;
   /** Nodes that asked to join, by address, and when. */
-  readonly #applicants = new Map<NodeId, { readonly member: NodeId; readonly tick: number }>();
+  readonly #joinRequests = new Map<NodeId, { readonly member: NodeId; readonly tick: number }>();
 
   constructor(core: RaftCore, electionTicks: number) {
     this.#core = core;
     this.#electionTicks = electionTicks;
   }
 
-  /** The member on the node of that name. */
   memberAt(address: NodeId): NodeId | undefined {
     const { voters, learners } = this.#core.membership;
     return [...voters, ...learners].find((node) => addressOf(node) === address);
   }
 
   /** A node asks to join. It repeats the request until a leader answers. */
-  onApplication(member: NodeId, tick: number): void {
+  onJoinRequest(member: NodeId, tick: number): void {
     const address = addressOf(member);
-    const known = this.#applicants.get(address);
+    const known = this.#joinRequests.get(address);
     if (known === undefined || known.member === member || supersedes(member, known.member))
-      this.#applicants.set(address, { member, tick });
+      this.#joinRequests.set(address, { member, tick });
   }
 
   /** The change that a leader should propose now, undefined if none is due. */
@@ -48,7 +47,7 @@ export class MembershipManager {
       if (this.#caughtUp(learner) && this.#keepsMajority(voters.length + 1, this.#reachable() + 1))
         return { op: 'add', node: learner };
     }
-    for (const { member, tick: askedTick } of this.#applicants.values()) {
+    for (const { member, tick: askedTick } of this.#joinRequests.values()) {
       if (tick - askedTick > 2 * this.#electionTicks) continue;
       const replaces = [...voters, ...learners].find((other) => supersedes(member, other));
       if (replaces !== undefined) return { op: 'admit', node: member, replaces };
@@ -62,7 +61,7 @@ export class MembershipManager {
     const member = this.memberAt(address);
     if (change === 'add') {
       if (member !== undefined) return `member: found ${address}, which is a member already`;
-      const applicant = this.#applicants.get(address);
+      const applicant = this.#joinRequests.get(address);
       if (applicant === undefined || tick - applicant.tick > 2 * this.#electionTicks)
         return `member: found ${address}, which has not asked to join; start it first, with an empty disk`;
       return { op: 'admit', node: applicant.member };
@@ -71,8 +70,8 @@ export class MembershipManager {
       return `member: found ${address}, accepted: ${[...voters, ...learners].map(addressOf).join(', ')}`;
     if (!voters.includes(member)) return { op: 'remove', node: member };
     const left = voters.length - 1;
-    if (left < fewestVoters)
-      return `member: removing ${address} would leave ${left} voters, accepted: ${fewestVoters} or more`;
+    if (left < minVoters)
+      return `member: removing ${address} would leave ${left} voters, accepted: ${minVoters} or more`;
     const reachable = this.#reachable() - (this.#isReachable(member) ? 1 : 0);
     if (!this.#keepsMajority(left, reachable))
       return `member: without ${address} only ${reachable} of ${left} voters would be within reach`;

@@ -1,12 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { type Block, parseTranscript } from '../testdata/transcript.ts';
 import { changedMembership, type Membership } from './core/entry.ts';
-import { type Block, parseTranscript } from './format.ts';
 
 const folder = '../shared/external/etcd-raft/confchange/testdata';
 const reason = existsSync(folder) ? '' : ` (skipped: ${folder} is not there)`;
 
-/** `v`: becomes a voter, `l`: a learner, `r`: goes. A voter that is to learn again goes first, for here members are not demoted. */
+/** `v`: add a voter, `l`: add a learner, `r`: remove. Demotion is not supported, so such a voter is removed first. */
 function changed(before: Membership, change: string): Membership {
   const node = change.slice(1);
   if (change.startsWith('v')) return changedMembership(before, { op: 'add', node });
@@ -19,8 +19,8 @@ function described({ voters, learners }: Membership): string {
   return `voters=(${voters.join(' ')})${learners.length === 0 ? '' : ` learners=(${learners.join(' ')})`}`;
 }
 
-/** What etcd refuses as a whole because of several changes in one entry can't be said here: an entry holds one. */
-function isSayable({ input, expected }: Block): boolean {
+/** An entry holds one change here, so cases that etcd refuses for having several do not apply. */
+function isExpressible({ input, expected }: Block): boolean {
   return expected[0]?.startsWith('voters=') === true || input.join(' ').split(' ').length === 1;
 }
 
@@ -30,7 +30,7 @@ describe.skipIf(reason !== '')(`members change one at a time as in etcd's raft${
     ['simple_promote_demote', 7],
     ['simple_safety', 6],
   ])('%s', (name, sayable) => {
-    const blocks = parseTranscript(readFileSync(`${folder}/${name}.txt`, 'utf8')).filter(isSayable);
+    const blocks = parseTranscript(readFileSync(`${folder}/${name}.txt`, 'utf8')).filter(isExpressible);
     expect(blocks).toHaveLength(sayable);
     let membership: Membership = { voters: [], learners: [] };
     for (const [position, { input, expected }] of blocks.entries()) {

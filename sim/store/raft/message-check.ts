@@ -72,8 +72,8 @@ const part = record({
   ...membership,
 });
 
-/** A shorter way for what comes with nearly every read. If anything is wrong, the general one says what. */
-function isSoundHeartbeat(found: RaftMessage): boolean {
+/** Fast path for heartbeats, which come with nearly every read. The general check explains any failure. */
+function isValidHeartbeat(found: RaftMessage): boolean {
   if (found.kind !== 'raft.heartbeat' && found.kind !== 'raft.heartbeat-reply') return false;
   const { from, to, term, readRound } = found;
   const isCounted =
@@ -94,7 +94,7 @@ export class MessageCheck {
   }
 
   isSoundMessage(found: Message): found is RaftMessage {
-    return isRaftMessage(found) && (isSoundHeartbeat(found) || this.#passes(message(found)));
+    return isRaftMessage(found) && (isValidHeartbeat(found) || this.#passes(message(found)));
   }
 
   isSoundPart(found: Message): found is SnapshotPart {

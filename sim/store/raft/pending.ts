@@ -31,7 +31,7 @@ export class PendingProposals<Result> {
     this.#failed.push({ handler, tag, failure });
   }
 
-  /** This member leads no more: whether the entries will be committed, another decides. */
+  /** Called on loss of leadership: the outcome of the proposals is unknown. */
   abandon(): void {
     for (const { handler, tag } of this.#waiting) this.fail(handler, tag, 'unknown');
     this.#waiting = [];
@@ -53,18 +53,18 @@ interface Read {
   readonly tag: number;
   readonly untilTick: number;
   readonly askedMs: number;
-  /** What must be applied before, once it is known. */
+  /** The read index, once known. */
   index: number | undefined;
 }
 
-/** Reads by number, from the question to the leader until what it named is applied here. */
+/** Tracks each read from its ReadIndex request until that index is applied. */
 export class PendingReads {
   readonly #reads = new Map<number, Read>();
   #freshMs = Number.NEGATIVE_INFINITY;
 
   /**
-   * When, on this member's clock, the last of the answered reads was asked: all that was acknowledged before is applied
-   * here. So staleness is bounded by one clock alone, whatever the network did to the messages.
+   * Local time at which the last answered read was requested. All earlier writes are applied here, so staleness is bounded by one
+   * clock, whatever the network delays.
    */
   get freshMs(): number {
     return this.#freshMs;
@@ -74,13 +74,13 @@ export class PendingReads {
     this.#reads.set(read, { handler, tag, untilTick, askedMs, index: undefined });
   }
 
-  /** The leader named the index of a read. */
+  /** Sets the read index that the leader returned. */
   name(read: number, index: number): void {
     const waiting = this.#reads.get(read);
     if (waiting !== undefined) waiting.index = index;
   }
 
-  /** Answers all reads that `applied` is sufficient for. */
+  /** Answers all reads with an index up to `applied`. */
   release(applied: number): void {
     for (const [read, { handler, tag, askedMs, index }] of this.#reads) {
       if (index === undefined || index > applied) continue;
@@ -90,7 +90,7 @@ export class PendingReads {
     }
   }
 
-  /** Gives up those whose question or answer seems to be lost. */
+  /** Fails reads that have timed out. */
   expire(tick: number): void {
     for (const [read, { handler, tag, untilTick }] of this.#reads) {
       if (untilTick > tick) continue;

@@ -1,14 +1,14 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { type Block, option, parseTranscript } from '../testdata/transcript.ts';
 import { committedIndex, jointCommittedIndex, jointVoteResult, voteResult } from './core/quorum.ts';
-import { type Block, option, parseTranscript } from './format.ts';
 
 const folder = '../shared/external/etcd-raft/quorum/testdata';
 const reason = existsSync(folder) ? '' : ` (skipped: ${folder} is not there)`;
 
 const verdicts = { won: 'VoteWon', lost: 'VoteLost', pending: 'VotePending' };
 
-/** The values of an option, dealt to the voters in the order in which they are named; `_` is nothing yet. */
+/** Assigns an option's values to the voters in order; `_` means no value yet. */
 function dealt<T>(ids: readonly string[], values: readonly string[], read: (text: string) => T): Map<string, T> {
   const deal = new Map<string, T>();
   for (const [position, id] of [...new Set(ids)].entries()) {
@@ -41,7 +41,7 @@ function outcome(block: Block): readonly string[] {
     const votes = dealt(ids, option(block, 'votes') ?? [], (text) => text === 'y');
     const ballot = (id: string) => votes.get(id);
     if (second === undefined) return [verdicts[voteResult(incoming, ballot)]];
-    // Whichever half is called the first.
+    // The two halves are symmetric.
     expect(jointVoteResult(outgoing, incoming, ballot)).toBe(jointVoteResult(incoming, outgoing, ballot));
     return [verdicts[jointVoteResult(incoming, outgoing, ballot)]];
   }

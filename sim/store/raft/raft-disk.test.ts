@@ -3,7 +3,6 @@ import type { DiskOperation, DiskOverlay } from '../../simulator/disk-operation.
 import { FAILED } from '../../simulator/disk-operation.ts';
 import { Bench } from '../testdata/bench.ts';
 
-/** Makes operations of one kind fail. */
 class Failing implements DiskOverlay {
   readonly #kind: DiskOperation['kind'];
   readonly #error: 'io-error' | 'no-space';
@@ -22,7 +21,7 @@ describe('a member whose disk', () => {
   it.each([
     ['sync', /io-error/],
     ['append', /io-error/],
-  ] as const)('fails a %s ends itself at once, and what it had acknowledged holds', (kind, reason) => {
+  ] as const)('fails a %s aborts at once, and loses no acknowledged entry', (kind, reason) => {
     const bench = new Bench(`failing-${kind}`, 3);
     bench.paceMs = 10;
     bench.run(1_000);
@@ -38,7 +37,7 @@ describe('a member whose disk', () => {
     bench.expectAgreement();
   });
 
-  it.each(['leader', 'follower'] as const)('is full keeps still, and goes on when there is room: the %s', (which) => {
+  it.each(['leader', 'follower'] as const)('is full stalls, and resumes when there is space: the %s', (which) => {
     const bench = new Bench(`full-${which}`, 3);
     bench.paceMs = 10;
     bench.run(1_000);

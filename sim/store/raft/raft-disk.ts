@@ -5,9 +5,8 @@ import { FrameWriter } from './log-frame.ts';
 import { type Bootstrap, encodeSnapshot, writeBootstrap, writeEntry, writeState } from './raft-files.ts';
 import type { LogFileAt, Recovered } from './raft-recovery.ts';
 
-/** Is notified when the disk is done. */
 export interface RaftDiskHandler {
-  /** All that `write` or `install` was given is durable. */
+  /** The data passed to `write` or `install` is durable. */
   onWritten(): void;
   /** The snapshot that `cut` was given is durable: nothing before it is needed any more. */
   onSnapshotDurable(index: number): void;
@@ -46,9 +45,8 @@ export class RaftDisk implements DiskHandler {
     | { readonly snapshot: Snapshot; readonly state: HardState; readonly entries: readonly Entry[] }
     | undefined;
   readonly #frames = new FrameWriter();
-  /** Of entries that were written and not applied, by index. */
+  /** Checksums of written but unapplied entries, by index. */
   readonly #checksums: Map<number, number>;
-  /** What is being written. */
   #records: Uint8Array = new Uint8Array();
   #full = false;
 
@@ -70,25 +68,25 @@ export class RaftDisk implements DiskHandler {
     this.#checksums = new Map(found.checksums);
   }
 
-  /** The checksum of an entry's text, once: when the entry is applied. */
+  /** Returns and forgets an entry's checksum, when the entry is applied. */
   takeChecksum(index: number): number {
     const checksum = this.#checksums.get(index) ?? 0;
     this.#checksums.delete(index);
     return checksum;
   }
 
-  /** There was no room for the last write. */
+  /** Whether the last write failed for lack of space. */
   get full(): boolean {
     return this.#full;
   }
 
-  /** Marks an empty disk. What is written after it cannot be durable before it. */
-  found(): void {
+  /** Writes the bootstrap record to an empty disk. No later record can become durable before it. */
+  bootstrap(): void {
     this.#begin(0, undefined, []);
     this.#host.disk.sync(raftFiles.log(0), this, tagStartSync);
   }
 
-  /** Ends what a crash interrupted: half a snapshot goes, and a snapshot without a log of its own gets one. */
+  /** Cleans up after a crash: deletes an incomplete snapshot, and creates a missing log after a complete one. */
   tidy({ snapshot, hardState, entries }: Pick<Recovered, 'snapshot' | 'hardState' | 'entries'>): void {
     const index = snapshot?.index ?? 0;
     const half = (file: LogFileAt) => file.index > index && file.name === raftFiles.snapshot(file.index);
@@ -102,7 +100,7 @@ export class RaftDisk implements DiskHandler {
     }
   }
 
-  /** The log has grown longer than the last snapshot and than is worth keeping; one at `index` would shorten it, and has room. */
+  /** Whether a snapshot at `index` is due: the log exceeds the limit and the last snapshot, would get shorter, and the disk has space. */
   isLong(index: number): boolean {
     if (this.#cutting !== undefined || this.#installing !== undefined || index <= this.#fileIndex) return false;
     if (this.#fileBytes < Math.max(this.#minSnapshotBytes, this.#snapshotBytes)) return false;
@@ -117,7 +115,7 @@ export class RaftDisk implements DiskHandler {
     this.retry();
   }
 
-  /** Writes once more what there was no room for. */
+  /** Repeats the write that found the disk full. */
   retry(): void {
     const file = raftFiles.log(this.#fileIndex);
     const { length } = this.#records;
@@ -166,7 +164,7 @@ export class RaftDisk implements DiskHandler {
     }
   }
 
-  /** The files before go once both the snapshot and the log after it, with the term and vote, are durable. */
+  /** Older files are deleted once the snapshot and the new log, with term and vote, are both durable. */
   #onCutSync(): void {
     const cutting = this.#cutting;
     if (cutting === undefined) return;

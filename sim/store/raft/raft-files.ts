@@ -2,16 +2,16 @@ import type { NodeId } from '../../host.ts';
 import type { Entry, HardState, Membership, Snapshot, SnapshotPoint } from './core/entry.ts';
 import { FrameWriter } from './log-frame.ts';
 
-/** The member that a disk belongs to, and the founders of its group. At the head of every log file. */
+/** The first record of every log file: the disk's member, and the group's initial members. */
 export interface Bootstrap {
   readonly member: NodeId;
-  readonly founders: readonly NodeId[];
+  readonly initialMembers: readonly NodeId[];
 }
 
 /**
- * What stands in the frames of a member's log (`./log-frame.ts`), in the order in which it came: an entry replaces all
- * from its index on, a state replaces the one before. An entry's index is its frame's revision; the text begins with a
- * letter for the kind, and an entry's with its term.
+ * The records in the frames of a member's log (`./log-frame.ts`), in write order: an entry replaces all from its index on, a state
+ * replaces the one before. An entry's index is its frame's revision; the text begins with a letter for the kind, and an entry's with
+ * its term.
  *
  * | text | record |
  * | --- | --- |
@@ -28,8 +28,9 @@ export type LogRecord =
 
 const format = 2;
 
-export function writeBootstrap(frames: FrameWriter, bootstrap: Bootstrap): void {
-  frames.add(0, `F${JSON.stringify({ format, ...bootstrap })}`);
+/** On disk, the initial members have the key `founders`. */
+export function writeBootstrap(frames: FrameWriter, { member, initialMembers }: Bootstrap): void {
+  frames.add(0, `F${JSON.stringify({ format, member, founders: initialMembers })}`);
 }
 
 export function writeState(frames: FrameWriter, state: HardState): void {
@@ -52,13 +53,14 @@ function entryText({ term, payload }: Entry): string {
   }
 }
 
-/** Undefined for what is of no known kind or format. */
+/** Undefined for an unknown kind or format. */
 export function decodeRecord(index: number, text: string): LogRecord | undefined {
   const kind = text[0];
   const body = text.slice(1);
   if (kind === 'F') {
-    const bootstrap: Bootstrap & { readonly format: number } = JSON.parse(body);
-    return bootstrap.format === format ? { kind: 'bootstrap', bootstrap } : undefined;
+    const stored: { format: number; member: NodeId; founders: NodeId[] } = JSON.parse(body);
+    const bootstrap = { member: stored.member, initialMembers: stored.founders };
+    return stored.format === format ? { kind: 'bootstrap', bootstrap } : undefined;
   }
   if (kind === 'S') return { kind: 'state', state: JSON.parse(body) };
   const space = body.indexOf(' ');
@@ -80,7 +82,7 @@ export function encodeSnapshot({ index, term, voters, learners, records }: Snaps
   return frames.take();
 }
 
-/** The snapshot that the texts of a file make, undefined if it is not whole. */
+/** Undefined if the snapshot is incomplete. */
 export function decodeSnapshot(texts: readonly string[]): Snapshot | undefined {
   const [first, ...rest] = texts;
   if (first === undefined || rest.pop() !== endMark(rest.length + 1)) return undefined;
@@ -88,9 +90,8 @@ export function decodeSnapshot(texts: readonly string[]): Snapshot | undefined {
   return { ...point, records: rest };
 }
 
-/** What a founder begins with. */
-export function bootstrapMembership({ founders }: Bootstrap): Membership {
-  return { voters: founders, learners: [] };
+export function bootstrapMembership({ initialMembers }: Bootstrap): Membership {
+  return { voters: initialMembers, learners: [] };
 }
 
 function endMark(texts: number): string {

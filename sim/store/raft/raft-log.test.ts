@@ -3,11 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { Bench } from '../testdata/bench.ts';
 import { raftFiles } from './log-files.ts';
 
-/** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 60_000;
 
 describe('the replicated log', () => {
-  it('loses nothing that was acknowledged and serves no old read, whatever crashes or is cut off', {
+  it('loses no acknowledged entry and serves no stale read under crashes and partitions', {
     timeout: TIMEOUT_MS,
   }, () => {
     const mishap = fc.record({
@@ -64,7 +63,7 @@ describe('the replicated log', () => {
     bench.expectAgreement();
   });
 
-  it('commits and answers nothing in a minority, and tells its proposers so', () => {
+  it('commits and answers nothing in a minority, and fails the proposals', () => {
     const bench = new Bench('minority', 3);
     bench.run(1_000);
     const old = bench.leader;
@@ -95,7 +94,7 @@ describe('the replicated log', () => {
     bench.run(500);
     const back = bench.process(away);
     expect(back.journal.entries.size).toBeGreaterThan(400);
-    // Most of it came at once: nobody told it of the single commands.
+    // Most commands arrived in the snapshot, not as entries.
     expect(back.committed.length).toBeLessThan(250);
     bench.expectAgreement();
     for (const id of bench.nodes) {
@@ -107,7 +106,7 @@ describe('the replicated log', () => {
     }
   });
 
-  it('of a single member needs nobody else', () => {
+  it('of a single member works alone', () => {
     const bench = new Bench('alone', 1);
     bench.run(50);
     expect(bench.leader).toBe('m-1');

@@ -39,7 +39,7 @@ export class RaftLog<Command, Result>
   #running: RunningMember<Command, Result> | undefined;
   #joiningMember: JoiningMember | undefined;
   /** Files of the former member. They are deleted when the group has admitted the new one. */
-  #remains: readonly LogFileAt[] = [];
+  #formerFiles: readonly LogFileAt[] = [];
   #lastRead = 0;
 
   /** @throws RangeError naming the setting, what was found and what is accepted. */
@@ -59,7 +59,7 @@ export class RaftLog<Command, Result>
     this.#lastRead = host.incarnation * readsPerIncarnation;
   }
 
-  /** Reads the log back, then takes part. Messages that come before are dropped. */
+  /** Recovers the log, then joins the group. Earlier messages are dropped. */
   start(): void {
     new RaftRecovery(this.#host, this).start();
   }
@@ -72,7 +72,6 @@ export class RaftLog<Command, Result>
     return this.#running?.core.leadership.term ?? 0;
   }
 
-  /** The node where the leader lives. */
   get leader(): NodeId | undefined {
     const leader = this.#running?.core.leadership.leader;
     return leader === undefined ? undefined : addressOf(leader);
@@ -84,7 +83,7 @@ export class RaftLog<Command, Result>
 
   /** The members of the group, as of the last entry applied here. */
   get membership(): Membership {
-    return this.#running?.core.membership ?? { voters: this.#config.founders, learners: [] };
+    return this.#running?.core.membership ?? { voters: this.#config.initialMembers, learners: [] };
   }
 
   propose(command: Command, handler: ProposalHandler<Result>, tag: number): void {
@@ -158,7 +157,7 @@ export class RaftLog<Command, Result>
     return undefined;
   }
 
-  /** A one-way message came. False if it is none of the log's. */
+  /** Handles a one-way message. False if it is not a Raft message. */
   receive(message: Message): boolean {
     if (!isRaftMessage(message)) return false;
     if (!this.#check.isSoundMessage(message)) return true;
@@ -167,7 +166,7 @@ export class RaftLog<Command, Result>
     return true;
   }
 
-  /** A call came. False if it is none of the log's. */
+  /** Handles a call. False if it is not a Raft call. */
   receiveCall(request: Message, exchange: Exchange): boolean {
     if (isJoinRequest(request)) {
       exchange.reply(this.#answerJoin(request));
@@ -189,35 +188,35 @@ export class RaftLog<Command, Result>
 
   onRecovered(found: Recovered): void {
     const { id, incarnation } = this.#host;
-    const { founders } = this.#config;
+    const { initialMembers } = this.#config;
     if (found.bootstrap !== undefined) this.#resume(found.bootstrap, found);
-    else if (founders.length > 1)
-      this.#ask(founders.includes(id) && incarnation === 1 ? undefined : 'its disk is empty');
-    else if (incarnation === 1) this.onNothingBegun();
+    else if (initialMembers.length > 1)
+      this.#ask(initialMembers.includes(id) && incarnation === 1 ? undefined : 'its disk is empty');
+    else if (incarnation === 1) this.onNoGroup();
     else this.#host.abort('raft log: the only member has lost its disk');
   }
 
-  onNothingBegun(): void {
+  onNoGroup(): void {
     this.#beginAs(this.#host.id);
   }
 
   onDamaged(why: string, files: readonly LogFileAt[]): void {
-    if (this.#config.founders.length === 1) {
+    if (this.#config.initialMembers.length === 1) {
       this.#host.abort(`raft log: ${why}`);
       return;
     }
-    this.#remains = files;
+    this.#formerFiles = files;
     this.#ask(why);
   }
 
-  /** A disk that others wrote, or in another group, must not be taken for this one's. */
+  /** Refuses a disk of another node or group. */
   #resume(bootstrap: Bootstrap, found: Recovered): void {
     const { id } = this.#host;
-    const configured = [...this.#config.founders].sort().join(', ');
-    const recorded = [...bootstrap.founders].sort().join(', ');
+    const configured = [...this.#config.initialMembers].sort().join(', ');
+    const recorded = [...bootstrap.initialMembers].sort().join(', ');
     if (recorded !== configured)
       this.#host.abort(
-        `metadata: members: found ${configured}, accepted: ${recorded}, which founded the group on this disk`,
+        `metadata: members: found ${configured}, accepted: ${recorded}, which bootstrapped the group on this disk`,
       );
     else if (addressOf(bootstrap.member) !== id)
       this.#host.abort(`metadata: id: found ${id}, accepted: ${addressOf(bootstrap.member)}, whose disk this is`);
@@ -247,16 +246,16 @@ export class RaftLog<Command, Result>
   #ask(lost: string | undefined): void {
     const joiningMember = new JoiningMember(this.#host, this.#config, this);
     this.#joiningMember = joiningMember;
-    if (lost === undefined) joiningMember.foundOrJoin();
+    if (lost === undefined) joiningMember.bootstrapOrJoin();
     else joiningMember.join(lost);
   }
 
-  /** What a node without memory must know. One that reads its own disk says nothing that counts. */
+  /** Answers a join request. The answer of a member that is still recovering does not count. */
   #answerJoin({ member, applies }: JoinRequest): Message {
     const running = this.#running;
     if (running === undefined && this.#joiningMember === undefined) return { kind: 'raft.unready' };
-    if (running !== undefined && applies) running.membershipManager.onApplication(member, running.tick);
-    const begun = running === undefined ? this.#remains.length > 0 : running.core.leadership.term > 0;
+    if (running !== undefined && applies) running.membershipManager.onJoinRequest(member, running.tick);
+    const begun = running === undefined ? this.#formerFiles.length > 0 : running.core.leadership.term > 0;
     const reply: JoinReply = {
       kind: 'raft.join-reply',
       begun,
@@ -265,13 +264,13 @@ export class RaftLog<Command, Result>
     return reply;
   }
 
-  /** No other member relies any more on what this node may have forgotten. */
+  /** Starts under the new name; no member relies on the lost state any more. */
   #beginAs(member: NodeId): void {
     this.#joiningMember?.stop();
     this.#joiningMember = undefined;
-    for (const { name } of this.#remains) this.#host.disk.remove(name, ignoreResult, 0);
-    this.#remains = [];
-    this.#run({ member, founders: this.#config.founders }, nothing);
+    for (const { name } of this.#formerFiles) this.#host.disk.remove(name, ignoreResult, 0);
+    this.#formerFiles = [];
+    this.#run({ member, initialMembers: this.#config.initialMembers }, nothing);
   }
 
   /** A proposer's handler is never called before `propose` returns. */

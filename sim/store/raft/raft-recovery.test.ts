@@ -9,8 +9,8 @@ import { FrameWriter } from './log-frame.ts';
 import { encodeSnapshot, writeBootstrap, writeEntry, writeState } from './raft-files.ts';
 import { RaftRecovery, type Recovered } from './raft-recovery.ts';
 
-const founders = ['m-1', 'm-2', 'm-3'];
-const membership = { voters: founders, learners: [] };
+const initialMembers = ['m-1', 'm-2', 'm-3'];
+const membership = { voters: initialMembers, learners: [] };
 const nobody = { onDisk: () => {} };
 
 const entry = (index: number, term = 1): Entry => ({ index, term, payload: { kind: 'command', text: `"${index}"` } });
@@ -18,10 +18,9 @@ const state = (commit: number, term = 1): HardState => ({ term, vote: 'm-2', com
 const entries = (first: number, last: number, term = 1) =>
   Array.from({ length: last - first + 1 }, (_, i) => entry(first + i, term));
 
-/** A log file as a member writes it. */
 function log(...records: readonly (Entry | HardState)[]): Uint8Array {
   const frames = new FrameWriter();
-  writeBootstrap(frames, { member: 'm-1', founders });
+  writeBootstrap(frames, { member: 'm-1', initialMembers });
   for (const record of records) {
     if ('payload' in record) writeEntry(frames, record);
     else writeState(frames, record);
@@ -38,7 +37,6 @@ function flip(bytes: Uint8Array, at: number): Uint8Array {
   return flipped;
 }
 
-/** What a start finds on a disk with these files. */
 function recover(files: Readonly<Record<string, Uint8Array>>): Recovered | string {
   const kernel = new Kernel('recovery');
   const world = new World(kernel, instantNetwork, () => {});
@@ -70,12 +68,12 @@ function recover(files: Readonly<Record<string, Uint8Array>>): Recovered | strin
 }
 
 describe('a start', () => {
-  it('finds what was written last where entries and states were written over', () => {
+  it('keeps the last version of overwritten entries and states', () => {
     const found = recover({
       [raftFiles.log(0)]: log(state(0), ...entries(1, 5), state(1, 2), ...entries(4, 4, 2)),
     });
     expect(found).toMatchObject({
-      bootstrap: { member: 'm-1', founders },
+      bootstrap: { member: 'm-1', initialMembers },
       hardState: state(1, 2),
       snapshot: undefined,
     });
@@ -84,11 +82,11 @@ describe('a start', () => {
     expect(found.checksums.size).toBeGreaterThanOrEqual(4);
   });
 
-  it('finds nothing on an empty disk, and says so', () => {
+  it('reports an empty disk', () => {
     expect(recover({})).toMatchObject({ bootstrap: undefined, entries: [], files: [] });
   });
 
-  it('goes on behind a snapshot, with what follows from the same history', () => {
+  it('keeps entries after a snapshot if they continue its history', () => {
     const found = recover({
       [raftFiles.log(0)]: log(state(5), ...entries(1, 7)),
       [raftFiles.snapshot(5)]: snapshot(5),
@@ -97,7 +95,7 @@ describe('a start', () => {
     expect(found).toMatchObject({ snapshot: { index: 5 }, entries: entries(6, 8), fileIndex: 5 });
   });
 
-  it('drops a torn tail, of which nobody was told', () => {
+  it('drops a torn tail, which was never acknowledged', () => {
     const whole = log(state(2), ...entries(1, 3));
     for (const cut of [1, 10, 25]) {
       const found = recover({ [raftFiles.log(0)]: whole.subarray(0, whole.length - cut) });
@@ -150,7 +148,7 @@ describe('a start', () => {
       { [raftFiles.log(0)]: log(...entries(1, 2)).subarray(log().length) },
       /no bootstrap before the first record/,
     ],
-  ])('takes for damage: %s', (_what, files, why) => {
+  ])('reports as damage: %s', (_what, files, why) => {
     expect(recover(files)).toMatch(why);
   });
 });

@@ -4,21 +4,20 @@ import { raftFiles, singleFiles } from './log-files.ts';
 import { decodeFrame, type Frame } from './log-frame.ts';
 import { type Bootstrap, decodeRecord, decodeSnapshot } from './raft-files.ts';
 
-/** What a member had made durable. */
+/** A member's durable state. */
 export interface Recovered {
-  /** Undefined on a disk that nothing was ever promised on. */
+  /** Undefined if the disk never held a vote or an entry. */
   readonly bootstrap: Bootstrap | undefined;
   readonly snapshot: Snapshot | undefined;
   readonly hardState: HardState;
   /** After the snapshot, without a gap. */
   readonly entries: readonly Entry[];
-  /** Of the entries' texts, by index. */
+  /** Checksums of the entries, by index. */
   readonly checksums: ReadonlyMap<number, number>;
-  /** Where further records go. */
+  /** Index of the log file to append to. */
   readonly fileIndex: number;
   readonly lengthBytes: number;
   readonly snapshotBytes: number;
-  /** All files, and the index that each begins after or stands for. */
   readonly files: readonly LogFileAt[];
 }
 
@@ -28,10 +27,9 @@ export interface LogFileAt {
   readonly index: number;
 }
 
-/** What a start finds. */
 export interface RecoveryHandler {
   onRecovered(found: Recovered): void;
-  /** Something that others count on may be missing: a vote, an entry. None of it may be used. */
+  /** A vote or an acknowledged entry may be missing, so nothing on the disk may be used. */
   onDamaged(why: string, files: readonly LogFileAt[]): void;
 }
 
@@ -115,7 +113,7 @@ export class RaftRecovery implements DiskHandler {
     }
     const snapshot = read.kind === 'end' ? decodeSnapshot(texts) : undefined;
     if (snapshot === undefined) {
-      // A crash while it was written leaves the older one, and the logs since, in place.
+      // A crash during a snapshot leaves the previous snapshot and the later logs intact.
       this.#position += 1;
       this.#readSnapshot();
       return;
@@ -162,7 +160,7 @@ export class RaftRecovery implements DiskHandler {
     }
   }
 
-  /** Gives what is wrong with a record, undefined if nothing is. */
+  /** Returns the error in a record, if any. */
   #takeRecord({ revision: index, text, checksum }: Frame): string | undefined {
     const record = decodeRecord(index, text);
     if (record === undefined) return 'a record of an unknown kind or format';
@@ -174,7 +172,7 @@ export class RaftRecovery implements DiskHandler {
     return undefined;
   }
 
-  /** The entry and all before it are the log. False if some before it are missing. */
+  /** Makes the entry the end of the log. False if that would leave a gap. */
   #take(entry: Entry): boolean {
     const first = this.#entries[0]?.index ?? entry.index;
     const known = this.#entries.length;
@@ -189,7 +187,7 @@ export class RaftRecovery implements DiskHandler {
     return true;
   }
 
-  /** Entries that the snapshot holds go; those after it stay only if they follow from the same history. */
+  /** Drops entries that the snapshot covers. Later ones stay only if they continue its history. */
   #joinSnapshot(index: number, term: number): void {
     const first = this.#entries[0]?.index ?? index + 1;
     if (first > index) return;
@@ -230,7 +228,7 @@ export class RaftRecovery implements DiskHandler {
     });
   }
 
-  /** The last index that snapshot and entries lead to. */
+  /** The last index covered by snapshot and entries. */
   get #reach(): number {
     return this.#entries.at(-1)?.index ?? this.#snapshot?.index ?? 0;
   }

@@ -4,7 +4,6 @@ import { Bench } from '../testdata/bench.ts';
 import type { RaftMessage } from './core/messages.ts';
 import { addressOf } from './identity.ts';
 
-/** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 60_000;
 
 const others = (bench: Bench, id: string) => bench.nodes.filter((node) => node !== id);
@@ -13,8 +12,8 @@ const selfOf = (bench: Bench, id: string) => voters(bench).find((voter) => addre
 const rejoinings = (bench: Bench) =>
   bench.events.flatMap((event) => ('by' in event && event.by === 'raft' && 'chose' in event ? [event.chose] : []));
 
-describe('a founder', () => {
-  it('founds the group once it has heard of all others that there is none yet', () => {
+describe('an initial member', () => {
+  it('bootstraps the group once all others confirm that none exists', () => {
     const bench = new Bench('late', 3);
     bench.cut('m-3');
     bench.run(2_000);
@@ -27,7 +26,7 @@ describe('a founder', () => {
   });
 });
 
-describe('a member that has lost its memory', () => {
+describe('a member that has lost its disk', () => {
   it.each([
     ['a follower, wiped', 'follower', 'wipe'],
     ['the leader, wiped', 'leader', 'wipe'],
@@ -55,7 +54,7 @@ describe('a member that has lost its memory', () => {
     bench.expectAgreement();
   });
 
-  it('keeps its new name over restarts, and its word', () => {
+  it('keeps its new name and its acknowledged entries across restarts', () => {
     const bench = new Bench('keeps', 3);
     bench.paceMs = 10;
     bench.run(1_000);
@@ -82,7 +81,7 @@ describe('a member that has lost its memory', () => {
     bench.expectAgreement();
   });
 
-  it('hears nothing of what is still said to its old self', () => {
+  it('ignores messages to its old name', () => {
     const bench = new Bench('deaf', 3);
     bench.run(1_000);
     const id = bench.follower;
@@ -102,7 +101,7 @@ describe('a member that has lost its memory', () => {
     expect(log.term).toBe(term + 10);
   });
 
-  it('may have lost it again and again, each time anew', () => {
+  it('can lose it repeatedly', () => {
     const bench = new Bench('again', 3);
     bench.paceMs = 20;
     bench.run(1_000);
@@ -118,7 +117,7 @@ describe('a member that has lost its memory', () => {
   });
 
   it.each([0, 0.2])(
-    'may be on a new machine each time, which counts its starts anew (messages lost: %d)',
+    'can return on a new machine each time, with a reset start count (messages lost: %d)',
     (lossRate) => {
       const bench = new Bench('machines', 3, {}, lossRate);
       bench.paceMs = 20;
@@ -137,7 +136,7 @@ describe('a member that has lost its memory', () => {
     },
   );
 
-  it('together with a majority that has lost theirs stops the group, which is better than forgetting', () => {
+  it('stops the group instead of losing data if a majority has lost theirs', () => {
     const bench = new Bench('catastrophe', 3);
     bench.paceMs = 10;
     bench.run(1_000);
@@ -155,7 +154,7 @@ describe('a member that has lost its memory', () => {
     expect([first, second].map((id) => bench.process(id).log.revision)).toEqual([0, 0]);
   });
 
-  it('does no harm amid crashes, cuts and lost packets', { timeout: TIMEOUT_MS }, () => {
+  it('rejoins safely amid crashes, partitions and packet loss', { timeout: TIMEOUT_MS }, () => {
     const mishap = fc.record({
       kind: fc.constantFrom('wipe', 'damage', 'crash', 'crash-leader', 'cut', 'heal', 'transfer'),
       node: fc.nat(4),

@@ -18,8 +18,8 @@ export interface ReadHandler {
 }
 
 /**
- * What the log drives. The same commands in the same order must give the same state and the same results
- * on every member and after every restart: nothing but the arguments may enter.
+ * Must be deterministic. The same commands in the same order must give the same state and the same results on every member and after
+ * every restart.
  */
 export interface StateMachine<Command, Result> {
   apply(revision: number, command: Command): Result;
@@ -28,7 +28,7 @@ export interface StateMachine<Command, Result> {
   restore(records: Iterable<string>): void;
 }
 
-/** Is notified of what happens in the log, except for entries that are replayed at start. */
+/** Observes the log, except for entries that are replayed at start. */
 export interface LogObserver<Command, Result> {
   /** This member has become leader, or no longer is. Terms only rise. */
   onLeadership(leads: boolean, term: number): void;
@@ -51,9 +51,6 @@ export interface ReplicatedLog<Command, Result> {
   propose(command: Command, handler: ProposalHandler<Result>, tag: number): void;
   /** For linearizable reads of the state machine, on any member. */
   read(handler: ReadHandler, tag: number): void;
-  /**
-   * The state machine holds all that was acknowledged anywhere until `ms` before now, so a read that allows for that much
-   * staleness may be answered at once. False where that is not known: `read` then makes it so.
-   */
+  /** Whether the state machine is known to be at most `ms` stale. If not, `read` brings it up to date. */
   isFreshWithin(ms: number): boolean;
 }

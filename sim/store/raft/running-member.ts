@@ -16,7 +16,6 @@ import type { LogObserver } from './replicated-log.ts';
 import { SnapshotAssembly } from './snapshot-assembly.ts';
 import { type ShippingHandler, SnapshotShipping } from './snapshot-shipping.ts';
 
-/** What everything in a member works on. */
 export interface MemberParts<Command, Result> {
   readonly host: Host;
   readonly config: RaftLogConfig;
@@ -27,8 +26,8 @@ export interface MemberParts<Command, Result> {
 }
 
 /**
- * A member that takes part in the group. Round by round it writes, sends and applies what the core asks for. What votes and
- * acknowledgements depend on is written first; what arrives meanwhile shares the next round.
+ * Drives the core of an active member: writes, sends and applies each Ready. State behind votes and acknowledgements is written first;
+ * input that arrives meanwhile is batched into the next Ready.
  */
 export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHandler, ShippingHandler {
   readonly core: RaftCore;
@@ -51,7 +50,7 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
     const base = snapshot ?? { index: 0, term: 0, ...bootstrapMembership(bootstrap) };
     applier.begin(snapshot, commit);
     this.#disk = new RaftDisk(host, this, config.snapshotBytes, bootstrap, found);
-    if (found.bootstrap === undefined) this.#disk.found();
+    if (found.bootstrap === undefined) this.#disk.bootstrap();
     else this.#disk.tidy(found);
     const start = { ...base, entries, commit, currentTerm: term, vote };
     this.core = new RaftCore(bootstrap.member, config, host.random.stream('raft-election'), snapshots, start);
@@ -63,12 +62,11 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
     this.#reportState();
   }
 
-  /** Takes part from now on. */
   start(): void {
     const { host, config } = this.#parts;
     const { voters } = this.core.membership;
     host.timers.after(config.tickMs, this, 0);
-    // A lone member waits for no one.
+    // A single voter need not wait for the election timeout.
     if (voters.length === 1 && voters[0] === this.core.id) this.core.campaign();
     this.pump();
   }
@@ -81,7 +79,7 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
     return this.#leads && this.core.leads;
   }
 
-  /** There is no space for its log, so it stays silent until there is. */
+  /** Whether the disk is full. The member stays silent until there is space. */
   get stalled(): boolean {
     return this.#disk.full;
   }
@@ -95,7 +93,7 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
     try {
       this.core.receive(message);
     } catch (error) {
-      // A committed entry would change, or is missing here: this member's disk was not what it promised.
+      // A committed entry would change or is missing, so this member's disk lost synced data.
       this.#parts.host.abort(String(error));
       return;
     }
@@ -150,10 +148,10 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
   }
 
   onPartTaken(to: NodeId): void {
-    this.core.snapshotProceeds(to);
+    this.core.onSnapshotProgress(to);
   }
 
-  /** Does what the core has to do, until it waits for the disk or for others. */
+  /** Processes Readies until the core is idle or waits for the disk. */
   pump(): void {
     if (this.#pumping) return;
     this.#pumping = true;
@@ -166,7 +164,7 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
     this.#pumping = false;
   }
 
-  /** Begins to write; false if there is nothing that has to be durable. A mere commit index can be learnt again. */
+  /** Starts a write; false if nothing must be durable. A commit index alone can be learnt again. */
   #write({ hardState, snapshot, entries, messages, mustSync }: Ready): boolean {
     if (snapshot === undefined && !mustSync) return false;
     if (hardState === undefined) for (const message of messages) if (mayPrecedeSync(message)) this.#send(message);
@@ -189,7 +187,7 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
     this.#followLeadership();
     reads.release(applier.revision);
     applier.reportFailures();
-    if (entries.length > 0) this.#cutIfLong();
+    if (entries.length > 0) this.#snapshotIfDue();
   }
 
   /** Reports that leadership was gained, once everything from before its term is applied, or lost. */
@@ -204,7 +202,6 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
     observer.onLeadership(leads, term);
   }
 
-  /** What a round has made durable. */
   #noteState({ hardState, leadership }: Ready): void {
     const { term, vote } = hardState ?? this.#reported;
     const role = leadership?.role ?? this.#reported.role;
@@ -221,7 +218,7 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
     this.#parts.host.trace.emit(event);
   }
 
-  #cutIfLong(): void {
+  #snapshotIfDue(): void {
     const { core } = this;
     const index = this.#parts.applier.revision;
     const term = core.termAt(index);

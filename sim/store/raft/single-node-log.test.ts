@@ -73,7 +73,7 @@ class Proposer implements LogObserver<string, number>, ProposalHandler<number>, 
 }
 
 /** Writes the log anew with one bit flipped. */
-class Vandal implements DiskHandler {
+class BitFlipper implements DiskHandler {
   readonly #host: Host;
   readonly #offset: number;
   #file = '';
@@ -119,7 +119,7 @@ class Bench {
     });
     this.world.addNode(smallNode('m-1'), (host) => {
       if (this.#damageAt === undefined) this.process = new Proposer(host, this);
-      else new Vandal(host, this.#damageAt);
+      else new BitFlipper(host, this.#damageAt);
     });
     this.world.start('m-1');
   }
@@ -150,7 +150,7 @@ describe('the log of one member', () => {
     const life = (leastMs: number) => fc.double({ min: leastMs, max: 60, noNaN: true });
     fc.assert(
       fc.property(
-        // The first life must leave something on the disk: an empty one is refused from then on.
+        // The first run must write something, since an empty disk is refused after a restart.
         fc.tuple(life(5), fc.array(life(0.1), { maxLength: 5 })).map(([first, rest]) => [first, ...rest]),
         fc.nat(1_000),
         fc.constantFrom(1_024, 1e6),
@@ -196,7 +196,7 @@ describe('the log of one member', () => {
     expect(bench.entries().slice(0, before.length)).toEqual(before);
   });
 
-  it('stops with the reason when an entry in its middle is damaged, and says nothing of the tail of a crash', () => {
+  it('aborts with the reason on a damaged entry, but accepts a torn tail', () => {
     const bench = new Bench('damage', 1e6);
     bench.run(50);
     bench.world.crash('m-1', { mode: 'machine' });
@@ -232,7 +232,7 @@ describe('the log of one member', () => {
     expect(ends).toMatchObject(Array(2).fill({ reason: expect.stringMatching(/^metadata log: found an empty disk/) }));
   });
 
-  it('reports to the observer nothing of what it replays', () => {
+  it('does not report replayed entries to the observer', () => {
     const bench = new Bench('replay', 1e6);
     bench.run(50);
     bench.proposing = false;

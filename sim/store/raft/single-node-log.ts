@@ -37,12 +37,12 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
   #file = singleFiles.log(0);
   #fileBytes = 0;
   #snapshotBytes = 0;
-  /** What a snapshot of now would make superfluous. */
+  /** Files that the next snapshot makes obsolete. */
   #files: string[] = [];
   #snapshotting = false;
   #queued: Entry<Command, Result>[] = [];
   #writing: Entry<Command, Result>[] = [];
-  /** Of the batch that is being written. */
+  /** Checksums of the batch being written. */
   readonly #checksums: number[] = [];
   #batchBytes = 0;
   #appendFailed = false;
@@ -172,7 +172,7 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
 
   #snapshotIfLong(): void {
     if (this.#snapshotting || this.#fileBytes < Math.max(this.#minSnapshotBytes, this.#snapshotBytes)) return;
-    // Without room for it the log goes on for as long as it can, and then takes nothing more.
+    // If a snapshot does not fit, the log grows until the disk is full.
     const { capacityBytes, usedBytes } = this.#host.disk;
     if (capacityBytes - usedBytes < 2 * (this.#fileBytes + this.#snapshotBytes)) return;
     const revision = this.#revision;

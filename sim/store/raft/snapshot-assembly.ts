@@ -5,7 +5,7 @@ export class SnapshotAssembly {
   #first: SnapshotPart | undefined;
   #records: string[] = [];
 
-  /** Takes a part if it is the next one. Gives the answer to it, and the snapshot once that is whole. */
+  /** Accepts a part if it is next in order. Returns the reply, and the snapshot once complete. */
   take(part: SnapshotPart): {
     readonly answer: PartTaken;
     readonly whole: RaftMessageOf<'raft.snapshot'> | undefined;

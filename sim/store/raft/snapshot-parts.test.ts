@@ -7,7 +7,7 @@ import { SnapshotAssembly } from './snapshot-assembly.ts';
 
 const partBytes = 400;
 
-/** Sees all parts of snapshots, and loses those that it is told to. */
+/** Records all snapshot parts, and drops selected ones. */
 class Listener implements LinkOverlay {
   readonly parts: { readonly part: SnapshotPart; readonly sizeBytes: number }[] = [];
   loses: (count: number) => boolean = () => false;
@@ -33,7 +33,7 @@ function laggard(seed: string): { readonly bench: Bench; readonly listener: List
   return { bench, listener, away };
 }
 
-describe('a snapshot on its way', () => {
+describe('a snapshot transfer', () => {
   it('comes in parts of bounded size, one after the other', () => {
     const { bench, listener, away } = laggard('parts');
     bench.world.restart(away);
@@ -64,7 +64,7 @@ describe('a snapshot on its way', () => {
     bench.expectAgreement();
   });
 
-  it('begins anew at a receiver that has crashed meanwhile', () => {
+  it('restarts if the receiver has crashed', () => {
     const { bench, listener, away } = laggard('crash');
     bench.world.restart(away);
     for (let i = 0; i < 1_000 && listener.parts.length < 5; i++) bench.run(1);

@@ -2,20 +2,18 @@ import type { CallFailure, CallHandler, CallId, Host, Message, NodeId, TimerHand
 import { isPartTaken, type RaftMessageOf, type SnapshotPart } from './core/messages.ts';
 import { addressOf } from './identity.ts';
 
-/** Is notified of the fate of snapshots on their way. */
 export interface ShippingHandler {
-  /** A part has arrived: the rest will take a while yet. */
+  /** A part has arrived, so the transfer is making progress. */
   onPartTaken(to: NodeId): void;
 }
 
 export interface ShippingSettings {
   /** Records of one part, in characters; a longer record goes alone. */
   readonly partBytes: number;
-  /** How long a part may take. */
   readonly timeoutMs: number;
   /** Pause before a part that was lost is sent again. */
   readonly pauseMs: number;
-  /** Times that a part is sent before the snapshot is given up. A follower that still needs one gets another. */
+  /** Attempts per part before the transfer is abandoned. A follower that still needs a snapshot gets a new one. */
   readonly tries: number;
 }
 
@@ -35,7 +33,7 @@ export class SnapshotShipping {
     this.handler = handler;
   }
 
-  /** Sends a snapshot; one that is still on its way to the same member is given up. */
+  /** Sends a snapshot, and cancels any earlier transfer to the same member. */
   ship(message: RaftMessageOf<'raft.snapshot'>): void {
     this.#shipments.get(message.to)?.cancel();
     const shipment = new Shipment(this, message);
@@ -43,19 +41,16 @@ export class SnapshotShipping {
     shipment.send();
   }
 
-  /** Gives up all that is on its way. */
   clear(): void {
     for (const shipment of this.#shipments.values()) shipment.cancel();
     this.#shipments.clear();
   }
 
-  /** A shipment has ended. */
   forget(to: NodeId): void {
     this.#shipments.delete(to);
   }
 }
 
-/** One snapshot on its way to one member. */
 class Shipment implements CallHandler, TimerHandler {
   readonly #shipping: SnapshotShipping;
   readonly #message: RaftMessageOf<'raft.snapshot'>;

@@ -130,7 +130,7 @@ export class Process implements LogObserver<string, number>, ProposalHandler<num
 }
 
 /** Writes the log anew with one bit flipped. */
-class Vandal implements DiskHandler {
+class BitFlipper implements DiskHandler {
   readonly #host: Host;
   #file = '';
 
@@ -194,17 +194,17 @@ export class Bench {
 
   constructor(seed: string, members: number, config: Partial<RaftLogConfig> = {}, lossRate = 0) {
     this.kernel = new Kernel(seed);
-    const founders = Array.from({ length: members }, (_, i) => `m-${i + 1}`);
-    this.config = { ...defaultRaftLogConfig, tickMs: 10, ...config, founders };
+    const initialMembers = Array.from({ length: members }, (_, i) => `m-${i + 1}`);
+    this.config = { ...defaultRaftLogConfig, tickMs: 10, ...config, initialMembers };
     this.world = new World(this.kernel, { ...smallNetwork, lossRate }, (_node, event) => {
       this.events.push(event);
     });
-    for (const id of founders) this.add(id);
+    for (const id of initialMembers) this.add(id);
   }
 
   add(id: NodeId): void {
     this.world.addNode(smallNode(id), (host) => {
-      if (this.vandalized) new Vandal(host);
+      if (this.vandalized) new BitFlipper(host);
       else this.processes.set(id, new Process(host, this));
     });
     this.world.start(id);

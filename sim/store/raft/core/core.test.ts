@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Group } from '../group.ts';
+import { Group } from '../../testdata/raft-group.ts';
 import { RaftCore } from './core.ts';
 import type { Payload } from './entry.ts';
 import { defaultRaftSettings } from './settings.ts';
 
 const command = (text: string): Payload => ({ kind: 'command', text });
 
-/** What the world does next: a kind, drawn with its weight, and two numbers whose meaning depends on it. */
+/** A random step: a weighted kind and two arguments. */
 const step = fc.tuple(fc.nat({ max: 99 }), fc.nat({ max: 1023 }), fc.nat({ max: 1023 }));
 const story = fc.noBias(fc.array(step, { minLength: 1000, maxLength: 1200 }));
 
@@ -52,14 +52,14 @@ function heal(group: Group, rounds: number, reached: () => boolean): boolean {
   return false;
 }
 
-describe('a group in an unkind world', () => {
+describe('a group under random faults', () => {
   const three = ['a', 'b', 'c'];
 
   it.each([
     ['as shipped', {}],
     ['without pre-vote', { preVote: false }],
     ['without a check for a quorum', { preVote: false, checkQuorum: false }],
-  ])('agrees for ever, has one leader a term and serves no old reads, %s', (_name, settings) => {
+  ])('keeps logs in agreement, has one leader per term and serves no stale reads, %s', (_name, settings) => {
     fc.assert(
       fc.property(story, fc.nat(), (steps, seed) => {
         const group = new Group(three, three, seed, settings);
@@ -70,7 +70,7 @@ describe('a group in an unkind world', () => {
     );
   });
 
-  it('comes to life again once the world is kind', () => {
+  it('makes progress once the faults end', () => {
     fc.assert(
       fc.property(story, fc.nat(), (steps, seed) => {
         const group = new Group(three, three, seed);
@@ -89,7 +89,7 @@ describe('a group in an unkind world', () => {
     );
   });
 
-  it('agrees while members come and go one by one', () => {
+  it('stays consistent through single-member changes', () => {
     fc.assert(
       fc.property(story, fc.nat(), (steps, seed) => {
         const group = new Group(['a', 'b', 'c', 'd', 'e'], three, seed);
@@ -100,7 +100,7 @@ describe('a group in an unkind world', () => {
     );
   });
 
-  it('is put under real strain by these stories', () => {
+  it('is really stressed by the generated schedules', () => {
     let terms = 0;
     let applied = 0;
     let reads = 0;
@@ -142,7 +142,7 @@ describe('leadership', () => {
     expect(leader.leadership.role).toBe('follower');
   });
 
-  it('ends at a leader that hears of no majority for an election timeout', () => {
+  it('ends when the leader has no quorum for an election timeout', () => {
     const { group, leader } = led();
     for (let tick = 0; tick < 6; tick++) {
       group.tick(leader.id);

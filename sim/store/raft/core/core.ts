@@ -25,13 +25,13 @@ export interface Leadership {
 }
 
 /**
- * What to do next, in this order: write `hardState`, `snapshot` and `entries` (which replace everything on disk from the first of
- * them on) and sync if `mustSync`; send `messages`; restore `snapshot`; apply `committed`.
+ * The caller's next steps, in this order: write `hardState`, `snapshot` and `entries` (which replace everything on disk from the first
+ * of them on) and sync if `mustSync`; send `messages`; restore `snapshot`; apply `committed`.
  */
 export interface Ready {
-  /** Present where it differs from that of the last Ready. */
+  /** Set only if changed since the last Ready. */
   readonly leadership: Leadership | undefined;
-  /** Present where it differs from that of the last Ready. */
+  /** Set only if changed since the last Ready. */
   readonly hardState: HardState | undefined;
   readonly snapshot: Snapshot | undefined;
   readonly entries: readonly Entry[];
@@ -85,7 +85,6 @@ export class RaftCore {
     return { voters, learners };
   }
 
-  /** The last entry that is durable here. */
   get durable(): { readonly index: number; readonly term: number } {
     return this.#member.log.durable;
   }
@@ -102,12 +101,11 @@ export class RaftCore {
     return this.#member.log.applied;
   }
 
-  /** Term of an entry, undefined where the log does not reach. */
+  /** Undefined outside the log. */
   termAt(index: number): number | undefined {
     return this.#member.log.term(index);
   }
 
-  /** All entries from `first` on. */
   entriesFrom(first: number): readonly Entry[] {
     return this.#member.log.from(first, Number.POSITIVE_INFINITY);
   }
@@ -117,7 +115,6 @@ export class RaftCore {
     return this.#leader?.progress;
   }
 
-  /** Time passes. */
   tick(): void {
     this.#member.role.onTick();
   }
@@ -132,12 +129,12 @@ export class RaftCore {
     this.#member.receive(message);
   }
 
-  /** Gives the index that the payload has in the log if this term's leader commits it, or why it was not taken. */
+  /** Returns the index of the new entry, or the reason for refusing it. */
   propose(payload: Payload): number | Refusal {
     return this.#leader?.propose(payload) ?? 'not-leader';
   }
 
-  /** Asks when a read may be answered; `read` comes back in a Ready. False if this member knows no leader. */
+  /** Requests a read index, which arrives in a Ready. False if no leader is known. */
   read(read: number): boolean {
     const { id, leader, belongs } = this.#member;
     if (!belongs) return false;
@@ -152,13 +149,13 @@ export class RaftCore {
     this.#leader?.transfer(node);
   }
 
-  /** A leader leads no more, of its own accord; all others do nothing. */
+  /** Steps down if this member leads. */
   resign(): void {
     if (this.#leader !== undefined) this.#member.becomeFollower(this.#member.term, undefined);
   }
 
-  /** A snapshot on its way to `node` makes progress, so it is not lost. */
-  snapshotProceeds(node: NodeId): void {
+  /** Resets the timeout of the snapshot being sent to `node`. */
+  onSnapshotProgress(node: NodeId): void {
     this.#leader?.progress.get(node)?.renewSnapshot();
   }
 
@@ -177,19 +174,19 @@ export class RaftCore {
       leadership === undefined &&
       entries.length + committed.length === 0 &&
       log.pendingSnapshot === undefined &&
-      member.outbox.length + member.promises.length + member.readable.length === 0;
+      member.outbox.length + member.afterSync.length + member.readable.length === 0;
     if (nothing) return undefined;
     const mustSync =
       entries.length > 0 ||
       (hardState !== undefined &&
         (hardState.term !== this.#reportedHardState.term || hardState.vote !== this.#reportedHardState.vote));
     const messages = member.outbox;
-    for (const promise of member.promises) if (promise.to !== member.id) messages.push(promise);
-    this.#toItself = member.promises.filter((promise) => promise.to === member.id);
+    for (const message of member.afterSync) if (message.to !== member.id) messages.push(message);
+    this.#toItself = member.afterSync.filter((message) => message.to === member.id);
     const { readable } = member;
     const snapshot = log.pendingSnapshot;
     member.outbox = [];
-    member.promises = [];
+    member.afterSync = [];
     member.readable = [];
     this.#reportedHardState = this.hardState;
     this.#reportedLeadership = this.leadership;
@@ -197,7 +194,7 @@ export class RaftCore {
     return this.#outstanding;
   }
 
-  /** All of the last Ready is done. */
+  /** Reports that the last Ready has been processed. */
   advance(): void {
     const done = this.#outstanding;
     if (done === undefined) throw new Error('raft: advance before ready');
@@ -218,13 +215,12 @@ export class RaftCore {
     this.#member.log.appliedTo(index);
   }
 
-  /** A membership entry was applied. */
   applyMembership(change: MembershipChange): void {
     this.#member.takeMembership(changedMembership(this.#member, change));
     this.#leader?.onMembershipChanged();
   }
 
-  /** Forgets applied entries up to `index`: a durable snapshot stands for them. */
+  /** Discards applied entries up to `index`, which a durable snapshot covers. */
   compactTo(index: number): void {
     this.#member.log.compactTo(index);
   }

@@ -9,8 +9,8 @@ export interface LogStart {
 }
 
 /**
- * The log in memory. Five positions rise over its entries: base (a snapshot holds everything up to it) ≤ applied ≤ committed ≤
- * last, and stable (durable here) ≤ last, which falls back when a leader replaces entries.
+ * The log in memory. Invariants: base (a snapshot holds everything up to it) ≤ applied ≤ committed ≤ last, and stable (durable here) ≤
+ * last, which falls back when a leader replaces entries.
  */
 export class EntryLog {
   #entries: Entry[];
@@ -46,7 +46,6 @@ export class EntryLog {
     return this.#committed;
   }
 
-  /** The last entry that is durable here. */
   get durable(): { readonly index: number; readonly term: number } {
     return { index: this.#stable, term: this.term(this.#stable) ?? 0 };
   }
@@ -60,7 +59,7 @@ export class EntryLog {
     return this.#snapshot;
   }
 
-  /** Term of the entry at `index`, undefined where the log does not reach. */
+  /** Undefined outside the log. */
   term(index: number): number | undefined {
     if (index === this.#baseIndex) return this.#baseTerm;
     return this.#entries[index - this.#baseIndex - 1]?.term;
@@ -79,17 +78,16 @@ export class EntryLog {
     return this.#entries.slice(start, end);
   }
 
-  /** A candidate whose log ends there has all that this one may have helped to commit. */
+  /** The election restriction: whether a candidate's log is at least as up to date as this one. */
   isUpToDate(lastIndex: number, lastTerm: number): boolean {
     return lastTerm > this.lastTerm || (lastTerm === this.lastTerm && lastIndex >= this.lastIndex);
   }
 
-  /** Appends the entry or entries a leader made itself. */
   append(entries: readonly Entry[]): void {
     for (const entry of entries) this.#entries.push(entry);
   }
 
-  /** Takes over a leader's entries after `prevIndex`. Gives the last index that now agrees, undefined if `prev` does not. */
+  /** Merges a leader's entries after `prevIndex`. Returns the last matching index, or undefined if the previous entry does not match. */
   merge(prevIndex: number, prevTerm: number, entries: readonly Entry[], commit: number): number | undefined {
     if (this.term(prevIndex) !== prevTerm) return undefined;
     const agrees = prevIndex + entries.length;
@@ -106,8 +104,8 @@ export class EntryLog {
   }
 
   /**
-   * The highest index, not above `index`, whose term is not above `term`: where a log that has `term` at `index` can
-   * agree with this one at the best. Term 0: not known.
+   * The highest index, not above `index`, whose term is not above `term`: the last possible match with a log that has `term` at
+   * `index`. Term 0 means unknown.
    */
   lastNotAbove(index: number, term: number): { readonly index: number; readonly term: number } {
     for (let at = index; at > 0; at--) {
@@ -123,12 +121,11 @@ export class EntryLog {
     this.#committed = Math.max(this.#committed, index);
   }
 
-  /** Entries that are not durable here. */
   unstable(): readonly Entry[] {
     return this.#entries.slice(this.#stable - this.#baseIndex);
   }
 
-  /** All up to `index` is durable, if it has not been replaced meanwhile. */
+  /** Marks entries up to `index` durable, unless they were replaced meanwhile. */
   stableTo(index: number, term: number): void {
     if (this.term(index) === term) this.#stable = Math.max(this.#stable, index);
   }
@@ -143,7 +140,7 @@ export class EntryLog {
     this.#applied = Math.max(this.#applied, Math.min(index, this.#committed));
   }
 
-  /** Replaces everything: the snapshot holds more than this log. */
+  /** Replaces the whole log with a newer snapshot. */
   restore(snapshot: Snapshot): void {
     this.#snapshot = snapshot;
     this.#entries = [];
@@ -159,7 +156,7 @@ export class EntryLog {
     if (this.#snapshot?.index === index) this.#snapshot = undefined;
   }
 
-  /** Forgets what is applied, up to `index`. */
+  /** Discards applied entries up to `index`. */
   compactTo(index: number): void {
     const cut = Math.min(index, this.#applied);
     const term = this.term(cut);

@@ -9,8 +9,8 @@ export interface Membership {
 }
 
 /**
- * At most one voter more or one less: then any majority before overlaps any majority after (Ongaro's thesis, §4.1).
- * `admit`: a learner joins, in the place of another member if `replaces` names one. `add`: it becomes a voter.
+ * Adds or removes at most one voter, so any majority before overlaps any majority after (Ongaro's thesis, §4.1). `admit`: a learner
+ * joins, in the place of another member if `replaces` names one. `add`: it becomes a voter.
  */
 export type MembershipChange =
   | { readonly op: 'admit'; readonly node: NodeId; readonly replaces?: NodeId | undefined }
@@ -30,7 +30,7 @@ export interface Entry {
   readonly payload: Payload;
 }
 
-/** What must be durable before a message that depends on it is sent. `commit` may lag: the leader sends it again. */
+/** State that must be durable before a message that depends on it is sent. `commit` may lag: the leader sends it again. */
 export interface HardState {
   readonly term: number;
   readonly vote: NodeId | undefined;
@@ -43,14 +43,13 @@ export interface SnapshotPoint extends Membership {
   readonly term: number;
 }
 
-/** All that the log did up to a point, as the state machine's own texts. */
+/** The serialized state machine at a point in the log. */
 export interface Snapshot extends SnapshotPoint {
   readonly records: readonly string[];
 }
 
 const entryOverheadBytes = 24;
 
-/** What an entry costs on the wire, in bytes. */
 export function entryBytes(entry: Entry): number {
   return entryOverheadBytes + (entry.payload.kind === 'command' ? entry.payload.text.length : 0);
 }

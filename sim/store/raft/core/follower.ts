@@ -2,7 +2,7 @@ import type { Member } from './member.ts';
 import type { RaftMessage, RaftMessageOf } from './messages.ts';
 import type { Role } from './role.ts';
 
-/** Accepts the leader's entries, and starts an election when it hears from no leader. */
+/** Accepts the leader's entries, and starts an election when the election timeout passes. */
 export class Follower implements Role {
   readonly name = 'follower';
   readonly #member: Member;
@@ -11,7 +11,6 @@ export class Follower implements Role {
     this.#member = member;
   }
 
-  /** Waits to be spoken to. */
   start(): void {}
 
   onTick(): void {
@@ -52,7 +51,7 @@ export class Follower implements Role {
 
   #append({ from, prevIndex, prevTerm, entries, commit }: RaftMessageOf<'raft.append'>): void {
     const { log } = this.#member;
-    // What is committed agrees with every leader's log, so nothing needs to be compared.
+    // Committed entries match every leader's log, so no comparison is needed.
     const agrees = prevIndex < log.committed ? log.committed : log.merge(prevIndex, prevTerm, entries, commit);
     if (agrees !== undefined) {
       this.#member.send(from, { kind: 'raft.append-accepted', index: agrees });

@@ -7,7 +7,6 @@ import { committedIndex, voteResult } from './quorum.ts';
 import { ReadRounds } from './read-rounds.ts';
 import type { Role } from './role.ts';
 
-/** Why a proposal was not taken. */
 export type Refusal = 'not-leader' | 'transferring' | 'membership-changing';
 
 /** Appends proposals, brings every member to the same log, and commits what a majority has. */
@@ -16,7 +15,7 @@ export class Leader implements Role {
   readonly #member: Member;
   #progress = new Map<NodeId, Progress>();
   #heartbeatTicks = 0;
-  /** The last membership change that may be on its way; no other may begin before it is applied. */
+  /** Index of the last possibly pending membership change. No other may start until it is applied. */
   #lastMembership: number;
   #transferee: NodeId | undefined;
   readonly #reads = new ReadRounds();
@@ -27,7 +26,7 @@ export class Leader implements Role {
     const { log, settings, id } = member;
     this.#member = member;
     this.#lastMembership = log.lastIndex;
-    for (const node of everybody(member)) {
+    for (const node of allMembers(member)) {
       const progress = new Progress(log.lastIndex + 1, settings.maxInflight, node === id);
       if (node === id) {
         progress.acknowledge(log.lastIndex);
@@ -37,13 +36,13 @@ export class Leader implements Role {
     }
   }
 
-  /** Commits what earlier terms left, by an entry of its own. */
+  /** Appends an empty entry, which commits the entries of earlier terms. */
   start(): void {
     this.#append({ kind: 'empty' });
     this.#broadcastAppends();
   }
 
-  /** What is known of each member: voters by name, ascending, then learners. */
+  /** Ordered by name, voters before learners. */
   get progress(): ReadonlyMap<NodeId, Progress> {
     return this.#progress;
   }
@@ -52,7 +51,7 @@ export class Leader implements Role {
     return this.#transferee;
   }
 
-  /** Takes a payload into the log. Gives its index, or why not. */
+  /** Returns the index of the new entry, or the reason for refusing it. */
   propose(payload: Payload): number | Refusal {
     const { log, isVoter } = this.#member;
     if (!isVoter) return 'not-leader';
@@ -66,7 +65,7 @@ export class Leader implements Role {
     return log.lastIndex;
   }
 
-  /** A read that came from `from`. It gets the index as soon as a majority confirms that this member leads. */
+  /** Sends `from` a read index once a majority has confirmed this leader. */
   read(from: NodeId, read: number): void {
     const { log, term } = this.#member;
     if (log.term(log.committed) !== term) {
@@ -77,7 +76,7 @@ export class Leader implements Role {
     this.#releaseReads();
   }
 
-  /** Sends the heartbeats that reads wait for: once for all that came since the last time. */
+  /** Sends one round of heartbeats for all reads since the last round. */
   flushReads(): void {
     if (this.#reads.unsent) this.#broadcastHeartbeats();
   }
@@ -94,12 +93,11 @@ export class Leader implements Role {
     else this.#sendAppend(node, progress, true);
   }
 
-  /** The members have become others. */
   onMembershipChanged(): void {
     const { id, isVoter, log, settings } = this.#member;
     const progress = new Map<NodeId, Progress>();
-    for (const node of everybody(this.#member)) {
-      // A new member gets the benefit of the doubt at the next check for a quorum.
+    for (const node of allMembers(this.#member)) {
+      // A new member counts as active at the next quorum check.
       const known = this.#progress.get(node);
       progress.set(node, known ?? new Progress(Math.max(log.lastIndex, 1), settings.maxInflight, true));
     }
@@ -187,7 +185,7 @@ export class Leader implements Role {
 
   #onHeartbeatReply({ from, readRound }: RaftMessageOf<'raft.heartbeat-reply'>, progress: Progress): void {
     progress.resume();
-    // It answers, so what it lacks was lost on the way, or it is being probed.
+    // The follower is alive, so its missing entries were lost in transit, or it is being probed.
     if (progress.match < this.#member.log.lastIndex || progress.state === 'probe') {
       this.#sendAppend(from, progress, true);
     }
@@ -199,7 +197,7 @@ export class Leader implements Role {
     const { log, term, id } = this.#member;
     const index = log.lastIndex + 1;
     log.append([{ index, term, payload }]);
-    // It counts itself only when the entry is durable here.
+    // The leader counts itself only once the entry is durable.
     this.#member.send(id, { kind: 'raft.append-accepted', index });
   }
 
@@ -209,7 +207,7 @@ export class Leader implements Role {
     }
   }
 
-  /** Sends what `node` lacks, or a mere commit index if `evenEmpty`. False if nothing was sent. */
+  /** Sends missing entries, or only the commit index if `evenEmpty`. False if nothing was sent. */
   #sendAppend(node: NodeId, progress: Progress, evenEmpty: boolean): boolean {
     if (progress.paused) return false;
     const { log, settings } = this.#member;
@@ -225,7 +223,7 @@ export class Leader implements Role {
     return true;
   }
 
-  /** What `node` lacks has been cut away. */
+  /** Used when the entries that `node` needs have been compacted. */
   #sendSnapshot(node: NodeId, progress: Progress): boolean {
     if (!progress.recentlyActive) return false;
     const { log, voters, learners, snapshots } = this.#member;
@@ -243,14 +241,14 @@ export class Leader implements Role {
     this.#reads.markSent();
     for (const [node, progress] of this.#progress) {
       if (node === member.id) continue;
-      // It may lack what is committed; it must not commit what it merely has at that index.
+      // Beyond `match` the follower may hold conflicting entries, which it must not commit.
       const commit = Math.min(progress.match, member.log.committed);
       member.send(node, { kind: 'raft.heartbeat', commit, readRound: this.#reads.round });
       progress.sentCommit(commit);
     }
   }
 
-  /** Commits what a majority has, if the last of it is of this term (figure 8 of the paper). */
+  /** Commits up to the majority's index, if that entry is of this term (figure 8 of the paper). */
   #commit(): boolean {
     const { log, voters, term } = this.#member;
     const index = committedIndex(voters, (voter) => this.#progress.get(voter)?.match);
@@ -279,6 +277,6 @@ export class Leader implements Role {
 }
 
 /** All members that a leader sends to, itself included. */
-function everybody({ voters, learners }: Membership): readonly NodeId[] {
+function allMembers({ voters, learners }: Membership): readonly NodeId[] {
   return learners.length === 0 ? voters : [...voters, ...learners];
 }

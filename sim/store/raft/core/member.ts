@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../host.ts';
 import { type Membership, sortedNodes } from './entry.ts';
 import { EntryLog, type LogStart } from './entry-log.ts';
-import { isPromise, type RaftBody, type RaftMessage, type RaftMessageOf } from './messages.ts';
+import { needsSync, type RaftBody, type RaftMessage, type RaftMessageOf } from './messages.ts';
 import type { Role } from './role.ts';
 import type { Draw, RaftSettings } from './settings.ts';
 
@@ -17,27 +17,26 @@ export interface ReadableAt {
 }
 
 /**
- * What a member begins with: what it had made durable, or what it was founded with. The members are those as of the
- * snapshot; the entries after it change them again when they are applied.
+ * A member's initial state, recovered or bootstrapped. The members are those as of the snapshot; the entries after it change them
+ * again when they are applied.
  */
 export interface MemberStart extends LogStart, Membership {
   readonly currentTerm: number;
   readonly vote: NodeId | undefined;
 }
 
-/** Makes the roles that a member takes. */
 export interface Roles {
   follower(member: Member): Role;
   candidate(member: Member, election: Election): Role;
   leader(member: Member): Role;
 }
 
-/** `pre-vote`: without consequence; `transfer`: the leader itself wants it. */
+/** `pre-vote` does not raise the term; `transfer` was requested by the leader. */
 export type Election = 'pre-vote' | 'vote' | 'transfer';
 
 /**
- * What all roles share: identity, term, vote, log and outbox, and the rules about terms that come before any role's own
- * (Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014, figure 2).
+ * State shared by all roles: identity, term, vote, log and outbox, and the rules about terms that apply in every role (Ongaro and
+ * Ousterhout, "In Search of an Understandable Consensus Algorithm", 2014, figure 2).
  */
 export class Member {
   readonly id: NodeId;
@@ -54,11 +53,11 @@ export class Member {
   role: Role;
   /** Ticks since the last message of the leader; on a leader, since it last checked for its quorum. */
   elapsedTicks = 0;
-  /** This member's own draw between `electionTicks` and twice as many. */
+  /** Randomized between `electionTicks` and twice that. */
   #electionTimeoutTicks = 0;
-  /** To send, in order; promises apart, because they wait for the disk, those to itself included. */
+  /** Outgoing messages, in order. Votes and acknowledgements, even to itself, queue separately until they are durable. */
   outbox: RaftMessage[] = [];
-  promises: RaftMessage[] = [];
+  afterSync: RaftMessage[] = [];
   readable: ReadableAt[] = [];
 
   constructor(
@@ -87,7 +86,7 @@ export class Member {
     return this.voters.includes(this.id);
   }
 
-  /** Belongs to the group, as of the last entry applied here. */
+  /** Whether this member is in the group, as of the last applied entry. */
   get belongs(): boolean {
     return this.isVoter || this.learners.includes(this.id);
   }
@@ -104,12 +103,12 @@ export class Member {
   send(to: NodeId, body: RaftBody, term = this.term): void {
     // The body is spread last: adding fields after a spread is ten times slower.
     const message: RaftMessage = { from: this.id, to, term, ...body };
-    (isPromise(body) ? this.promises : this.outbox).push(message);
+    (needsSync(body) ? this.afterSync : this.outbox).push(message);
   }
 
   receive(message: RaftMessage): void {
-    if (message.term > this.term && !this.#follow(message)) return;
-    if (message.term < this.term) this.#correct(message);
+    if (message.term > this.term && !this.#onNewerTerm(message)) return;
+    if (message.term < this.term) this.#onOlderTerm(message);
     else if (message.kind === 'raft.vote') this.#answerCandidate(message);
     else this.role.onMessage(message);
   }
@@ -151,8 +150,8 @@ export class Member {
     role.start();
   }
 
-  /** A later term: follows its leader, or considers its candidate. False if the message is to be ignored. */
-  #follow(message: RaftMessage): boolean {
+  /** Handles a message of a later term. False if it must be ignored. */
+  #onNewerTerm(message: RaftMessage): boolean {
     switch (message.kind) {
       case 'raft.vote':
         if (!message.transfer && this.#hasActiveLeader()) return false;
@@ -173,8 +172,8 @@ export class Member {
     }
   }
 
-  /** An earlier term: the sender gets the later term if it would be stuck without an answer. */
-  #correct(message: RaftMessage): void {
+  /** Handles a message of an earlier term: replies with the current term if the sender would otherwise be stuck. */
+  #onOlderTerm(message: RaftMessage): void {
     const { preVote, checkQuorum } = this.settings;
     if (message.kind === 'raft.heartbeat' || message.kind === 'raft.append') {
       // This member may have raised its term without winning, and now ignores the others' leader.

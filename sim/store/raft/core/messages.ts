@@ -8,9 +8,8 @@ export interface Envelope {
   readonly term: number;
 }
 
-/** All messages between members. */
 export type RaftBody =
-  /** `pre`: would you vote for me? Asked before the term is raised. `transfer`: the leader itself wants this election. */
+  /** `pre` marks a pre-vote, sent before the term is raised. `transfer` marks an election that the leader requested. */
   | {
       readonly kind: 'raft.vote';
       readonly pre: boolean;
@@ -28,7 +27,7 @@ export type RaftBody =
     }
   /** The sender's durable log agrees with the leader's up to `index`. */
   | { readonly kind: 'raft.append-accepted'; readonly index: number }
-  /** It lacks `index`; the highest place where the logs may agree is `hintIndex`, of `hintTerm` (0: unknown). */
+  /** The follower lacks `index`. The last possible match is `hintIndex`, of `hintTerm` (0: unknown). */
   | {
       readonly kind: 'raft.append-refused';
       readonly index: number;
@@ -46,10 +45,9 @@ export type RaftBody =
 
 export type RaftMessage = Envelope & RaftBody;
 
-/** One kind of message. */
 export type RaftMessageOf<Kind extends RaftBody['kind']> = Extract<RaftMessage, { readonly kind: Kind }>;
 
-/** A node without memory asks what there is, as a call, and `applies` to be given the log. Says nothing of terms, for it knows none. */
+/** A node with an empty disk queries the group's state, and asks to join if `applies`. It has no term. */
 export interface JoinRequest extends Message {
   readonly kind: 'raft.join';
   readonly member: NodeId;
@@ -64,7 +62,7 @@ export interface JoinReply extends Message {
   readonly kind: 'raft.join-reply';
   /** A term has begun, so there may be votes and acknowledgements. */
   readonly begun: boolean;
-  /** The member that lived on the joining member's node before, as far as is known. */
+  /** The last known member on the joining node. */
   readonly before?: NodeId | undefined;
 }
 
@@ -74,10 +72,10 @@ export function isJoinReply(message: Message): message is JoinReply {
   return typeof message['begun'] === 'boolean' && (before === undefined || typeof before === 'string');
 }
 
-/** Some records of a snapshot that is on its way, as a call: an answer asks for the next. */
+/** A chunk of a snapshot, sent as a call. The answer requests the next chunk. */
 export interface SnapshotPart extends Message, Envelope, Membership {
   readonly kind: 'raft.part';
-  /** The place in the log that the snapshot stands for; the envelope's term is the sender's. */
+  /** The snapshot's position in the log. The envelope carries the sender's term. */
   readonly index: number;
   readonly pointTerm: number;
   /** How many records come before these. */
@@ -90,7 +88,7 @@ export function isSnapshotPart(message: Message): message is SnapshotPart {
   return message.kind === 'raft.part';
 }
 
-/** Which record is wanted next: after a restart of the receiver the first again. `undefined`: no snapshot is wanted at all. */
+/** The next record that the receiver needs: the first again after a restart, undefined if it needs no snapshot. */
 export interface PartTaken extends Message {
   readonly kind: 'raft.part-taken';
   readonly next: number | undefined;
@@ -100,13 +98,12 @@ export function isPartTaken(message: Message): message is PartTaken {
   return message.kind === 'raft.part-taken';
 }
 
-/** Whether a message is one between members, judged by its kind. */
 export function isRaftMessage(message: Message): message is RaftMessage {
   return message.kind.startsWith('raft.');
 }
 
-/** Promises that rest on what the sender has on disk: to be sent only once that is durable. */
-export function isPromise(body: RaftBody): boolean {
+/** Votes and acknowledgements may be sent only once the state behind them is durable. */
+export function needsSync(body: RaftBody): boolean {
   return body.kind === 'raft.vote-reply' || body.kind === 'raft.append-accepted' || body.kind === 'raft.append-refused';
 }
 
@@ -118,7 +115,7 @@ export function mayPrecedeSync(message: RaftMessage): boolean {
   return message.kind === 'raft.append' || message.kind === 'raft.heartbeat' || message.kind === 'raft.snapshot';
 }
 
-/** What a message costs beside the network's fixed header. */
+/** Size without the network's fixed header. */
 export function messageBytes(message: RaftMessage): number {
   let bytes = 32;
   if (message.kind === 'raft.append') for (const entry of message.entries) bytes += entryBytes(entry);

@@ -1,13 +1,13 @@
 /**
- * How a leader sends to one follower. `probe`: one append at a time, until it is known where the logs part;
- * `replicate`: appends follow each other without waiting; `snapshot`: none, until the snapshot is answered.
+ * How a leader sends to one follower. `probe`: one append at a time, until it is known where the logs diverge; `replicate`: appends
+ * follow each other without waiting; `snapshot`: none, until the snapshot is answered.
  */
 export type ProgressState = 'probe' | 'replicate' | 'snapshot';
 
-/** What a leader knows of one member's log, as in etcd's raft (design notes "Progress", 2015). */
+/** The leader's view of one member's log, as in etcd's raft (design notes "Progress", 2015). */
 export class Progress {
   state: ProgressState = 'probe';
-  /** The member has all up to here, durably. */
+  /** The highest index known to be durable on the member. */
   match = 0;
   /** Where the next append begins; always above `match`. */
   next: number;
@@ -20,7 +20,7 @@ export class Progress {
   readonly inflight: Inflight;
   #waits = false;
   #snapshotIsOld = false;
-  /** The highest commit index that is on its way or there. */
+  /** The highest commit index sent. */
   #sentCommit = 0;
 
   constructor(next: number, maxInflight: number, recentlyActive: boolean) {
@@ -35,7 +35,7 @@ export class Progress {
   }
 
   becomeProbe(): void {
-    // A snapshot that went through lets the log be probed right behind it.
+    // After a snapshot, probing resumes right behind it.
     const next = Math.max(this.match, this.state === 'snapshot' ? this.pendingSnapshot : 0) + 1;
     this.#reset('probe');
     this.next = next;
@@ -71,12 +71,11 @@ export class Progress {
     }
   }
 
-  /** A heartbeat was answered: one more append may be risked, though those before it are not answered. */
+  /** A heartbeat was answered, so one more append may be sent despite unanswered ones. */
   resume(): void {
     this.#waits = false;
   }
 
-  /** An append with this many entries was sent. */
   sent(entries: number, commit: number): void {
     if (this.state === 'replicate') {
       if (entries > 0) {
@@ -94,12 +93,11 @@ export class Progress {
     this.#sentCommit = commit;
   }
 
-  /** Whether this commit index would be news to it. */
   lacksCommit(commit: number): boolean {
     return commit > this.#sentCommit && this.#sentCommit < this.next - 1;
   }
 
-  /** It has all up to `index`. False if that was known. */
+  /** False if `index` was already acknowledged. */
   acknowledge(index: number): boolean {
     if (index <= this.match) return false;
     this.match = index;
@@ -108,7 +106,7 @@ export class Progress {
     return true;
   }
 
-  /** It refused an append after `index`; the logs may agree at `hint`. False if the refusal is out of date. */
+  /** Handles a rejected append after `index`; the logs may match at `hint`. False if the rejection is stale. */
   refuse(index: number, hint: number): boolean {
     if (this.state === 'replicate') {
       if (index <= this.match) return false;
@@ -136,7 +134,7 @@ class Inflight {
   readonly #capacity: number;
   #ends: number[] = [];
 
-  /** @param capacity - messages that may be on their way at once, at least 1 */
+  /** @param capacity - At least 1. */
   constructor(capacity: number) {
     this.#capacity = capacity;
   }
@@ -154,7 +152,7 @@ class Inflight {
     this.#ends.push(index);
   }
 
-  /** An answer for `index` answers all before it too. */
+  /** Acknowledgements are cumulative. */
   freeTo(index: number): void {
     let freed = 0;
     while ((this.#ends[freed] ?? Number.POSITIVE_INFINITY) <= index) freed += 1;

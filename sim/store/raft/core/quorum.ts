@@ -6,10 +6,9 @@ export type VoteResult = 'won' | 'lost' | 'pending';
 /** The highest index that a voter is known to have, undefined if nothing is known. */
 export type Acknowledged = (voter: NodeId) => number | undefined;
 
-/** A voter's answer, undefined before it. */
+/** Undefined until the voter has answered. */
 export type Ballot = (voter: NodeId) => boolean | undefined;
 
-/** The least number of voters of which any two groups share one. */
 export function majority(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../host.ts';
 import { voteResult } from './quorum.ts';
 
-/** A read that waits for the leader to be confirmed: whose, and from which index on it may be answered. */
+/** A read that waits for confirmation of leadership. */
 export interface WaitingRead {
   readonly from: NodeId;
   readonly read: number;
@@ -24,7 +24,7 @@ export class ReadRounds {
     return this.#round;
   }
 
-  /** Reads wait for a round that no heartbeat was sent for. */
+  /** Whether reads wait for a round whose heartbeats have not been sent. */
   get unsent(): boolean {
     return this.#unsent;
   }
@@ -37,12 +37,10 @@ export class ReadRounds {
     this.#waiting.push({ round: this.#round, read });
   }
 
-  /** Heartbeats of the current round went out. */
   markSent(): void {
     this.#unsent = false;
   }
 
-  /** `from` answered a round. */
   answer(from: NodeId, round: number): void {
     this.#answered.set(from, Math.max(round, this.#answered.get(from) ?? 0));
   }

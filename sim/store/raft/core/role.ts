@@ -1,6 +1,5 @@
 import type { RaftMessage } from './messages.ts';
 
-/** What a member does now. */
 export type RoleName = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
 /** The behaviour of a role, with the state that only this role needs. Each change of role makes a new one. */
@@ -8,8 +7,7 @@ export interface Role {
   readonly name: RoleName;
   /** Called once, when the member has taken the role. */
   start(): void;
-  /** One tick of the clock went by. */
   onTick(): void;
-  /** A message of the current term, or one that no term keeps away. */
+  /** Gets messages of the current term, and those exempt from the term check. */
   onMessage(message: RaftMessage): void;
 }

@@ -4,11 +4,9 @@ export interface RaftSettings {
   readonly electionTicks: number;
   /** Ticks between a leader's heartbeats; fewer than `electionTicks`. */
   readonly heartbeatTicks: number;
-  /**
-   * Asks before campaigning whether it could win, so that a returning member does not disturb the others (Ongaro's thesis, §9.6).
-   */
+  /** Runs a pre-vote before each election, so that a returning member does not disturb the others (Ongaro's thesis, §9.6). */
   readonly preVote: boolean;
-  /** A leader that cannot reach a majority steps down, and a member that hears from a leader votes for no one (§6.2, §4.2.3). */
+  /** A leader that cannot reach a majority steps down, and a member with an active leader refuses votes (§6.2, §4.2.3). */
   readonly checkQuorum: boolean;
   /** A leader steps down once its own removal is applied. */
   readonly stepDownOnRemoval: boolean;
@@ -34,11 +32,7 @@ export interface Draw {
   below(bound: number): number;
 }
 
-/**
- * Checks settings.
- *
- * @throws RangeError naming the setting, what was found and what is accepted.
- */
+/** @throws RangeError naming the setting, what was found and what is accepted. */
 export function checkRaftSettings(settings: RaftSettings): void {
   const { electionTicks, heartbeatTicks, maxInflight, maxAppendBytes } = settings;
   expectAtLeast('heartbeatTicks', heartbeatTicks, 1);

@@ -52,7 +52,7 @@ export function option(from: Block, name: string): readonly string[] | undefined
   return from.options.find((candidate) => candidate.name === name)?.values;
 }
 
-/** The output without the lines of a logger, whose wording is no behaviour; `ok` if nothing is left. */
+/** Drops logger lines, whose wording is not behaviour; `ok` if nothing is left. */
 export function withoutLogLines(lines: readonly string[]): readonly string[] {
   const rest = lines.filter((line) => !/^\s*(DEBUG|INFO|WARN|ERROR) /.test(line));
   return rest.length === 0 ? ['ok'] : rest;

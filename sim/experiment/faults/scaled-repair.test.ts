@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import type { ScenarioInput } from '../scenario.ts';
 import { runTrial } from '../trial.ts';
-import { inStep, outageNotes } from './in-step.ts';
+import { inStep, outageNotes } from './scaled-repair.ts';
 
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const HOUR = 3_600_000;
 /** An hour of the log in four seconds. */
 const TIME_SCALE = HOUR / 4_000;
@@ -23,8 +23,8 @@ async function lose(outages: ScenarioInput['outages'], metadata: Record<string, 
   return { hours: (Number(figures['timeToFullRedundancyMs']?.value) * TIME_SCALE) / HOUR, notes };
 }
 
-describe('a store that keeps step with a failure log', { timeout: PATIENCE_MS }, () => {
-  it('has all copies again after as long as its user says, in the time of the log', async () => {
+describe('a store scaled to a failure log', { timeout: TIMEOUT_MS }, () => {
+  it('restores redundancy in the stated repair time', async () => {
     for (const stated of [1, 4]) {
       const { hours } = await lose({ timeScale: TIME_SCALE, repairTime: `${stated}h` });
       expect(hours, `${stated} h`).toBeGreaterThan(stated);
@@ -34,7 +34,7 @@ describe('a store that keeps step with a failure log', { timeout: PATIENCE_MS },
     expect(hours, 'at its real speed it waits for a minute, which is much of the log').toBeGreaterThan(15);
   });
 
-  it('repairs as much faster or slower as a variant has it', async () => {
+  it('scales the repair time by the speed of a variant', async () => {
     const copySpeed = 12 * 32 * 1024 * 1024;
     const slow = { transfers: { bytesPerSecond: 16 * 1024 * 1024 } };
     const { hours, notes } = await lose({ timeScale: TIME_SCALE, repairTime: '1h', copySpeed }, slow);
@@ -43,7 +43,7 @@ describe('a store that keeps step with a failure log', { timeout: PATIENCE_MS },
     expect(notes.join()).toContain('what it held copied in 8 s (2 h of the log)');
   });
 
-  it('copies nothing where the settings have it so', () => {
+  it('copies nothing if repairs are off', () => {
     const settings = { metadata: { transfers: { repairs: 0 } } };
     const cluster = { ...smallScenario().cluster, settings };
     const outages = { timeScale: TIME_SCALE, repairTime: '1h' };
@@ -54,7 +54,7 @@ describe('a store that keeps step with a failure log', { timeout: PATIENCE_MS },
     expect(outageNotes(scenario).join()).toContain('and nothing is copied');
   });
 
-  it('says what the figures stand for', () => {
+  it('explains the scaled figures', () => {
     const scenario = (outages: ScenarioInput['outages']) =>
       variantOf(smallScenario(outages === undefined ? {} : { outages }), 'only').scenario;
     expect(outageNotes(scenario(undefined))).toEqual([]);

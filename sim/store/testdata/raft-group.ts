@@ -1,5 +1,5 @@
 import type { NodeId } from '../../host.ts';
-import { RaftCore, type Ready } from './core/core.ts';
+import { RaftCore, type Ready } from '../raft/core/core.ts';
 import {
   changedMembership,
   type Entry,
@@ -7,18 +7,16 @@ import {
   type Membership,
   type Payload,
   type SnapshotPoint,
-} from './core/entry.ts';
-import { mayPrecedeSync, type RaftMessage } from './core/messages.ts';
-import { defaultRaftSettings, type RaftSettings } from './core/settings.ts';
+} from '../raft/core/entry.ts';
+import { mayPrecedeSync, type RaftMessage } from '../raft/core/messages.ts';
+import { defaultRaftSettings, type RaftSettings } from '../raft/core/settings.ts';
 
-/** What survives a crash. */
 interface Durable {
   hardState: HardState;
   snapshot: SnapshotPoint;
   entries: readonly Entry[];
 }
 
-/** A broken invariant, by its name. */
 export class Violation extends Error {}
 
 interface Member {
@@ -31,14 +29,13 @@ interface Member {
 }
 
 /**
- * A group of cores under an unkind world: messages wait until they are delivered, in any order, often or never; a crash
- * loses what is not durable. Every invariant is checked wherever it could break:
- * at most one leader in a term, no change of what was ever applied, terms and votes that never go back, leaders that have
- * all that was committed, reads that see all that was applied anywhere before them.
+ * A test group of Raft cores. Messages may be reordered, duplicated or lost, and a crash loses unsynced state. It checks these
+ * invariants: one leader per term, applied entries never change, terms and votes never go back, leaders hold all committed entries,
+ * reads are linearizable.
  */
 export class Group {
   readonly #settings: RaftSettings;
-  readonly #founders: readonly NodeId[];
+  readonly #initialMembers: readonly NodeId[];
   readonly #members = new Map<NodeId, Member>();
   readonly #leaders = new Map<number, NodeId>();
   readonly #committed = new Map<number, Entry>();
@@ -50,19 +47,19 @@ export class Group {
 
   constructor(
     nodes: readonly NodeId[],
-    founders: readonly NodeId[],
+    initialMembers: readonly NodeId[],
     seed: number,
     settings: Partial<RaftSettings> = {},
   ) {
     this.#settings = { ...defaultRaftSettings, electionTicks: 3, maxInflight: 3, maxAppendBytes: 100, ...settings };
-    this.#founders = founders;
+    this.#initialMembers = initialMembers;
     this.#seed = seed;
     for (const id of nodes) this.add(id);
   }
 
-  /** A member starts that has nothing on its disk. */
+  /** Starts a member with an empty disk. */
   add(id: NodeId): void {
-    const membership = { voters: this.#founders, learners: [] };
+    const membership = { voters: this.#initialMembers, learners: [] };
     const durable: Durable = {
       hardState: { term: 0, vote: undefined, commit: 0 },
       snapshot: { index: 0, term: 0, ...membership },
@@ -71,7 +68,7 @@ export class Group {
     this.#members.set(id, { id, durable, core: this.#boot(id, durable), membership, pending: undefined });
   }
 
-  /** A member is no more. What it has sent still travels. */
+  /** Removes a member. Its messages stay in flight. */
   destroy(id: NodeId): void {
     this.#members.delete(id);
   }
@@ -80,7 +77,6 @@ export class Group {
     return [...this.#members.keys()];
   }
 
-  /** The highest index that any member has applied. */
   get highestApplied(): number {
     return this.#highest;
   }
@@ -93,7 +89,7 @@ export class Group {
     return this.#member(id).core;
   }
 
-  /** The leader of the latest term, if it still thinks so. */
+  /** The leader of the latest term, unless it has stepped down. */
   get leader(): RaftCore | undefined {
     const leaders = [...this.#members.values()].filter(({ core }) => core.leadership.role === 'leader');
     return leaders.sort((a, b) => b.core.leadership.term - a.core.leadership.term)[0]?.core;
@@ -112,7 +108,7 @@ export class Group {
     if (this.core(id).read(read)) this.#reads.set(read, this.#highest);
   }
 
-  /** Delivers the message at a place of the network, `again` to leave it there. */
+  /** Delivers the message at `position`; `again` keeps a duplicate. */
   deliver(position: number, again: boolean): void {
     const message = this.network[position % Math.max(1, this.network.length)];
     if (message === undefined) return;
@@ -126,7 +122,7 @@ export class Group {
     if (this.network.length > 0) this.network.splice(position % this.network.length, 1);
   }
 
-  /** Begins to write; what need not wait for the disk is sent. */
+  /** Starts a write, and sends the messages that may precede the sync. */
   begin(id: NodeId): boolean {
     const member = this.#member(id);
     if (member.pending !== undefined) return true;
@@ -137,7 +133,7 @@ export class Group {
     return true;
   }
 
-  /** What was begun is durable; the rest of it is done. */
+  /** Completes the write and the rest of the Ready. */
   finish(id: NodeId): void {
     const member = this.#member(id);
     const ready = member.pending;
@@ -153,7 +149,7 @@ export class Group {
     this.#checkLeader(id);
   }
 
-  /** The process ends, with whatever it was writing, and starts again. */
+  /** Restarts a member, losing its write in progress. */
   crash(id: NodeId): void {
     const member = this.#member(id);
     member.pending = undefined;
@@ -161,7 +157,7 @@ export class Group {
     member.core = this.#boot(id, member.durable);
   }
 
-  /** Cuts the log at what is applied, if that is durable too. */
+  /** Compacts the log up to the applied index, if that is durable. */
   compact(id: NodeId): void {
     const { core, durable, membership, pending } = this.#member(id);
     const index = core.applied;
@@ -173,7 +169,7 @@ export class Group {
     core.compactTo(index);
   }
 
-  /** All that is under way arrives and all is written, round by round, until nothing happens any more. */
+  /** Delivers and writes everything until the group is idle. */
   settle(): void {
     for (let busy = true; busy; ) {
       busy = false;
@@ -261,7 +257,7 @@ export class Group {
 
   #member(id: NodeId): Member {
     const member = this.#members.get(id);
-    if (member === undefined) throw new RangeError(`no member ${id} among ${this.#founders.join(', ')}`);
+    if (member === undefined) throw new RangeError(`no member ${id} among ${this.#initialMembers.join(', ')}`);
     return member;
   }
 }

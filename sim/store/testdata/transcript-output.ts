@@ -1,10 +1,10 @@
-import type { Leadership, Ready } from './core/core.ts';
-import type { Entry, HardState, SnapshotPoint } from './core/entry.ts';
-import type { RaftMessage } from './core/messages.ts';
-import type { Progress } from './core/progress.ts';
-import type { RoleName } from './core/role.ts';
+import type { Leadership, Ready } from '../raft/core/core.ts';
+import type { Entry, HardState, SnapshotPoint } from '../raft/core/entry.ts';
+import type { RaftMessage } from '../raft/core/messages.ts';
+import type { Progress } from '../raft/core/progress.ts';
+import type { RoleName } from '../raft/core/role.ts';
 
-/** The wording of the transcripts, in which nobody is `0`. */
+/** Formats state as etcd's transcripts do, where `0` means no node. */
 
 const roleNames: Record<RoleName, string> = {
   follower: 'StateFollower',

@@ -5,10 +5,9 @@ import type { FailureLog } from './schema.ts';
 
 /** Quiet periods are skipped if the log is this many times longer than its replay. */
 const CUT = 1.1;
-/** So many names are listed. */
 const MOST_NAMES = 6;
 
-/** Units of time that people count in, the longest first, each with how many of them it takes to be used. */
+/** Time units, longest first, each with the count from which it is used. */
 const UNITS = [
   ['days', 86_400_000, 3],
   ['h', 3_600_000, 2],
@@ -17,7 +16,7 @@ const UNITS = [
 ] as const;
 
 /** A span of time in a few digits: `31 days`, `1.9 h`, `0.15 s`. */
-export function spelled(spanMs: number): string {
+export function formatSpan(spanMs: number): string {
   const [unit, ms] = UNITS.find(([, each, least]) => spanMs >= least * each) ?? ['ms', 1];
   return `${Number((spanMs / ms).toPrecision(2))} ${unit}`;
 }
@@ -28,12 +27,12 @@ export function replayText(file: string, { outages, loggedMs, timeScale, standIn
   const lastMs = outages.reduce((last, outage) => Math.max(last, Math.min(outage.endMs, endMs)), firstMs);
   const isCut = loggedMs > CUT * timeScale * (lastMs - firstMs);
   const names = Array.from(standIns, ([logged, target]) => (logged === target ? logged : `${logged} is ${target}`));
-  return `${basename(file)}: ${spelled(loggedMs)} of outages in ${spelled(lastMs - firstMs)}${isCut ? ', without quiet time' : ''}; ${listed(names)}`;
+  return `${basename(file)}: ${formatSpan(loggedMs)} of outages in ${formatSpan(lastMs - firstMs)}${isCut ? ', without quiet time' : ''}; ${listed(names)}`;
 }
 
 /**
- * What about the replay of a log is hardly meant. At their real speed repairs begin `replacedMs` after a machine is lost; they take at least
- * `copyMs`, however fast they are to be.
+ * Warns of replay settings that are probably unintended. Unscaled repairs begin `replacedMs` after a loss. No repair is faster than
+ * `copyMs`.
  */
 export function replayWarnings(
   path: string,
@@ -61,12 +60,12 @@ export function replayWarnings(
   if (repairTime !== undefined && wanted !== 'fit' && timeScale > repairTime / copyMs)
     warnings.push({
       path: `${path}.timeScale`,
-      message: `disks can't copy what a machine held in ${spelled(repairTime / timeScale)}: redundancy stays reduced for longer than in your cluster; repairs keep step up to ${Number((repairTime / copyMs).toPrecision(2))}`,
+      message: `disks can't copy what a machine held in ${formatSpan(repairTime / timeScale)}: redundancy stays reduced for longer than in your cluster; repairs keep step up to ${Number((repairTime / copyMs).toPrecision(2))}`,
     });
   if (timeScale > 1 && repairTime === undefined)
     warnings.push({
       path: `${path}.repairTime`,
-      message: `repairs run at their real speed, and the log ${timeScale} × faster: a machine is replaced after ${spelled(replacedMs)}, which is ${spelled(replacedMs * timeScale)} of the log; state how long your cluster takes to copy what a lost machine held, and they keep step`,
+      message: `repairs run at their real speed, and the log ${timeScale} × faster: a machine is replaced after ${formatSpan(replacedMs)}, which is ${formatSpan(replacedMs * timeScale)} of the log; state how long your cluster takes to copy what a lost machine held, and they keep step`,
     });
   return warnings;
 }

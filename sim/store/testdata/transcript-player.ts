@@ -1,9 +1,9 @@
-import { RaftCore, type Ready } from './core/core.ts';
-import type { Entry, MembershipChange } from './core/entry.ts';
-import type { RaftMessage } from './core/messages.ts';
-import { defaultRaftSettings } from './core/settings.ts';
-import { describeEntry, describeMessage, describeProgress, describeReady, describeRole } from './describe.ts';
-import { type Block, option } from './format.ts';
+import { RaftCore, type Ready } from '../raft/core/core.ts';
+import type { Entry, MembershipChange } from '../raft/core/entry.ts';
+import type { RaftMessage } from '../raft/core/messages.ts';
+import { defaultRaftSettings } from '../raft/core/settings.ts';
+import { describeEntry, describeMessage, describeProgress, describeReady, describeRole } from './transcript-output.ts';
+import { type Block, option } from './transcript.ts';
 
 /** A member and its disk. */
 interface Actor {
@@ -17,7 +17,6 @@ export class Stage {
   #network: RaftMessage[] = [];
   #quiet = false;
 
-  /** What the command prints. */
   play(block: Block): readonly string[] {
     const before = this.#quiet;
     const [level] = option(block, 'log-level') ?? [];
@@ -160,7 +159,7 @@ export class Stage {
   }
 }
 
-/** Of the transcripts; heartbeats come with each tick. */
+/** The value that the transcripts assume. Heartbeats go out on each tick. */
 const electionTicks = 3;
 
 function written(disk: readonly Entry[], { entries, snapshot }: Ready): readonly Entry[] {
