@@ -139,7 +139,7 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
       {
         file: 'sim/store/raft/joining-member.ts',
         find: "this.#state = 'asks whether to found';\n    this.onTimer();",
-        replace: 'this.#listener.onNothingBegun();',
+        replace: 'this.#listener.onNoGroup();',
       },
     ],
     expects: [...LOSS, 'I4', 'I5', 'exception'],
