@@ -140,7 +140,7 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
     description: 'a copy for another node is neither verified where it is read nor where it arrives',
     edits: [
       {
-        file: 'sim/store/datanode/requests/read-operation.ts',
+        file: 'sim/store/datanode/read-operation.ts',
         find: 'const body = result.bytes === undefined ? undefined : verifiedBody(result.bytes, entry);',
         replace:
           'const copy = this.#key === undefined ? result.bytes?.subarray(-entry.lengthBytes) : undefined;\n    const body = copy ?? (result.bytes === undefined ? undefined : verifiedBody(result.bytes, entry));',

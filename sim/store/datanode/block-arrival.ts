@@ -17,8 +17,8 @@ import type { DiskHealth } from './disk/disk-health.ts';
 import type { BlockLog } from './disk/log.ts';
 import { LogWrite } from './disk/log-write.ts';
 import { headerBytes, verifiedBody } from './disk/record-format.ts';
-import { hasBlock } from './requests/write-checks.ts';
 import type { Transfer } from './transfer.ts';
+import { hasBlock } from './write-checks.ts';
 
 /**
  * One block that a transfer brings to this node. If the node already has the block, it only verifies it. Otherwise it asks the

@@ -1,5 +1,6 @@
 import type { Boot, Host } from '../../host.ts';
 import { changeSettings } from '../change-settings.ts';
+import { BlockService } from './block-service.ts';
 import { Compactor } from './compactor.ts';
 import { type DataNodeConfig, READ_AT_START } from './config.ts';
 import { ClusterMark } from './disk/cluster-mark.ts';
@@ -10,11 +11,10 @@ import { type OpenedDisk, StartUp } from './disk/start-up.ts';
 import { type PaceLimits, UpkeepPace } from './disk/upkeep-pace.ts';
 import { EpochFence } from './epoch-fence.ts';
 import { Lease } from './lease.ts';
+import { LoadMeter } from './load-meter.ts';
 import { MetadataAgent } from './metadata-agent.ts';
-import { BlockService } from './requests/block-service.ts';
-import { LoadMeter } from './requests/load-meter.ts';
-import { TrafficMeter } from './requests/traffic-meter.ts';
 import { Scrubber } from './scrubber.ts';
+import { TrafficMeter } from './traffic-meter.ts';
 
 /** Whether a node belongs: `leaving` from {@link DataNode.leave} until nothing that it holds is needed any more. */
 export type Stay = 'staying' | 'leaving' | 'released';

@@ -2,13 +2,13 @@ import type { Host } from '../../host.ts';
 import type { MetadataReply } from '../messages/metadata.ts';
 import type { NodeDescription } from '../messages/node.ts';
 import { MetadataChannel } from '../metadata/channel.ts';
+import type { BlockService } from './block-service.ts';
 import { CommandExecutor } from './command-executor.ts';
 import { Departure } from './departure.ts';
 import type { ClusterMark } from './disk/cluster-mark.ts';
 import { HeartbeatLoop } from './heartbeat.ts';
 import { PeerHealth } from './peer-health.ts';
 import { type Registered, Registration } from './registration.ts';
-import type { BlockService } from './requests/block-service.ts';
 import type { Scrubber } from './scrubber.ts';
 
 /** The node's side of its membership: registers, keeps its lease alive, carries out orders, registers again when unknown. */

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../host.ts';
-import type { PartitionTraffic } from '../../messages/node.ts';
+import type { Clock } from '../../host.ts';
+import type { PartitionTraffic } from '../messages/node.ts';
 
 /** The most partitions that one heartbeat reports. */
 const NAMED = 64;

@@ -1,11 +1,11 @@
-import { crc32c } from '../../../algorithms/hashes/hash.ts';
-import type { Body, DiskHandler, DiskResult, Exchange } from '../../../host.ts';
-import type { ByteRange, DataRefusal, DataReply } from '../../messages/block.ts';
-import { sliceOf } from '../../messages/byte-range.ts';
-import type { BlockEntry } from '../disk/block-index.ts';
-import type { CommitWaiter } from '../disk/commit-queue.ts';
-import { verifiedBody } from '../disk/record-format.ts';
+import { crc32c } from '../../algorithms/hashes/hash.ts';
+import type { Body, DiskHandler, DiskResult, Exchange } from '../../host.ts';
+import type { ByteRange, DataRefusal, DataReply } from '../messages/block.ts';
+import { sliceOf } from '../messages/byte-range.ts';
 import type { BlockService } from './block-service.ts';
+import type { BlockEntry } from './disk/block-index.ts';
+import type { CommitWaiter } from './disk/commit-queue.ts';
+import { verifiedBody } from './disk/record-format.ts';
 
 /**
  * One read for a client, or one copy for another node (no `key`, whole block). The whole record is read and verified

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { seededStream } from '../../../algorithms/balancers/shared/seeded-stream.ts';
+import { seededStream } from '../../algorithms/balancers/shared/seeded-stream.ts';
 import { TrafficMeter } from './traffic-meter.ts';
 
 function metered() {

@@ -1,8 +1,8 @@
-import type { Exchange } from '../../../host.ts';
-import type { DataReply, DataRequest } from '../../messages/block.ts';
-import type { BlockEntry } from '../disk/block-index.ts';
-import { LogWrite } from '../disk/log-write.ts';
+import type { Exchange } from '../../host.ts';
+import type { DataReply, DataRequest } from '../messages/block.ts';
 import type { BlockService } from './block-service.ts';
+import type { BlockEntry } from './disk/block-index.ts';
+import { LogWrite } from './disk/log-write.ts';
 import { fencedOff } from './write-checks.ts';
 
 type DeleteRequest = Extract<DataRequest, { kind: 'block.delete' }>;

@@ -1,5 +1,5 @@
-import type { Clock } from '../../../host.ts';
-import type { NodeLoad, ProbeReply } from '../../messages/block.ts';
+import type { Clock } from '../../host.ts';
+import type { NodeLoad, ProbeReply } from '../messages/block.ts';
 
 /** Reads that are remembered. */
 const REMEMBERED = 64;

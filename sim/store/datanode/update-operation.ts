@@ -1,9 +1,9 @@
-import type { Exchange } from '../../../host.ts';
-import type { DataReply, DataRequest } from '../../messages/block.ts';
-import type { BlockEntry } from '../disk/block-index.ts';
-import { LogWrite } from '../disk/log-write.ts';
-import { headerBytes } from '../disk/record-format.ts';
+import type { Exchange } from '../../host.ts';
+import type { DataReply, DataRequest } from '../messages/block.ts';
 import type { BlockService } from './block-service.ts';
+import type { BlockEntry } from './disk/block-index.ts';
+import { LogWrite } from './disk/log-write.ts';
+import { headerBytes } from './disk/record-format.ts';
 import { accepted, damage, fencedOff, hasContent, lapse } from './write-checks.ts';
 
 type UpdateRequest = Extract<DataRequest, { kind: 'block.update' }>;

@@ -1,9 +1,9 @@
-import { crc32c } from '../../../algorithms/hashes/hash.ts';
-import type { Body } from '../../../host.ts';
-import type { DataReply } from '../../messages/block.ts';
-import type { BlockRef } from '../../model.ts';
-import type { BlockEntry } from '../disk/block-index.ts';
+import { crc32c } from '../../algorithms/hashes/hash.ts';
+import type { Body } from '../../host.ts';
+import type { DataReply } from '../messages/block.ts';
+import type { BlockRef } from '../model.ts';
 import type { BlockService } from './block-service.ts';
+import type { BlockEntry } from './disk/block-index.ts';
 
 /** Compares what has arrived with its checksum, before any I/O: what is wrong, or undefined. */
 export function damage(block: BlockRef, body: Body): string | undefined {
