@@ -5,7 +5,7 @@ import { UserError } from '../experiment/user-error.ts';
 import type { NodeId } from '../host.ts';
 import { NodeProcess } from '../serve/node-process.ts';
 import type { ProcessState } from '../simulator/node.ts';
-import { type Batch, type Command, machineMs, type Report, type Start } from './process/protocol.ts';
+import { type Batch, type Command, machineMs, type Report, type Start } from './protocol.ts';
 
 /** All that the processes reported, and what was done to them. */
 export interface ClusterLog {
@@ -134,7 +134,7 @@ export class LiveCluster {
     const member: Member = {
       done: new EventEmitter(),
       process: new NodeProcess({
-        entry: 'sim/fidelity/process/entry.ts',
+        entry: 'sim/fidelity/entry.ts',
         name: 'evenkeel-live',
         start: () => this.#start,
         onReport: (report) => {

@@ -7,7 +7,7 @@ import type { NodeId } from '../host.ts';
 import type { FaultRecord, RunRecord } from '../record/schema.ts';
 import type { FaultSpec } from '../simulator/faults/fault.ts';
 import type { LiveCluster } from './live-cluster.ts';
-import { machineMs } from './process/protocol.ts';
+import { machineMs } from './protocol.ts';
 
 /** Strikes one node. `over` resolves when the fault ends, with false if it outlasts the run. */
 type Strike = (cluster: LiveCluster, node: NodeId, spec: FaultSpec, over: () => Promise<boolean>) => Promise<void>;

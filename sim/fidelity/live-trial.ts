@@ -16,7 +16,7 @@ import { type ClusterLog, LiveCluster } from './live-cluster.ts';
 import { liveFaults, playableSpecs, playFault, startsOf } from './live-faults.ts';
 import { type LiveRecord, liveRecord } from './live-record.ts';
 import { type MachineUse, watchMachine } from './machine-use.ts';
-import { machineMs, type ScenarioSource } from './process/protocol.ts';
+import { machineMs, type ScenarioSource } from './protocol.ts';
 
 /** Node needs about this long to compile the store's hot code. */
 export const WARM_UP_MS = 15_000;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { machineModel } from './machine-model.ts';
 import { disturbances } from './machine-use.ts';
-import type { Sample } from './process/protocol.ts';
+import type { Sample } from './protocol.ts';
 
 const many = (of: Sample['of'], ms: number, more: Partial<Sample> = {}): Sample[] =>
   Array.from({ length: 20 }, () => ({ of, ms, sizeBytes: 0, endMs: 100, kind: 'ask', ...more }));

@@ -4,7 +4,7 @@ import type { MachineFile } from '../experiment/scenario-file/machine-file.ts';
 import { UserError } from '../experiment/user-error.ts';
 import { meanOf, withMean } from '../simulator/sampler.ts';
 import type { Distribution, ServiceTime } from '../simulator/spec.ts';
-import type { Sample } from './process/protocol.ts';
+import type { Sample } from './protocol.ts';
 
 /** What one process measured. */
 export interface Measurement {

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism, cpus, platform } from 'node:os';
-import { type Batch, machineMs, processorMs } from './process/protocol.ts';
+import { type Batch, machineMs, processorMs } from './protocol.ts';
 
 /** Mean number of busy cores while a trial was measured. */
 export interface MachineUse {

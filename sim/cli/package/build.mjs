@@ -10,7 +10,7 @@ const ENTRIES = [
   'sim/cli/api.ts',
   'sim/cli/gate/event-log.ts',
   'sim/experiment/sweep/worker-entry.mjs',
-  'sim/fidelity/process/entry.ts',
+  'sim/fidelity/entry.ts',
   'sim/search/worker.ts',
   'sim/serve/node.ts',
 ];

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
-import { bootOf, type ClusterNode, componentOf, layOut, machineFor } from '../../experiment/cluster/components.ts';
-import type { TrialScenario } from '../../experiment/scenario.ts';
-import type { Host, NodeId } from '../../host.ts';
-import { LiveHost } from '../../live/host.ts';
-import { type Child, type Parent, runChild } from '../../serve/node-process.ts';
-import type { StoreEvent } from '../../store/events.ts';
+import { bootOf, type ClusterNode, componentOf, layOut, machineFor } from '../experiment/cluster/components.ts';
+import type { TrialScenario } from '../experiment/scenario.ts';
+import type { Host, NodeId } from '../host.ts';
+import { LiveHost } from '../live/host.ts';
+import { type Child, type Parent, runChild } from '../serve/node-process.ts';
+import type { StoreEvent } from '../store/events.ts';
 import { LoadGenerator } from './load-generator.ts';
 import { Probe } from './probe.ts';
 import { type Command, machineMs, processorMs, type Report, type Start } from './protocol.ts';
@@ -118,7 +118,7 @@ class LiveNode implements Child<Command> {
 
 async function scenarioOf({ root, scenario }: Start): Promise<TrialScenario> {
   if (!('reference' in scenario)) return scenario;
-  const { loadScenario, resolveVariant } = await import('../../experiment/load.ts');
+  const { loadScenario, resolveVariant } = await import('../experiment/load.ts');
   return resolveVariant(await loadScenario(root, scenario.reference, scenario.sets), scenario.variant).scenario;
 }
 

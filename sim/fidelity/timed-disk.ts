@@ -1,5 +1,5 @@
-import type { Disk, DiskHandler } from '../../host.ts';
-import { Servers } from '../../simulator/shared-host.ts';
+import type { Disk, DiskHandler } from '../host.ts';
+import { Servers } from '../simulator/shared-host.ts';
 import type { Probe } from './probe.ts';
 
 /** The last change of a file: when it really ended, when its result is due, and the results that are held back. */

@@ -1,5 +1,5 @@
-import type { Schedule } from '../../experiment/workload/herd.ts';
-import type { EventHandler } from '../../simulator/kernel/kernel.ts';
+import type { Schedule } from '../experiment/workload/herd.ts';
+import type { EventHandler } from '../simulator/kernel/kernel.ts';
 
 /** Runs the events of the traffic on this process's clock, and remembers which were late. */
 export class WallSchedule implements Schedule {

@@ -1,6 +1,6 @@
 import { PerformanceObserver, performance } from 'node:perf_hooks';
-import type { CallHandler, Exchange, Host, Message } from '../../host.ts';
-import { HEADER_BYTES, wireBytes } from '../../simulator/fabric.ts';
+import type { CallHandler, Exchange, Host, Message } from '../host.ts';
+import { HEADER_BYTES, wireBytes } from '../simulator/fabric.ts';
 import { machineMs, processorMs, type Sample } from './protocol.ts';
 
 /** A shorter wait for events is only the system call. */

@@ -1,8 +1,8 @@
-import type { ClusterNode } from '../../experiment/cluster/components.ts';
-import type { TrialScenario } from '../../experiment/scenario.ts';
-import type { NodeId } from '../../host.ts';
-import type { StoreEvent } from '../../store/events.ts';
-import type { MetadataRequest } from '../../store/messages/metadata.ts';
+import type { ClusterNode } from '../experiment/cluster/components.ts';
+import type { TrialScenario } from '../experiment/scenario.ts';
+import type { NodeId } from '../host.ts';
+import type { StoreEvent } from '../store/events.ts';
+import type { MetadataRequest } from '../store/messages/metadata.ts';
 
 /** Messages between a live trial and its processes. */
 

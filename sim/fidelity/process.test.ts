@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { Disk, DiskHandler } from '../../host.ts';
-import { Kernel } from '../../simulator/kernel/kernel.ts';
-import { openTraffic } from '../../traffic/open.ts';
-import type { Load } from '../../traffic/plan.ts';
-import { trafficSchema } from '../../traffic/schema.ts';
+import type { Disk, DiskHandler } from '../host.ts';
+import { Kernel } from '../simulator/kernel/kernel.ts';
+import { openTraffic } from '../traffic/open.ts';
+import type { Load } from '../traffic/plan.ts';
+import { trafficSchema } from '../traffic/schema.ts';
 import { shareOf } from './load-generator.ts';
 import { TimedDisk } from './timed-disk.ts';
 import { WallSchedule } from './wall-schedule.ts';
