@@ -27,6 +27,7 @@ const MACHINES = {
         default: work(0.05),
         'block.read': work(0.15, 0.0005),
         'block.add': work(0.2, 0.001),
+        'block.update': work(0.35, 0.001),
         'block.copy': work(0.1, 0.0005),
       },
     },

@@ -1,12 +1,12 @@
 import { crc32c } from '../../algorithms/hashes/hash.ts';
 import type { Body, TimerHandler } from '../../host.ts';
 import type { ByteRange } from '../messages/block.ts';
+import { joined, part } from '../messages/byte-range.ts';
 import type { MetadataReply } from '../messages/metadata.ts';
 import type { MetadataCall, MetadataHandler } from '../metadata/channel.ts';
 import type { BlockRef, ObjectVersion } from '../model.ts';
 import { BlockCall, type BlockFetch, type BlockReply } from './block-call.ts';
 import { BlockwiseOperation } from './blockwise-operation.ts';
-import { faultInData, joined, part } from './bodies.ts';
 import type { StoreClient } from './client.ts';
 import { HedgedCall } from './hedged-call.ts';
 import { Lookup } from './lookup.ts';
@@ -89,7 +89,13 @@ export class GetOperation extends BlockwiseOperation implements MetadataHandler,
   }
 
   faultInBlock(position: number, reply: BlockReply): string | undefined {
-    return faultInData(reply, this.blocks[position], this.#ranges[position]);
+    const block = this.blocks[position];
+    const range = this.#ranges[position];
+    if (block === undefined || reply.kind !== 'gateway.data') return `answered ${reply.kind}`;
+    const { body, checksum } = reply;
+    if (body.sizeBytes !== (range?.lengthBytes ?? block.sizeBytes)) return 'wrong-size';
+    const found = crc32c(body.bytes);
+    return found === checksum && (range !== undefined || found === block.checksum) ? undefined : 'corrupt';
   }
 
   protected callFor(block: BlockRef, position: number): BlockFetch {

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { crc32c } from '../../algorithms/hashes/hash.ts';
 import type { Condition } from '../model.ts';
 import { WholeStore } from '../testdata/whole-store.ts';
 
@@ -62,6 +63,38 @@ describe('writing a range', () => {
       store.begin((client, handler, tag) => client.putRange('k', { startBytes, body: filled(1, 9) }, handler, tag));
     store.run(2_000);
     expect(store.read('k')).toEqual(Uint8Array.of(9, 1, 9, 3, 9));
+  });
+
+  it('has every replica make the new block, without a read by the client, and leaves a copy as it was', () => {
+    const store = new WholeStore();
+    store.perform((client, handler, tag) => client.put('source', filled(3, 0), handler, tag));
+    store.perform((client, handler, tag) => client.copy('source', 'k', handler, tag));
+    store.run(100);
+    store.events.length = 0;
+    write(store, 1, 1, 9);
+    store.run(100);
+    expect(store.eventsOf('served')).toMatchObject(Array(3).fill({ op: 'write', sizeBytes: 3, ok: true }));
+    expect([store.read('k'), store.read('source')]).toEqual([Uint8Array.of(0, 9, 2), Uint8Array.of(0, 1, 2)]);
+  });
+
+  it.each([
+    { lacking: 2, status: 'ok', stored: 3 },
+    { lacking: 3, status: 'failed', stored: 0 },
+  ])('is $status if $lacking of 3 replicas lack the old block', ({ lacking, status, stored }) => {
+    const store = new WholeStore();
+    put(store, 3);
+    store.run(100);
+    const { host, epoch } = store.client;
+    const deletion = { kind: 'block.delete', ...versionOf(store).blocks[0], epoch };
+    const replicas = store.events.flatMap((event) => (event.kind === 'attempt' ? [event.backend] : []));
+    for (const id of replicas.slice(0, lacking))
+      host.network.call(id, deletion, 100, { onReply() {}, onCallFailed() {} }, 0);
+    store.run(20);
+    store.events.length = 0;
+    expect(write(store, 1, 1, 9).status).toBe(status);
+    store.run(20);
+    const checksum = crc32c(Uint8Array.of(0, 9, 2));
+    expect(store.eventsOf('block-accepted')).toMatchObject(Array(stored).fill({ checksum }));
   });
 
   it('needs the object, its condition, some bytes and no gap', () => {

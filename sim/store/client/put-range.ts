@@ -1,9 +1,11 @@
+import { blockName, crc32c, partitionOf } from '../../algorithms/hashes/hash.ts';
 import type { Body } from '../../host.ts';
+import type { PatchBase } from '../messages/block.ts';
+import { part } from '../messages/byte-range.ts';
 import type { MetadataReply } from '../messages/metadata.ts';
 import type { MetadataCall } from '../metadata/channel.ts';
 import { type Attributes, type BlockRef, type Condition, conditionHolds, type ObjectVersion } from '../model.ts';
 import { BlockCall, type BlockFetch, type BlockReply } from './block-call.ts';
-import { faultInData, joined, part } from './bodies.ts';
 import type { StoreClient } from './client.ts';
 import { refusalOf } from './metadata-operation.ts';
 import type { OutcomeHandler } from './outcome.ts';
@@ -12,35 +14,35 @@ import { PutOperation } from './put.ts';
 /** How often a range is applied to the newest version before the write fails with `conflict`. */
 const MAX_ROUNDS = 8;
 
+/** Tells the answer to a lookup from that to a commit. */
+const LOOKUP = 1;
+
 /** Bytes to write into an object. They may reach beyond its end, but leave no gap. */
 export interface Patch {
   readonly startBytes: number;
   readonly body: Body;
 }
 
-/** The blocks of a version that a patch replaces, and how much stays of the first and the last of them. */
-interface Touched {
-  readonly version: ObjectVersion;
-  readonly first: number;
-  readonly count: number;
-  readonly headBytes: number;
-  readonly tailBytes: number;
+/** The part of a patch that falls into one block. It has a base unless it covers the whole block. */
+interface Piece {
+  readonly block: BlockRef;
+  readonly body: Body;
+  readonly base: PatchBase | undefined;
 }
 
 /**
- * Writes a range by copy on write. It reads the blocks at both ends of the range, stores new blocks, and commits a version that
- * shares all others with the old one. No block changes in place: copies and readers still need its content, and so does the
- * object itself if the commit never comes.
+ * Writes a range, and sends only its bytes: data nodes make new blocks of them and the old ones (`block.update`). The commit
+ * swaps those blocks on condition that the version is still the newest; if it is not, the write starts again.
  */
 export class PutRangeOperation extends PutOperation {
   readonly #patch: Patch;
   readonly #wanted: Condition;
-  #step: 'lookup' | 'fetch' | 'put' = 'put';
   #partitions = 0;
   #rounds = 0;
+  /** Undefined unless a lookup is in progress. */
   #lookup: MetadataCall | undefined;
-  #touched: Touched | undefined;
-  #ends: Body[] = [];
+  #generation = 0;
+  #pieces: readonly Piece[] = [];
 
   constructor(
     client: StoreClient,
@@ -57,105 +59,115 @@ export class PutRangeOperation extends PutOperation {
   }
 
   override get state(): string {
-    return this.#step === 'put' ? super.state : this.#step;
+    return this.#lookup === undefined ? super.state : 'lookup';
   }
 
   protected override begin(partitions: number): void {
+    this.allowFor(this.#patch.body.sizeBytes);
     this.#partitions = partitions;
     this.#lookUp();
   }
 
   override onMetadata(tag: number, reply: MetadataReply): void {
-    if (this.#step === 'put') return super.onMetadata(tag, reply);
-    this.countMetadataAttempts(this.#lookup?.tries ?? 1);
-    if (reply.kind === 'object.found') this.#fetchEnds(reply.version);
+    if (tag !== LOOKUP) return super.onMetadata(tag, reply);
+    this.#endLookup();
+    if (reply.kind === 'object.found') this.#applyTo(reply.version);
     else if (reply.kind === 'object.missing') this.succeed({ kind: 'missing' }, 0);
     else this.fail(refusalOf(reply));
   }
 
-  override onMetadataFailed(): void {
-    if (this.#step === 'put') return super.onMetadataFailed();
-    this.countMetadataAttempts(this.#lookup?.tries ?? 1);
+  override onMetadataFailed(tag: number): void {
+    if (tag !== LOOKUP) return super.onMetadataFailed(tag);
+    this.#endLookup();
     this.fail('metadata-unavailable');
   }
 
   override faultInBlock(position: number, reply: BlockReply): string | undefined {
-    return this.#step === 'put' ? super.faultInBlock(position, reply) : faultInData(reply, this.blocks[position]);
+    const lacksChecksum = this.#piece(position).base !== undefined && reply.checksum === undefined;
+    return lacksChecksum ? 'answered without a checksum' : super.faultInBlock(position, reply);
   }
 
-  protected override callFor(block: BlockRef, position: number): BlockFetch {
-    if (this.#step === 'put') return super.callFor(block, position);
+  protected override callFor(_block: BlockRef, position: number): BlockFetch {
     const { client, key, deadlineMs } = this;
-    return new BlockCall(client, { kind: 'gateway.get', key, block, epoch: client.epoch }, deadlineMs, this, position);
+    const request = { kind: 'gateway.put', key, epoch: client.epoch, ...this.#piece(position) } as const;
+    return new BlockCall(client, request, deadlineMs, this, position);
   }
 
   protected override keep(position: number, reply: BlockReply): void {
-    if (reply.kind === 'gateway.data') this.#ends[position] = reply.body;
-    else super.keep(position, reply);
+    super.keep(position, reply);
+    const { block, base } = this.#piece(position);
+    if (base === undefined || reply.checksum === undefined) return;
+    const sizeBytes = Math.max(base.block.sizeBytes, base.startBytes + block.sizeBytes);
+    this.blocks = this.blocks.with(position, { ...block, sizeBytes, checksum: reply.checksum });
   }
 
+  /** An overwrite may have collected the base blocks. Starting again beside an unanswered commit could write twice. */
   protected override onBlockLost(error: string): void {
-    if (this.#step === 'put') super.onBlockLost(error);
-    else if (error === 'absent' && this.#rounds < MAX_ROUNDS) this.#lookUp();
-    else this.fail(error);
-  }
-
-  protected override onAllBlocks(): void {
-    if (this.#step === 'put' || this.#touched === undefined) return super.onAllBlocks();
-    const { version, first, count, headBytes, tailBytes } = this.#touched;
-    const [head, tail] = [this.#ends[0], this.#ends.at(-1)];
-    const body = joined([
-      head && headBytes > 0 ? part(head, { startBytes: 0, lengthBytes: headBytes }) : undefined,
-      this.#patch.body,
-      tail && tailBytes > 0
-        ? part(tail, { startBytes: tail.sizeBytes - tailBytes, lengthBytes: tailBytes })
-        : undefined,
-    ]);
-    this.#step = 'put';
-    this.replace(version, { first, count }, body);
-    super.begin(this.#partitions);
+    if (error === 'absent' && !this.isInDoubt) this.#lookUp();
+    else super.onBlockLost(error);
   }
 
   /** Another write came between lookup and commit. */
   protected override onConditionFailed(): void {
-    if (this.#rounds < MAX_ROUNDS) this.#lookUp();
-    else this.fail('conflict');
+    this.#lookUp();
   }
 
   #lookUp(): void {
-    this.#rounds += 1;
-    this.#step = 'lookup';
-    this.#lookup = this.client.metadata.ask({ kind: 'object.lookup', key: this.key }, this.deadlineMs, this, 0);
+    if (++this.#rounds > MAX_ROUNDS) return this.fail('conflict');
+    this.#lookup = this.client.metadata.ask({ kind: 'object.lookup', key: this.key }, this.deadlineMs, this, LOOKUP);
   }
 
-  #fetchEnds(version: ObjectVersion): void {
-    const { startBytes } = this.#patch;
+  #endLookup(): void {
+    this.countMetadataAttempts(this.#lookup?.tries ?? 1);
+    this.#lookup = undefined;
+  }
+
+  #applyTo(version: ObjectVersion): void {
+    const { startBytes, body } = this.#patch;
+    // This version was tried, and too few replicas could get its blocks.
+    if (version.generation === this.#generation) return this.fail('unavailable');
+    this.#generation = version.generation;
     if (!conditionHolds(this.#wanted, version.generation)) return super.onConditionFailed(version.generation);
     if (startBytes > version.sizeBytes)
       return this.fail(`startBytes: found ${startBytes}, accepted: at most ${version.sizeBytes}, the object's size`);
-    this.#touched = touchedBy(this.#patch, version, this.client.config.blockBytes);
-    const { first, count, headBytes, tailBytes } = this.#touched;
-    this.#step = 'fetch';
-    this.#ends = [];
-    this.transfer(
-      version.blocks.filter((_, i) => (i === first && headBytes > 0) || (i === first + count - 1 && tailBytes > 0)),
+    const { first, pieces } = this.#cut(version.blocks);
+    this.#pieces = pieces;
+    const span = { first, count: Math.min(pieces.length, version.blocks.length - first) };
+    const isWhole = startBytes === 0 && body.sizeBytes >= version.sizeBytes;
+    this.replace(
+      version,
+      span,
+      pieces.map(({ block }) => block),
+      isWhole ? crc32c(body.bytes) : 0,
     );
   }
-}
 
-function touchedBy({ startBytes, body }: Patch, version: ObjectVersion, blockBytes: number): Touched {
-  const endBytes = startBytes + body.sizeBytes;
-  let [first, count, keptBytes, blockEnd] = [0, 0, 0, 0];
-  for (const { sizeBytes } of version.blocks) {
-    if (blockEnd >= endBytes) break;
-    blockEnd += sizeBytes;
-    // An append fills up the last block, or else each would add a small one.
-    const hasRoom = blockEnd === version.sizeBytes && sizeBytes < blockBytes;
-    if (blockEnd > startBytes || hasRoom) count += 1;
-    else {
-      first += 1;
-      keptBytes = blockEnd;
+  /** Cuts the patch at the borders of the blocks. `first` is the position of the first block that it touches. */
+  #cut(blocks: readonly BlockRef[]): { first: number; pieces: Piece[] } {
+    const { startBytes, body: whole } = this.#patch;
+    const endBytes = startBytes + whole.sizeBytes;
+    const pieces: Piece[] = [];
+    let position = 0;
+    for (let blockEnd = 0; blockEnd < endBytes; position++) {
+      const old = blocks[position];
+      const blockStart = blockEnd;
+      // An append fills up the last block, or else each would add a small one.
+      blockEnd += Math.max(old?.sizeBytes ?? 0, position < blocks.length - 1 ? 0 : this.client.config.blockBytes);
+      if (blockEnd <= startBytes) continue;
+      const from = Math.max(startBytes, blockStart);
+      const body = part(whole, { startBytes: from - startBytes, lengthBytes: blockEnd - from });
+      const isPartial = old !== undefined && (from > blockStart || body.sizeBytes < old.sizeBytes);
+      // The block of a copy is in its source's partition, and only that partition's replicas can patch it.
+      const partition = isPartial ? old.partition : partitionOf(blockName(this.key, position), this.#partitions);
+      const block = { id: this.client.nextId(), partition, sizeBytes: body.sizeBytes, checksum: crc32c(body.bytes) };
+      pieces.push({ block, body, base: isPartial ? { block: old, startBytes: from - blockStart } : undefined });
     }
+    return { first: position - pieces.length, pieces };
   }
-  return { version, first, count, headBytes: startBytes - keptBytes, tailBytes: Math.max(0, blockEnd - endBytes) };
+
+  #piece(position: number): Piece {
+    const piece = this.#pieces[position];
+    if (piece === undefined) throw new RangeError(`the patch has no piece ${position}`);
+    return piece;
+  }
 }

@@ -1,5 +1,6 @@
 import { blockName, crc32c, partitionOf } from '../../algorithms/hashes/hash.ts';
 import type { Body, NodeId, TimerHandler, TimerId } from '../../host.ts';
+import { part } from '../messages/byte-range.ts';
 import { commitBytes, type MetadataReply } from '../messages/metadata.ts';
 import type { MetadataCall, MetadataHandler } from '../metadata/channel.ts';
 import {
@@ -12,7 +13,6 @@ import {
 } from '../model.ts';
 import { BlockCall, type BlockFetch, type BlockReply } from './block-call.ts';
 import { BlockwiseOperation } from './blockwise-operation.ts';
-import { part } from './bodies.ts';
 import type { StoreClient } from './client.ts';
 import { isRefusal, refusalOf } from './metadata-operation.ts';
 import type { OutcomeHandler } from './outcome.ts';
@@ -23,7 +23,7 @@ import type { OutcomeHandler } from './outcome.ts';
  * without an answer is `unknown`.
  */
 export class PutOperation extends BlockwiseOperation implements MetadataHandler, TimerHandler {
-  #body: Body;
+  readonly #body: Body;
   #condition: Condition;
   readonly #attributes: Attributes | undefined;
   /** Of the whole object; 0 if the body is only a part of it. */
@@ -80,23 +80,26 @@ export class PutOperation extends BlockwiseOperation implements MetadataHandler,
     this.begin(partitions);
   }
 
-  /** Makes this a new write, whose body replaces some blocks of `base`. An earlier commit must have its answer. */
-  protected replace(base: ObjectVersion, span: BlockSpan, body: Body): void {
-    this.#body = body;
+  protected get isInDoubt(): boolean {
+    return this.#inDoubt;
+  }
+
+  /** Starts a new write, whose blocks replace some of those of `base`. An earlier commit must have its answer. */
+  protected replace(base: ObjectVersion, span: BlockSpan, blocks: readonly BlockRef[], checksum: number): void {
     this.#replaces = span;
     this.#keptBytes = bytesIn(base.blocks.toSpliced(span.first, span.count));
-    this.#checksum = this.#keptBytes === 0 ? crc32c(body.bytes) : 0;
+    this.#checksum = checksum;
     this.#condition = { kind: 'if-generation', generation: base.generation };
     // The checks then see on which version the write was built.
     this.condition = this.#condition;
     this.#token = '';
     this.#again = false;
     this.#inDoubt = false;
+    this.#store(blocks);
   }
 
   protected begin(partitions: number): void {
     this.allowFor(this.#body.sizeBytes);
-    const first = this.#replaces?.first ?? 0;
     const { blockBytes } = this.client.config;
     const count = Math.ceil(this.#body.sizeBytes / blockBytes);
     // Metadata keeps this list for as long as the version lives: one that grew would take room for seventeen blocks.
@@ -105,9 +108,9 @@ export class PutOperation extends BlockwiseOperation implements MetadataHandler,
       const { sizeBytes, bytes } = this.#part(i, blockBytes);
       blocks[i] = {
         id: this.client.nextId(),
-        partition: partitionOf(blockName(this.key, first + i), partitions),
+        partition: partitionOf(blockName(this.key, i), partitions),
         sizeBytes,
-        checksum: count === 1 && this.#keptBytes === 0 ? this.#checksum : crc32c(bytes),
+        checksum: count === 1 ? this.#checksum : crc32c(bytes),
       };
     }
     this.#store(blocks);
@@ -143,7 +146,7 @@ export class PutOperation extends BlockwiseOperation implements MetadataHandler,
     }
   }
 
-  onMetadataFailed(): void {
+  onMetadataFailed(_tag: number): void {
     this.#noteCommit();
     this.#giveUp(this.#inDoubt ? 'commit-unanswered' : 'metadata-unavailable');
   }
@@ -154,7 +157,7 @@ export class PutOperation extends BlockwiseOperation implements MetadataHandler,
   }
 
   #onCommitted(generation: number): void {
-    const sizeBytes = this.#keptBytes + this.#body.sizeBytes;
+    const sizeBytes = this.#keptBytes + bytesIn(this.blocks);
     const { cache } = this.client;
     if (this.#replaces !== undefined) cache?.outdate(this.key, generation);
     else if (cache !== undefined) {
@@ -190,7 +193,7 @@ export class PutOperation extends BlockwiseOperation implements MetadataHandler,
       {
         kind: 'object.commit',
         key: this.key,
-        sizeBytes: this.#body.sizeBytes,
+        sizeBytes: bytesIn(this.blocks),
         blocks: this.blocks,
         acked: this.#acked,
         condition: this.#condition,

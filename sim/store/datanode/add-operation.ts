@@ -6,7 +6,7 @@ import { LogWrite } from './disk/log-write.ts';
 import { headerBytes } from './disk/record-format.ts';
 import { accepted, conflict, damage, fencedOff, hasContent, lapse } from './write-checks.ts';
 
-type AddRequest = Extract<DataRequest, { kind: 'block.add' }>;
+export type AddRequest = Extract<DataRequest, { kind: 'block.add' }>;
 
 /** One add. Adding the same content again succeeds, once the first is durable; other content is a conflict. */
 export class AddOperation extends LogWrite {
@@ -16,6 +16,8 @@ export class AddOperation extends LogWrite {
   #request: AddRequest | undefined;
   #entry: BlockEntry | undefined;
   #previous: BlockEntry | undefined;
+  /** This node made the block from a patch, so the writer has yet to learn its checksum. */
+  #isPatched = false;
 
   constructor(service: BlockService) {
     super();
@@ -26,10 +28,11 @@ export class AddOperation extends LogWrite {
     return this.#state;
   }
 
-  start(exchange: Exchange, request: AddRequest): void {
+  start(exchange: Exchange, request: AddRequest, isPatched = false): void {
+    this.#isPatched = isPatched;
     this.#exchange = exchange;
     this.#request = request;
-    const damaged = damage(request.block, request.body);
+    const damaged = isPatched ? undefined : damage(request.block, request.body);
     if (damaged === undefined) this.#begin(request);
     else this.#refuse(this.#service.refusal('bad-request', damaged));
   }
@@ -92,7 +95,8 @@ export class AddOperation extends LogWrite {
   }
 
   #succeed(generation: number, existed: boolean): void {
-    this.#end({ kind: 'block.stored', generation, existed }, true);
+    const checksum = this.#isPatched ? this.#request?.block.checksum : undefined;
+    this.#end({ kind: 'block.stored', generation, existed, checksum }, true);
   }
 
   #refuse(reply: DataReply): void {

@@ -2,7 +2,7 @@ import type { Exchange, Message, NodeId, Service } from '../../host.ts';
 import type { EventSink } from '../events.ts';
 import { type DataRefusal, type DataReply, type DataRequest, isProbeRequest } from '../messages/block.ts';
 import { faultInRequest, isDataRequest } from '../messages/block-shapes.ts';
-import { AddOperation } from './add-operation.ts';
+import { AddOperation, type AddRequest } from './add-operation.ts';
 import type { DataNodeConfig } from './config.ts';
 import { DeleteOperation } from './delete-operation.ts';
 import type { DiskHealth } from './disk/disk-health.ts';
@@ -10,6 +10,7 @@ import type { BlockLog } from './disk/log.ts';
 import type { EpochFence } from './epoch-fence.ts';
 import type { Lease } from './lease.ts';
 import type { LoadMeter } from './load-meter.ts';
+import { PatchOperation } from './patch-operation.ts';
 import { ReadOperation } from './read-operation.ts';
 import type { TrafficMeter } from './traffic-meter.ts';
 import { UpdateOperation } from './update-operation.ts';
@@ -66,12 +67,12 @@ export class BlockService implements Service {
       return;
     }
     if (this.config.leaseGuards === 'reads-and-writes' && !this.lease.isHeld) {
-      this.#turnAway(request, exchange, this.refusal('fenced', 'the lease has run out'));
+      this.reject(request, exchange, this.refusal('fenced', 'the lease has run out'));
       return;
     }
     const client = request.kind !== 'block.copy';
     if (this.inFlight >= this.config.maxInFlight || (!client && this.#copiesOut >= this.config.maxCopiesOut)) {
-      this.#turnAway(request, exchange, this.refusal('overloaded', `${this.inFlight} requests in progress`));
+      this.reject(request, exchange, this.refusal('overloaded', `${this.inFlight} requests in progress`));
       return;
     }
     this.inFlight += 1;
@@ -89,7 +90,8 @@ export class BlockService implements Service {
         this.#adds.take().start(exchange, request);
         return;
       case 'block.update':
-        new UpdateOperation(this).start(exchange, request);
+        if ('base' in request) new PatchOperation(this, exchange, request).start();
+        else new UpdateOperation(this).start(exchange, request);
         return;
       case 'block.delete':
         new DeleteOperation(this).start(exchange, request);
@@ -100,8 +102,13 @@ export class BlockService implements Service {
   /** Data nodes get no one-way messages. A stray one is ignored. */
   onMessage(_message: Message, _from: NodeId): void {}
 
+  /** Stores the block that a patch has made. The add answers the request and ends it. */
+  addPatched(exchange: Exchange, request: AddRequest): void {
+    this.#adds.take().start(exchange, request, true);
+  }
+
   /** Each operation calls this once, when it has answered or was aborted. */
-  ended(operation: ReadOperation | AddOperation | UpdateOperation | DeleteOperation): void {
+  ended(operation: ReadOperation | AddOperation | PatchOperation | UpdateOperation | DeleteOperation): void {
     this.inFlight -= 1;
     if (operation instanceof ReadOperation) {
       if (operation.isCopy) this.#copiesOut -= 1;
@@ -119,9 +126,9 @@ export class BlockService implements Service {
     this.events.emit({ kind: 'served', op, key, partition, sizeBytes, ok });
   }
 
-  #turnAway(request: DataRequest, exchange: Exchange, refusal: DataReply): void {
+  reject(request: DataRequest, exchange: Exchange, refusal: DataReply): void {
     if (request.kind === 'block.read') this.served('read', request.key, request.partition, 0, false);
-    if (request.kind === 'block.add') {
+    if (request.kind === 'block.add' || (request.kind === 'block.update' && 'base' in request)) {
       this.served('write', request.key, request.block.partition, request.block.sizeBytes, false);
     }
     exchange.reply(refusal);

@@ -6,9 +6,9 @@ import { LogWrite } from './disk/log-write.ts';
 import { headerBytes } from './disk/record-format.ts';
 import { accepted, damage, fencedOff, hasContent, lapse } from './write-checks.ts';
 
-type UpdateRequest = Extract<DataRequest, { kind: 'block.update' }>;
+type UpdateRequest = Extract<DataRequest, { ifGeneration: number }>;
 
-/** One update: new content, if the generation is the expected one. Repeating one that was carried out succeeds. */
+/** An update in place: new content, if the generation is the expected one. Repeating one that was carried out succeeds. */
 export class UpdateOperation extends LogWrite {
   readonly #service: BlockService;
   #state: 'idle' | 'awaiting-twin' | 'writing' | 'ended' = 'idle';

@@ -36,6 +36,8 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
   /** How many of the first targets are replicas. The others are joining, and don't count towards the quorum. */
   #voters = 0;
   #acked: NodeId[] = [];
+  /** Of a patched block, as the first replica reported it. */
+  #checksum: number | undefined;
   #votes = 0;
   /** Calls to voters that are not over. */
   #openVoters = 0;
@@ -81,7 +83,7 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
     const backend = this.#targets[position];
     if (backend !== undefined) this.#gateway.guard.answered(backend);
     if (!isDataReply(response)) this.#failed(position, 'failed', 'fault', 'bad-gateway');
-    else if (response.kind === 'block.stored') this.#stored(position);
+    else if (response.kind === 'block.stored') this.#stored(position, response.checksum);
     else if (response.kind !== 'block.refused') this.#failed(position, 'failed', 'fault', 'bad-gateway');
     else {
       this.#gateway.noticeEpoch(response.epoch);
@@ -137,8 +139,7 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
     this.#votes = 0;
     this.#openVoters = 0;
     this.#fullTime = remainingMs >= config.writeTimeoutMs;
-    const { key, block, body } = this.#request;
-    const message: DataRequest = { kind: 'block.add', key, block, epoch: gateway.epoch, body };
+    const message = this.#message(route);
     const timeoutMs = Math.min(config.writeTimeoutMs, remainingMs);
     const calls: CallId[] = [];
     for (let position = 0; position < writers.length; position++) {
@@ -161,6 +162,15 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
     this.#judge();
   }
 
+  #message({ writers, replicas }: Route): DataRequest {
+    const { key, block, body, base } = this.#request;
+    const { epoch } = this.#gateway;
+    if (base === undefined) return { kind: 'block.add', key, block, epoch, body };
+    // Replicas that take no writes come last: they may be down.
+    const sources = [...new Set([...writers, ...replicas])].map(({ id }) => id);
+    return { kind: 'block.update', key, block, base, sources, epoch, body };
+  }
+
   /** Why it can't reach its quorum, as far as is known before it is sent. */
   #obstacle({ voters, full }: Route, admission: WriteAdmission): GatewayError | undefined {
     const { writeQuorum } = this.#gateway.config;
@@ -174,7 +184,9 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
     return this.#context.exchange.deadlineMs - config.deadlineMarginMs - host.clock.nowMs();
   }
 
-  #stored(position: number): void {
+  #stored(position: number, checksum: number | undefined): void {
+    this.#checksum ??= checksum;
+    if (checksum !== this.#checksum) return this.#failed(position, 'failed', 'fault', 'bad-gateway');
     const backend = this.#ended(position, 'ok', 'success');
     const { block } = this.#request;
     if (this.#state === 'stored') {
@@ -206,6 +218,7 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
     this.#context.answer({
       kind: 'gateway.stored',
       acked: [...this.#acked],
+      checksum: this.#checksum,
       epoch: this.#gateway.epoch,
       attempts: this.#attempts,
     });

@@ -14,6 +14,7 @@ const sound: readonly DataRequest[] = [
   { ...readRequest(block), range: { startBytes: 0, lengthBytes: 1 } },
   add,
   { ...add, kind: 'block.update', ifGeneration: 1 } as DataRequest,
+  { ...add, kind: 'block.update', base: { block: block.ref, startBytes: 1 }, sources: ['data-2'] } as DataRequest,
   deleteRequest(block),
   { kind: 'block.copy', id, partition },
 ];
@@ -25,7 +26,7 @@ describe('a request for blocks', () => {
     expect(faultInRequest(request, 1e9)).toBeUndefined();
     for (const senseless of junk) {
       for (const [place, wrong] of changed(request, senseless)) {
-        if (place === '.kind' || (request.kind === 'block.update' && place === '.key')) continue;
+        if (place === '.kind' || ('ifGeneration' in request && place === '.key')) continue;
         const fault = faultInRequest(wrong as DataRequest, 1e9);
         expect(fault?.startsWith(place.slice(1)), `${place} ${JSON.stringify(senseless)}: ${fault}`).toBe(true);
         expect(fault).toContain(', accepted: ');

@@ -1,8 +1,8 @@
 import type { Body, Message } from '../../host.ts';
 import type { BlockRef } from '../model.ts';
-import type { ByteRange, DataRequest } from './block.ts';
+import type { ByteRange, DataRequest, PatchBase, PatchRequest } from './block.ts';
 import { type GatewayRequest, isGatewayRequest } from './gateway.ts';
-import { isCount, isName, misfit } from './shape.ts';
+import { isCount, isName, list, misfit, name } from './shape.ts';
 
 /**
  * Checks of the fields that name blocks, for gateways and data nodes: the field, what was found and what is accepted; undefined
@@ -97,6 +97,7 @@ export function faultInRequest(request: DataRequest, maxBlockBytes: number): str
     case 'block.add':
       return faultInKey(request.key) ?? faultInWrite(request, maxBlockBytes);
     case 'block.update': {
+      if ('base' in request) return faultInPatch(request, maxBlockBytes);
       const { ifGeneration } = request;
       if (Number.isInteger(ifGeneration) && ifGeneration >= 1 && ifGeneration < MAX_GENERATION)
         return faultInWrite(request, maxBlockBytes);
@@ -112,6 +113,28 @@ function faultInWrite({ block, body, epoch }: Write, maxBlockBytes: number): str
   return faultInBody(body, block);
 }
 
+function faultInPatch(request: PatchRequest, maxBlockBytes: number): string | undefined {
+  const { key, block, base, sources } = request;
+  const fault = faultInKey(key) ?? faultInWrite(request, maxBlockBytes) ?? faultInBase(base, block);
+  if (fault !== undefined) return fault;
+  const lastStart = maxBlockBytes - block.sizeBytes;
+  if (base.startBytes > lastStart) return `base.startBytes${misfit(base.startBytes, `at most ${lastStart}`)}`;
+  const inSources = list(name)(sources);
+  return inSources && `sources${inSources}`;
+}
+
+function faultInBase(base: PatchBase, { partition }: BlockRef): string | undefined {
+  if (typeof base !== 'object' || base === null) return `base${misfit(base, 'a record')}`;
+  const { block, startBytes } = base;
+  const fault = faultInBlock(block) ?? faultInCount('startBytes', startBytes);
+  if (fault !== undefined) return `base.${fault}`;
+  if (block.partition !== partition)
+    return `base.block.partition${misfit(block.partition, `block.partition, ${partition}`)}`;
+  return startBytes <= block.sizeBytes
+    ? undefined
+    : `base.startBytes${misfit(startBytes, `at most ${block.sizeBytes}`)}`;
+}
+
 /** Whether a message is a valid request to a gateway. Anything else must not end the process. */
 export function isValidGatewayRequest(message: Message): message is GatewayRequest {
   if (!isGatewayRequest(message)) return false;
@@ -121,5 +144,6 @@ export function isValidGatewayRequest(message: Message): message is GatewayReque
     faultInBlock(block) ??
     faultInCount('epoch', epoch) ??
     (message.kind === 'gateway.get' ? faultInRange(message.range) : faultInBody(message.body, block));
-  return fault === undefined;
+  if (fault !== undefined) return false;
+  return message.kind === 'gateway.get' || message.base === undefined || faultInBase(message.base, block) === undefined;
 }

@@ -1,4 +1,4 @@
-import type { Body, Message } from '../../host.ts';
+import type { Body, Message, NodeId } from '../../host.ts';
 import type { BlockRef } from '../model.ts';
 
 /** What gateways ask of data nodes, and data nodes of each other. */
@@ -6,6 +6,25 @@ import type { BlockRef } from '../model.ts';
 export interface ByteRange {
   readonly startBytes: number;
   readonly lengthBytes: number;
+}
+
+/** The block that a patch is written over, and where in it the patch begins. */
+export interface PatchBase {
+  readonly block: BlockRef;
+  readonly startBytes: number;
+}
+
+/** An update of a range: stores `base` with `body` written over it, under a new id. */
+export interface PatchRequest {
+  readonly kind: 'block.update';
+  readonly key: string;
+  /** Id and partition of the new block; size and checksum of `body`. */
+  readonly block: BlockRef;
+  readonly base: PatchBase;
+  /** Replicas to fetch the base from, for a node that lacks it. */
+  readonly sources: readonly NodeId[];
+  readonly epoch: number;
+  readonly body: Body;
 }
 
 export type DataRequest =
@@ -25,7 +44,8 @@ export type DataRequest =
       readonly epoch: number;
       readonly body: Body;
     }
-  /** New content for an existing id, if its generation (1 at add, one more per update) is the expected one. */
+  | PatchRequest
+  /** An update in place: new content for an existing id, if its generation (1 at add, one more per update) is the expected one. */
   | {
       readonly kind: 'block.update';
       readonly block: BlockRef;
@@ -46,8 +66,13 @@ export type DataReply =
       /** If the read asked for it. */
       readonly load?: NodeLoad | undefined;
     }
-  /** Durable. `existed`: the same content was here already. */
-  | { readonly kind: 'block.stored'; readonly generation: number; readonly existed: boolean }
+  /** Durable. `existed`: the same content was here already. `checksum`: of the block that a patch made. */
+  | {
+      readonly kind: 'block.stored';
+      readonly generation: number;
+      readonly existed: boolean;
+      readonly checksum?: number | undefined;
+    }
   | { readonly kind: 'block.deleted'; readonly existed: boolean }
   | { readonly kind: 'block.refused'; readonly refusal: DataRefusal; readonly epoch: number; readonly detail: string };
 

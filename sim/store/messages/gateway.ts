@@ -1,6 +1,6 @@
 import type { Body, Message, NodeId } from '../../host.ts';
 import type { BlockRef } from '../model.ts';
-import type { ByteRange } from './block.ts';
+import type { ByteRange, PatchBase } from './block.ts';
 
 /** What a client asks of a gateway, and what it is answered. */
 
@@ -19,6 +19,8 @@ export type GatewayRequest =
       readonly block: BlockRef;
       readonly epoch: number;
       readonly body: Body;
+      /** Set if `body` is only a range of the new block. `block` then has the size and checksum of that range. */
+      readonly base?: PatchBase | undefined;
     };
 
 /** Whether a message is a request to a gateway, judged by its kind. */
@@ -39,6 +41,8 @@ export type GatewayReply =
   | {
       readonly kind: 'gateway.stored';
       readonly acked: readonly NodeId[];
+      /** Of the new block, if the request had a `base`. */
+      readonly checksum?: number | undefined;
       readonly epoch: number;
       readonly attempts: number;
     }
