@@ -49,8 +49,9 @@ export class OperationChecks {
         return this.#onRead(event, nodeId, nowMs);
       case 'list':
         return this.#onList(event, nodeId, nowMs);
-      case 'put':
       case 'copy':
+        return this.#onCopy(event, nodeId, nowMs);
+      case 'put':
       case 'delete':
         return this.#onWrite(event, nodeId, nowMs);
     }
@@ -89,6 +90,14 @@ export class OperationChecks {
     this.session.onRead(event, history, floor, nodeId, nowMs);
     if (typeof floor === 'object' && floor.deleted)
       resurrection.onSeen(event.key, event.generation, floor, event.op, nodeId, nowMs);
+  }
+
+  /** A copy that completes an upload also deletes the parts, if it takes effect. */
+  #onCopy(event: OperationEvent, nodeId: NodeId, nowMs: number): void {
+    this.#onWrite(event, nodeId, nowMs);
+    if (event.generation === 0 && event.status !== 'unknown') return;
+    for (const key of event.consumed ?? [])
+      this.#onWrite({ ...event, op: 'delete', key, condition: undefined }, nodeId, nowMs);
   }
 
   #onWrite(event: OperationEvent, nodeId: NodeId, nowMs: number): void {

@@ -14,12 +14,23 @@ const EXTRA: readonly ShapeName[] = [
 /** Keys are few, so that operations conflict and the history of every key is checked. */
 const MOST_KEYS = 90;
 
+type Weights = Partial<Record<ShapeName, number>>;
+
+/** A fifth of the trials write ranges, upload in parts, or both, with blocks so small that objects have several. */
+export function drawBlockWrites(seed: number): { mix: Weights; blockBytes: number } | undefined {
+  const draws = new Draws(seed, 'parts');
+  if (!draws.coin(0.2)) return undefined;
+  const mix = draws.pick([{ putRange: 4 }, { putMultipart: 2 }, { putRange: 3, putMultipart: 1 }]);
+  return { mix, blockBytes: draws.pick([16_384, 65_536]) };
+}
+
 /** A little traffic on few hot keys: some hundreds to thousands of requests. */
-export function drawTraffic(seed: number, durationMs: number): ScenarioInput['traffic'] {
+export function drawTraffic(seed: number, durationMs: number, blockWrites: Weights = {}): ScenarioInput['traffic'] {
   const draws = new Draws(seed, 'traffic');
   const requests = draws.scaled(200, 3_000);
   const extra = draws.some(EXTRA);
-  const mix: Partial<Record<ShapeName, number>> = {
+  const mix: Weights = {
+    ...blockWrites,
     get: draws.whole(1, 6),
     put: draws.whole(1, 6),
   };

@@ -2,7 +2,9 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { checkTrial } from '../experiment/trial.ts';
 import { drawSettings, SETTINGS } from './draw-settings.ts';
+import { drawBlockWrites } from './draw-traffic.ts';
 import { Draws } from './draws.ts';
+import { FAILED_TRIALS } from './failed-trials.ts';
 import { FAULT_SOURCES } from './fault-sources.ts';
 import { FOCI, isFocus } from './focus.ts';
 import { drawTrial, resolveTrial } from './fuzz-trial.ts';
@@ -24,6 +26,12 @@ describe('drawn trials', () => {
 
   it('are the same for the same seed', () => {
     for (const trial of trials.slice(0, 20)) expect(drawTrial(trial.seed)).toEqual(trial);
+  });
+
+  it('write ranges and upload in parts, but for those that failed before either was drawn', () => {
+    for (const op of ['putRange', 'putMultipart'])
+      expect(trials.filter(({ input }) => JSON.stringify(input).includes(op)).length).toBeGreaterThan(20);
+    for (const { seed } of FAILED_TRIALS.slice(0, 6)) expect(drawBlockWrites(seed)).toBeUndefined();
   });
 
   it('stay within what the store promises to survive, unless only safety is judged', () => {

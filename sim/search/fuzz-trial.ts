@@ -4,10 +4,11 @@ import { checkScenario } from '../experiment/scenario-file/validate.ts';
 import type { FocusName } from '../mutants/mutant.ts';
 import { drawCluster } from './draw-cluster.ts';
 import { drawFaults } from './draw-faults.ts';
-import { drawTraffic } from './draw-traffic.ts';
+import { drawBlockWrites, drawTraffic } from './draw-traffic.ts';
 import { Draws } from './draws.ts';
 import type { Mode } from './fault-source.ts';
 import { FOCI } from './focus.ts';
+import { withSettings } from './focus-shapes.ts';
 
 /** What a trial is drawn from. */
 export interface TrialKey {
@@ -35,6 +36,7 @@ export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
   const drawnMode: Mode = draws.coin(SAFETY_SHARE) ? 'safety' : 'all';
   const mode = only ?? drawnMode;
   const duration = draws.pick([8_000, 15_000, 25_000]);
+  const blockWrites = focus === undefined ? drawBlockWrites(seed) : undefined;
   const drawn: ScenarioInput = {
     name: focus === undefined ? `fuzz-${seed}` : `fuzz-${focus}-${seed}`,
     question: 'Does the store keep its promises under these faults?',
@@ -44,15 +46,20 @@ export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
         : 'Its answers are right, whenever they come: more may be broken than it must survive.',
     duration,
     cluster: drawCluster(seed),
-    traffic: drawTraffic(seed, duration),
+    traffic: drawTraffic(seed, duration, blockWrites?.mix),
     variants: { [mode]: {} },
     seeds: 1,
     convergeWithin: 120_000,
     ...(draws.coin(REPEATED_SHARE) ? { checks: { determinism: true } } : {}),
   };
-  const bare = shape?.(drawn) ?? drawn;
+  const bare = shape?.(drawn) ?? (blockWrites === undefined ? drawn : withBlocksOf(blockWrites.blockBytes, drawn));
   const { cluster, duration: durationMs } = scenarioSchema.parse(bare);
   return { seed, mode, input: { ...bare, faults: drawFaults(seed, cluster, durationMs, mode, sources) } };
+}
+
+/** The parts of uploads are keys too, and would push others out of a sample. */
+function withBlocksOf(blockBytes: number, input: ScenarioInput): ScenarioInput {
+  return { ...withSettings(input, 'client', { blockBytes }), checks: { ...input.checks, linearizability: 'all' } };
 }
 
 /**

@@ -44,6 +44,8 @@ export type StoreEvent =
       readonly condition?: Condition | undefined;
       /** Of a copy: the key whose newest version was copied, at the moment of the copy. Of a put of a range: its own key. */
       readonly from?: string | undefined;
+      /** Of a copy that joins the parts of an upload: their keys, which it deletes in the same step. */
+      readonly consumed?: readonly string[] | undefined;
       /** What a list gave: a page, in the order of keys. */
       readonly listing?: Listing | undefined;
     }

@@ -25,7 +25,10 @@ export class Details {
   }
 
   /** Returns the request's detail. Replaces the key of a copy by a random one, and that of a list by the common prefix. */
-  add(request: TrafficRequest, { op, ranged, condition, grouped, next, readFirst }: RequestShape): RequestDetail {
+  add(
+    request: TrafficRequest,
+    { op, ranged, condition, grouped, next, readFirst, multipart }: RequestShape,
+  ): RequestDetail {
     if (ranged) return { range: this.#range(request.sizeBytes) };
     if (grouped) {
       request.key = this.#prefix;
@@ -39,6 +42,7 @@ export class Details {
       return { next: { after, limit: 1 + this.#below(MAX_SCAN_KEYS) } };
     }
     if (readFirst) return { readFirst };
+    if (multipart) return { multipart };
     if (op !== 'copy') return { condition };
     const from = request.key;
     request.key = this.#keys.name(this.#below(this.#keys.count));

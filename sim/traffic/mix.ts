@@ -28,6 +28,7 @@ export const shapedMixSchema = strict({
   readModifyWrite: weight.describe('a get, and when it is answered a put of the same key'),
   insert: weight.describe('a put of a new key'),
   putRange: weight.describe('a put of some of the bytes of an existing object'),
+  putMultipart: weight.describe('a multipart or streamed upload: a put for each block, then a copy that joins them'),
 }).refine(someWeight, noWeight);
 
 /** Draws requests by weight. */

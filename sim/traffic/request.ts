@@ -31,6 +31,8 @@ export interface RequestDetail {
   readonly from?: string | undefined;
   /** Of a write: the client reads the key first, and writes when the read has returned. */
   readonly readFirst?: true | undefined;
+  /** Of a put: the object is uploaded in parts. */
+  readonly multipart?: true | undefined;
   /** Of a list: only the next `limit` keys after `after`. */
   readonly next?: { readonly after: string; readonly limit: number } | undefined;
   /** Of a list: keys are grouped up to it, and all pages are fetched, not only the first. */

@@ -8,7 +8,7 @@ import { drain, testStream, testStreams } from './testing.ts';
 
 const everything = {
   ...{ get: 1, put: 1, head: 1, delete: 1, list: 1, copy: 1, getRange: 1, putRange: 1, putIfAbsent: 1, putIfMatch: 1 },
-  ...{ deleteIfMatch: 1, copyIfAbsent: 1, listFolders: 1, listNext: 1, readModifyWrite: 1 },
+  ...{ deleteIfMatch: 1, copyIfAbsent: 1, listFolders: 1, listNext: 1, readModifyWrite: 1, putMultipart: 1 },
 };
 
 function planOf(mix: object, sizes: object = { kind: 'lognormal', medianBytes: 1_000, sigma: 2 }): GeneratedPlan {
@@ -60,7 +60,7 @@ describe('the shapes of requests', () => {
     for (const request of drain(plan.source(testStreams('a')))) {
       const { op, key, sizeBytes, detail } = request;
       met.add(
-        `${op} ${detail?.condition ?? ''} ${detail?.range ? 'range' : ''} ${detail?.delimiter ?? detail?.readFirst ?? (detail?.next ? 'next' : '')}`,
+        `${op} ${detail?.condition ?? ''} ${detail?.range ? 'range' : ''} ${detail?.delimiter ?? detail?.readFirst ?? (detail?.multipart && 'parts') ?? (detail?.next ? 'next' : '')}`,
       );
       if (op === 'list') expect([...sizes.keys()].some((name) => name.startsWith(key))).toBe(true);
       else expect(sizes.has(key)).toBe(true);

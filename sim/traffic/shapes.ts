@@ -14,6 +14,8 @@ export interface RequestShape {
   readonly next: boolean;
   /** A write after a read of the same key. */
   readonly readFirst: boolean;
+  /** A put in parts. */
+  readonly multipart: boolean;
   /** The key is new. */
   readonly fresh: boolean;
 }
@@ -26,6 +28,7 @@ const plain = (op: Operation): RequestShape => ({
   grouped: false,
   next: false,
   readFirst: false,
+  multipart: false,
   fresh: false,
 });
 const detailed = (op: Operation, detail: Partial<RequestShape> = {}): RequestShape => ({
@@ -52,6 +55,7 @@ export const shapes = {
   readModifyWrite: detailed('put', { readFirst: true }),
   insert: { ...plain('put'), fresh: true },
   putRange: detailed('put', { ranged: true }),
+  putMultipart: detailed('put', { multipart: true }),
 } as const satisfies Record<string, RequestShape>;
 
 export type ShapeName = keyof typeof shapes;

@@ -269,12 +269,13 @@ export class Observation implements KernelObserver {
 }
 
 /** A write whose client ended before the answer came. For the checks its outcome is unknown. */
-function neverAnswered({ op, key, body, condition }: OpenWrite): StoreEvent {
+function neverAnswered({ op, key, body, condition, consumed }: OpenWrite): StoreEvent {
   return {
     ...{ kind: 'operation', op, key, status: 'unknown', missing: false, startedMs: 0, latencyMs: 0 },
     ...{ sizeBytes: body.sizeBytes, generation: 0, checksum: op === 'put' ? crc32c(body.bytes) : 0 },
     ...{ attempts: 0, metadataAttempts: 0, error: 'never answered' },
     condition,
+    consumed,
   };
 }
 

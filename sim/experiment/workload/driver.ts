@@ -11,6 +11,7 @@ import type { Schedule } from './herd.ts';
 import { KnownGenerations } from './known-generations.ts';
 import { ListWalk } from './list-walk.ts';
 import { playLoad } from './load-player.ts';
+import { type UploadRequests, uploadInParts } from './multipart-upload.ts';
 import type { RequestSampler } from './request-sampler.ts';
 
 const LIST_LIMIT = 100;
@@ -30,6 +31,8 @@ export interface OpenWrite {
   readonly condition?: Condition | undefined;
   /** The source key of a copy. */
   readonly from?: string | undefined;
+  /** Of the copy that completes an upload, the keys of the parts. */
+  readonly consumed?: readonly string[] | undefined;
 }
 
 type Done = (isAnswered: boolean) => void;
@@ -98,6 +101,7 @@ export class TrafficDriver implements OutcomeHandler {
   #send({ op, key, sizeBytes, client: session, detail }: TrafficRequest, load: string, done?: Done): void {
     const client = this.#clients[session % this.#clients.length];
     if (client === undefined) throw new RangeError('traffic: no clients');
+    if (detail?.multipart && sizeBytes > 0) return this.#upload(client, key, sizeBytes, load, done);
     this.sent += 1;
     const condition = detail?.condition === undefined ? undefined : this.#generations.condition(key, detail.condition);
     if (op === 'put' && detail?.readFirst) {
@@ -162,6 +166,29 @@ export class TrafficDriver implements OutcomeHandler {
   ): void {
     const body = this.#bodyOf(sizeBytes, this.sent);
     client.put(key, body, handler, this.#open({ op: 'put', key, body, condition }), condition);
+  }
+
+  /** As in S3, each part is a request of its own, and so is the completion. */
+  #upload(client: StoreClient, key: string, sizeBytes: number, load: string, done: Done = () => {}): void {
+    const request = (op: Operation, then?: (outcome: Outcome) => void): OutcomeHandler => {
+      this.sent += 1;
+      const handler = this.#handlerFor(load, op, undefined);
+      return {
+        onOutcome(tag, outcome) {
+          handler.onOutcome(tag, outcome);
+          then?.(outcome);
+        },
+      };
+    };
+    const requests: UploadRequests = {
+      put: (part, partBytes, then) => this.#put(client, part, partBytes, undefined, request('put', then)),
+      delete: (part) => client.delete(part, request('delete'), this.#open({ op: 'delete', key: part, body: NO_BODY })),
+      complete: (sources, then) => {
+        const write = { op: 'copy', key, body: NO_BODY, consumed: sources.map((part) => part.key) } as const;
+        client.compose({ sources, consume: true }, key, request('copy', then), this.#open(write));
+      },
+    };
+    uploadInParts(requests, `.uploads/${client.nextId()}/`, sizeBytes, client.config, done);
   }
 
   /** Each further page is a request of its own. */

@@ -58,7 +58,7 @@ describe('a closed loop', () => {
 });
 
 describe('puts of ranges', () => {
-  it('read the blocks at their ends, and pass the checks', async () => {
+  it('make data nodes read the blocks at their ends, and pass the checks', async () => {
     const cluster = { data: { count: 6 }, partitions: 32, settings: { client: { blockBytes: 2_000 } } };
     const traffic = { rate: 30, keys: { count: 8 }, sizes: { kind: 'fixed', bytes: '8kb' } } as const;
     const whole = await run({ cluster, traffic: { ...traffic, mix: { get: 1, put: 1 } } });
@@ -66,5 +66,18 @@ describe('puts of ranges', () => {
     expect(ranged.checks.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
     expect(ranged.figures['availability']?.value).toBe(1);
     expect(ranged.figures['putP50Ms']?.value).toBeGreaterThan(whole.figures['putP50Ms']?.value ?? Infinity);
+  });
+});
+
+describe('multipart uploads', () => {
+  it('are a put for each block, and pass the checks although their parts disappear', async () => {
+    const { checks, operations } = await run({
+      cluster: { data: { count: 4 }, partitions: 16, settings: { client: { blockBytes: 2_000, parallelBlocks: 2 } } },
+      warmup: 0,
+      traffic: { rate: 10, keys: { count: 4 }, sizes: { kind: 'fixed', bytes: 5_000 }, mix: { putMultipart: 1 } },
+    });
+    const requests = (name: string) => operations.find(({ op }) => op === name)?.requests ?? 0;
+    expect(checks.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+    expect(requests('put') / requests('all')).toBeCloseTo(3 / 4, 1);
   });
 });

@@ -23,6 +23,7 @@ export class CopyOperation extends MetadataOperation {
     super(client, 'copy', key, handler, tag, condition, typeof source === 'string' ? source : undefined);
     this.#source = source;
     this.#condition = condition;
+    if (typeof source !== 'string' && source.consume) this.consumed = source.sources.map(({ key }) => key);
   }
 
   start(): void {
@@ -35,8 +36,7 @@ export class CopyOperation extends MetadataOperation {
   protected take(reply: MetadataReply): boolean {
     switch (reply.kind) {
       case 'object.committed':
-        if (typeof this.#source !== 'string' && this.#source.consume)
-          for (const { key } of this.#source.sources) this.client.cache?.outdate(key, reply.generation);
+        for (const key of this.consumed ?? []) this.client.cache?.outdate(key, reply.generation);
         this.client.cache?.outdate(this.key, reply.generation);
         this.succeed({ kind: 'copied', generation: reply.generation }, 0);
         return true;

@@ -45,6 +45,8 @@ export abstract class Operation {
   protected condition: Condition | undefined;
   /** The source key of a copy, or the own key of a put of a range. */
   protected readonly from: string | undefined;
+  /** The keys that a compose deletes. */
+  protected consumed: readonly string[] | undefined;
 
   protected get ended(): boolean {
     return this.#ended;
@@ -116,6 +118,7 @@ export abstract class Operation {
       error,
       condition: this.condition,
       from: this.from,
+      consumed: this.consumed,
       listing,
     };
     host.trace.emit(event);
