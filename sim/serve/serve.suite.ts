@@ -81,9 +81,9 @@ describe.concurrent('evenkeel serve', () => {
     await project.answers(200, 'PUT', '/kept', bodyOf(1));
 
     project.save({
-      settings: { dataNode: { maxBlockBytes: 1_000, scrub: 'off' }, gateway: { middleware: ['./closed.mjs'] } },
+      settings: { dataNode: { maxBlockBytes: 1_000, fsync: 'never' }, gateway: { middleware: ['./closed.mjs'] } },
     });
-    await there.prints(/data-1 +uses configuration 2, except scrub;/);
+    await there.prints(/data-1 +uses configuration 2, except fsync;/);
     await eventually(async () => expect((await project.s3('GET', '/kept')).status).toBeGreaterThanOrEqual(400));
     await project.answers(200, 'PUT', '/small', 'small');
     expect((await project.s3('PUT', '/large', bodyOf(1))).status).toBeGreaterThanOrEqual(400);

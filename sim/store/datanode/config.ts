@@ -117,17 +117,7 @@ export const dataNodeConfigSchema = settings.check(({ value, issues }) => {
 });
 
 /** Settings that a running node keeps. */
-export const READ_AT_START: readonly (keyof DataNodeConfig)[] = [
-  'zone',
-  'rack',
-  'host',
-  'fsync',
-  'scrub',
-  'trafficWindowMs',
-  'unreachableMs',
-  'leaveEveryMs',
-  'registerTimeoutMs',
-];
+export const READ_AT_START: readonly (keyof DataNodeConfig)[] = ['zone', 'rack', 'host', 'fsync'];
 
 /** Settings of a data node, complete. */
 export type DataNodeConfig = Readonly<z.infer<typeof dataNodeConfigSchema>>;

@@ -25,6 +25,7 @@ export class DataNode {
   readonly #config: DataNodeConfig;
   #log: BlockLog | undefined;
   #agent: MetadataAgent | undefined;
+  #scrubber: Scrubber | undefined;
   #leaves = false;
 
   constructor(host: Host, config: DataNodeConfig) {
@@ -48,6 +49,7 @@ export class DataNode {
 
   /** Changes the settings of the running node. Returns those that it reads only when it starts. */
   reconfigure(config: DataNodeConfig): readonly string[] {
+    if (config.scrub !== this.#config.scrub) this.#scrubber?.turn(config.scrub);
     return changeSettings(this.#config, config, READ_AT_START);
   }
 
@@ -78,12 +80,13 @@ export class DataNode {
     this.#log = log;
     const lease = new Lease(host.clock, host.trace);
     const meter = new LoadMeter(host.clock);
-    const traffic = new TrafficMeter(host.clock, config.trafficWindowMs);
+    const traffic = new TrafficMeter(host.clock, config);
     const service = new BlockService(config, log, health, lease, new EpochFence(host.trace), meter, traffic);
-    this.#compactor(service).start();
+    this.#createCompactor(service).start();
     host.network.serve(service);
     const mark = new ClusterMark(host, cluster);
-    const scrubber = this.#scrubber(service, disk, new IdentityCheck(host, health, diskId, mark));
+    const scrubber = this.#createScrubber(service, disk, new IdentityCheck(host, health, diskId, mark));
+    this.#scrubber = scrubber;
     scrubber.start();
     this.#agent = new MetadataAgent(host, service, scrubber, mark, {
       id: host.id,
@@ -116,12 +119,12 @@ export class DataNode {
     };
   }
 
-  #compactor(service: BlockService): Compactor {
+  #createCompactor(service: BlockService): Compactor {
     const limits = this.#limits('compaction');
     return new Compactor(service.log, service.health, new UpkeepPace(this.#host, service, limits));
   }
 
-  #scrubber(service: BlockService, disk: OpenedDisk, identity: IdentityCheck): Scrubber {
+  #createScrubber(service: BlockService, disk: OpenedDisk, identity: IdentityCheck): Scrubber {
     const limits = this.#limits('scrub');
     return new Scrubber(disk, identity, new UpkeepPace(this.#host, service, limits));
   }

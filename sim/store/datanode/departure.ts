@@ -1,6 +1,7 @@
 import type { Host, TimerHandler } from '../../host.ts';
 import type { MetadataReply } from '../messages/metadata.ts';
 import type { MetadataChannel, MetadataHandler } from '../metadata/channel.ts';
+import type { DataNodeConfig } from './config.ts';
 import type { MetadataAgent } from './metadata-agent.ts';
 
 /**
@@ -10,14 +11,19 @@ import type { MetadataAgent } from './metadata-agent.ts';
 export class Departure implements MetadataHandler, TimerHandler {
   readonly #host: Host;
   readonly #channel: MetadataChannel;
-  readonly #everyMs: number;
+  readonly #config: Pick<DataNodeConfig, 'leaveEveryMs'>;
   readonly #agent: MetadataAgent;
   #state: 'staying' | 'asking' | 'waiting' | 'released' = 'staying';
 
-  constructor(host: Host, channel: MetadataChannel, everyMs: number, agent: MetadataAgent) {
+  constructor(
+    host: Host,
+    channel: MetadataChannel,
+    config: Pick<DataNodeConfig, 'leaveEveryMs'>,
+    agent: MetadataAgent,
+  ) {
     this.#host = host;
     this.#channel = channel;
-    this.#everyMs = everyMs;
+    this.#config = config;
     this.#agent = agent;
   }
 
@@ -37,7 +43,7 @@ export class Departure implements MetadataHandler, TimerHandler {
       return;
     }
     this.#state = 'waiting';
-    this.#host.timers.after(this.#everyMs, this, 0);
+    this.#host.timers.after(this.#config.leaveEveryMs, this, 0);
   }
 
   onMetadataFailed(): void {
@@ -52,7 +58,7 @@ export class Departure implements MetadataHandler, TimerHandler {
     const { id, incarnation, clock } = this.#host;
     this.#state = 'asking';
     // However often it asks, an answer may take as long as any.
-    const timeoutMs = Math.max(this.#everyMs, this.#channel.config.metadataTimeoutMs);
+    const timeoutMs = Math.max(this.#config.leaveEveryMs, this.#channel.config.metadataTimeoutMs);
     this.#channel.ask({ kind: 'node.leave', id, incarnation }, clock.nowMs() + timeoutMs, this, 0);
   }
 }

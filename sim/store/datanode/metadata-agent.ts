@@ -22,13 +22,13 @@ export class MetadataAgent {
 
   constructor(host: Host, service: BlockService, scrubber: Scrubber, mark: ClusterMark, node: NodeDescription) {
     const { config, log, health, fence } = service;
-    const peers = new PeerHealth(host.clock, config.unreachableMs);
+    const peers = new PeerHealth(host.clock, config);
     const channel = new MetadataChannel(host, config);
     this.#service = service;
     this.#mark = mark;
     this.executor = new CommandExecutor({ log, health, fence, peers, scrubber }, channel, this);
-    this.departure = new Departure(host, channel, config.leaveEveryMs, this);
-    this.#registration = new Registration(host, channel, node, mark, config.registerTimeoutMs, this);
+    this.departure = new Departure(host, channel, config, this);
+    this.#registration = new Registration(host, channel, node, mark, config, this);
     this.#heartbeat = new HeartbeatLoop(host, channel, service, this.executor, peers, this);
   }
 

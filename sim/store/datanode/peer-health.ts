@@ -1,4 +1,5 @@
 import type { Clock, NodeId } from '../../host.ts';
+import type { DataNodeConfig } from './config.ts';
 
 /**
  * Peers that could not be reached for a copy lately. Metadata combines the reports of all nodes, since one node's view proves
@@ -6,12 +7,12 @@ import type { Clock, NodeId } from '../../host.ts';
  */
 export class PeerHealth {
   readonly #clock: Clock;
-  readonly #rememberMs: number;
+  readonly #config: Pick<DataNodeConfig, 'unreachableMs'>;
   readonly #failedAtMs = new Map<NodeId, number>();
 
-  constructor(clock: Clock, rememberMs: number) {
+  constructor(clock: Clock, config: Pick<DataNodeConfig, 'unreachableMs'>) {
     this.#clock = clock;
-    this.#rememberMs = rememberMs;
+    this.#config = config;
   }
 
   failed(peer: NodeId): void {
@@ -24,7 +25,7 @@ export class PeerHealth {
 
   /** In the order of their names. */
   get unreachable(): readonly NodeId[] {
-    const sinceMs = this.#clock.nowMs() - this.#rememberMs;
+    const sinceMs = this.#clock.nowMs() - this.#config.unreachableMs;
     for (const [peer, atMs] of this.#failedAtMs) if (atMs < sinceMs) this.#failedAtMs.delete(peer);
     return [...this.#failedAtMs.keys()].sort();
   }

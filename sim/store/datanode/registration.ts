@@ -3,6 +3,7 @@ import type { StoreEvent } from '../events.ts';
 import type { MetadataReply, MetadataRequest } from '../messages/metadata.ts';
 import type { NodeDescription } from '../messages/node.ts';
 import type { MetadataChannel, MetadataHandler } from '../metadata/channel.ts';
+import type { DataNodeConfig } from './config.ts';
 import type { ClusterMark } from './disk/cluster-mark.ts';
 import type { MetadataAgent } from './metadata-agent.ts';
 
@@ -14,7 +15,7 @@ export class Registration implements MetadataHandler, TimerHandler {
   readonly #channel: MetadataChannel;
   readonly #node: NodeDescription;
   readonly #mark: ClusterMark;
-  readonly #timeoutMs: number;
+  readonly #config: Pick<DataNodeConfig, 'registerTimeoutMs'>;
   readonly #agent: MetadataAgent;
   #state: 'idle' | 'asking' | 'pausing' = 'idle';
   #sentAtMs = 0;
@@ -26,14 +27,14 @@ export class Registration implements MetadataHandler, TimerHandler {
     channel: MetadataChannel,
     node: NodeDescription,
     mark: ClusterMark,
-    timeoutMs: number,
+    config: Pick<DataNodeConfig, 'registerTimeoutMs'>,
     agent: MetadataAgent,
   ) {
     this.#host = host;
     this.#channel = channel;
     this.#node = node;
     this.#mark = mark;
-    this.#timeoutMs = timeoutMs;
+    this.#config = config;
     this.#agent = agent;
   }
 
@@ -56,7 +57,7 @@ export class Registration implements MetadataHandler, TimerHandler {
     // Refused, for instance because another disk has this node's name. An operator may resolve it, so report it and ask again later.
     if (reply.kind === 'metadata.bad-request') this.#report(reply.detail);
     this.#state = 'pausing';
-    this.#host.timers.after(this.#timeoutMs, this, 0);
+    this.#host.timers.after(this.#config.registerTimeoutMs, this, 0);
   }
 
   onMetadataFailed(): void {
@@ -82,6 +83,6 @@ export class Registration implements MetadataHandler, TimerHandler {
     this.#sentAtMs = nowMs;
     const { cluster } = this.#mark;
     const request: MetadataRequest = { kind: 'node.register', node: this.#node, cluster };
-    this.#channel.ask(request, nowMs + this.#timeoutMs, this, 0);
+    this.#channel.ask(request, nowMs + this.#config.registerTimeoutMs, this, 0);
   }
 }

@@ -32,6 +32,20 @@ function isOverNothing(event: TraceEvent): boolean {
 }
 
 describe('the scrub', () => {
+  it('can be turned on and off in a running node', () => {
+    const rig = rigWithBlocks({ scrub: 'off' });
+    const passesAfter = (scrub: 'on' | 'off') => {
+      const place = { metadata: ['metadata-1'], zone: 'a', rack: 'r', host: 'h' };
+      rig.processes.get('data-1')?.reconfigure(dataNodeConfigSchema.parse({ ...place, ...SCRUBBING, scrub }));
+      rig.run(500);
+      const before = passes(rig);
+      rig.run(5_000);
+      return passes(rig) - before;
+    };
+    expect(passesAfter('on')).toBeGreaterThan(0);
+    expect(passesAfter('off')).toBe(0);
+  });
+
   it('finds rot that nobody reads, keeps the block, serves it to nobody, and reports it', () => {
     const rig = rigWithBlocks(SCRUBBING);
     const [bad] = BLOCKS.slice(7);

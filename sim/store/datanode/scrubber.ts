@@ -35,6 +35,8 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
   #notedMs = 0;
   /** A full pass was requested, and the current one may have missed some blocks. */
   #again = false;
+  /** The scrub was turned off during a pass, which ends before its next read. */
+  #stopping = false;
 
   constructor({ log, health, files }: OpenedDisk, identity: IdentityCheck, pace: UpkeepPace) {
     this.#events = log.host.trace;
@@ -62,6 +64,15 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
     });
   }
 
+  /** The setting `scrub` has changed. */
+  turn(scrub: 'on' | 'off'): void {
+    this.#stopping = scrub === 'off' && this.#pass !== undefined;
+    if (this.#pass !== undefined) return;
+    this.#log.host.timers.cancel(this.#timer);
+    if (scrub === 'off') this.#state = 'off';
+    else this.#rest(this.#log.config.scrubPassMs * this.#stream.next());
+  }
+
   /** A whole pass, as soon as possible: at once, or after the one under way. Also where the scrub is off. */
   scrubNow(): void {
     if (this.#pass !== undefined) {
@@ -78,7 +89,7 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
 
   onTurn(): void {
     if (this.#state !== 'waiting' || this.#pass === undefined) return;
-    const batch = this.#nextBatch(this.#pass);
+    const batch = this.#stopping ? undefined : this.#nextBatch(this.#pass);
     if (batch === undefined) {
       this.#end(this.#pass);
       return;
@@ -158,6 +169,7 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
     const { blocks, corrupt, beganMs } = pass;
     const { host, config } = this.#log;
     this.#pass = undefined;
+    this.#stopping = false;
     this.#events.emit({ kind: 'scrub-pass', blocks, corrupt });
     if (!pass.isEmpty) this.#checkpoint.write(undefined);
     if (this.#again) {

@@ -5,7 +5,7 @@ import { TrafficMeter } from './traffic-meter.ts';
 
 function metered() {
   const clock = { ms: 0 };
-  const meter = new TrafficMeter({ nowMs: () => clock.ms, wallMs: () => 0 }, 5_000);
+  const meter = new TrafficMeter({ nowMs: () => clock.ms, wallMs: () => 0 }, { trafficWindowMs: 5_000 });
   /** Beats once a second, after `each` has had its requests. */
   const run = (seconds: number, each: () => void) => {
     for (let i = 0; i < seconds; i++) {

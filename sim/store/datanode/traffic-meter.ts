@@ -1,5 +1,6 @@
 import type { Clock } from '../../host.ts';
 import type { PartitionTraffic } from '../messages/node.ts';
+import type { DataNodeConfig } from './config.ts';
 
 /** The most partitions that one heartbeat reports. */
 const NAMED = 64;
@@ -81,7 +82,7 @@ class TopKey {
  */
 export class TrafficMeter {
   readonly #clock: Clock;
-  readonly #windowMs: number;
+  readonly #config: Pick<DataNodeConfig, 'trafficWindowMs'>;
   readonly #partitions = new Map<number, Served>();
   /** Reads that are not counted yet: key, partition and size of each. */
   readonly #keys = new Array<string>(NOTED).fill('');
@@ -91,9 +92,9 @@ export class TrafficMeter {
   #reportedMs: number;
   #windowStartMs: number;
 
-  constructor(clock: Clock, windowMs: number) {
+  constructor(clock: Clock, config: Pick<DataNodeConfig, 'trafficWindowMs'>) {
     this.#clock = clock;
-    this.#windowMs = windowMs;
+    this.#config = config;
     this.#reportedMs = clock.nowMs();
     this.#windowStartMs = this.#reportedMs;
   }
@@ -116,7 +117,7 @@ export class TrafficMeter {
     const nowMs = this.#clock.nowMs();
     if (nowMs > this.#reportedMs) this.#mixIn(nowMs - this.#reportedMs);
     this.#reportedMs = nowMs;
-    if (nowMs - this.#windowStartMs >= this.#windowMs) this.#nextWindow(nowMs);
+    if (nowMs - this.#windowStartMs >= this.#config.trafficWindowMs) this.#nextWindow(nowMs);
     const byRate = [...this.#partitions.values()].sort(
       (a, b) => b.requestsPerS - a.requestsPerS || a.partition - b.partition,
     );
@@ -144,7 +145,7 @@ export class TrafficMeter {
 
   /** What was counted in `elapsedMs` weighs as much as that is beside the window. */
   #mixIn(elapsedMs: number): void {
-    const weight = elapsedMs / (elapsedMs + this.#windowMs);
+    const weight = elapsedMs / (elapsedMs + this.#config.trafficWindowMs);
     const perS = 1_000 / elapsedMs;
     for (const [partition, traffic] of this.#partitions) {
       traffic.requestsPerS += weight * (traffic.requests * perS - traffic.requestsPerS);

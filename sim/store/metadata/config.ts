@@ -255,12 +255,9 @@ export const FIXED_SETTINGS: readonly string[] = [
 export const READ_AT_START: readonly string[] = [
   ...FIXED_SETTINGS,
   'placement',
-  'rebalancer',
   'zones',
   'heartbeatMs',
   'leaseMs',
-  'suspectAfterMs',
-  'downAfterMs',
   'flapForgetMs',
   'suspicion',
   'gray.holdMs',

@@ -2,7 +2,7 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { createPlacement } from '../../algorithms/placements/registry.ts';
 import { createRebalancer } from '../../algorithms/rebalancers/registry.ts';
 import type { Boot, Host, NodeId } from '../../host.ts';
-import { changeSettings } from '../change-settings.ts';
+import { changeSettings, differences } from '../change-settings.ts';
 import type { StoreEvent } from '../events.ts';
 import type { MapChanged } from '../messages/metadata.ts';
 import { RaftLog } from '../raft/raft-log.ts';
@@ -97,7 +97,13 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
   }
 
   reconfigure(settings: MetadataSettings): readonly string[] {
-    return changeSettings(this.#settings, settings, READ_AT_START);
+    const current = this.#settings;
+    const { rebalancer, leaseMs, heartbeatMs } = settings;
+    if (differences(current.rebalancer, rebalancer).length > 0) Object.assign(current, { rebalancer });
+    // These were validated against the new lease, and may be too short for the one that stays in force.
+    const keepsLease = leaseMs === current.leaseMs && heartbeatMs === current.heartbeatMs;
+    const dependent = keepsLease ? [] : ['suspectAfterMs', 'downAfterMs', 'replaceAfterMs'];
+    return changeSettings(current, settings, [...READ_AT_START, ...dependent]);
   }
 
   get leads(): boolean {

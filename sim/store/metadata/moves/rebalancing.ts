@@ -47,7 +47,7 @@ export class Rebalancing {
   readonly #leader: Leader;
   readonly #control: TransferControl;
   readonly #targets: PlacementTargets;
-  readonly #rebalancer: Rebalancer;
+  #built: { readonly choice: object; readonly rebalancer: Rebalancer } | undefined;
   #paused = false;
   /** When it was last reported why nothing moves, and how long that is not repeated. */
   #restReportedMs = Number.NEGATIVE_INFINITY;
@@ -61,8 +61,14 @@ export class Rebalancing {
     this.#leader = leader;
     this.#control = control;
     this.#targets = targets;
-    const { name, options } = leader.settings.rebalancer;
-    this.#rebalancer = createRebalancer(name, options);
+  }
+
+  /** Built again when the settings of a running cluster name another. */
+  get #rebalancer(): Rebalancer {
+    const choice = this.#leader.settings.rebalancer;
+    if (this.#built?.choice !== choice)
+      this.#built = { choice, rebalancer: createRebalancer(choice.name, choice.options) };
+    return this.#built.rebalancer;
   }
 
   /** @returns the moves to begin; not in `busy` partitions, which something else is about to move. */
