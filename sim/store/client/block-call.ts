@@ -20,7 +20,7 @@ const BACKOFF_DOUBLINGS = 6;
 /** All replicas were asked, or all would say the same: another gateway could do no better. */
 const FINAL: ReadonlySet<string> = new Set<GatewayError>(['absent', 'bad-request', 'no-space']);
 
-/** Would any gateway say the same? */
+/** Whether another gateway would give the same error. */
 export function isFinal(error: string): boolean {
   return FINAL.has(error);
 }
@@ -35,11 +35,11 @@ export interface BlockFetch {
   cancel(): void;
 }
 
-/** How a call is to differ from what its client's settings say. */
+/** Overrides of the client's settings for one call. */
 export interface CallLimits {
   /** Attempts, the first included. */
-  readonly most: number;
-  /** Rather not through this gateway at first. */
+  readonly maxAttempts: number;
+  /** The first attempt avoids this gateway if it can. */
   readonly avoid: Peer;
 }
 
@@ -53,12 +53,12 @@ export class BlockCall implements BlockFetch, CallHandler, TimerHandler {
   readonly #deadlineMs: number;
   readonly #handler: BlockHandler;
   readonly #tag: number;
-  readonly #most: number;
+  readonly #maxAttempts: number;
   #state: 'calling' | 'pausing' | 'done' = 'pausing';
   #gateway: Peer | undefined;
   #call: CallId = 0;
   #timer: TimerId = 0;
-  /** The gateway may take as long as one may: if nothing comes, that is its fault. */
+  /** The deadline left the gateway its full timeout, so a timeout counts against it. */
   #fullTime = true;
   attempts = 0;
 
@@ -75,7 +75,7 @@ export class BlockCall implements BlockFetch, CallHandler, TimerHandler {
     this.#deadlineMs = deadlineMs;
     this.#handler = handler;
     this.#tag = tag;
-    this.#most = limits?.most ?? client.config.maxAttempts;
+    this.#maxAttempts = limits?.maxAttempts ?? client.config.maxAttempts;
     this.#gateway = limits?.avoid;
   }
 
@@ -142,13 +142,13 @@ export class BlockCall implements BlockFetch, CallHandler, TimerHandler {
   #retry(error: string, atLeastMs: number): void {
     const { host, config, budget, jitter } = this.#client;
     budget.ended?.(false);
-    if (this.attempts >= this.#most) {
+    if (this.attempts >= this.#maxAttempts) {
       this.#fail(error);
       return;
     }
     const ceilingMs = config.backoffMs * (1 << Math.min(this.attempts - 1, BACKOFF_DOUBLINGS));
     const pauseMs = atLeastMs + jitter.next() * ceilingMs;
-    // A retry that would begin after the deadline is none, and is not paid for.
+    // A retry that would begin after the deadline must not take from the budget.
     if (host.clock.nowMs() + pauseMs >= this.#deadlineMs || !budget.spend()) {
       this.#fail(error);
       return;

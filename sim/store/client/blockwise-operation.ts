@@ -11,21 +11,21 @@ export abstract class BlockwiseOperation extends Operation implements BlockHandl
 
   abstract faultInBlock(position: number, reply: BlockReply): string | undefined;
 
-  /** Fetches or stores one block; not begun yet. */
+  /** Creates the call for one block, without starting it. */
   protected abstract callFor(block: BlockRef, position: number): BlockFetch;
 
-  /** Keeps what a sound answer says of a block. */
+  /** Keeps the content of a valid reply. */
   protected abstract keep(position: number, reply: BlockReply): void;
 
   protected abstract onAllBlocks(): void;
 
-  /** One was given up, and the others with it. */
+  /** A block has failed, and the calls for the others were cancelled. */
   protected abstract onBlockLost(error: string): void;
 
-  /** Begins with the first of them. */
+  /** Starts the calls for the first blocks. */
   protected transfer(blocks: readonly BlockRef[]): void {
     this.blocks = blocks;
-    // One place each: an array that grows from nothing takes room for seventeen.
+    // Sized exactly: V8 allocates 17 slots when an empty array grows.
     this.#calls = new Array<BlockFetch | undefined>(blocks.length);
     this.#next = 0;
     this.#open = 0;

@@ -40,7 +40,7 @@ export class StoreClient implements MapListener, Service {
   readonly metadata: MetadataChannel;
   readonly budget: RetryBudget;
   readonly jitter: RandomStream;
-  /** Which of them takes the next block. */
+  /** Picks the gateway for the next block. */
   readonly gateways: PeerRotation;
   /** Undefined if the cache is off. */
   readonly cache: ObjectCache | undefined;
@@ -57,7 +57,7 @@ export class StoreClient implements MapListener, Service {
     this.host = host;
     this.config = config;
     this.budget = createRetryBudget(config.retryBudget, host.clock);
-    // Of its own: what metadata needs in an election is not taken from the gateways.
+    // A separate budget, so that retries during an election leave enough for the gateways.
     this.metadata = new MetadataChannel(host, config, createRetryBudget(config.retryBudget, host.clock));
     this.jitter = host.random.stream('backoff');
     this.cache = config.cacheBytes > 0 ? new ObjectCache(config.cacheBytes, config.cachedBodyBytes) : undefined;
@@ -68,13 +68,13 @@ export class StoreClient implements MapListener, Service {
     this.gateways = new PeerRotation(config.gateways, config.passiveHealth, first);
   }
 
-  /** Listens for news of the map and fetches the first one. */
+  /** Fetches the map and listens for its changes. */
   start(): void {
     this.host.network.serve(this);
     this.#maps.start();
   }
 
-  /** Is the map known, so that writes go out at once? */
+  /** Whether the map is known, so that writes go out at once. */
   get ready(): boolean {
     return this.#maps.map !== undefined;
   }
@@ -197,8 +197,8 @@ export class StoreClient implements MapListener, Service {
   }
 
   /**
-   * One page of the keys there are: result `page`, all pages of a listing as of one revision, or `list-compacted` when that
-   * is kept no more and the listing must be started again.
+   * One page of a listing: result `page`, all pages of a listing as of one revision, or `list-compacted` when that
+   * is no longer kept and the listing must be started again.
    */
   list(query: ListQuery, handler: OutcomeHandler, tag: number): void {
     const { limit, position } = checkList(query);

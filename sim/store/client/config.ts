@@ -59,7 +59,7 @@ export const clientConfigSchema = z.strictObject({
   ...callerSettings,
 });
 
-/** Settings that a running client keeps. */
+/** Settings that a client reads only when it starts. */
 export const READ_AT_START: readonly (keyof ClientConfig)[] = [
   'gateways',
   'retryBudget',

@@ -24,7 +24,7 @@ const MAX_LOOKUPS = 3;
  */
 export class GetOperation extends BlockwiseOperation implements MetadataHandler, TimerHandler {
   readonly #range: ByteRange | undefined;
-  #state: 'lookup' | 'remembered' | 'fetch' = 'lookup';
+  #state: 'lookup' | 'cached' | 'fetch' = 'lookup';
   #lookup: Lookup;
   #asked: MetadataCall | undefined;
   #version: ObjectVersion | undefined;
@@ -51,9 +51,9 @@ export class GetOperation extends BlockwiseOperation implements MetadataHandler,
   }
 
   start(): void {
-    const remembered = this.#lookup.remembered();
-    if (remembered === undefined) this.#ask();
-    else this.#readSoon(remembered);
+    const cached = this.#lookup.cached();
+    if (cached === undefined) this.#ask();
+    else this.#readSoon(cached);
   }
 
   /** Reads this version and no other: the key is never looked up. */
@@ -63,7 +63,7 @@ export class GetOperation extends BlockwiseOperation implements MetadataHandler,
   }
 
   #readSoon(version: ObjectVersion): void {
-    this.#state = 'remembered';
+    this.#state = 'cached';
     this.#version = version;
     // The handler is never called before this returns, even if everything is cached.
     this.client.host.timers.after(0, this, 0);
@@ -78,7 +78,7 @@ export class GetOperation extends BlockwiseOperation implements MetadataHandler,
     const version = this.#lookup.learn(reply);
     if (version === undefined) this.fail(refusalOf(reply));
     else if (version === 'missing') this.succeed({ kind: 'missing' }, 0);
-    // Its blocks were asked for already, of every replica, and it is still the newest.
+    // The version is still the newest, and no replica had its blocks.
     else if (version.generation === this.#version?.generation) this.fail('absent');
     else this.#read(version);
   }
@@ -165,7 +165,7 @@ export class GetOperation extends BlockwiseOperation implements MetadataHandler,
     this.#give(version, body, isOneBlock ? this.blocks[0]?.checksum : undefined);
   }
 
-  /** `known`: the checksum of the body's bytes, where they have just been held against it. */
+  /** `known`: the checksum of the body's bytes, if it was just verified. */
   #give(version: ObjectVersion, body: Body, known?: number): void {
     const whole = this.#range === undefined;
     const checksum = known ?? crc32c(body.bytes);
@@ -180,7 +180,7 @@ interface Wanted {
   readonly ranges: readonly (ByteRange | undefined)[];
 }
 
-/** What of an object lies within a range that begins in it. */
+/** The blocks that a range covers. The range begins within the object. */
 function within(version: ObjectVersion, { startBytes, lengthBytes }: ByteRange): Wanted {
   const endBytes = Math.min(version.sizeBytes, startBytes + lengthBytes);
   const blocks: BlockRef[] = [];

@@ -9,7 +9,7 @@ import type { OutcomeHandler } from './outcome.ts';
 /** Size and generation of an object, without its body. */
 export class HeadOperation extends MetadataOperation implements TimerHandler {
   readonly #lookup: Lookup;
-  #remembered: ObjectVersion | undefined;
+  #cached: ObjectVersion | undefined;
 
   constructor(client: StoreClient, key: string, staleWithinMs: number, handler: OutcomeHandler, tag: number) {
     super(client, 'head', key, handler, tag);
@@ -17,14 +17,14 @@ export class HeadOperation extends MetadataOperation implements TimerHandler {
   }
 
   start(): void {
-    this.#remembered = this.#lookup.remembered();
-    if (this.#remembered !== undefined) this.client.host.timers.after(0, this, 0);
+    this.#cached = this.#lookup.cached();
+    if (this.#cached !== undefined) this.client.host.timers.after(0, this, 0);
     else this.ask(this.#lookup.request());
   }
 
   /** A cached answer is returned like any other: not before the call has returned. */
   onTimer(): void {
-    if (this.#remembered !== undefined) this.found(this.#remembered);
+    if (this.#cached !== undefined) this.found(this.#cached);
   }
 
   protected take(reply: MetadataReply): boolean {

@@ -69,9 +69,12 @@ export class HedgedCall implements BlockFetch, BlockHandler, TimerHandler {
 
   onTimer(): void {
     const asked = this.#first.waitsFor;
-    // One that is about to be repeated anyway needs no hedge.
+    // A call that is about to be retried needs no hedge.
     if (this.#ended || asked === undefined || !this.#hedging.spend()) return;
-    this.#hedge = new BlockCall(this.#client, this.#request, this.#deadlineMs, this, HEDGE, { most: 1, avoid: asked });
+    this.#hedge = new BlockCall(this.#client, this.#request, this.#deadlineMs, this, HEDGE, {
+      maxAttempts: 1,
+      avoid: asked,
+    });
     this.#hedge.start();
   }
 

@@ -1,7 +1,7 @@
 import { TokenBucket } from '../../algorithms/retry-budgets/token-bucket.ts';
 import type { ClientConfig } from './config.ts';
 
-/** Where latencies are all but equal, one like the others is not late. */
+/** Keeps a typical get from counting as late when latencies are nearly equal. */
 const MARGIN = 1.01;
 
 /** When a client hedges, and how often it may. */
@@ -14,7 +14,7 @@ export class Hedging {
     this.#budget = new TokenBucket(maxExtra, burst);
   }
 
-  /** How long a get of a block is left alone; undefined while too little is known. */
+  /** The delay before a hedge; undefined while there are too few samples. */
   get delayMs(): number | undefined {
     const { valueMs } = this.#latencies;
     return valueMs === undefined ? undefined : valueMs * MARGIN;
@@ -25,7 +25,7 @@ export class Hedging {
     this.#budget.earn();
   }
 
-  /** The first call of a get took so long. */
+  /** Records the latency of a get's first call. */
   took(latencyMs: number): void {
     this.#latencies.record(latencyMs);
   }
@@ -79,7 +79,7 @@ export class LatencyWindow {
     sorted.set(this.#latest.subarray(0, size));
     sorted.sort();
     const ended = sorted.indexOf(Number.POSITIVE_INFINITY);
-    // Where more were given up than lie above the quantile, the longest that ended comes closest to it.
+    // If the quantile falls among cancelled calls, the longest completed call is the best estimate.
     const last = (ended < 0 ? size : ended) - 1;
     if (last >= 0) this.#valueMs = sorted[Math.min(last, Math.ceil(this.#quantile * size) - 1)];
   }

@@ -16,14 +16,14 @@ export class Lookup {
     this.#staleWithinMs = staleWithinMs;
   }
 
-  /** The version that will do without asking, if there is one. */
-  remembered(): ObjectVersion | undefined {
+  /** The cached version, if it is fresh enough. */
+  cached(): ObjectVersion | undefined {
     const { cache, host } = this.#client;
     if (cache === undefined || this.#staleWithinMs === 0) return undefined;
     return cache.newest(this.#key, host.clock.nowMs() - this.#staleWithinMs);
   }
 
-  /** What to ask. Where answers are remembered a fresh one is asked for: it then serves for as long as the caller allows. */
+  /** The request to metadata. With a cache it is linearizable, so that the answer can be cached for the full time. */
   request(): MetadataRequest {
     const { cache, host } = this.#client;
     const key = this.#key;
@@ -32,7 +32,7 @@ export class Lookup {
     return { kind: 'object.lookup', key, staleWithinMs: this.#staleWithinMs };
   }
 
-  /** Takes the answer to {@link request}, and remembers it; undefined if it is none. */
+  /** Caches the reply to {@link request}. Undefined for a reply of another kind. */
   learn(reply: MetadataReply): ObjectVersion | 'missing' | undefined {
     const { cache } = this.#client;
     if (reply.kind === 'object.found') {

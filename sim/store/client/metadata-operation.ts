@@ -10,10 +10,10 @@ export abstract class MetadataOperation extends Operation implements MetadataHan
     return 'asking';
   }
 
-  /** Ends the operation if this is an answer to its question; else says nothing and gives false. */
+  /** Ends the operation if the reply is of an expected kind; else returns false. */
   protected abstract take(reply: MetadataReply): boolean;
 
-  /** It could not be carried out, or, of a write, not as far as is known. */
+  /** Ends the operation without a result. A write may still take effect. */
   protected abstract giveUp(error: string, mayTakeEffect: boolean): void;
 
   protected ask(request: MetadataRequest): void {
@@ -33,7 +33,7 @@ export abstract class MetadataOperation extends Operation implements MetadataHan
 
 type Refusal = Extract<MetadataReply, { kind: 'metadata.bad-request' | 'object.conflict' }>;
 
-/** A definite no: it was not carried out by this request and never will be. An answer to something else says nothing of it. */
+/** Whether the reply guarantees that the request had no effect and never will. */
 export function isRefusal(reply: MetadataReply): reply is Refusal {
   return reply.kind === 'metadata.bad-request' || reply.kind === 'object.conflict';
 }

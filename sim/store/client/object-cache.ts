@@ -5,10 +5,10 @@ import type { ObjectVersion } from '../model.ts';
 const ENTRY_BYTES = 64;
 const BLOCK_BYTES = 48;
 
-/** The newest that is known of one key. */
+/** The newest known state of a key. */
 interface Entry {
   readonly generation: number;
-  /** Undefined if all that is known is that older ones are out of date. */
+  /** Undefined if only the generation is known. */
   readonly version: ObjectVersion | undefined;
   /** When `version` was certainly the newest, on the local monotonic clock. */
   readonly confirmedMs: number;
@@ -49,7 +49,7 @@ export class ObjectCache {
     return entry.version;
   }
 
-  /** The body of this very version. */
+  /** The body of exactly this version. */
   bodyOf({ key, generation }: ObjectVersion): Body | undefined {
     const entry = this.#entries.get(key);
     if (entry?.body === undefined || entry.generation !== generation) return undefined;
@@ -57,7 +57,7 @@ export class ObjectCache {
     return entry.body;
   }
 
-  /** `version` was the newest at `atMs`. Give its body where it is known: one that was verified, and is whole. */
+  /** `version` was the newest at `atMs`. `body`, if given, must be whole and verified. */
   confirm(version: ObjectVersion, atMs: number, body?: Body): void {
     const { key, generation } = version;
     const known = this.#entries.get(key);
@@ -85,7 +85,7 @@ export class ObjectCache {
   /** The key had no version at `atMs`. */
   missing(key: string, atMs: number): void {
     const known = this.#entries.get(key);
-    // Where only a generation is kept it goes on to guard against what is older.
+    // An entry with only a generation stays, to reject late answers.
     if (known?.version !== undefined && known.confirmedMs <= atMs) this.#remove(key, known);
   }
 

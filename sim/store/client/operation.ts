@@ -41,7 +41,7 @@ export abstract class Operation {
   /** What it waits for, for people who inspect a running system. */
   abstract readonly state: string;
 
-  /** On what it depends; undefined unless it is a write that depends on something. */
+  /** Undefined unless this is a conditional write. */
   protected condition: Condition | undefined;
   /** The source key of a copy, or the own key of a put of a range. */
   protected readonly from: string | undefined;
@@ -63,7 +63,7 @@ export abstract class Operation {
     if (attempts > this.#blockAttempts) this.#blockAttempts = attempts;
   }
 
-  /** The same for a question to metadata. */
+  /** The same for a request to metadata. */
   protected countMetadataAttempts(attempts: number): void {
     if (attempts > this.#metadataAttempts) this.#metadataAttempts = attempts;
   }
@@ -127,7 +127,7 @@ export abstract class Operation {
   }
 }
 
-/** The version that was read or made; 0 where there is none. One that failed a condition was neither. */
+/** The generation that was read or written; 0 if there is none, or a condition failed. */
 function generationOf(result: Result): number {
   switch (result.kind) {
     case 'object':

@@ -4,7 +4,7 @@ import type { ObjectVersion } from '../model.ts';
 
 /**
  * How an operation ended. `unknown` is a write that may or may not take effect, now or later: it is never reported as
- * failed. A read of a key that is not there is `ok` and `missing`. `attempts`: at the step (a block, a question to metadata)
+ * failed. A read of a key that is not there is `ok` and `missing`. `attempts`: at the step (a block, a request to metadata)
  * that took most, 1 or more.
  */
 export type Outcome =
@@ -35,7 +35,7 @@ export type Result =
       readonly revision: number;
     }
   /**
-   * The revision that the listing shows is kept no more. It cannot be continued without a gap: start again, without a
+   * The revision that the listing shows is no longer kept. It cannot be continued without a gap: start again, without a
    * token; all before `oldestRevision` is gone.
    */
   | { readonly kind: 'list-compacted'; readonly oldestRevision: number };

@@ -102,7 +102,7 @@ export class PutOperation extends BlockwiseOperation implements MetadataHandler,
     this.allowFor(this.#body.sizeBytes);
     const { blockBytes } = this.client.config;
     const count = Math.ceil(this.#body.sizeBytes / blockBytes);
-    // Metadata keeps this list for as long as the version lives: one that grew would take room for seventeen blocks.
+    // Metadata keeps this list for as long as the version lives: V8 would allocate 17 slots for one that grew.
     const blocks = new Array<BlockRef>(count);
     for (let i = 0; i < count; i++) {
       const { sizeBytes, bytes } = this.#part(i, blockBytes);
@@ -167,7 +167,7 @@ export class PutOperation extends BlockwiseOperation implements MetadataHandler,
     this.succeed({ kind: 'stored', generation, checksum: this.#checksum }, sizeBytes, this.#checksum);
   }
 
-  /** The replicas may have changed hands since they stored the blocks: the new ones get them too, once. */
+  /** A partition may have moved since its block was stored, so the blocks are stored once more. */
   #onRefused(detail: string): void {
     if (this.#again || this.blocks.length === 0 || !this.client.budget.spend()) {
       this.#giveUp(detail);
@@ -218,7 +218,7 @@ export class PutOperation extends BlockwiseOperation implements MetadataHandler,
     else this.fail(error, this.#checksum);
   }
 
-  /** What block `position` holds of the body. */
+  /** The part of the body for the block at `position`. */
   #part(position: number, blockBytes: number): Body {
     if (this.#body.sizeBytes <= blockBytes) return this.#body;
     return part(this.#body, { startBytes: position * blockBytes, lengthBytes: blockBytes });

@@ -50,7 +50,7 @@ export function checkCondition(condition: Condition): void {
     throw new InvalidRequest('condition.generation', condition.generation, 'a whole number, 0 or more');
 }
 
-/** A listing as it was asked for, checked. */
+/** A validated list query. */
 export interface CheckedList {
   readonly limit: number;
   /** Where the page before ended; undefined for a first page. */
@@ -78,7 +78,7 @@ export function checkList(query: ListQuery): CheckedList {
   return { limit, position };
 }
 
-/** @throws InvalidRequest on an age that is negative, endless, or no number. */
+/** @throws InvalidRequest on an age that is negative, infinite or NaN. */
 export function checkAge(staleWithinMs: number): void {
   if (!(staleWithinMs >= 0 && staleWithinMs < Number.POSITIVE_INFINITY))
     throw new InvalidRequest('staleWithinMs', staleWithinMs, 'a finite number, 0 or more');

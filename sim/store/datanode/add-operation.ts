@@ -11,7 +11,7 @@ export type AddRequest = Extract<DataRequest, { kind: 'block.add' }>;
 /** One add. Adding the same content again succeeds, once the first is durable; other content is a conflict. */
 export class AddOperation extends LogWrite {
   readonly #service: BlockService;
-  #state: 'idle' | 'awaiting-twin' | 'writing' = 'idle';
+  #state: 'idle' | 'awaiting-duplicate' | 'writing' = 'idle';
   #exchange: Exchange | undefined;
   #request: AddRequest | undefined;
   #entry: BlockEntry | undefined;
@@ -40,7 +40,7 @@ export class AddOperation extends LogWrite {
   override onDurable(): void {
     const request = this.#request;
     if (this.#state === 'writing') super.onDurable();
-    // The twin may have found no space: look again.
+    // The earlier write of this block may have found no space, so check again.
     else if (request !== undefined) this.#begin(request);
   }
 
@@ -62,7 +62,7 @@ export class AddOperation extends LogWrite {
       } else if (log.isDurable(existing)) {
         this.#succeed(existing.generation, true);
       } else {
-        this.#state = 'awaiting-twin';
+        this.#state = 'awaiting-duplicate';
         log.whenDurable(existing, this);
       }
       return;

@@ -36,7 +36,7 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
   /** The epoch that the copy counts as written under. */
   #writerEpoch = 0;
   #lastFailure = 'there is no source';
-  /** Room that is set aside for it. */
+  /** Space that is reserved for it. */
   #reservedBytes: number;
 
   /**
@@ -69,7 +69,7 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
     if (this.#state !== 'checking') return;
     const entry = presentIn(this.#transfer.log, this.block);
     if (outcome === 'good' && entry !== undefined) this.#awaitCommit(entry);
-    // It may be there and good: to store it again would need its place.
+    // The block may still be intact, and a second copy would need more space.
     else if (outcome === 'unread') this.#end('the disk did not read the block that is here');
     else this.#ask();
   }
@@ -150,7 +150,7 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
     this.#state = 'storing';
     this.#release();
     this.#previous = existing;
-    // A copy comes by no map: it counts as written under the newest one that a writer had come with when it took its place.
+    // A copy has no epoch, so it takes the partition's newest write epoch.
     this.#writerEpoch = fence.oldest(log.index.partition(block.partition));
     this.#entry = log.put(block, generation, body.bytes, this);
   }
@@ -243,7 +243,7 @@ class BlockCheck implements DiskHandler {
       return;
     }
     const good = result.bytes !== undefined && verifiedBody(result.bytes, entry) !== undefined;
-    if (good) this.#health.readWell(entry);
+    if (good) this.#health.readSucceeded(entry);
     else this.#health.quarantine(this.#log, entry, 'copy');
     this.#listener.onChecked(good ? 'good' : 'bad');
   }

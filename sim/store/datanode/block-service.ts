@@ -116,7 +116,7 @@ export class BlockService implements Service {
     } else if (operation instanceof AddOperation) this.#adds.giveBack(operation);
   }
 
-  /** An answer that says no, with the newest epoch known here. */
+  /** A refusal, with the newest epoch known here. */
   refusal(refusal: DataRefusal, detail: string): DataReply {
     return { kind: 'block.refused', refusal, epoch: this.fence.known, detail };
   }
@@ -135,7 +135,7 @@ export class BlockService implements Service {
   }
 }
 
-/** Objects that are used again and again instead of being left to the garbage collector. */
+/** Reuses objects, to spare the garbage collector. */
 class Pool<T> {
   readonly #make: () => T;
   readonly #free: T[] = [];

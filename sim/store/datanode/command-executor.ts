@@ -5,7 +5,7 @@ import type { MetadataAgent } from './metadata-agent.ts';
 import { Removal, type RemovalReason } from './removal.ts';
 import { Transfer, type TransferCommand, type TransferCore } from './transfer.ts';
 
-/** What orders are carried out with. */
+/** The parts of the node that commands need. */
 export interface ExecutorCore extends TransferCore {
   readonly scrubber: { scrubNow(): void };
 }
@@ -67,11 +67,11 @@ export class CommandExecutor {
   /** All are gone, durably; or the disk had no room even for a tombstone. */
   onRemovalEnded(commandId: number, removed: boolean): void {
     this.#underWay.delete(commandId);
-    // What found no space is not done: the order comes again.
+    // A removal that found no space is not reported as done, so metadata repeats it.
     if (removed) this.#finish(commandId);
   }
 
-  /** Metadata has noted it; or has not been found, and will ask again. */
+  /** The inventory was delivered, or metadata was unreachable and will ask again. */
   onInventoryEnded(commandId: number, noted: boolean): void {
     this.#underWay.delete(commandId);
     if (noted) this.#finish(commandId);
@@ -118,7 +118,7 @@ export class CommandExecutor {
   }
 
   #pace(bytesPerSecond: number): void {
-    // A rate that is none would stop repairs for good.
+    // A rate of 0 or NaN would stop repairs for good.
     if (!(bytesPerSecond > 0)) return;
     this.#paceBytesPerSecond = bytesPerSecond;
     for (const transfer of this.transfers) transfer.pace(bytesPerSecond);

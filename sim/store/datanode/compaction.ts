@@ -10,7 +10,7 @@ import type { Segment } from './disk/segment.ts';
 import { SegmentReader, type SegmentVisitor } from './disk/segment-reader.ts';
 import type { UpkeepPace } from './disk/upkeep-pace.ts';
 
-/** How the rewriting of a segment ended. `failed`: for want of space or by a failed read; it may go better later. */
+/** How the rewriting of a segment ended. `failed`: for lack of space or by a failed read; it may go better later. */
 export type CompactionOutcome = 'removed' | 'damaged' | 'failed';
 
 /**
@@ -29,7 +29,7 @@ export class Compaction implements SegmentVisitor, CommitWaiter, DiskHandler {
   #tombstoneBytes = 0;
   #failed = false;
   #damaged = false;
-  /** Room that was set aside and is not used yet. */
+  /** Space that was reserved and is not used yet. */
   #reservedBytes: number;
 
   constructor(log: BlockLog, health: DiskHealth, pace: UpkeepPace, segment: Segment, owner: Compactor) {
@@ -84,7 +84,7 @@ export class Compaction implements SegmentVisitor, CommitWaiter, DiskHandler {
   }
 
   onUnreadable(): void {
-    // What it was shows at the end: by then all that is live should have been met.
+    // If it was a live record, the count of live bytes shows that at the end.
   }
 
   onEnd(): void {
@@ -120,7 +120,7 @@ export class Compaction implements SegmentVisitor, CommitWaiter, DiskHandler {
   }
 
   /**
-   * Live records were not met, so their headers have gone bad. The segment stays, until good copies have replaced the
+   * Live records were not found, so their headers are corrupt. The segment stays, until good copies have replaced the
    * blocks; a tombstone that cannot be read keeps it until nothing needs that tombstone.
    */
   #reportUnmet(): void {

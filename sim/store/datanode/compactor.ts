@@ -5,7 +5,7 @@ import type { BlockLog, ShrinkListener } from './disk/log.ts';
 import type { Segment } from './disk/segment.ts';
 import type { UpkeepPace } from './disk/upkeep-pace.ts';
 
-/** Pause before what has failed is tried again. */
+/** Pause before a failed compaction is retried. */
 const RETRY_MS = 10_000;
 
 /**
@@ -14,7 +14,7 @@ const RETRY_MS = 10_000;
  */
 const QUIET_MS = 5_000;
 const MOST_WAIT_MS = 60_000;
-/** Less of a segment than this is not worth rewriting the rest. */
+/** A smaller dropped share is not worth rewriting a segment. */
 const LEAST_DROPPED = 0.05;
 
 const RETRY = 0;
@@ -41,7 +41,7 @@ export class Compactor implements ShrinkListener, TimerHandler {
   readonly #given = new Map<Segment, number>();
 
   #timer: TimerId = 0;
-  /** When space that dropped partitions have left was first waited for, and since when none was dropped; undefined while there is none. */
+  /** Times of the first and the latest drop whose space is not freed yet; undefined if there is none. */
   #dropped: { readonly firstMs: number; lastMs: number } | undefined;
   /** Segments that are rewritten for what was dropped from them. */
   readonly #reclaimed = new Set<Segment>();

@@ -116,7 +116,7 @@ export const dataNodeConfigSchema = settings.check(({ value, issues }) => {
   });
 });
 
-/** Settings that a running node keeps. */
+/** Settings that a node reads only when it starts. */
 export const READ_AT_START: readonly (keyof DataNodeConfig)[] = ['zone', 'rack', 'host', 'fsync'];
 
 /** Settings of a data node, complete. */

@@ -16,7 +16,7 @@ import { MetadataAgent } from './metadata-agent.ts';
 import { Scrubber } from './scrubber.ts';
 import { TrafficMeter } from './traffic-meter.ts';
 
-/** Whether a node belongs: `leaving` from {@link DataNode.leave} until nothing that it holds is needed any more. */
+/** A node's membership: `leaving` from {@link DataNode.leave} until nothing that it holds is needed any more. */
 export type Stay = 'staying' | 'leaving' | 'released';
 
 /** One process of a data node: opens its disk, serves blocks, and only then registers with the metadata service. */
@@ -63,7 +63,7 @@ export class DataNode {
     return this.#log === undefined ? [] : heldBlocks(this.#log);
   }
 
-  /** Room on the disk that is promised and not written yet: to copies on their way, and to what compaction rewrites. */
+  /** Space that is reserved for incoming copies and for compaction, and not written yet. */
   get reservedBytes(): number {
     return this.#log?.space.reservedBytes ?? 0;
   }

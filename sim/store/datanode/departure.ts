@@ -57,7 +57,7 @@ export class Departure implements MetadataHandler, TimerHandler {
   #ask(): void {
     const { id, incarnation, clock } = this.#host;
     this.#state = 'asking';
-    // However often it asks, an answer may take as long as any.
+    // A short interval must not shorten the timeout.
     const timeoutMs = Math.max(this.#config.leaveEveryMs, this.#channel.config.metadataTimeoutMs);
     this.#channel.ask({ kind: 'node.leave', id, incarnation }, clock.nowMs() + timeoutMs, this, 0);
   }

@@ -72,7 +72,7 @@ export class HeartbeatLoop implements TimerHandler, MetadataHandler {
     this.#state = 'stopped';
   }
 
-  /** Does not wait for the next turn. */
+  /** Sends a heartbeat early. */
   beatNow(): void {
     if (this.#state === 'beating') this.#again = true;
     if (this.#state !== 'resting') return;

@@ -36,7 +36,7 @@ export class InventoryReport implements MetadataHandler {
     let controlBytes = FIXED_BYTES;
     for (const entry of index.partition(this.#partition).entries.values()) {
       const { id, sizeBytes, checksum, sinceMs, quarantined } = entry;
-      // What might not survive a crash is not here yet.
+      // Only durable blocks are reported.
       if (quarantined || !this.#log.isDurable(entry)) continue;
       blocks.push({ id, sizeBytes, checksum, ageMs: nowMs - sinceMs });
       controlBytes += id.length + BYTES_PER_BLOCK;

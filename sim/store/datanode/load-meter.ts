@@ -34,7 +34,7 @@ export class LoadMeter {
   /**
    * A read is about to be answered.
    *
-   * @param startedMs - When it was taken up.
+   * @param startedMs - When it started.
    * @param found - Requests in flight when it came, itself not counted.
    * @param inFlight - Requests that will be left when it is answered.
    */

@@ -55,7 +55,7 @@ export class MetadataAgent {
     } else if (reply.kind === 'node.unknown') {
       lease.lose();
       this.#heartbeat.stop();
-      // One that has left is not known any more, and need not be.
+      // A node that has left must not register again.
       if (this.departure.state !== 'released') this.#registration.start();
     }
   }
@@ -63,7 +63,7 @@ export class MetadataAgent {
   /** Heartbeats go on until the process is stopped. */
   onReleased(): void {}
 
-  /** Something has ended that metadata waits for. */
+  /** A command or transfer has ended, and metadata waits for the report. */
   onNews(): void {
     this.#heartbeat.beatNow();
   }

@@ -48,7 +48,7 @@ export class PatchOperation implements DiskHandler, CommitWaiter, CallHandler {
     const { health, log } = this.#service;
     const bytes = result.ok && result.bytes !== undefined ? verifiedBody(result.bytes, entry) : undefined;
     if (bytes !== undefined) {
-      health.readWell(entry);
+      health.readSucceeded(entry);
       return this.#apply(bytes);
     }
     if (result.ok) health.quarantine(log, entry, 'read');

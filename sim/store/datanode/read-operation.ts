@@ -78,7 +78,7 @@ export class ReadOperation implements DiskHandler, CommitWaiter {
       this.#refuse('corrupt', 'checksum does not match');
       return;
     }
-    health.readWell(entry);
+    health.readSucceeded(entry);
     this.#answer(entry, body);
   }
 

@@ -68,7 +68,7 @@ export class Registration implements MetadataHandler, TimerHandler {
     this.#ask();
   }
 
-  /** Once for as long as the reason stays the same. */
+  /** Reports a refusal once, until its reason changes. */
   #report(why: string): void {
     if (why === this.#refusal) return;
     this.#refusal = why;

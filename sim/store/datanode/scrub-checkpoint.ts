@@ -18,13 +18,13 @@ export interface LogPosition {
 export interface ScrubProgress {
   /** Where the pass began: it goes round from there. */
   readonly from: LogPosition;
-  /** All up to here, going round, was looked at. */
+  /** Everything from the start up to here, wrapping around, was verified. */
   readonly upTo: LogPosition;
   readonly blocks: number;
   readonly corrupt: number;
 }
 
-/** Before `b`? By segment, then by offset. */
+/** Orders places by segment, then by offset. */
 export function comparePositions(a: LogPosition, b: LogPosition): number {
   return a.segment - b.segment || a.offset - b.offset;
 }
@@ -66,7 +66,7 @@ export class ScrubCheckpoint implements DiskHandler {
     this.#lengthBytes = files.find(({ name }) => name === SCRUB_FILE)?.lengthBytes ?? 0;
   }
 
-  /** Reads what the process before this one has noted. */
+  /** Reads the checkpoint of the previous process. */
   read(onRead: (progress: ScrubProgress | undefined) => void): void {
     if (this.#lengthBytes === 0) {
       onRead(undefined);
@@ -88,7 +88,7 @@ export class ScrubCheckpoint implements DiskHandler {
     this.#disk.sync(SCRUB_FILE, this, 0);
   }
 
-  /** A note that could not be written is not missed. */
+  /** A failed write is ignored: the checkpoint only saves work. */
   onDisk(_tag: number, result: DiskResult): void {
     const onRead = this.#onRead;
     if (onRead === undefined) return;

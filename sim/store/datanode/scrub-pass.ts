@@ -53,7 +53,7 @@ export class ScrubPass {
   static resume(log: BlockLog, { from, upTo, blocks, corrupt }: ScrubProgress): ScrubPass {
     const left = (entry: BlockEntry): boolean => {
       const position = positionOf(entry);
-      // Before it has gone round what remains lies on both sides: after the place and before the beginning.
+      // Until the pass wraps around, blocks remain both after its position and before its start.
       if (comparePositions(upTo, from) >= 0)
         return comparePositions(position, upTo) >= 0 || comparePositions(position, from) < 0;
       return comparePositions(position, upTo) >= 0 && comparePositions(position, from) < 0;

@@ -109,7 +109,7 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
     else if (batch.entries.length > 1) this.#single = [...batch.entries].reverse();
     else {
       const [entry] = batch.entries;
-      const stands = entry !== undefined && this.#stands(entry, batch.segment, batch.offset);
+      const stands = entry !== undefined && this.#isInPlace(entry, batch.segment, batch.offset);
       if (stands && this.#health.readFailed(this.#log, entry, result.error, 'scrub')) pass.corrupt += 1;
     }
     if (this.#single.length === 0) this.#note(pass);
@@ -121,11 +121,11 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
     for (const entry of batch.entries) {
       const lengthBytes = recordBytes(entry);
       const record = bytes.subarray(at, at + lengthBytes);
-      const stands = this.#stands(entry, batch.segment, batch.offset + at);
+      const stands = this.#isInPlace(entry, batch.segment, batch.offset + at);
       at += lengthBytes;
       if (!stands) continue;
       pass.blocks += 1;
-      if (verifiedBody(record, entry) !== undefined) this.#health.readWell(entry);
+      if (verifiedBody(record, entry) !== undefined) this.#health.readSucceeded(entry);
       else {
         pass.corrupt += 1;
         this.#health.quarantine(this.#log, entry, 'scrub');
@@ -134,7 +134,7 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
   }
 
   /** Is this block still where it was when it was read? If not it was removed, or was verified when it was moved. */
-  #stands(entry: BlockEntry, segment: BlockEntry['segment'], offset: number): boolean {
+  #isInPlace(entry: BlockEntry, segment: BlockEntry['segment'], offset: number): boolean {
     const isCurrent = this.#log.index.get(entry.partition, entry.id) === entry;
     return isCurrent && !entry.quarantined && entry.segment === segment && entry.offset === offset;
   }
@@ -142,7 +142,7 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
   #nextBatch(pass: ScrubPass): ScrubBatch | undefined {
     for (let entry = this.#single.pop(); entry !== undefined; entry = this.#single.pop()) {
       const { segment, offset } = entry;
-      if (!this.#stands(entry, segment, offset)) continue;
+      if (!this.#isInPlace(entry, segment, offset)) continue;
       const charge = recordBytes(entry) - entry.lengthBytes + entry.sizeBytes;
       return { segment, offset, lengthBytes: recordBytes(entry), chargedBytes: charge, entries: [entry] };
     }

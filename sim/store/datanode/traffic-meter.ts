@@ -11,7 +11,7 @@ const FORGOTTEN_PER_S = 0.01;
 /** Reads that are noted before they are counted. */
 const NOTED = 256;
 
-/** What clients were served of one partition. */
+/** The clients' traffic on one partition. */
 class Served {
   readonly partition: number;
   /** Since the last beat. */
@@ -115,7 +115,7 @@ export class TrafficMeter {
   report(): PartitionTraffic[] {
     this.#countReads();
     const nowMs = this.#clock.nowMs();
-    if (nowMs > this.#reportedMs) this.#mixIn(nowMs - this.#reportedMs);
+    if (nowMs > this.#reportedMs) this.#updateRates(nowMs - this.#reportedMs);
     this.#reportedMs = nowMs;
     if (nowMs - this.#windowStartMs >= this.#config.trafficWindowMs) this.#nextWindow(nowMs);
     const byRate = [...this.#partitions.values()].sort(
@@ -143,8 +143,8 @@ export class TrafficMeter {
     return traffic;
   }
 
-  /** What was counted in `elapsedMs` weighs as much as that is beside the window. */
-  #mixIn(elapsedMs: number): void {
+  /** Updates the moving averages, with a weight that grows with `elapsedMs` relative to the window. */
+  #updateRates(elapsedMs: number): void {
     const weight = elapsedMs / (elapsedMs + this.#config.trafficWindowMs);
     const perS = 1_000 / elapsedMs;
     for (const [partition, traffic] of this.#partitions) {

@@ -38,7 +38,7 @@ export class Transfer implements TimerHandler {
   readonly #executor: CommandExecutor;
   #state: 'copying' | 'done' | 'failed' | 'cancelled' = 'copying';
   readonly #arrivals = new Set<BlockArrival>();
-  /** By position: room that is set aside for a block until it is begun; undefined if there was none. */
+  /** By position: space that is reserved for a block until it is begun; undefined if there was none. */
   readonly #room: (number | undefined)[] = [];
   /** Index of the block to begin next. */
   #next = 0;
@@ -95,7 +95,7 @@ export class Transfer implements TimerHandler {
     this.#pump();
   }
 
-  /** Sets room aside on the disk. Returns false, and does nothing, if there is not enough. */
+  /** Reserves space on the disk. Returns false, and does nothing, if there is not enough. */
   reserve(bytes: number): boolean {
     return this.log.space.reserve('repair', bytes, this.command.fillTo);
   }
@@ -156,7 +156,7 @@ export class Transfer implements TimerHandler {
     if (this.#failed === 1) this.#detail = `${id}: ${failure}`;
   }
 
-  /** Begins as much as may begin now. Blocks that end at once come back here: they are left to the loop. */
+  /** Starts as many blocks as the limits allow. A block that ends at once reenters here, and the outer loop goes on. */
   #pump(): void {
     if (this.#pumping) return;
     this.#pumping = true;

@@ -11,7 +11,7 @@ type UpdateRequest = Extract<DataRequest, { ifGeneration: number }>;
 /** An update in place: new content, if the generation is the expected one. Repeating one that was carried out succeeds. */
 export class UpdateOperation extends LogWrite {
   readonly #service: BlockService;
-  #state: 'idle' | 'awaiting-twin' | 'writing' | 'ended' = 'idle';
+  #state: 'idle' | 'awaiting-duplicate' | 'writing' | 'ended' = 'idle';
   #exchange: Exchange | undefined;
   #request: UpdateRequest | undefined;
   #entry: BlockEntry | undefined;
@@ -61,7 +61,7 @@ export class UpdateOperation extends LogWrite {
       if (log.isDurable(existing)) {
         this.#end({ kind: 'block.stored', generation: existing.generation, existed: true });
       } else {
-        this.#state = 'awaiting-twin';
+        this.#state = 'awaiting-duplicate';
         log.whenDurable(existing, this);
       }
       return;

@@ -58,7 +58,7 @@ export function hasBlock(entry: BlockEntry, block: BlockRef): boolean {
   return entry.checksum === block.checksum && entry.sizeBytes === block.sizeBytes;
 }
 
-/** Is the content that is here that of `block`, which has arrived with `body`? */
+/** Whether the stored content is that of `block`, in its real length too. */
 export function hasContent(entry: BlockEntry, block: BlockRef, body: Body): boolean {
   return hasBlock(entry, block) && entry.lengthBytes === body.bytes.length;
 }

@@ -4,7 +4,7 @@ import type { AccessLogConfig } from './layer-config.ts';
 import type { Middleware, Next } from './middleware.ts';
 import type { RequestContext } from './request-context.ts';
 
-/** One request as the access log has it. */
+/** One entry of the access log. */
 export interface AccessEntry {
   /** When it was answered, on the gateway's monotonic clock. */
   readonly atMs: number;

@@ -1,6 +1,6 @@
 import type { GatewayRequest } from '../messages/gateway.ts';
 
-/** Maps by which one request may be directed: that of its arrival, and once a newer one if that turned out to be old. */
+/** A request is routed by at most two maps: the current one, and a newer one if that proves outdated. */
 const MAPS = 2;
 
 /**

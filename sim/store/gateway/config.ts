@@ -48,7 +48,7 @@ export const gatewayConfigSchema = z.strictObject({
     .describe('a data node that was silent for so long has timed out, also where its caller gave up before those two'),
   maxAttempts: z.int().min(1).default(3).describe('attempts at a read, the first included'),
   retryBudget: retryBudgetSchema(0.2).describe('how many requests to data nodes may be repeated'),
-  // Another replica is asked at once: it has done nothing to be spared.
+  // No pause by default: the retry goes to another replica, which has not failed.
   retryBackoff: z
     .strictObject({ baseMs: z.number().min(0).default(0), maxMs: z.number().positive().default(100) })
     .prefault({})

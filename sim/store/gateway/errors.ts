@@ -43,7 +43,7 @@ export function verdictOf(refusal: DataRefusal): Verdict {
   }
 }
 
-/** Errors that say nothing of the request: the same one may fare better after a while, which Retry-After names. */
-export function isPassing(error: GatewayError): boolean {
+/** Whether the same request may succeed later. Such errors carry Retry-After. */
+export function isTransient(error: GatewayError): boolean {
   return error === 'unavailable' || error === 'overloaded';
 }

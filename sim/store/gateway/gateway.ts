@@ -30,7 +30,7 @@ import { ReadProxy } from './read-proxy.ts';
 import { RequestContext } from './request-context.ts';
 import { WriteFanout } from './write-fanout.ts';
 
-/** What can be read off a running gateway, and what its operator may do. */
+/** The state of a running gateway, and its operator's controls. */
 export interface GatewayView {
   /** 0 until it has a map, and serves. */
   readonly epoch: number;
@@ -75,7 +75,7 @@ export class Gateway implements Service, MapListener, GatewayView {
   #serving = false;
   /** The newest map that this process has reported. */
   #seenEpoch = 0;
-  /** How this gateway learned first of the map that it does not have yet. */
+  /** How this gateway first learned that a newer map exists. */
   #mapVia: 'push' | 'stale-answer' | 'refresh' = 'refresh';
 
   /** @param succeed - Starts another gateway on the same host, in the place of the given one. */
@@ -93,7 +93,7 @@ export class Gateway implements Service, MapListener, GatewayView {
       random: host.random.stream('balancer'),
       nowMs: () => host.clock.nowMs(),
       probe: ({ id }) => this.#prober.ask(id),
-      ...seatAmong(config.gateways, host.id),
+      ...positionAmong(config.gateways, host.id),
     });
     this.#pool = new BackendPool(this.balancer, config.healthChecks);
     this.#prober = new LoadProber(host, this.#pool, this.balancer);
@@ -188,7 +188,7 @@ export class Gateway implements Service, MapListener, GatewayView {
     this.#mapVia = 'refresh';
   }
 
-  /** A successor serves: only what requests in progress need goes on. */
+  /** A successor has taken over. Stops everything that open requests do not need. */
   #retire(): void {
     this.#maps.stop();
     this.#prober.stop();
@@ -224,8 +224,8 @@ export function gateway(settings: GatewayConfig, onStart?: (view: GatewayView) =
   };
 }
 
-/** Where the gateway `id` stands among all of them; nothing if it is not listed. */
-function seatAmong(gateways: GatewayConfig['gateways'], id: NodeId): { readonly seat?: GatewaySeat } {
+/** The position of gateway `id` among all gateways; nothing if it is not listed. */
+function positionAmong(gateways: GatewayConfig['gateways'], id: NodeId): { readonly seat?: GatewaySeat } {
   const position = gateways.findIndex((gateway) => gateway.id === id);
   const own = gateways[position];
   return own === undefined ? {} : { seat: { zone: own.zone, position, zones: gateways.map(({ zone }) => zone) } };

@@ -4,7 +4,7 @@ import type { AdaptiveConcurrencyConfig } from './layer-config.ts';
 const HEADROOM = 4;
 /** One sample shrinks the limit at most by half. */
 const LEAST_GRADIENT = 0.5;
-/** When samples fall this far below the usual latency, that was learned in an overload that is over. */
+/** Samples this far below the usual latency show that it was learned during an overload. */
 const RECOVERED = 2;
 const RECOVERY_DECAY = 0.95;
 

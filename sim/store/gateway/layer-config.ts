@@ -43,7 +43,7 @@ export const layerSettings = {
 export type AdaptiveConcurrencyConfig = z.infer<typeof adaptiveConcurrencySchema>;
 export type AccessLogConfig = z.infer<typeof accessLogSchema>;
 
-/** What of a gateway's settings layers may use. */
+/** The gateway settings that layers may use. */
 export interface LayerSettings {
   readonly zone: string;
   readonly retryAfterMs: number;

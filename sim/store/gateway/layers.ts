@@ -36,7 +36,7 @@ export function faultInLayer(layers: readonly LayerChoice[], position: number): 
   return names.indexOf(name) === position ? undefined : `found '${name}' twice, accepted: each layer once`;
 }
 
-/** Builds the layers that the settings name, outermost first. @throws RangeError on an unknown name or one that stands twice. */
+/** Builds the layers that the settings name, outermost first. @throws RangeError on an unknown name or a duplicate. */
 export function createLayers(
   host: Host,
   layers: readonly LayerChoice[],

@@ -9,7 +9,7 @@ export interface MapAwaiter {
   onNoMap(): void;
 }
 
-/** One request's wait for a newer map. However many wait, the map is fetched once: the gateway's cache sees to it. */
+/** One request's wait for a newer map. However many wait, the gateway's cache fetches the map once. */
 export class MapRefresh implements TimerHandler {
   readonly #gateway: Gateway;
   readonly #epoch: number;

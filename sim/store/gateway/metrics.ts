@@ -1,7 +1,7 @@
 import type { GatewayError, GatewayReply } from '../messages/gateway.ts';
 import type { AnswerObserver } from './request-context.ts';
 
-/** What a gateway has counted since it started. Plain numbers: reading them costs nothing, writing hardly more. */
+/** A gateway's counters since its start. */
 export class GatewayMetrics implements AnswerObserver {
   /** Well-formed requests that came in. */
   requests = 0;

@@ -47,7 +47,7 @@ export function compose(layers: readonly Middleware[], core: Next): Next {
   return next;
 }
 
-/** Lets a request pass inwards from a layer only while it has not been there yet. */
+/** Lets a layer pass each request on at most once. */
 function once(name: string, expectedDepth: number, next: Next): Next {
   return (context) => {
     if (context.depth !== expectedDepth)

@@ -43,7 +43,7 @@ export class ReadProxy
   #startedMs = 0;
   #attempts = 0;
   #mostAttempts: number;
-  /** The open attempt may take as long as a data node may: if nothing comes, that is the node's fault. */
+  /** The deadline left the open attempt its full timeout, so a timeout counts against the node. */
   #fullTime = true;
   #absentOnly = true;
   /** The epoch of the map that gave the current route. */
@@ -117,7 +117,7 @@ export class ReadProxy
   onCallFailed(_tag: number, failure: CallFailure): void {
     const timeout = failure === 'timeout';
     if (timeout && !this.#fullTime) {
-      this.#overtaken();
+      this.#onCallerTimeout();
       this.#refuse('timeout');
       return;
     }
@@ -129,7 +129,7 @@ export class ReadProxy
   onAborted(): void {
     if (this.#state === 'waiting') {
       this.#gateway.host.network.cancel(this.#call);
-      this.#overtaken();
+      this.#onCallerTimeout();
     } else if (this.#state === 'refreshing') this.#refresh?.cancel();
     else if (this.#state === 'queued') this.#leaveQueue();
     else if (this.#state === 'pausing') this.#gateway.host.timers.cancel(this.#timer);
@@ -208,7 +208,7 @@ export class ReadProxy
     this.#state = 'picking';
   }
 
-  /** Holds until the next one asks. */
+  /** The list is reused, and valid only until the next call. */
   #eligible(nowMs: number): readonly PooledBackend[] {
     return this.#gateway.guard.selection.eligible(this.#route, this.#tried, nowMs);
   }
@@ -242,7 +242,7 @@ export class ReadProxy
     this.#call = host.network.call(backend.id, request, Math.min(config.attemptTimeoutMs, remainingMs), this, 0);
   }
 
-  /** What a data node says of its load comes just before the end of the attempt. */
+  /** The balancer gets a node's load report just before the end of the attempt. */
   #passLoadToBalancer(load: NodeLoad | undefined): void {
     const { balancer } = this.#gateway;
     if (load !== undefined && this.#backend !== undefined) balancer.onFeedback?.(this.#backend, load);
@@ -292,8 +292,8 @@ export class ReadProxy
     return this.#untried().some(({ bars }) => (bars & CIRCUIT_OPEN) === 0) ? 'overloaded' : 'unavailable';
   }
 
-  /** The caller's time was over before the data node's: it is to blame only if it was silent for long. */
-  #overtaken(): void {
+  /** The caller's deadline came first. The node is at fault only if it had enough time. */
+  #onCallerTimeout(): void {
     if (this.#gateway.attempts.isOverdue(this.sentMs)) this.#settle('timeout', 'fault');
     else this.#settle('cancelled', 'nothing');
   }
@@ -316,7 +316,7 @@ export class ReadProxy
   }
 }
 
-/** The eligible backend that was picked: a balancer of the user's own may err. */
+/** The eligible backend that was picked: a custom balancer may return any other. */
 function memberOf(eligible: readonly PooledBackend[], picked: Backend): PooledBackend | undefined {
   for (const backend of eligible) if (backend === picked) return backend;
   return undefined;

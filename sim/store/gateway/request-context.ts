@@ -1,7 +1,7 @@
 import type { Backend } from '../../algorithms/balancers/balancer.ts';
 import type { Exchange } from '../../host.ts';
 import type { GatewayError, GatewayReply, GatewayRequest } from '../messages/gateway.ts';
-import { isPassing } from './errors.ts';
+import { isTransient } from './errors.ts';
 
 /** What a layer may do to a request that has passed it. */
 export interface LayerHooks {
@@ -64,14 +64,14 @@ export class RequestContext {
     this.exchange.reply(final);
   }
 
-  /** Answers with an error; `retryAfterMs` is said where the same request may fare better later. */
+  /** Answers with an error; `retryAfterMs` is sent with transient errors only. */
   refuse(error: GatewayError, attempts: number, epoch: number, retryAfterMs: number): void {
     this.answer({
       kind: 'gateway.error',
       error,
       attempts,
       epoch,
-      retryAfterMs: isPassing(error) ? retryAfterMs : undefined,
+      retryAfterMs: isTransient(error) ? retryAfterMs : undefined,
     });
   }
 }

@@ -10,16 +10,16 @@ export class TrafficWindow {
   failures = 0;
   timeouts = 0;
   #reads = 0;
-  /** Of the latest reads that ended well, in ms. */
+  /** Of the latest successful reads, in ms. */
   readonly #latencies: number[] = new Array<number>(REMEMBERED).fill(0.5);
 
-  /** A read ended well. */
+  /** A read succeeded. */
   addRead(latencyMs: number): void {
     this.#latencies[this.#reads & (REMEMBERED - 1)] = latencyMs;
     this.#reads += 1;
   }
 
-  /** Median latency of the latest reads that ended well; undefined if there were none. */
+  /** Median latency of the latest successful reads; undefined if there were none. */
   get medianMs(): number | undefined {
     const sorted = new Float64Array(this.#latencies.slice(0, this.#reads)).sort();
     return sorted[(sorted.length - 1) >> 1];

@@ -44,7 +44,7 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
   #refresh: MapRefresh | undefined;
   #answeredMs = 0;
   #attempts = 0;
-  /** The targets may take as long as a data node may: if nothing comes, that is the node's fault. */
+  /** The deadline left the targets their full timeout, so a timeout counts against them. */
   #fullTime = true;
   #failure: GatewayError = 'bad-gateway';
   /** The newest epoch of a node that refused this write for its old map; 0 if none did. */
@@ -159,7 +159,7 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
       calls.push(host.network.call(backend.id, message, timeoutMs, this, position));
     }
     this.#calls = calls;
-    this.#judge();
+    this.#checkQuorum();
   }
 
   #message({ writers, replicas }: Route): DataRequest {
@@ -195,21 +195,21 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
     }
     this.#acked.push(backend.id);
     if (position < this.#voters) this.#votes += 1;
-    this.#judge();
+    this.#checkQuorum();
   }
 
   #failed(position: number, outcome: AttemptOutcome, verdict: Verdict, failure: GatewayError): void {
     this.#ended(position, outcome, verdict);
     this.#failure = failure;
-    this.#judge();
+    this.#checkQuorum();
   }
 
-  /** Is it decided? */
-  #judge(): void {
+  /** Answers as soon as the quorum is reached or out of reach. */
+  #checkQuorum(): void {
     if (this.#state !== 'gathering') return;
     const { writeQuorum } = this.#gateway.config;
     if (this.#votes >= writeQuorum) this.#answer();
-    else if (this.#votes + this.#openVoters < writeQuorum) this.#miss();
+    else if (this.#votes + this.#openVoters < writeQuorum) this.#onQuorumMissed();
   }
 
   #answer(): void {
@@ -225,7 +225,7 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
   }
 
   /** The quorum is out of reach, by this map. */
-  #miss(): void {
+  #onQuorumMissed(): void {
     this.#cancelCalls();
     if (this.#fencedEpoch === 0 || this.#refresh !== undefined) {
       this.#refuse(this.#failure);

@@ -2,7 +2,7 @@ import type { ClusterMap, Fullness, Liveness, Membership, MoveCause } from '../.
 import type { NodeId } from '../../host.ts';
 import type { BlockRef } from '../model.ts';
 
-/** What operators are answered: the state of things with reasons. */
+/** Replies to operators: the cluster's state, with reasons. */
 
 export interface AdminState {
   readonly kind: 'admin.state';
@@ -21,14 +21,14 @@ export interface AdminState {
   readonly controlBytes: number;
 }
 
-/** How a data node does, and why it is judged so. */
+/** The state of a data node, with reasons. */
 export interface NodeStatus {
   readonly node: NodeId;
   readonly liveness: Liveness;
   readonly membership: Membership;
   readonly gray: boolean;
   readonly fullness: Fullness;
-  /** One for each of the four that is not as it should be, with why and since when. */
+  /** Cause and start of each abnormal state above. */
   readonly reasons: readonly string[];
   /** What metadata will do about it, or what it waits for; '' if there is nothing to do. */
   readonly next: string;
@@ -73,7 +73,7 @@ export interface HolderTrace {
 
 export interface BlockTrace {
   readonly block: BlockRef;
-  /** What placement would have for this partition now: where this differs from the replicas, the words say why. */
+  /** The placement's current targets for this partition. `words` explains any difference from the replicas. */
   readonly placement: readonly NodeId[];
   readonly holders: readonly HolderTrace[];
   readonly words: readonly string[];

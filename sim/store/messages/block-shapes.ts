@@ -2,7 +2,7 @@ import type { Body, Message } from '../../host.ts';
 import type { BlockRef } from '../model.ts';
 import type { ByteRange, DataRequest, PatchBase, PatchRequest } from './block.ts';
 import { type GatewayRequest, isGatewayRequest } from './gateway.ts';
-import { isCount, isName, list, misfit, name } from './shape.ts';
+import { isCount, isName, list, mismatch, name } from './shape.ts';
 
 /**
  * Checks of the fields that name blocks, for gateways and data nodes: the field, what was found and what is accepted; undefined
@@ -10,48 +10,48 @@ import { isCount, isName, list, misfit, name } from './shape.ts';
  */
 
 const MAX_PARTITION = 0xffff_ffff;
-/** What a record on a data node's disk has room for. */
+/** Limited by the record format on disk. */
 export const MAX_ID_LENGTH = 128;
 
-/** Where a block is: a block has the fields, and so have some requests. */
+/** Checks the id and partition of a block or request. */
 export function faultInPlace(id: string, partition: number): string | undefined {
-  if (!isBlockId(id)) return `id${misfit(id, `1 to ${MAX_ID_LENGTH} printable ASCII characters`)}`;
+  if (!isBlockId(id)) return `id${mismatch(id, `1 to ${MAX_ID_LENGTH} printable ASCII characters`)}`;
   if (isCount(partition) && partition <= MAX_PARTITION) return undefined;
-  return `partition${misfit(partition, `a whole number from 0 to ${MAX_PARTITION}`)}`;
+  return `partition${mismatch(partition, `a whole number from 0 to ${MAX_PARTITION}`)}`;
 }
 
 export function faultInBlock(block: BlockRef): string | undefined {
-  if (typeof block !== 'object' || block === null) return `block${misfit(block, 'a record')}`;
+  if (typeof block !== 'object' || block === null) return `block${mismatch(block, 'a record')}`;
   const { id, partition, sizeBytes, checksum } = block;
   const fault = faultInPlace(id, partition);
   if (fault !== undefined) return `block.${fault}`;
   return faultInCount('block.sizeBytes', sizeBytes) ?? faultInCount('block.checksum', checksum);
 }
 
-/** The body that comes with a sound block. */
+/** Checks a body against its valid block. */
 export function faultInBody(body: Body, { sizeBytes }: BlockRef): string | undefined {
-  if (typeof body !== 'object' || body === null) return `body${misfit(body, 'a record')}`;
+  if (typeof body !== 'object' || body === null) return `body${mismatch(body, 'a record')}`;
   const { bytes } = body;
-  if (body.sizeBytes !== sizeBytes) return `body.sizeBytes${misfit(body.sizeBytes, `block.sizeBytes, ${sizeBytes}`)}`;
+  if (body.sizeBytes !== sizeBytes) return `body.sizeBytes${mismatch(body.sizeBytes, `block.sizeBytes, ${sizeBytes}`)}`;
   if (bytes instanceof Uint8Array && bytes.length <= sizeBytes) return undefined;
-  return `body.bytes${misfit(bytes?.length, `at most block.sizeBytes, ${sizeBytes}`)}`;
+  return `body.bytes${mismatch(bytes?.length, `at most block.sizeBytes, ${sizeBytes}`)}`;
 }
 
 export function faultInRange(range: ByteRange | undefined): string | undefined {
   if (range === undefined) return undefined;
-  if (typeof range !== 'object' || range === null) return `range${misfit(range, 'a record')}`;
+  if (typeof range !== 'object' || range === null) return `range${mismatch(range, 'a record')}`;
   const { startBytes, lengthBytes } = range;
   if (isCount(lengthBytes) && lengthBytes > 0) return faultInCount('range.startBytes', startBytes);
-  return `range.lengthBytes${misfit(lengthBytes, 'a whole number, 1 or more')}`;
+  return `range.lengthBytes${mismatch(lengthBytes, 'a whole number, 1 or more')}`;
 }
 
-/** What was asked for by its name: an object's key. */
+/** Checks an object's key. */
 export function faultInKey(key: string): string | undefined {
-  return isName(key) ? undefined : `key${misfit(key, 'text')}`;
+  return isName(key) ? undefined : `key${mismatch(key, 'text')}`;
 }
 
 export function faultInCount(field: string, value: number): string | undefined {
-  return isCount(value) ? undefined : `${field}${misfit(value, 'a whole number, 0 or more')}`;
+  return isCount(value) ? undefined : `${field}${mismatch(value, 'a whole number, 0 or more')}`;
 }
 
 function isBlockId(id: string): boolean {
@@ -65,7 +65,7 @@ function isBlockId(id: string): boolean {
 
 type Write = Extract<DataRequest, { kind: 'block.add' | 'block.update' }>;
 
-/** What a record has room for. */
+/** Limited by the record format on disk. */
 const MAX_GENERATION = 0xffff_ffff;
 
 /** Whether a message is a request for blocks; its fields are still to be checked. */
@@ -101,7 +101,7 @@ export function faultInRequest(request: DataRequest, maxBlockBytes: number): str
       const { ifGeneration } = request;
       if (Number.isInteger(ifGeneration) && ifGeneration >= 1 && ifGeneration < MAX_GENERATION)
         return faultInWrite(request, maxBlockBytes);
-      return `ifGeneration${misfit(ifGeneration, `a whole number from 1, below ${MAX_GENERATION}`)}`;
+      return `ifGeneration${mismatch(ifGeneration, `a whole number from 1, below ${MAX_GENERATION}`)}`;
     }
   }
 }
@@ -109,7 +109,7 @@ export function faultInRequest(request: DataRequest, maxBlockBytes: number): str
 function faultInWrite({ block, body, epoch }: Write, maxBlockBytes: number): string | undefined {
   const fault = faultInBlock(block) ?? faultInCount('epoch', epoch);
   if (fault !== undefined) return fault;
-  if (block.sizeBytes > maxBlockBytes) return `block.sizeBytes${misfit(block.sizeBytes, `at most ${maxBlockBytes}`)}`;
+  if (block.sizeBytes > maxBlockBytes) return `block.sizeBytes${mismatch(block.sizeBytes, `at most ${maxBlockBytes}`)}`;
   return faultInBody(body, block);
 }
 
@@ -118,21 +118,21 @@ function faultInPatch(request: PatchRequest, maxBlockBytes: number): string | un
   const fault = faultInKey(key) ?? faultInWrite(request, maxBlockBytes) ?? faultInBase(base, block);
   if (fault !== undefined) return fault;
   const lastStart = maxBlockBytes - block.sizeBytes;
-  if (base.startBytes > lastStart) return `base.startBytes${misfit(base.startBytes, `at most ${lastStart}`)}`;
+  if (base.startBytes > lastStart) return `base.startBytes${mismatch(base.startBytes, `at most ${lastStart}`)}`;
   const inSources = list(name)(sources);
   return inSources && `sources${inSources}`;
 }
 
 function faultInBase(base: PatchBase, { partition }: BlockRef): string | undefined {
-  if (typeof base !== 'object' || base === null) return `base${misfit(base, 'a record')}`;
+  if (typeof base !== 'object' || base === null) return `base${mismatch(base, 'a record')}`;
   const { block, startBytes } = base;
   const fault = faultInBlock(block) ?? faultInCount('startBytes', startBytes);
   if (fault !== undefined) return `base.${fault}`;
   if (block.partition !== partition)
-    return `base.block.partition${misfit(block.partition, `block.partition, ${partition}`)}`;
+    return `base.block.partition${mismatch(block.partition, `block.partition, ${partition}`)}`;
   return startBytes <= block.sizeBytes
     ? undefined
-    : `base.startBytes${misfit(startBytes, `at most ${block.sizeBytes}`)}`;
+    : `base.startBytes${mismatch(startBytes, `at most ${block.sizeBytes}`)}`;
 }
 
 /** Whether a message is a valid request to a gateway. Anything else must not end the process. */

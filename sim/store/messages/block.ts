@@ -79,9 +79,9 @@ export type DataReply =
 /** A data node's load, sent with the answer to a read. */
 export interface NodeLoad {
   readonly kind: 'answer';
-  /** Requests that it has taken up and not answered, this one not counted. */
+  /** Requests in progress, without this one. */
   readonly inFlight: number;
-  /** From when it took this read up until it answered. */
+  /** From the start of this read to its answer. */
   readonly serviceMs: number;
 }
 
@@ -93,7 +93,7 @@ export interface ProbeRequest {
 export interface ProbeReply {
   readonly kind: 'block.load';
   readonly inFlight: number;
-  /** What a read that comes now will take, by the latest ones that found the node about as busy; 0 while none is known. */
+  /** Expected latency of a read, from recent reads under similar load; 0 while none is known. */
   readonly latencyMs: number;
 }
 

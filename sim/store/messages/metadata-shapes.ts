@@ -21,7 +21,7 @@ import {
   isAmount,
   isCount,
   list,
-  misfit,
+  mismatch,
   name,
   oneOf,
   optional,
@@ -32,8 +32,8 @@ import {
   texts,
 } from './shape.ts';
 
-const mostKeyBytes = 1_024;
-const mostTokenLength = 256;
+const MAX_KEY_BYTES = 1_024;
+const MAX_TOKEN_LENGTH = 256;
 
 /** The settings of the cluster that decide which requests are valid. */
 interface RequestLimits {
@@ -56,34 +56,34 @@ function isKey(value: unknown): value is string {
   return typeof value === 'string' && value !== '' && isShort(value);
 }
 
-const key = is(`1 to ${mostKeyBytes} bytes of UTF-8`, isKey);
+const key = is(`1 to ${MAX_KEY_BYTES} bytes of UTF-8`, isKey);
 
 /** Three bytes a unit is the most, so short keys need not be counted. */
 function isShort(value: string): boolean {
-  if (value.length * 3 <= mostKeyBytes) return true;
-  return value.length <= mostKeyBytes && writeUtf8(value, new Uint8Array(value.length * 3)) <= mostKeyBytes;
+  if (value.length * 3 <= MAX_KEY_BYTES) return true;
+  return value.length <= MAX_KEY_BYTES && writeUtf8(value, new Uint8Array(value.length * 3)) <= MAX_KEY_BYTES;
 }
 
 const token = is(
-  `<client>.<incarnation>.<counter> of at most ${mostTokenLength} characters`,
-  (value) => typeof value === 'string' && value.length <= mostTokenLength && parseSerial(value) !== undefined,
+  `<client>.<incarnation>.<counter> of at most ${MAX_TOKEN_LENGTH} characters`,
+  (value) => typeof value === 'string' && value.length <= MAX_TOKEN_LENGTH && parseSerial(value) !== undefined,
 );
 
 const unnumbered = record({ kind: oneOf('none', 'if-absent') });
 const numbered = record({ kind: oneOf('none', 'if-absent', 'if-generation'), generation: count });
 
-/** On what a write depends. */
+/** The condition of a write. */
 const condition: Check = (value) => (unnumbered(value) === undefined ? undefined : numbered(value));
 
 /** The epoch of the map that an operator has seen. */
 const epoch: Check = (value) =>
-  value === 'any' || isCount(value) ? undefined : misfit(value, "a whole number, 0 or more, or 'any'");
+  value === 'any' || isCount(value) ? undefined : mismatch(value, "a whole number, 0 or more, or 'any'");
 
 function partitionOf(partitions: number): Check {
   return is(`0 to ${partitions - 1}`, (value) => isCount(value) && value < partitions);
 }
 
-const mostListed = 1_000;
+const MAX_LIST_LIMIT = 1_000;
 const attributes = optional(texts(256 * 1024));
 
 type ObjectRequest =
@@ -96,7 +96,7 @@ type ObjectRequest =
 /** What clients and gateways ask. */
 function objectRequests({ partitions }: RequestLimits): RequestChecks<ObjectRequest['kind']> {
   const partition = partitionOf(partitions);
-  const limit = is(`1 to ${mostListed}`, (value) => isCount(value) && value >= 1 && value <= mostListed);
+  const limit = is(`1 to ${MAX_LIST_LIMIT}`, (value) => isCount(value) && value >= 1 && value <= MAX_LIST_LIMIT);
   return {
     'object.lookup': request<'object.lookup'>({ key, staleWithinMs: optional(amount) }),
     'object.commit': request<'object.commit'>({
@@ -162,7 +162,7 @@ function nodeRequests({ partitions, zones }: RequestLimits): RequestChecks<NodeR
   const capacityBytes = is('a number above 0', (value) => typeof value === 'number' && value > 0);
   const zone: Check = (value) =>
     name(value) ??
-    (zones.length === 0 || zones.some((each) => each === value) ? undefined : misfit(value, zones.join(', ')));
+    (zones.length === 0 || zones.some((each) => each === value) ? undefined : mismatch(value, zones.join(', ')));
   const node = record<NodeDescription>({
     id: name,
     diskId: name,
@@ -227,8 +227,8 @@ function nodeRequests({ partitions, zones }: RequestLimits): RequestChecks<NodeR
 /** What is wrong with a report whose fields are valid one by one. */
 function faultInReport({ nodes }: HealthReport): string | undefined {
   for (const [position, { attempts, failures, timeouts }] of nodes.entries()) {
-    if (failures > attempts) return `nodes[${position}].failures${misfit(failures, `0 to ${attempts}`)}`;
-    if (timeouts > attempts) return `nodes[${position}].timeouts${misfit(timeouts, `0 to ${attempts}`)}`;
+    if (failures > attempts) return `nodes[${position}].failures${mismatch(failures, `0 to ${attempts}`)}`;
+    if (timeouts > attempts) return `nodes[${position}].timeouts${mismatch(timeouts, `0 to ${attempts}`)}`;
   }
   return undefined;
 }
@@ -237,7 +237,7 @@ function faultInReport({ nodes }: HealthReport): string | undefined {
 function digestOf(partition: Check): Check {
   const numbers = list(count);
   return (value) => {
-    if (!Array.isArray(value) || value.length !== 3) return misfit(value, 'a partition, its digest and its blocks');
+    if (!Array.isArray(value) || value.length !== 3) return mismatch(value, 'a partition, its digest and its blocks');
     const fault = partition(value[0]);
     return fault === undefined ? numbers(value) : `[0]${fault}`;
   };
@@ -282,7 +282,7 @@ export class RequestCheck {
     return this.#checks.has(message.kind);
   }
 
-  /** What is wrong with a request, in words: the field, what was found, what is accepted. Undefined if it is sound. */
+  /** What is wrong with a request, in words: the field, what was found, what is accepted. Undefined if it is valid. */
   faultIn(request: MetadataRequest): string | undefined {
     if (request.kind === 'object.lookup' && isValidLookup(request)) return undefined;
     const fault = this.#checks.get(request.kind)?.(request);
@@ -292,7 +292,7 @@ export class RequestCheck {
   }
 }
 
-/** A shorter way for what comes with nearly every read. If anything is wrong, the general one says what. */
+/** Fast path for lookups, which nearly every read sends. The general check explains a failure. */
 function isValidLookup({ key, staleWithinMs }: Extract<MetadataRequest, { kind: 'object.lookup' }>): boolean {
   return isKey(key) && (staleWithinMs === undefined || isAmount(staleWithinMs));
 }

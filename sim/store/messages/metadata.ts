@@ -4,10 +4,10 @@ import type { Attributes, BlockRef, BlockSpan, Composition, Condition, ObjectVer
 import type { AdminLosses, AdminPlanned, AdminState, AdminTraced } from './admin.ts';
 import type { Heartbeat, NodeCommand, NodeDescription, NodeInventory, NodeLeave } from './node.ts';
 
-/** What anybody asks of the metadata service, and what it answers. */
+/** Requests to the metadata service, and its replies. */
 
 export type MetadataRequest =
-  /** `staleWithinMs`: the state as it was at most so long before the answer will do. Else nothing acknowledged before is missing. */
+  /** `staleWithinMs`: how old the answer may be. Without it the lookup is linearizable. */
   | { readonly kind: 'object.lookup'; readonly key: string; readonly staleWithinMs?: number | undefined }
   | {
       readonly kind: 'object.commit';
@@ -73,7 +73,7 @@ export type MetadataRequest =
       /** See {@link confirmationBytes}. */
       readonly controlBytes?: number | undefined;
     }
-  /** `cluster`: the one that the node's disk belongs to, '' if none has taken it in yet. Refused by any other. */
+  /** `cluster`: the one that the node's disk belongs to, '' before its first registration. Refused by any other. */
   | { readonly kind: 'node.register'; readonly node: NodeDescription; readonly cluster: string }
   | Heartbeat
   | NodeInventory
@@ -81,10 +81,10 @@ export type MetadataRequest =
   | HealthReport
   /** Graceful leave (all data moved away first) and the operator's changes. Refused unless `epoch` is current or 'any'. */
   | { readonly kind: 'admin.drain'; readonly node: NodeId; readonly epoch: number | 'any' }
-  /** Takes back a drain: what has moved away comes again. */
+  /** Cancels a drain; the data that has left moves back. */
   | { readonly kind: 'admin.undrain'; readonly node: NodeId; readonly epoch: number | 'any' }
   | { readonly kind: 'admin.weight'; readonly node: NodeId; readonly weight: number; readonly epoch: number | 'any' }
-  /** Changes who keeps the log, one member at a time. A member to be added must be running and have asked to join. */
+  /** Changes the Raft membership, one member at a time. A member to be added must be running and have asked to join. */
   | {
       readonly kind: 'admin.member';
       readonly change: 'add' | 'remove';
@@ -93,7 +93,7 @@ export type MetadataRequest =
     }
   /** Hands leadership of the log to another member. */
   | { readonly kind: 'admin.lead'; readonly to: NodeId; readonly epoch: number | 'any' }
-  /** Stops or resumes what the leader begins by itself; what is under way goes on. */
+  /** Pauses or resumes the start of moves. Running moves go on. */
   | {
       readonly kind: 'admin.pause';
       readonly what: PauseScope;
@@ -105,9 +105,9 @@ export type MetadataRequest =
    * node's process ends before it has begun, or the leader's before the next heartbeat.
    */
   | { readonly kind: 'admin.scrub'; readonly node?: NodeId | undefined; readonly epoch: number | 'any' }
-  /** What would move now, and what that would bring. Nothing changes. */
+  /** A dry run: the moves that would start now, and their effect. */
   | { readonly kind: 'admin.plan' }
-  /** Why is it there? */
+  /** Explains where the blocks of a key are, and why. */
   | { readonly kind: 'admin.trace'; readonly key: string }
   | { readonly kind: 'admin.status' }
   /** Lists the blocks that were reported as lost. */
@@ -127,7 +127,7 @@ export function isReadRequest(request: MetadataRequest): request is ReadRequest 
   return kind === 'object.lookup' || kind === 'object.list' || kind === 'map.get' || kind === 'config.get';
 }
 
-/** Requests about the group that keeps the log, not about what the log says. */
+/** Requests about Raft membership and leadership. */
 export type GroupRequest = Extract<MetadataRequest, { kind: 'admin.member' | 'admin.lead' }>;
 
 export function isGroupRequest(request: MetadataRequest): request is GroupRequest {
@@ -155,7 +155,7 @@ export type MetadataReply =
       readonly revision: number;
       readonly controlBytes: number;
     }
-  /** The revision asked for is kept no more: list from the start. */
+  /** The revision asked for is no longer kept: list from the start. */
   | { readonly kind: 'object.list-compacted'; readonly oldestRevision: number }
   /** Refused for good, and not carried out by this request: the upload, or the repetition, came too late. */
   | { readonly kind: 'object.conflict'; readonly detail: string }
@@ -181,7 +181,7 @@ export type MetadataReply =
     }
   | { readonly kind: 'inventory.noted' }
   | { readonly kind: 'health.noted' }
-  /** The wish to leave is noted. `left`: nothing here is needed any more, the node may stop. */
+  /** The request to leave is recorded. `left`: nothing here is needed any more, the node may stop. */
   | { readonly kind: 'node.leaving'; readonly left: boolean }
   /** The lease was lost or never given: register again. */
   | { readonly kind: 'node.unknown' }
@@ -198,7 +198,7 @@ export type MetadataReply =
   | { readonly kind: 'metadata.unknown'; readonly detail: string }
   | { readonly kind: 'metadata.bad-request'; readonly detail: string };
 
-/** Size of a map on the wire, about: names in it are numbers there. */
+/** Approximate size of a map on the wire, with node names as numbers. */
 export function mapBytes({ nodes, partitions, replication }: ClusterMap): number {
   return 64 * nodes.length + (4 + 2 * replication) * partitions.length;
 }

@@ -4,7 +4,7 @@ import type { BlockRef } from '../model.ts';
 
 /** Messages between data nodes and the metadata leader: registrations, heartbeats and orders. */
 
-/** What a node says of itself when it registers: after its disk was scanned and it serves. */
+/** A node's description, sent when it registers, after it has scanned its disk. */
 export interface NodeDescription {
   readonly id: NodeId;
   /** Identity of the disk, made at its first use. It distinguishes a returning node from one with a wiped or foreign disk. */
@@ -47,11 +47,11 @@ export interface Heartbeat {
   readonly diskErrors: number;
   /** Reads have failed repeatedly recently: the disk itself is in doubt, not single blocks. */
   readonly diskFailing: boolean;
-  /** It takes no new blocks for want of space. Deletes and repairs still work. */
+  /** It takes no new blocks for lack of space. Deletes and repairs still work. */
   readonly readOnly: boolean;
   /** Blocks that are kept but failed their checksum: not served, no source of copies, not in the digests. */
   readonly quarantined: number;
-  /** Peers of which a copy could not be fetched lately: they did not answer, or refused the connection. */
+  /** Peers from which a copy could not be fetched recently: they did not answer, or refused the connection. */
   readonly unreachable: readonly NodeId[];
   /** Blocks that failed their checksum since the last acknowledged beat. */
   readonly corrupt: readonly { readonly id: string; readonly partition: number }[];
@@ -102,7 +102,7 @@ export interface NodeInventory {
   readonly kind: 'node.inventory';
   readonly id: NodeId;
   readonly incarnation: number;
-  /** Of the command that asked for it: the answer to an older one is noted and void. */
+  /** Of the command that asked for it: the answer to an older one is acknowledged and ignored. */
   readonly commandId: number;
   readonly partition: number;
   readonly blocks: readonly InventoryBlock[];

@@ -1,6 +1,6 @@
 /**
  * Says what is wrong with a value: its place within the value, what was found and what is accepted, as in
- * `.blocks[2].id: found 3, accepted: text`. Undefined if it is sound.
+ * `.blocks[2].id: found 3, accepted: text`. Undefined if it is valid.
  */
 export type Check = (value: unknown) => string | undefined;
 
@@ -9,13 +9,13 @@ export type Shape<Message> = { readonly [Field in keyof Message]-?: Check };
 
 /**
  * Checks what came over the network, however wrong it is. Settings are checked by zod, which takes five to thirty times as
- * long: that is nothing once, and much with every request.
+ * long: too slow for every request.
  */
 export function record<Message extends object>(shape: Shape<Message>): Check {
   const names = Object.keys(shape);
   const checks = Object.values<Check>(shape);
   return (value) => {
-    if (!isRecord(value)) return misfit(value, 'a record');
+    if (!isRecord(value)) return mismatch(value, 'a record');
     for (let i = 0; i < names.length; i++) {
       const name = names[i] ?? '';
       const fault = checks[i]?.(value[name]);
@@ -31,16 +31,16 @@ export function variants<Message extends { readonly kind: string }>(
 ): Check {
   const byKind = new Map<unknown, Check>(Object.entries<Check>(checks));
   return (value) => {
-    if (!isRecord(value)) return misfit(value, 'a record');
+    if (!isRecord(value)) return mismatch(value, 'a record');
     const { kind } = value;
     const check = byKind.get(kind);
-    return check === undefined ? `.kind${misfit(kind, [...byKind.keys()].join(', '))}` : check(value);
+    return check === undefined ? `.kind${mismatch(kind, [...byKind.keys()].join(', '))}` : check(value);
   };
 }
 
 export function list(check: Check): Check {
   return (value) => {
-    if (!Array.isArray(value)) return misfit(value, 'a list');
+    if (!Array.isArray(value)) return mismatch(value, 'a list');
     for (let i = 0; i < value.length; i++) {
       const fault = check(value[i]);
       if (fault !== undefined) return `[${i}]${fault}`;
@@ -49,16 +49,16 @@ export function list(check: Check): Check {
   };
 }
 
-/** Texts by name, of at most `mostLength` characters together with their names. */
-export function texts(mostLength: number): Check {
+/** Texts by name, of at most `maxLength` characters together with their names. */
+export function texts(maxLength: number): Check {
   return (value) => {
-    if (!isRecord(value)) return misfit(value, 'a record');
+    if (!isRecord(value)) return mismatch(value, 'a record');
     let length = 0;
     for (const [name, each] of Object.entries(value)) {
-      if (typeof each !== 'string') return `.${name}${misfit(each, 'text')}`;
+      if (typeof each !== 'string') return `.${name}${mismatch(each, 'text')}`;
       length += name.length + each.length;
     }
-    return length <= mostLength ? undefined : misfit(length, `at most ${mostLength} characters in all`);
+    return length <= maxLength ? undefined : mismatch(length, `at most ${maxLength} characters in all`);
   };
 }
 
@@ -71,11 +71,11 @@ export function oneOf(...accepted: readonly unknown[]): Check {
 }
 
 export function is(accepted: string, holds: (value: unknown) => boolean): Check {
-  return (value) => (holds(value) ? undefined : misfit(value, accepted));
+  return (value) => (holds(value) ? undefined : mismatch(value, accepted));
 }
 
-/** How a fault in the value itself is put. */
-export function misfit(found: unknown, accepted: string): string {
+/** Formats the message for an invalid value. */
+export function mismatch(found: unknown, accepted: string): string {
   const shown = typeof found === 'string' && found.length > 60 ? `${found.slice(0, 60)}…` : found;
   return `: found ${typeof shown === 'number' ? String(shown) : (JSON.stringify(shown) ?? 'nothing')}, accepted: ${accepted}`;
 }

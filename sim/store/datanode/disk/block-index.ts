@@ -59,7 +59,7 @@ export class BlockIndex {
   /** The block last put under each id: ids are unique, so this finds what is asked for in one step. */
   readonly #byId = new Map<string, BlockEntry>();
   /** One id was stored in two partitions, so a single look-up is not enough. */
-  #hasHomonyms = false;
+  #hasDuplicateIds = false;
   /** Blocks that are kept though they failed their checksum. */
   quarantined = 0;
 
@@ -77,15 +77,15 @@ export class BlockIndex {
   get(partition: number, id: string): BlockEntry | undefined {
     const entry = this.#byId.get(id);
     if (entry?.partition === partition) return entry;
-    return this.#hasHomonyms ? this.#partitions.get(partition)?.entries.get(id) : undefined;
+    return this.#hasDuplicateIds ? this.#partitions.get(partition)?.entries.get(id) : undefined;
   }
 
   /** Makes `entry` the block of its id, in place of any other. */
   put(entry: BlockEntry): void {
     const inventory = this.partition(entry.partition);
-    const namesake = this.#byId.get(entry.id);
-    if (namesake !== undefined && namesake.partition !== entry.partition) this.#hasHomonyms = true;
-    const previous = this.#hasHomonyms ? inventory.entries.get(entry.id) : namesake;
+    const sameId = this.#byId.get(entry.id);
+    if (sameId !== undefined && sameId.partition !== entry.partition) this.#hasDuplicateIds = true;
+    const previous = this.#hasDuplicateIds ? inventory.entries.get(entry.id) : sameId;
     if (previous !== undefined) this.#uncount(inventory, previous);
     inventory.entries.set(entry.id, entry);
     this.#byId.set(entry.id, entry);

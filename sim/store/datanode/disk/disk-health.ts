@@ -68,7 +68,7 @@ export class DiskHealth {
     unreadable.failures += 1;
     const lasting =
       unreadable.failures >= FAILURES_TO_GIVE_UP && nowMs - unreadable.sinceMs >= this.#config.unreadableMs;
-    // Where no such bytes stand any more, none will come back.
+    // Only an I/O error may be temporary; a missing file or range is not.
     if (error === 'io-error' && !lasting) {
       this.#unreadable.set(entry, unreadable);
       return false;
@@ -79,7 +79,7 @@ export class DiskHealth {
   }
 
   /** A block was read and is good. */
-  readWell(entry: BlockEntry): void {
+  readSucceeded(entry: BlockEntry): void {
     entry.verified = true;
     if (this.#unreadable.size > 0) this.#unreadable.delete(entry);
   }

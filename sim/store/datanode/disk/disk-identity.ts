@@ -1,23 +1,23 @@
 import { crc32c } from '../../../algorithms/hashes/hash.ts';
 
-/** The file that says what this disk is, and whose. */
+/** The file with the ids of the disk and its cluster. */
 export const IDENTITY_FILE = 'identity';
 
 /** What the file names: the disk, from its first use, and the cluster, from its first registration on. */
 export type Named = 'disk' | 'cluster';
 
-/** Written twice, so that one bad spot does not make a stranger of the disk. */
+/** Written twice, so that one bad sector does not cost the disk its identity. */
 export const NAME_COPIES = 2;
 
-/** What names something, wherever in the identity file it is appended. */
+/** Encodes a name as lines that can be appended to the identity file. */
 export function encodeName(what: Named, name: string): Uint8Array {
   const named = prefixOf(what) + name;
-  // Each copy has both ends of its line to itself: a bad line end joins it to nothing.
+  // Each copy has its own two newlines, so a damaged newline spoils only one copy.
   const line = `\n${named} ${checksumOf(named)}\n`;
   return ascii(line.repeat(NAME_COPIES));
 }
 
-/** The name that stands in the identity file, once for each copy that is whole. */
+/** The name in the identity file, once for each intact copy. */
 export function decodeName(what: Named, bytes: Uint8Array): string[] {
   const prefix = prefixOf(what);
   const lines = String.fromCharCode(...bytes).split('\n');

@@ -17,7 +17,7 @@ export class IdentityCheck implements DiskHandler {
   readonly #health: DiskHealth;
   readonly #diskId: string;
   readonly #mark: ClusterMark;
-  /** What stood in the file, copies that went bad aside, when it was asked for. */
+  /** The names that the file should hold, as of the start of the check. */
   #names: readonly (readonly [Named, string])[] = [];
   #onChecked: (() => void) | undefined;
 
@@ -51,7 +51,7 @@ export class IdentityCheck implements DiskHandler {
     else if (tag === SYNCED) this.#end();
   }
 
-  /** Appends, since what is still good must stand until the new copies are durable. */
+  /** Appends, since intact copies must stay until the new copies are durable. */
   #verify(bytes: Uint8Array): void {
     const bad = this.#names.filter(([what]) => decodeName(what, bytes).length < NAME_COPIES);
     if (bad.length === 0) return this.#end();

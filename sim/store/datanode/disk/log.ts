@@ -153,7 +153,7 @@ export class BlockLog {
   undoRelocation(entry: BlockEntry, from: Segment, offset: number): void {
     const charge = chargedBytes(entry);
     entry.segment.liveBytes -= charge;
-    // Whatever has replaced it meanwhile was counted against where it stood by then.
+    // If the block was replaced meanwhile, that write has already adjusted the live bytes.
     if (this.index.get(entry.partition, entry.id) !== entry) return;
     entry.segment = from;
     entry.offset = offset;
@@ -214,7 +214,7 @@ export class BlockLog {
     this.host.disk.read(entry.segment.file, entry.offset, lengthBytes, chargedBytes(entry), handler, tag);
   }
 
-  /** May the block be shown to others: would it survive a crash? */
+  /** Whether the block would survive a crash, and so may be returned. */
   isDurable(entry: BlockEntry): boolean {
     return !this.#syncs || this.commits.isDurable(entry.commit);
   }

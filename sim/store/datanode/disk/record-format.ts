@@ -3,7 +3,7 @@ import { ByteArena } from '../../byte-arena.ts';
 import { MAX_ID_LENGTH } from '../../messages/block-shapes.ts';
 
 /**
- * How one record stands in a segment. All integers are little-endian.
+ * The layout of a record in a segment. All integers are little-endian.
  *
  * ```
  *  0 u32 magic        4 u8 type     5 u8 version   6 u16 length of the id
@@ -36,7 +36,7 @@ export const CHUNK_BYTES = 64 * 1024;
 const CHECKSUM_BYTES = 4;
 const TWO_TO_32 = 4_294_967_296;
 const NO_BYTES = new Uint8Array(0);
-/** Where encoded records are made. It holds no content that anybody could see twice, so it may be shared. */
+/** Memory for encoded records. It never hands out the same bytes twice, so nodes may share it. */
 const arena = new ByteArena();
 
 /** What a record says, without its body. */
@@ -99,7 +99,7 @@ function getU64(bytes: Uint8Array, at: number): number {
   return high === 0 ? low : low + high * TWO_TO_32;
 }
 
-/** Encodes a block with its body, into bytes that nothing else uses. The id is sound: see `messages/block-fields.ts`. */
+/** Encodes a block with its body, into bytes that nothing else uses. The id was validated in `messages/block-shapes.ts`. */
 export function encodeBlock(block: BlockFields, body: Uint8Array, salt: number): Uint8Array {
   return encode(BLOCK, block, block.sizeBytes, block.checksum, body, 0, 0, salt);
 }
@@ -189,7 +189,7 @@ export function decodeHeader(bytes: Uint8Array, at: number, salt: number): Recor
 }
 
 /**
- * Verifies that `record`, as read from disk, is the block that the index speaks of, down to the last bit: each field of
+ * Verifies that `record`, as read from disk, is exactly the block in the index: each field of
  * the header against the index, the body against its checksums. Returns the body, or undefined if anything differs.
  */
 export function verifiedBody(

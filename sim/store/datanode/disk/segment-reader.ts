@@ -65,7 +65,7 @@ export class SegmentReader implements DiskHandler, TurnHandler {
     this.#fetch(0, this.#windowBytes);
   }
 
-  /** The visitor wants no more: not even the end. */
+  /** Stops without calling the visitor again. */
   stop(): void {
     this.#state = 'stopped';
   }

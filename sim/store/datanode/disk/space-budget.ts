@@ -4,7 +4,7 @@ import type { DataNodeConfig } from '../config.ts';
 /** What space is reserved for. Both may go on after new blocks of clients are refused. */
 export type SpacePurpose = 'repair' | 'compaction';
 
-/** What of the configuration says how full the disk may get. */
+/** The settings that limit how full the disk may get. */
 export type SpaceConfig = Pick<
   DataNodeConfig,
   'readOnlyRatio' | 'readOnlyHysteresis' | 'repairReserve' | 'deleteReserve' | 'noSpaceRetryMs'
@@ -30,7 +30,7 @@ export class SpaceBudget {
     this.#config = config;
   }
 
-  /** Promised, and not written yet. */
+  /** Reserved, and not written yet. */
   get reservedBytes(): number {
     return this.#reservedBytes;
   }
@@ -56,7 +56,7 @@ export class SpaceBudget {
   }
 
   /**
-   * Sets room aside. Returns false, and does nothing, if there is not enough.
+   * Reserves space. Returns false, and does nothing, if there is not enough.
    *
    * @param fillTo - Share of the disk up to which it may be taken, where that is less than the purpose allows.
    */
@@ -66,7 +66,7 @@ export class SpaceBudget {
     return true;
   }
 
-  /** Nothing may always be set aside: so a segment without live data can go however full the disk is. */
+  /** Reserving 0 bytes always succeeds, so a segment without live data can be removed from a full disk. */
   mayReserve(purpose: SpacePurpose, bytes: number, fillTo = 1): boolean {
     if (bytes === 0) return true;
     const { readOnlyRatio, repairReserve, deleteReserve } = this.#config;
@@ -79,7 +79,7 @@ export class SpaceBudget {
     this.#reservedBytes -= bytes;
   }
 
-  /** The disk itself had no room, though by this reckoning there was some: it is let be for a while. */
+  /** The disk reported no space although the budget had some. New blocks are refused for a while. */
   onNoSpace(): void {
     this.#refusedUntilMs = this.#clock.nowMs() + this.#config.noSpaceRetryMs;
   }

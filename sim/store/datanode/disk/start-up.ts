@@ -8,10 +8,10 @@ import { BLOCK, type RecordHeader, verifiedBody } from './record-format.ts';
 import { Segment, segmentNumber } from './segment.ts';
 import { SegmentReader, type SegmentVisitor } from './segment-reader.ts';
 
-/** A disk that was found in order: what the node works on. */
+/** A disk that has passed the start-up checks. */
 export interface OpenedDisk {
   readonly diskId: string;
-  /** The cluster that it belongs to, '' if none has taken it in yet. */
+  /** The cluster that it belongs to, '' before its first registration. */
   readonly cluster: string;
   readonly log: BlockLog;
   readonly health: DiskHealth;
@@ -27,7 +27,7 @@ const IDENTITY_READ = 1;
 const IDENTITY_WRITTEN = 2;
 const IGNORED = 3;
 const TRIMMED = 4;
-const WEIGHED = 5;
+const RELISTED = 5;
 const SYNCED = 6;
 
 /**
@@ -68,9 +68,9 @@ export class StartUp implements DiskHandler, SegmentVisitor {
     if (tag === LISTED) this.#onListed(result.files ?? []);
     else if (tag === IDENTITY_READ) this.#onIdentity(result.bytes ?? new Uint8Array(0));
     else if (tag === IDENTITY_WRITTEN) this.#open();
-    else if (tag === TRIMMED) this.#host.disk.list(this, WEIGHED);
-    else if (tag === WEIGHED) {
-      this.#weigh(result.files ?? []);
+    else if (tag === TRIMMED) this.#host.disk.list(this, RELISTED);
+    else if (tag === RELISTED) {
+      this.#readCharges(result.files ?? []);
       this.#nextSegment();
     } else if (tag === SYNCED) {
       this.#syncsOpen -= 1;
@@ -117,13 +117,13 @@ export class StartUp implements DiskHandler, SegmentVisitor {
       segment.lengthBytes = file.lengthBytes;
       log.segments.push(segment);
     }
-    this.#weigh(this.#files);
+    this.#readCharges(this.#files);
     this.#scanned = -1;
     this.#nextSegment();
   }
 
   /** Segments are charged for what the disk says: the declared sizes in their headers may have rotted. */
-  #weigh(files: readonly FileInfo[]): void {
+  #readCharges(files: readonly FileInfo[]): void {
     const charges = new Map(files.map(({ name, chargedBytes }) => [name, chargedBytes]));
     for (const segment of this.#log?.segments ?? []) segment.chargedBytes = charges.get(segment.file) ?? 0;
   }

@@ -20,7 +20,7 @@ export interface PaceLimits {
   readonly maxDelayMs: number;
 }
 
-/** Time between two looks at whether the requests have become fewer. */
+/** Interval at which waiting upkeep checks the load again. */
 const YIELD_MS = 5;
 
 /**
