@@ -49,8 +49,10 @@ export class DataNode {
 
   /** Changes the settings of the running node. Returns those that it reads only when it starts. */
   reconfigure(config: DataNodeConfig): readonly string[] {
-    if (config.scrub !== this.#config.scrub) this.#scrubber?.turn(config.scrub);
-    return changeSettings(this.#config, config, READ_AT_START);
+    const { scrub } = this.#config;
+    const waiting = changeSettings(this.#config, config, READ_AT_START);
+    if (config.scrub !== scrub) this.#scrubber?.turn(config.scrub);
+    return waiting;
   }
 
   get stay(): Stay {
