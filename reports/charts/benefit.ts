@@ -40,7 +40,7 @@ export const benefit: Chart = {
     columns: [
       { field: 't', label: 'time' },
       { field: 'p99', label: 'p99, ms' },
-      { field: 'stored', label: 'stored, peak to mean' },
+      { field: 'stored', label: 'disk usage, peak to mean' },
       { field: 'requests', label: 'requests, peak to mean' },
     ],
   },
@@ -147,7 +147,7 @@ function captions({ rebalancing }: VariantData, widthPx: number): Row[] {
       `Clients’ p99: ${ms(p99Ms.moving)} while data moved, ${ms(p99Ms.still)} otherwise`,
       `p99: ${ms(p99Ms.moving)}, else ${ms(p99Ms.still)}`,
     ],
-    stored: change('Stored bytes', stored),
+    stored: change('Disk usage', stored),
     requests: change('Requests', requests),
   };
   return Object.entries(texts).map(([panel, [long, short]]) => ({

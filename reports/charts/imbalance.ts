@@ -28,10 +28,10 @@ const NAMES: Readonly<
   },
   gini: { label: 'Gini', optimum: 0, says: 'Gini coefficient of requests: 0 is even', figures: [] },
   storedPeakToMean: {
-    label: 'stored bytes',
+    label: 'disk usage',
     optimum: 1,
-    says: 'stored bytes of the fullest data node over the mean, in proportion to weight',
-    figures: ['storedPeakToMean'],
+    says: 'disk usage of the fullest data node over the mean, in proportion to weight',
+    figures: ['diskPeakToMean'],
   },
 };
 

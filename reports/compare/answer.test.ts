@@ -89,6 +89,47 @@ describe('the answer', () => {
     expect(answerOf(scorecard(comparison, rebalancers)).best).toEqual(['moving']);
   });
 
+  it('does not recommend a variant that is hardly better than a beaten one', () => {
+    expect(answer({ getP99Ms: { fast: [10, 11, 12], erratic: [12, 33, 19], slow: [20, 22.1, 24] } }).best).toEqual([
+      'fast',
+    ]);
+  });
+
+  it('marks a difference as significant if a significant split by the objective and its own t test agree', () => {
+    const slow = [900, 800, 950, 940];
+    const judgement = (random: number[], max: number) => {
+      const getP99Ms = { random, a: slow, b: slow, c: slow, least: [22, 21, 22, 23], p2c: [24, 25, 23, 24] };
+      const { comparison, records } = comparing({ getP99Ms }, { slo: [{ figure: 'getP99Ms', max }] });
+      return scorecard(comparison, records).rows[0]?.cells.at(-1)?.judgement;
+    };
+    expect(judgement([1000, 1000, 70, 1000], 100)).toBe('better');
+    expect(judgement([1000, 1000, 70, 1000], 5000)).toBe('unsure');
+    expect(judgement([1000, 1000, 5, 1000], 100)).toBe('unsure');
+  });
+
+  it.each([
+    ['load', 1.1, 'stored'],
+    ['load', 1.9, 'get p99'],
+    ['heat', 1.1, 'get p99'],
+  ])('judges a rebalancer that moves for %s and takes peak to mean from 1.5 to %d by %s', (cause, to, figure) => {
+    const { comparison, records } = comparing({
+      getP99Ms: { idle: [10, 11, 12], moving: [20, 22.1, 24] },
+      storedPeakToMean: { idle: [1.5, 1.51, 1.52], moving: [to, to, to] },
+    });
+    const rebalancers = records.map(({ variant, ledger, ...record }) => ({
+      ...record,
+      variant: { ...variant, settings: { 'cluster.rebalancer': variant.name } },
+      ledger: { ...ledger, movedBytes: variant.name === 'idle' ? {} : { [cause]: [1, 0] } },
+    }));
+    expect(answerOf(scorecard(comparison, rebalancers)).sentence).toContain(`: ${figure}`);
+  });
+
+  it('judges by busy time if even request counts hide uneven work', () => {
+    const peakToMean = { turns: [1, 1, 1], least: [1.1, 1.11, 1.1] };
+    const busyPeakToMean = { turns: [1.9, 1.91, 1.9], least: [1.1, 1.1, 1.11] };
+    expect(answer({ peakToMean, busyPeakToMean }).best).toEqual(['least']);
+  });
+
   it('does not let a lesser figure decide while the most important one is open', () => {
     const getP99Ms = { idle: [10, 11, 12], moving: [20, 22.1, 24] };
     const best = (moving: number[]) =>

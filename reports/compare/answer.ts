@@ -1,6 +1,7 @@
 import { metThroughout } from './failures.ts';
 import { formatList, formatSome, formatValue, inSentence, shorten } from './format.ts';
 import type { Scorecard, ScorecardCell, ScorecardRow } from './scorecard.ts';
+import { rank } from './scorecard.ts';
 import { standingOfBaseline, standings } from './standings.ts';
 import { describeIdentical, TIE_WITHIN } from './verdict.ts';
 
@@ -43,8 +44,8 @@ export function answerOf(card: Scorecard): Answer {
   if (card.variants.length === 1) return { sentence: alone(rows, card), best: [], claims: [] };
   if (card.seeds.length === 1)
     return { sentence: `One seed names no winner: ${range(row, card.variants)}`, best: [], claims: [] };
-  if (asksForRank(card)) return ofBaseline(rows, row, card);
-  return amongEquals(rows, row, card);
+  if (asksForRank(card)) return rankOfBaseline(rows, row, card);
+  return bestVariants(rows, row, card);
 }
 
 /** Whether the question is how the baseline ranks among the others, rather than which variant is best. */
@@ -52,7 +53,7 @@ export function asksForRank(card: Scorecard): boolean {
   return (card.asksForOwn && card.variants.length > 2) || standings(card) !== null;
 }
 
-/** The figure that parts the variants: the objective that most of them miss, or else the first in which any differ beyond chance. */
+/** The figure that separates the variants: the objective that most of them miss, or else the first in which any differ beyond chance. */
 function decisive(rows: readonly ScorecardRow[], { fitness }: Scorecard): ScorecardRow | undefined {
   const missedBy = ({ figure }: ScorecardRow) => fitness.unfit.filter(({ missed }) => missed.includes(figure)).length;
   // Too few seeds for what is asked must not hand the decision to a cost, in which doing nothing wins.
@@ -68,17 +69,22 @@ function decisive(rows: readonly ScorecardRow[], { fitness }: Scorecard): Scorec
   );
 }
 
-function amongEquals(rows: readonly ScorecardRow[], row: ScorecardRow, card: Scorecard): Answer {
+function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Scorecard): Answer {
   const { fit, unfit, isBeyondChance } = card.fitness;
   const candidates = ranked(row, fit.length > 0 ? fit : card.variants);
   const [leader] = candidates;
   const isBeaten = (variant: string) => row.apart.some(({ better, worse }) => better === leader && worse === variant);
-  const isParted = isBeyondChance && fit.length > 0 && unfit.length > 0;
-  // A variant that ranks behind a beaten one is unbeaten only because its seeds scatter more.
-  const firstBeaten = candidates.findIndex(isBeaten);
-  const best = (isParted && fit.length <= FEW) || firstBeaten < 0 ? candidates : candidates.slice(0, firstBeaten);
+  const isSplit = isBeyondChance && fit.length > 0 && unfit.length > 0;
+  // A variant whose mean is nearer to a beaten one than to the leader is unbeaten only because its seeds scatter more.
+  const beaten = candidates.find(isBeaten);
+  const gap = (one?: string, other?: string) =>
+    Math.abs((cellOf(row, one)?.mean ?? 0) - (cellOf(row, other)?.mean ?? 0));
+  const best =
+    (isSplit && fit.length <= FEW) || beaten === undefined
+      ? candidates
+      : candidates.filter((variant) => gap(variant, leader) <= gap(variant, beaten));
   const outdone = card.variants.filter(
-    (variant) => !best.includes(variant) && (isBeaten(variant) || (isParted && !fit.includes(variant))),
+    (variant) => !best.includes(variant) && (isBeaten(variant) || (isSplit && !fit.includes(variant))),
   );
   const against = opponent(row, outdone, card);
   const claims = [
@@ -86,7 +92,7 @@ function amongEquals(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sco
     ...row.apart
       .filter(({ better, worse }) => better === leader && worse === against?.variant)
       .map((pair) => ({ figure: row.figure, ...pair })),
-    ...(isParted
+    ...(isSplit
       ? unfit.flatMap(({ variant: worse, missed }) =>
           (missed.length > 0 ? missed : [row.figure]).flatMap((figure) =>
             best.map((better) => ({ figure, better, worse })),
@@ -95,10 +101,10 @@ function amongEquals(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sco
       : []),
   ];
   const known = new Map(claims.map((claim) => [JSON.stringify(claim), claim]));
-  const hasWinner = isParted || (best.length > 0 && outdone.length > 0);
+  const hasWinner = isSplit || (best.length > 0 && outdone.length > 0);
   if (!hasWinner) return { sentence: undecided(row, card), best: [], claims: [...known.values()] };
   const reason =
-    isParted && best.length === fit.length
+    isSplit && best.length === fit.length
       ? `only ${best.length === 1 ? 'it' : 'they'} ${job(best.length, card)}; `
       : '';
   const open = candidates.filter((variant) => !best.includes(variant) && !isBeaten(variant));
@@ -108,14 +114,14 @@ function amongEquals(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sco
       ? `No variant ${job(1, card)}; nearest ${best.length === 1 ? 'comes' : 'come'} ${namesOf(best, 'and')}: `
       : `Use ${namesOf(best, 'or')}${areSame ? ', the same event by event' : ''}: `;
   return {
-    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${show(against, row)} for ${shorten(against.variant)}`}${gamble(row, best, against)}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}`,
+    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${show(against, row)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}`,
     best: fit.length === 0 ? [] : best,
     claims: [...known.values()],
   };
 }
 
 /** The answer if the question is how the baseline ranks among the others. */
-function ofBaseline(rows: readonly ScorecardRow[], row: ScorecardRow, card: Scorecard): Answer {
+function rankOfBaseline(rows: readonly ScorecardRow[], row: ScorecardRow, card: Scorecard): Answer {
   const { baseline, fitness } = card;
   const better = ranked(row, fitness.fit).filter((variant) =>
     row.apart.some((pair) => pair.better === variant && pair.worse === baseline),
@@ -178,18 +184,16 @@ function opponent(row: ScorecardRow, others: readonly string[], { baseline }: Sc
 }
 
 function values(row: ScorecardRow, variants: readonly string[]): string {
-  const cells = row.cells.filter(({ variant }) => variants.includes(variant));
   const shown = ranked(row, variants)
-    .flatMap((name) => cells.filter(({ variant }) => variant === name))
+    .flatMap((name) => cellOf(row, name) ?? [])
     .slice(0, FEW);
   const worst = shown.map((cell) => formatValue(worstOf(cell, row), row.unit));
   return `${inSentence(row.label)} ${formatList(shown.map((cell) => show(cell, row)))} (worst seed${shown.length === 1 ? '' : 's'} ${formatList(worst)})`;
 }
 
 /** A warning where a winner's worst seed is far worse than the loser's. */
-function gamble(row: ScorecardRow, best: readonly string[], against: ScorecardCell | undefined): string {
-  const [name] = best;
-  const cell = row.cells.find(({ variant }) => variant === name);
+function worstSeedWarning(row: ScorecardRow, best: readonly string[], against: ScorecardCell | undefined): string {
+  const cell = cellOf(row, best[0]);
   const [ours, theirs] = [cell && worstOf(cell, row), against && worstOf(against, row)];
   if (ours == null || theirs == null || ours <= 0 || theirs <= 0) return '';
   const ratio = row.better === 'lower' ? ours / theirs : theirs / ours;
@@ -204,20 +208,19 @@ function worstOf({ least, most }: ScorecardCell, { better }: ScorecardRow): numb
 
 function range(row: ScorecardRow, variants: readonly string[]): string {
   const order = ranked(row, variants);
-  const cellOf = (name: string | undefined) => row.cells.find(({ variant }) => variant === name);
-  const [first, last] = [cellOf(order[0]), cellOf(order.at(-1))];
+  const [first, last] = [cellOf(row, order[0]), cellOf(row, order.at(-1))];
   const what = inSentence(row.label);
   if (first === undefined || last === undefined) return `no sample of ${what}`;
   if (first.mean === last.mean) return `${what} is ${show(first, row)} under every variant`;
   return `${what} from ${show(first, row)} (${shorten(first.variant)}) to ${show(last, row)} (${shorten(last.variant)})`;
 }
 
-/** The variants that have a sample, the best mean first. */
 function ranked({ cells, better }: ScorecardRow, variants: readonly string[]): readonly string[] {
-  return cells
-    .flatMap(({ variant, mean }) => (mean === null || !variants.includes(variant) ? [] : [{ variant, mean }]))
-    .sort((a, b) => (better === 'lower' ? a.mean - b.mean : b.mean - a.mean))
-    .map(({ variant }) => variant);
+  return rank(cells, better).filter((variant) => variants.includes(variant));
+}
+
+function cellOf({ cells }: ScorecardRow, name: string | undefined): ScorecardCell | undefined {
+  return cells.find(({ variant }) => variant === name);
 }
 
 function show(cell: ScorecardCell, { unit }: ScorecardRow): string {

@@ -102,12 +102,10 @@ export function unmetBy(record: RunRecord): readonly string[] {
     const found = figures[figure];
     if (found !== undefined && isWithin(found, max, min)) return [];
     const unit = found?.unit ?? 'count';
-    const wanted = [
-      ...(min === undefined ? [] : [`at least ${formatValue(min, unit)}`]),
-      ...(max === undefined ? [] : [`at most ${formatValue(max, unit)}`]),
-    ];
     const value = formatValue(found?.value ?? null, unit, found?.atLeast);
-    return [`${inSentence(found?.label ?? figure)}: found ${value}, expected ${formatList(wanted)}`];
+    return [
+      `${inSentence(found?.label ?? figure)}: found ${value}, expected ${formatLimits(max ?? null, min ?? null, unit)}`,
+    ];
   });
   if (expected.runState !== undefined && runState !== expected.runState)
     unmet.unshift(`run state: found ${runState ?? 'none'}, expected ${expected.runState}`);

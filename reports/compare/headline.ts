@@ -1,5 +1,5 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { comparesRebalancers } from './standstill.ts';
+import { comparesRebalancers } from './explanations.ts';
 
 /** What a storage engineer asks first, in this order: tail latency, failures, balance, cost of moving, redundancy, throughput. */
 const ASKED_FIRST = [
@@ -13,13 +13,30 @@ const ASKED_FIRST = [
 
 /**
  * The figures in which a variant must finish to have done its job: those that the scenario names. If it names none and compares rebalancers
- * while nodes join or leave, the job is to balance; otherwise a rebalancer that moves nothing would win by its latency.
+ * that even out stored data, the job is to balance; otherwise a rebalancer that moves nothing would win by its latency.
  */
 export function askedFigures(records: readonly RunRecord[]): readonly string[] {
   const named = records[0]?.scenario.answeredBy;
   if (named !== undefined) return named;
-  const hasRebalanced = records.some(({ figures }) => figures['bytesMovedOverLeast']?.value != null);
-  return hasRebalanced && comparesRebalancers(records) ? ['storedPeakToMean', 'timeToBalanceMs'] : [];
+  if (!comparesRebalancers(records)) return [];
+  if (records.some(({ figures }) => figures['bytesMovedOverLeast']?.value != null))
+    return ['storedPeakToMean', 'timeToBalanceMs'];
+  return evensOutData(records) ? ['storedPeakToMean', 'diskPeakToMean'] : [];
+}
+
+/** False if data moved for another goal, such as cooling a hot node or relieving a disk that other data fills. */
+function evensOutData(records: readonly RunRecord[]): boolean {
+  const [mostEven] = records.toSorted((a, b) => figureIn(a, 'storedPeakToMean') - figureIn(b, 'storedPeakToMean'));
+  return mostEven?.ledger.movedBytes['load'] !== undefined && records.every(({ ledger }) => !ledger.movedBytes['heat']);
+}
+
+/** Requests of very different cost can be even by count while one node does most of the work. */
+function hidesUnevenWork(record: RunRecord): boolean {
+  return record.faults.length === 0 && figureIn(record, 'busyPeakToMean') > 1.25 * figureIn(record, 'peakToMean');
+}
+
+function figureIn({ figures }: RunRecord, name: string): number {
+  return figures[name]?.value ?? 0;
 }
 
 /**
@@ -37,18 +54,22 @@ export function headlineFigures(records: readonly RunRecord[], limit = 4): strin
   // Between several runs, a figure that none of them moved (no failures anywhere) says nothing about a difference.
   const values = (key: string): Set<number | null> =>
     new Set(records.map((record) => record.figures[key]?.value ?? null));
-  const alive = new Set(
+  const informative = new Set(
     directed.map(([key]) => key).filter((key) => (records.length > 1 ? values(key).size > 1 : !values(key).has(null))),
   );
   const expected = records.flatMap(({ variant }) => variant.expected?.figures ?? []);
   const chosen = new Set(
-    [...first.scenario.slo, ...expected].map(({ figure }) => figure).filter((key) => alive.has(key)),
+    [...first.scenario.slo, ...expected].map(({ figure }) => figure).filter((key) => informative.has(key)),
   );
-  for (const key of askedFigures(records)) if (alive.has(key)) chosen.add(key);
+  for (const key of askedFigures(records)) if (informative.has(key)) chosen.add(key);
   for (const pattern of ASKED_FIRST) {
-    const match = directed.find(([key, figure]) => alive.has(key) && (pattern.test(key) || pattern.test(figure.label)));
+    const match = directed.find(
+      ([key, figure]) => informative.has(key) && (pattern.test(key) || pattern.test(figure.label)),
+    );
+    if (match?.[0] === 'peakToMean' && records.some(hidesUnevenWork)) chosen.add('busyPeakToMean');
     if (match) chosen.add(match[0]);
   }
-  for (const [key] of directed) if (chosen.size < 2 && (alive.has(key) || alive.size === 0)) chosen.add(key);
+  for (const [key] of directed)
+    if (chosen.size < 2 && (informative.has(key) || informative.size === 0)) chosen.add(key);
   return [...chosen].slice(0, limit);
 }

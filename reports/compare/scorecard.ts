@@ -5,7 +5,7 @@ import { type CheckOutcome, checkOutcomes, type SloOutcome, sloOutcomes } from '
 import { FITNESS_ERROR, type Fitness, fitnessOf } from './fitness.ts';
 import { headlineFigures } from './headline.ts';
 import { describeLoad } from './load.ts';
-import { type PairedDifference, pairedDifference } from './paired.ts';
+import { meanWithInterval, type PairedDifference, pairedDifference } from './paired.ts';
 import { describeFirstDivergence } from './revisions.ts';
 import { type StateOutcome, stateOutcomes } from './run-states.ts';
 import { arrangeTrials, type Trials } from './trials.ts';
@@ -25,6 +25,8 @@ export interface ScorecardCell {
   readonly mean: number | null;
   /** On some seed the run was over before what the figure times: the mean is a lower bound. */
   readonly atLeast: boolean;
+  /** The 95 % interval of the mean; null with too few seeds. */
+  readonly interval: { readonly low: number; readonly high: number } | null;
   readonly least: number | null;
   readonly most: number | null;
   /** To the baseline variant, paired by seed; null for the baseline itself and where no seed has a sample of both. */
@@ -117,6 +119,7 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
       eligible,
       pairsOf(trials, asksForOwn),
       slos.length > 0 ? ERROR - FITNESS_ERROR : ERROR,
+      fitness,
     ),
     fitness,
     alike,
@@ -132,10 +135,15 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
 }
 
 /**
- * Every figure that any record holds, compared over the variants; headline figures first, the others in the record's order. The headline figures,
- * of which the verdict speaks, are judged together, and so are all others: of either, chance names any difference in one comparison of equals in twenty.
+ * Compares every figure over the variants, headline figures first. Headline figures are one family of tests, and all others a second.
  */
-function compareFigures(trials: Trials, eligible: readonly string[], pairs: Pairs, error: number): ScorecardRow[] {
+function compareFigures(
+  trials: Trials,
+  eligible: readonly string[],
+  pairs: Pairs,
+  error: number,
+  fitness: Fitness,
+): ScorecardRow[] {
   const records = trials.variants.flatMap((variant) => trials.of(variant).filter((record) => record !== null));
   const headlines = headlineFigures(records);
   const keys = new Set([...headlines, ...records.flatMap((record) => Object.keys(record.figures))]);
@@ -159,8 +167,28 @@ function compareFigures(trials: Trials, eligible: readonly string[], pairs: Pair
       each,
       headlines.indexOf(each.figure),
       pairs,
-      isHeadline(each) ? apart : apartElsewhere,
+      (figure, one, other) =>
+        (isHeadline(each) ? apart : apartElsewhere)(figure, one, other) || differByObjective(fitness, each, one, other),
     ),
+  );
+}
+
+/**
+ * Whether one variant met the objective on this figure and the other missed it, where that split of the variants is significant.
+ * The split has its own share of the error rate, so the pair needs no second correction (a protected test), only its own t test.
+ */
+function differByObjective(
+  { isBeyondChance, fit, unfit }: Fitness,
+  { figure, valuesOf }: Measured,
+  one: string,
+  other: string,
+): boolean {
+  const pair = [one, other];
+  return (
+    isBeyondChance &&
+    fit.some((variant) => pair.includes(variant)) &&
+    unfit.some(({ variant, missed }) => pair.includes(variant) && missed.includes(figure)) &&
+    (pairedDifference(valuesOf(one), valuesOf(other))?.probability ?? 1) <= ERROR
   );
 }
 
@@ -189,6 +217,7 @@ function compareFigure(
   const cells = trials.variants.map((variant): ScorecardCell => {
     const ran = trials.of(variant).filter((record) => record !== null).length;
     const samples = valuesOf(variant).filter((value) => value !== null);
+    const { low, high } = meanWithInterval(samples);
     const difference =
       variant === trials.baseline ? null : pairedDifference(valuesOf(trials.baseline), valuesOf(variant));
     return {
@@ -197,6 +226,7 @@ function compareFigure(
       trials: ran,
       atLeast: trials.of(variant).some((record) => record?.figures[key]?.atLeast === true),
       mean: samples.length === 0 ? null : samples.reduce((sum, value) => sum + value, 0) / samples.length,
+      interval: low === null || high === null ? null : { low, high },
       least: samples.length === 0 ? null : Math.min(...samples),
       most: samples.length === 0 ? null : Math.max(...samples),
       // A difference over fewer seeds would not fit the two means that are printed beside it.
@@ -257,13 +287,13 @@ function compareFigure(
 }
 
 function alikeIn({ variants, of }: Trials): (readonly string[])[] {
-  const byCourse = new Map<string, string[]>();
+  const byFingerprints = new Map<string, string[]>();
   for (const variant of variants) {
     const fingerprints = of(variant).map((record) => record?.fingerprint ?? variant);
     const key = fingerprints.join(' ');
-    byCourse.set(key, [...(byCourse.get(key) ?? []), variant]);
+    byFingerprints.set(key, [...(byFingerprints.get(key) ?? []), variant]);
   }
-  return [...byCourse.values()].filter(({ length }) => length > 1);
+  return [...byFingerprints.values()].filter(({ length }) => length > 1);
 }
 
 /** Whether a variant with identical runs represents this one: the baseline, or else the first of the group. */
@@ -285,7 +315,8 @@ function partlySampled(variants: readonly string[], valuesOf: Measured['valuesOf
     .map(({ variant }) => variant);
 }
 
-function rank(cells: readonly ScorecardCell[], better: Figure['better']): string[] {
+/** The variants that have a sample, the best mean first. */
+export function rank(cells: readonly ScorecardCell[], better: Figure['better']): string[] {
   return cells
     .flatMap(({ variant, mean }) => (mean === null ? [] : [{ variant, mean }]))
     .sort((a, b) => (better === 'lower' ? a.mean - b.mean : b.mean - a.mean))

@@ -2,7 +2,7 @@ import type { Figure } from '../../sim/record/schema.ts';
 import { describeUnmet } from './expectations.ts';
 import { metThroughout, type SloOutcome } from './failures.ts';
 import { formatLimits, formatList, formatNumber, formatSome, formatValue, inSentence, shorten } from './format.ts';
-import type { PairedDifference } from './paired.ts';
+import type { Estimate, PairedDifference } from './paired.ts';
 import type { Scorecard, ScorecardCell, ScorecardRow } from './scorecard.ts';
 import { standingOfBaseline, standings } from './standings.ts';
 
@@ -159,15 +159,7 @@ export function describeSize(difference: PairedDifference, unit: Figure['unit'])
 }
 
 /** Ends of an interval as sizes: the sign that the value has becomes plus, the smaller end stands first. */
-function magnitudes({
-  value,
-  low,
-  high,
-}: {
-  value: number;
-  low: number | null;
-  high: number | null;
-}): [number | null, number | null] {
+function magnitudes({ value, low, high }: Estimate): [number | null, number | null] {
   if (low === null || high === null) return [null, null];
   return value < 0 ? [-high, -low] : [low, high];
 }
@@ -303,4 +295,25 @@ function won(difference: PairedDifference, { better, unit, cells }: ScorecardRow
 
 function seeds(list: readonly number[]): string {
   return `seed${list.length === 1 ? '' : 's'} ${formatList(list.slice(0, 8).map(String))}${list.length > 8 ? ` and ${list.length - 8} more` : ''}`;
+}
+
+export const TILDE =
+  '~ may be chance, given the number of comparisons; [ ] is the 95 % interval of one comparison alone.';
+
+/** A variant's difference to the baseline, for a table: `−41 % [−45, −37]`, after a tilde unless it is significant. */
+export function formatDifference({ difference, judgement }: ScorecardCell, row: ScorecardRow): string {
+  if (difference === null) return '';
+  const { relative, absolute } = difference;
+  const estimate = relative ?? absolute;
+  const print = (value: number): string => {
+    // Round to hundredths of a per cent.
+    if (relative) return formatNumber(Math.abs(value) < 0.01 ? Math.round(value * 10_000) / 100 : value * 100, 2);
+    return row.unit === 'fraction' ? formatNumber(value * 100, 2) : formatValue(value, row.unit);
+  };
+  const unit = relative ? ' %' : row.unit === 'fraction' ? ' points' : '';
+  const sign = estimate.value > 0 ? '+' : '';
+  if (estimate.value === 0 && estimate.low === 0 && estimate.high === 0) return 'equal';
+  const interval =
+    estimate.low === null || estimate.high === null ? '' : ` [${print(estimate.low)}, ${print(estimate.high)}]`;
+  return `${judgement === 'unsure' ? '~' : ''}${sign}${print(estimate.value)}${unit}${interval}`;
 }

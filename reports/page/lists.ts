@@ -1,6 +1,6 @@
 import { type Decision, type LedgerEntry, OPERATOR, type RunRecord } from '../../sim/record/schema.ts';
+import { standstill } from '../compare/explanations.ts';
 import { formatBytes, formatMs, formatNumber, formatPercent, NO_SAMPLE, shorten } from '../compare/format.ts';
-import { standstill } from '../compare/standstill.ts';
 import { type Html, html } from './html.ts';
 import { decisionBehind } from './move-decision.ts';
 

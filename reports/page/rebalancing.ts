@@ -7,7 +7,7 @@ import { type Html, html } from './html.ts';
 export function rebalancingTable(page: PageData): Html {
   const bytes = (value: number | null): string => (value === null ? '–' : formatBytes(value));
   return html`<h3>What it cost, and what it bought</h3>
-<div class="scroll" tabindex="0" role="region" aria-label="Cost and benefit of moves"><table><thead><tr><th class="text">Variant</th><th>Moved</th><th>Least for<br>this result</th><th>Least<br>needed</th><th>Moved<br>back</th><th>Clients’ p99<br>at rest → meanwhile</th><th>Stored, peak to mean<br>before → after</th><th>Time to<br>balance</th><th>Requests, peak to mean<br>before → after</th></tr></thead><tbody>
+<div class="scroll" tabindex="0" role="region" aria-label="Cost and benefit of moves"><table><thead><tr><th class="text">Variant</th><th>Moved</th><th>Least for<br>this result</th><th>Least<br>needed</th><th>Moved<br>back</th><th>Clients’ p99<br>at rest → meanwhile</th><th>Disk usage, peak to mean<br>before → after</th><th>Time to<br>balance</th><th>Requests, peak to mean<br>before → after</th></tr></thead><tbody>
 ${page.variants.map(({ name, rebalancing: each }) => {
   const { still, moving } = each.p99Ms;
   return html`<tr><th class="text name" scope="row">${shorten(name, 40)}</th><td>${bytes(each.movedBytes)}</td><td>${bytes(each.leastForResultBytes)}</td><td>${bytes(each.leastBytes)}</td><td>${bytes(each.movedBackBytes)}</td><td>${change(still, moving, formatMs)}</td><td>${change(each.stored?.before, each.stored?.after)}</td><td>${waited(each.timeToBalance)}</td><td>${change(each.requests?.before, each.requests?.after)}</td></tr>`;

@@ -1,9 +1,8 @@
 import { answeringRow } from '../compare/answer.ts';
 import { formatList, formatNumber, formatValue, inSentence, shorten } from '../compare/format.ts';
-import type { PairedDifference } from '../compare/paired.ts';
 import { describeStates } from '../compare/run-states.ts';
 import { isBest, type Scorecard, type ScorecardCell, type ScorecardRow } from '../compare/scorecard.ts';
-import { formatMean, verdict } from '../compare/verdict.ts';
+import { formatDifference, formatMean, TILDE, verdict } from '../compare/verdict.ts';
 import { type Html, html } from './html.ts';
 
 /** The number of figures that are shown unfolded; those that answer the question come first. */
@@ -41,7 +40,7 @@ function explain(card: Scorecard): string {
     return n > 1 ? `Mean over ${n} seeds; below it the range.` : 'One variant, one seed: values without an interval.';
   if (n === 1)
     return 'One seed: differences to the baseline have no interval, so none is marked and nothing is said to be best.';
-  return `Mean over ${n} seeds; below it the difference to ${shorten(card.baseline)} with its 95 % interval (Student’s t on the pairs of a seed), and on how many seeds it was better. Coloured where the difference is beyond chance over all that is compared at once (Holm); starred where one variant is ahead of every other and did what was asked of it.`;
+  return `Mean over ${n} seeds; below it the difference to ${shorten(card.baseline)} with its 95 % interval (Student’s t on the pairs of a seed), and on how many seeds it was better. Significant differences are coloured. ${TILDE} A star marks a variant that did its job and beats every other.`;
 }
 
 /** Whether a row of its own says more than a line of text: some variant has a value that another has not. */
@@ -95,25 +94,8 @@ function figureCell(cell: ScorecardCell, row: ScorecardRow, card: Scorecard): Ht
       ? html`<span class="delta">${formatValue(cell.least, row.unit)} to ${formatValue(cell.most, row.unit)}</span>`
       : null;
   return html`<td class="${classes}" data-of="${shorten(cell.variant, 28)}"><span class="value">${formatMean(cell, row.unit)}${isBest(row, cell.variant, card) ? ' ★' : ''}</span>${
-    cell.difference ? html`<span class="delta">${signed(cell.difference, row)}</span>${tally(cell, row)}` : null
+    cell.difference ? html`<span class="delta">${formatDifference(cell, row)}</span>${tally(cell, row)}` : null
   }${range}${partial}</td>`;
-}
-
-/** `−41 % [−45, −37]`: sign and interval as they are, for a table. */
-export function signed(difference: PairedDifference, row: Pick<ScorecardRow, 'unit'>): string {
-  const { relative, absolute } = difference;
-  const estimate = relative ?? absolute;
-  const print = (value: number): string => {
-    // Hundredths of a per cent are the end of what a table cell can say.
-    if (relative) return formatNumber(Math.abs(value) < 0.01 ? Math.round(value * 10_000) / 100 : value * 100, 2);
-    return row.unit === 'fraction' ? formatNumber(value * 100, 2) : formatValue(value, row.unit);
-  };
-  const unit = relative ? ' %' : row.unit === 'fraction' ? ' points' : '';
-  const sign = estimate.value > 0 ? '+' : '';
-  if (estimate.value === 0 && estimate.low === 0 && estimate.high === 0) return 'equal';
-  const interval =
-    estimate.low === null || estimate.high === null ? '' : ` [${print(estimate.low)}, ${print(estimate.high)}]`;
-  return `${sign}${print(estimate.value)}${unit}${interval}`;
 }
 
 function tally(cell: ScorecardCell, row: ScorecardRow): Html | null {
@@ -133,7 +115,7 @@ function checks(card: Scorecard): Html | null {
   const rest = outcomes.filter((each) => !broken(each));
   const held = rest.filter((each) => each.some((check) => check.held > 0)).length;
   const summary = [
-    held > 0 ? `${held} held wherever they were put to the test` : '',
+    held > 0 ? `${held} held` : '',
     rest.length > held ? `${rest.length - held} had nothing to judge` : '',
   ]
     .filter(Boolean)
@@ -143,7 +125,7 @@ ${rest.length > 0 ? html`<details><summary>${summary}</summary>${checkTable('Che
 }
 
 function checkTable(name: string, checked: readonly Scorecard['checks'][]): Html {
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="${name}"><table><thead><tr><th class="text">Check</th><th class="text">Statement</th><th class="text">Verdict</th><th>Put to the test</th></tr></thead><tbody>
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="${name}"><table><thead><tr><th class="text">Check</th><th class="text">Statement</th><th class="text">Verdict</th><th>Evaluated</th></tr></thead><tbody>
 ${checked.map((outcomes) => {
   const sum = (count: (check: Scorecard['checks'][number]) => number): number =>
     outcomes.reduce((total, check) => total + count(check), 0);

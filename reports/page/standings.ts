@@ -1,9 +1,8 @@
 import { shorten } from '../compare/format.ts';
 import type { Scorecard, ScorecardRow } from '../compare/scorecard.ts';
 import { placeOf, type Standings } from '../compare/standings.ts';
-import { formatMean } from '../compare/verdict.ts';
+import { formatDifference, formatMean } from '../compare/verdict.ts';
 import { type Html, html } from './html.ts';
-import { signed } from './scorecard.ts';
 
 /** Many variants, the best first, with what the verdict speaks of. */
 export function standingsSection(card: Scorecard, { figures, order, closer }: Standings): Html {
@@ -12,7 +11,7 @@ export function standingsSection(card: Scorecard, { figures, order, closer }: St
 <p class="look">Ranked by the first figure, with the place in each of the others. Beside each value is its difference to ${baseline}${card.seeds.length > 1 ? html`, paired by seed: green is significantly better than ${baseline}, red significantly worse, grey may be chance` : '; with one seed, any difference may be chance'}.</p>
 <div class="scroll sticky wide" tabindex="0" role="region" aria-label="Standings"><table class="scorecard standings"><thead><tr><th class="text">Variant</th>${figures.map((row) => html`<th>${shorten(row.label, 60)}</th>`)}</tr></thead><tbody>
 ${order.map((variant) => html`<tr class="${variant === card.baseline ? 'baseline' : ''}"><th class="text" scope="row">${shorten(variant, 40)}</th>${figures.map((row) => standing(row, variant))}</tr>`)}</tbody></table></div>
-<p class="look">From here on, the page shows ${closer.length} of the ${card.variants.length}: ${baseline} and its neighbours above, who leads in any of these figures, and the last. <code>--variants</code> with the names of others shows those; their trials are remembered.</p>
+<p class="look">From here on, the page shows ${closer.length} of the ${card.variants.length}: ${baseline} and its neighbours above, the leader in each of these figures, and the last. <code>--variants</code> with the names of others shows those; their trials are cached.</p>
 </section>`;
 }
 
@@ -20,6 +19,5 @@ function standing(row: ScorecardRow, variant: string): Html {
   const cell = row.cells.find((candidate) => candidate.variant === variant);
   if (cell === undefined) return html`<td></td>`;
   const place = placeOf(cell, row);
-  const difference = cell.difference === null ? '' : signed(cell.difference, row);
-  return html`<td class="${cell.judgement}"><span class="value">${place === null ? null : html`<span class="place">${place}. </span>`}${formatMean(cell, row.unit)}</span><span class="delta">${difference}</span></td>`;
+  return html`<td class="${cell.judgement}"><span class="value">${place === null ? null : html`<span class="place">${place}. </span>`}${formatMean(cell, row.unit)}</span><span class="delta">${formatDifference(cell, row)}</span></td>`;
 }

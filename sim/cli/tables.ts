@@ -1,15 +1,19 @@
 import Table from 'cli-table3';
 import pc from 'picocolors';
 import { answerOf } from '../../reports/compare/answer.ts';
-import { formatMs, formatNumber } from '../../reports/compare/format.ts';
+import {
+  closedLoopWarning,
+  comparesRebalancers,
+  grayNodes,
+  standstill,
+  switchedOff,
+} from '../../reports/compare/explanations.ts';
+import { formatMs } from '../../reports/compare/format.ts';
 import { resemblance } from '../../reports/compare/resemblance.ts';
 import { describeStates } from '../../reports/compare/run-states.ts';
 import { type Scorecard, type ScorecardCell, type ScorecardRow, scorecard } from '../../reports/compare/scorecard.ts';
 import { type Standings, standings } from '../../reports/compare/standings.ts';
-import { comparesRebalancers, standstill } from '../../reports/compare/standstill.ts';
-import { switchedOff } from '../../reports/compare/switched-off.ts';
-import { failuresWithWitness, formatMean, verdict } from '../../reports/compare/verdict.ts';
-import { CLOSED_LOOP } from '../experiment/observation/observation.ts';
+import { failuresWithWitness, formatDifference, formatMean, TILDE, verdict } from '../../reports/compare/verdict.ts';
 import { OPERATOR } from '../record/schema.ts';
 import { nodeLoads } from './node-loads.ts';
 import { shown } from './place.ts';
@@ -17,8 +21,9 @@ import type { SessionResult, SessionTrials } from './session.ts';
 
 /** The answer, and the figures of each variant: means over the seeds that ran. */
 export function printFigures(root: string, result: SessionResult): void {
-  process.stdout.write(`${pc.bold(wrapped(answerOf(scorecard(result.comparison, result.records)).sentence))}\n`);
-  print(root, result, (cell, row) => formatMean(cell, row.unit));
+  const card = scorecard(result.comparison, result.records);
+  process.stdout.write(`${pc.bold(wrapped(answerOf(card).sentence))}\n`);
+  print(root, result, card, (cell, row) => formatMean(cell, row.unit));
 }
 
 /** Columns of a terminal that most people have. */
@@ -31,7 +36,7 @@ export function printScorecard(root: string, result: SessionResult): void {
   process.stdout.write(`${pc.bold(wrapped(answer))}\n`);
   for (const sentence of [...verdict(card), ...(card.parting === null ? [] : [card.parting])])
     if (sentence !== answer) process.stdout.write(`${wrapped(`- ${sentence}`)}\n`);
-  print(root, result, (cell, row) => `${formatMean(cell, row.unit)}${difference(cell)}`);
+  print(root, result, card, (cell, row) => `${formatMean(cell, row.unit)}\n${formatDifference(cell, row)}`.trim());
 }
 
 /** What one part of a comparison left. It has no verdict: that takes all parts. */
@@ -76,16 +81,17 @@ export function wrapped(text: string): string {
 /** What stands in a cell, on one line or two. */
 type Show = (cell: ScorecardCell, row: ScorecardRow) => string;
 
-function print(root: string, result: SessionResult, show: Show): void {
-  const card = scorecard(result.comparison, result.records);
+function print(root: string, result: SessionResult, card: Scorecard, show: Show): void {
   if (card.load !== null) process.stdout.write(`This holds ${card.load.holds} (${card.load.replayed})\n`);
   for (const sentence of resemblance(result.comparison)) process.stdout.write(`${sentence}\n`);
   const ranks = standings(card);
-  process.stdout.write(`${ranks === null ? sideBySide(card, show) : oneBelowTheOther(card, ranks, show)}\n`);
-  if (result.records.some(({ notes }) => notes.includes(CLOSED_LOOP)))
-    process.stdout.write(`${wrapped(CLOSED_LOOP)}\n`);
+  const table = ranks === null ? sideBySide(card, show) : rankingTable(card, ranks, show);
+  process.stdout.write(`${table}\n${table.includes('~') ? `${pc.dim(TILDE)}\n` : ''}`);
+  const warning = closedLoopWarning(result.records);
+  if (warning !== undefined) process.stdout.write(`${wrapped(warning)}\n`);
   for (const sentence of switchedOff(result.records)) process.stdout.write(`${sentence}\n`);
   process.stdout.write(nodeLoads(result.records));
+  for (const sentence of grayNodes(firstSeed(result))) process.stdout.write(`${wrapped(sentence)}\n`);
   for (const { sentence, witness } of failuresWithWitness(card)) {
     process.stdout.write(`${pc.red('!')} ${sentence}\n`);
     if (witness !== '') process.stdout.write(`  ${witness}\n`);
@@ -125,7 +131,7 @@ function sideBySide(card: Scorecard, show: Show): string {
 }
 
 /** Many variants, the best first, a line each; the intervals are on the page. */
-function oneBelowTheOther({ scenario, baseline }: Scorecard, { figures, order }: Standings, show: Show): string {
+function rankingTable({ scenario, baseline }: Scorecard, { figures, order }: Standings, show: Show): string {
   const colours = { better: pc.green, worse: pc.red, different: pc.yellow, unsure: pc.reset };
   const table = new Table({
     head: [scenario, ...figures.map(({ label }) => label)],
@@ -144,37 +150,25 @@ function oneBelowTheOther({ scenario, baseline }: Scorecard, { figures, order }:
 }
 
 /** The answers to operators who asked for the status, the plan or a key's trace, on the first seed of each variant. */
-function answersIn({ records }: SessionResult) {
-  const [first] = records;
-  return records
-    .filter(({ seed }) => seed === first?.seed)
-    .flatMap(({ variant, seed, decisions }) =>
-      decisions.entries
-        .filter(({ by }) => by === OPERATOR)
-        .map(({ by, ...answer }) => ({ variant: variant.name, seed, ...answer })),
-    );
+function answersIn(result: SessionResult) {
+  return firstSeed(result).flatMap(({ variant, seed, decisions }) =>
+    decisions.entries
+      .filter(({ by }) => by === OPERATOR)
+      .map(({ by, ...answer }) => ({ variant: variant.name, seed, ...answer })),
+  );
 }
 
 /** Why the rebalancer of each variant moved nothing more, on the first seed, where rebalancers are compared and no operator has asked. */
-function standstillsIn({ records }: SessionResult): string[] {
-  if (!comparesRebalancers(records)) return [];
-  const [first] = records;
-  return records.flatMap((record) => {
+function standstillsIn(result: SessionResult): string[] {
+  if (!comparesRebalancers(result.records)) return [];
+  return firstSeed(result).flatMap((record) => {
     const rest = standstill(record);
     const asked = record.decisions.entries.some(({ by, subject }) => by === OPERATOR && subject === 'plan');
-    if (record.seed !== first?.seed || rest === null || asked) return [];
+    if (rest === null || asked) return [];
     return [`${record.variant.name}, seed ${record.seed}, ${formatMs(rest.atMs)}: nothing to move (${rest.why})`];
   });
 }
 
-/** ` +12 % [8, 15]`, with a tilde where the interval includes zero. */
-function difference({ difference: paired, judgement }: ScorecardCell): string {
-  const relativeTo = paired?.relative;
-  if (relativeTo === null || relativeTo === undefined) return '';
-  const percent = (share: number) => `${share > 0 ? '+' : ''}${formatNumber(share * 100, 2)}`;
-  const interval =
-    relativeTo.low === null || relativeTo.high === null
-      ? ''
-      : ` [${percent(relativeTo.low)}, ${percent(relativeTo.high)}]`;
-  return `\n${judgement === 'unsure' ? '~' : ''}${percent(relativeTo.value)} %${interval}`;
+function firstSeed({ records }: SessionResult) {
+  return records.filter(({ seed }) => seed === records[0]?.seed);
 }

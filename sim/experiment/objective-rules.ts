@@ -11,7 +11,14 @@ const LATENCIES: Readonly<Record<string, readonly [op: 'get' | 'put', quantile: 
 };
 
 /** Peak-to-mean ratios, which are at least 1. */
-const PEAKS = ['peakToMean', 'worstPeakToMean', 'storedPeakToMean', 'busyPeakToMean', 'bytesPeakToMean'];
+const PEAKS = [
+  'peakToMean',
+  'worstPeakToMean',
+  'storedPeakToMean',
+  'diskPeakToMean',
+  'busyPeakToMean',
+  'bytesPeakToMean',
+];
 
 /** Objectives that an idle cluster misses. */
 export const unreachable: Rule = ({ slo }, variants) =>

@@ -6,6 +6,7 @@ import type { LatencyTrack } from './latency-track.ts';
 import { type AtLeast, timeToRecoverMs } from './recovery.ts';
 import { roundGap } from './round.ts';
 import type { FaultRecord, Figure, MoveCause, RunRecord, RunState } from './schema.ts';
+import { MOVE_CAUSES } from './schema.ts';
 import { timeToBalanceMs } from './time-to-balance.ts';
 
 /** Inputs of the figures: most of the finished record, and what it does not hold. */
@@ -19,6 +20,8 @@ export interface Measured extends Pick<RunRecord, 'operations' | 'phases' | 'imb
   /** Evenness of the data nodes' load over all buckets together: used if single buckets have too few requests. */
   readonly wholeRun: WholeRun;
   readonly hasThinBuckets: boolean;
+  /** Evenness of the data that the cluster map assigns to the nodes when the traffic ends. */
+  readonly ownedPeakToMean: number | null;
   /** Sum over nodes of the measured time in which each was hot. */
   readonly hotNodeMs: number;
   readonly redundancy: ReducedTimes;
@@ -68,7 +71,8 @@ export const FIGURES: readonly FigureRule[] = [
   ),
   rule('busyPeakToMean', 'Busy time, peak to mean', 'ratio', 'lower', (run) => run.wholeRun.busy?.peakToMean ?? null),
   rule('bytesPeakToMean', 'Bytes, peak to mean', 'ratio', 'lower', (run) => run.wholeRun.bytes?.peakToMean ?? null),
-  rule('storedPeakToMean', 'Stored bytes at the end, peak to mean', 'ratio', 'lower', (run) =>
+  rule('storedPeakToMean', 'Stored bytes at the end, peak to mean', 'ratio', 'lower', (run) => run.ownedPeakToMean),
+  rule('diskPeakToMean', 'Disk usage at the end, peak to mean', 'ratio', 'lower', (run) =>
     last(measured(run, run.imbalance.storedPeakToMean)),
   ),
   rule('hotspotSeconds', 'Hot nodes × time', 's', 'lower', (run) => run.hotNodeMs / 1000),
@@ -77,7 +81,7 @@ export const FIGURES: readonly FigureRule[] = [
     ratio(lookups.cached, lookups.reads),
   ),
   rule('bytesMoved', 'Bytes copied between nodes, until whole again', 'bytes', 'lower', (run) =>
-    run.movedBytes(ALL_CAUSES),
+    run.movedBytes(MOVE_CAUSES),
   ),
   rule('bytesMovedOverLeast', 'Bytes moved, over the least needed', 'ratio', 'lower', movedOverLeast),
   rule('timeToBalanceMs', 'Longest time to balance', 'ms', 'lower', timeToBalanceMs),
@@ -108,7 +112,6 @@ export const FIGURES: readonly FigureRule[] = [
   rule('timeToRecoverMs', 'Last fault ended to p99 as before', 'ms', 'lower', timeToRecoverMs),
 ];
 
-const ALL_CAUSES: readonly MoveCause[] = ['repair', 'join', 'leave', 'drain', 'load', 'heat'];
 const MEMBERSHIP_CAUSES: readonly MoveCause[] = ['repair', 'join', 'leave', 'drain'];
 
 /** Computes {@link FIGURES}, or those of them with these names; null where the run gave no sample. */

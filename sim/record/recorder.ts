@@ -5,7 +5,7 @@ import { ClusterHistory } from './cluster/cluster-history.ts';
 import type { GaugeSource } from './cluster/gauges.ts';
 import { toHotspot } from './cluster/hotspot-end.ts';
 import { Hotspots } from './cluster/hotspots.ts';
-import { Imbalance, storedPeakToMean } from './cluster/imbalance.ts';
+import { Imbalance, ownedPeakToMean, storedPeakToMean } from './cluster/imbalance.ts';
 import { Ledger } from './cluster/ledger.ts';
 import { NodeSeries } from './cluster/node-series.ts';
 import { type NodeInfo, NodeTable, type ProcessState } from './cluster/node-table.ts';
@@ -71,6 +71,8 @@ export class Recorder {
   readonly #hotspots: Hotspots;
   readonly #ledger: Ledger;
   readonly #history: ClusterHistory;
+  readonly #gauges: GaugeSource;
+  #ownedPeakToMean: number | null = null;
   #bucket = 0;
   #nextMs = 0;
   #endMs: number;
@@ -83,6 +85,7 @@ export class Recorder {
   constructor(input: RecorderInput, gauges: GaugeSource) {
     const { durationMs, warmupMs, hotspot, partitions } = input.scenario;
     this.#input = input;
+    this.#gauges = gauges;
     this.buckets = new Buckets(durationMs, input.bucketWidthMs);
     this.#endMs = durationMs;
     this.#table = new NodeTable(input.nodes);
@@ -184,6 +187,7 @@ export class Recorder {
       track: this.#operations.track,
       wholeRun: wholeRun(this.#nodeSeries.totals(this.#endMs)),
       hasThinBuckets: this.#hasThinBuckets,
+      ownedPeakToMean: this.#ownedPeakToMean,
       hotNodeMs: this.#hotspots.hotNodeMs,
       attempts: this.#attempts,
       attempted: this.#attempted,
@@ -256,6 +260,8 @@ export class Recorder {
     this.#imbalance.closeBucket(this.#bucket, atMs);
     this.#nodeSeries.closeBucket(this.#bucket, atMs);
     this.#bucket++;
+    if (this.#bucket === this.buckets.count)
+      this.#ownedPeakToMean = ownedPeakToMean(this.#table.data, this.#gauges, this.#history.partitions);
     this.#history.startBucket(this.#bucket);
   }
 

@@ -5,8 +5,10 @@ import type { World } from '../../simulator/world.ts';
 /** The recorder's eyes in the simulated world. */
 export class WorldGauges implements GaugeSource {
   readonly #world: World;
+  readonly partitionBytes: (partition: number) => number;
 
-  constructor(world: World) {
+  constructor(world: World, partitionBytes: (partition: number) => number) {
+    this.partitionBytes = partitionBytes;
     this.#world = world;
   }
 

@@ -30,8 +30,8 @@ import { Wholeness } from './wholeness.ts';
 /** More keys than this are read back in a sample, evenly over their names. */
 const READ_BACK_KEYS = 20_000;
 
-/** What latencies leave out where users wait for answers. */
-export const CLOSED_LOOP =
+/** Reports find this note by its first two words. */
+const CLOSED_LOOP =
   'Closed loop: users wait for each answer, and ask for less while the store is slow. Latencies leave out what others would have waited then (coordinated omission); an open load would include it.';
 
 /** What is known of a trial only when it is over. */
@@ -124,7 +124,7 @@ export class Observation implements KernelObserver {
           this.#trial.variant.scenario.cluster.settings.client['deadlineMs'],
         ),
       },
-      new WorldGauges(this.#cluster.world),
+      new WorldGauges(this.#cluster.world, (partition) => this.#checker.stored.bytes(partition)),
     );
     if (this.#map !== undefined) this.#recorder.onEvent('', { kind: 'epoch', map: this.#map, why: 'at the start' }, 0);
     if (this.#election !== undefined) this.#recorder.onEvent('', this.#election, 0);

@@ -1,4 +1,4 @@
-import type { Membership } from '../../algorithms/cluster-map.ts';
+import type { Membership, PartitionEntry } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
@@ -46,7 +46,10 @@ export class ClusterHistory {
     return this.#changes;
   }
 
-  /** Node `id` reported an event. */
+  get partitions(): readonly PartitionEntry[] {
+    return this.#truth.partitions;
+  }
+
   onEvent(id: NodeId, event: ClusterEvent, nowMs: number): void {
     switch (event.kind) {
       case 'epoch':

@@ -33,4 +33,6 @@ export interface GaugeSource {
   read(node: NodeId): NodeGauges;
   /** Declared bytes on the node's disk; reading it changes nothing. */
   storedBytes(node: NodeId): number;
+  /** Bytes of the current object versions in one replica of a partition. Unknown for real processes. */
+  partitionBytes?(partition: number): number;
 }

@@ -1,3 +1,4 @@
+import type { PartitionEntry } from '../../algorithms/cluster-map.ts';
 import type { Buckets } from '../buckets.ts';
 import { roundGap } from '../round.ts';
 import type { RunRecord } from '../schema.ts';
@@ -7,14 +8,28 @@ import { LoadSpan } from './load-span.ts';
 import type { TrackedNode } from './node-table.ts';
 import { randomPeakToMean } from './random-peak.ts';
 
-/**
- * Peak-to-mean of the stored bytes per weight over the live data nodes; null if nothing is stored.
- */
-export function storedPeakToMean(nodes: readonly TrackedNode[], gauges: GaugeSource): number | null {
+/** Peak-to-mean of stored bytes per weight over the live data nodes; null if nothing is stored. */
+export function storedPeakToMean(
+  nodes: readonly TrackedNode[],
+  gauges: Pick<GaugeSource, 'storedBytes'>,
+): number | null {
   const loads = nodes
     .filter((node) => node.live)
     .map((node) => ({ load: gauges.storedBytes(node.info.id), weight: node.info.weight }));
   return evenness(loads)?.peakToMean ?? null;
+}
+
+/** The same by the cluster map, which leaves out space that is not freed yet. Falls back to disk usage if sizes are unknown. */
+export function ownedPeakToMean(
+  nodes: readonly TrackedNode[],
+  gauges: GaugeSource,
+  partitions: readonly PartitionEntry[],
+): number | null {
+  if (gauges.partitionBytes === undefined) return storedPeakToMean(nodes, gauges);
+  const owned = new Map<string, number>();
+  for (const [partition, { replicas }] of partitions.entries())
+    for (const node of replicas) owned.set(node, (owned.get(node) ?? 0) + gauges.partitionBytes(partition));
+  return storedPeakToMean(nodes, { storedBytes: (node) => owned.get(node) ?? 0 });
 }
 
 /** With fewer requests per node in a bucket, evenness only measures chance: the series has a gap there. */

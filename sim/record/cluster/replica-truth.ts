@@ -34,6 +34,10 @@ export class ReplicaTruth {
     return this.#counts[3] ?? 0;
   }
 
+  get partitions(): readonly PartitionEntry[] {
+    return this.#partitions;
+  }
+
   /** N of the newest map; 0 before the first. */
   get replication(): number {
     return this.#replication;
