@@ -6,11 +6,13 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { build, type Plugin } from 'esbuild';
 import { writeWhole } from '../../sim/files.ts';
 import { HOME, programFolder } from '../../sim/installation.ts';
+import { digest } from './style.ts';
 
 /** The scripts of a report, minified. */
 export interface PageScripts {
   readonly boot: string;
-  readonly application: string;
+  /** Packed in advance: compressing it for each report takes a tenth of a second. */
+  readonly application: { readonly packed: string; readonly digest: string };
 }
 
 let bundled: Promise<PageScripts> | null = null;
@@ -38,7 +40,7 @@ export async function keepPageScripts(folder: string): Promise<readonly string[]
 async function bundleBoth() {
   const [boot, application] = await Promise.all([bundle('boot'), bundle('app')]);
   return {
-    scripts: { boot: boot.text, application: application.text },
+    scripts: { boot: boot.text, application: { packed: pack(application.text, 9), digest: digest(application.text) } },
     inputs: [...boot.inputs, ...application.inputs],
   };
 }
@@ -86,3 +88,7 @@ const slimVega: Plugin = {
     }));
   },
 };
+
+export function pack(text: string, level = 6): string {
+  return gzipSync(text, { level }).toString('base64');
+}

@@ -1,5 +1,4 @@
-import { parse, type Runtime, type Spec, View } from 'vega';
-import { expressionInterpreter } from 'vega-interpreter';
+import { parse, type Spec, View } from 'vega';
 import { compile, type TopLevelSpec } from 'vega-lite';
 import type { Chart } from '../charts/chart.ts';
 import { config, STATIC_WIDTH_PX } from '../charts/frame.ts';
@@ -31,7 +30,7 @@ export async function drawFitted(given: TopLevelSpec, widthPx: number, title: st
   } as const;
   const { spec } = compile(given, { config: { ...config, legend }, logger: silent });
   const fitted: Spec = { ...spec, width: widthPx, autosize: { type: 'fit-x', contains: 'padding' } };
-  const view = new View(parse(fitted, {}, { ast: true }), { renderer: 'none', expr: expressionInterpreter });
+  const view = new View(parse(fitted), { renderer: 'none' });
   const svg = await view.toSVG();
   view.finalize();
   // Vega numbers clip paths from 1 in each picture, and a page holds one for each width.
@@ -47,8 +46,7 @@ function hideFromReaders({ marks = [] }: Pick<Spec, 'marks'>): void {
 }
 
 async function picture(spec: Spec, chart: Chart, page: PageData, choice: Choice): Promise<string> {
-  const runtime: Runtime = parse(spec, {}, { ast: true });
-  const view = new View(runtime, { renderer: 'none', expr: expressionInterpreter });
+  const view = new View(parse(spec), { renderer: 'none' });
   const widthSignal = spec.signals?.some(({ name }) => name === 'child_width') ? 'child_width' : 'width';
   view.signal(widthSignal, choice.widthPx);
   for (const [name, rows] of Object.entries(chart.data(page, choice))) view.data(name, [...rows]);

@@ -1,6 +1,4 @@
-import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
-import { gzipSync } from 'node:zlib';
 import { resetSVGDefIds } from 'vega';
 import { writeWhole } from '../../sim/files.ts';
 import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
@@ -11,13 +9,13 @@ import { scorecard } from '../compare/scorecard.ts';
 import { standings, withColumns } from '../compare/standings.ts';
 import { arrangeTrials, onlyOf } from '../compare/trials.ts';
 import { brokenVariants, failures } from '../compare/verdict.ts';
-import { pageScripts } from './bundle.ts';
+import { pack, pageScripts } from './bundle.ts';
 import { type Drawing, draw } from './draw.ts';
 import { PATTERNS } from './figure.ts';
 import { escapeHtml } from './html.ts';
 import type { ReportSummary } from './index-page.ts';
 import { body } from './layout.ts';
-import { pageStyle } from './style.ts';
+import { digest, pageStyle } from './style.ts';
 
 /** What a report is made of: `comparison.json` and the records it names. */
 export interface ReportInput {
@@ -55,9 +53,7 @@ export async function renderReport({ comparison, records }: ReportInput): Promis
   const specs = Object.fromEntries([...drawings].map(([id, { spec }]) => [id, spec]));
   const summary: ReportSummary = {
     scenario: comparison.scenario,
-    question:
-      [...trials.variants].flatMap((variant) => trials.of(variant)).find((record) => record !== null)?.scenario
-        .question ?? '',
+    question: records[0]?.scenario.question ?? '',
     verdict: answerOf(card).sentence,
     failures: brokenVariants(card).length + failures(card).length,
     variants: card.variants.length,
@@ -66,7 +62,7 @@ export async function renderReport({ comparison, records }: ReportInput): Promis
   // No eval: Vega runs by its interpreter. No network and no inline styles either, whatever a record's strings hold.
   const policy = [
     "default-src 'none'",
-    `script-src ${digest(scripts.boot)} ${digest(scripts.application)}`,
+    `script-src ${digest(scripts.boot)} ${scripts.application.digest}`,
     `style-src ${digest(style)}`,
     'img-src data:',
     "base-uri 'none'",
@@ -89,16 +85,8 @@ ${PATTERNS.text}
 ${body({ comparison, trials, card, standings: ranks, page, drawings }).text}
 <script type="application/json" id="summary">${JSON.stringify(summary).replaceAll('<', '\\u003c')}</script>
 <script type="text/plain" id="payload">${pack(JSON.stringify({ page, specs }))}</script>
-<script type="text/plain" id="application">${pack(scripts.application)}</script>
+<script type="text/plain" id="application">${scripts.application.packed}</script>
 </body>
 </html>
 `;
-}
-
-function pack(text: string): string {
-  return gzipSync(text, { level: 9 }).toString('base64');
-}
-
-function digest(text: string): string {
-  return `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 }

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { HOME } from '../../sim/installation.ts';
@@ -12,4 +13,9 @@ export async function pageStyle(): Promise<string> {
   return `${style.replace(':root[data-theme="dark"] {', '@media screen { :root[data-theme="dark"] {').replace(dark, `${dark} }`)}
 @media screen and (prefers-color-scheme: dark) { :root:not([data-theme]) { ${dark} } }
 `;
+}
+
+/** The hash by which a content security policy allows an inline style or script. */
+export function digest(text: string): string {
+  return `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 }

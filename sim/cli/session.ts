@@ -177,8 +177,13 @@ export async function sweepSession(
   );
   const outDir = resolve(root, out);
   const plan = { root, ...session, ...limits, resemblance, outDir, ...(shard === undefined ? {} : { shard }) };
-  const result = await sweep(plan, progress, interrupt);
-  return { ...result, records: (await readComparison(result.folder)).records };
+  let known: readonly RunRecord[] = [];
+  const nextRound: SweepPlan['nextRound'] = (comparison, records) => {
+    known = records;
+    return session.nextRound?.(comparison, records);
+  };
+  const result = await sweep(session.nextRound ? { ...plan, nextRound } : plan, progress, interrupt);
+  return { ...result, records: (await readComparison(result.folder, known)).records };
 }
 
 /** The baseline, unless it is an algorithm that its author still compares with others. */

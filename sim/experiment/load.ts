@@ -75,6 +75,16 @@ export async function loadScenario(root: string, reference: string, sets: readon
  * @throws UserError if there is no such variant, or its settings make the scenario wrong.
  */
 export function resolveVariant(loaded: LoadedScenario, name: string): ResolvedVariant {
+  const byName = resolved.get(loaded) ?? new Map<string, ResolvedVariant>();
+  const variant = byName.get(name) ?? parseVariant(loaded, name);
+  resolved.set(loaded, byName.set(name, variant));
+  return variant;
+}
+
+/** A comparison asks for each variant some twenty times. */
+const resolved = new WeakMap<LoadedScenario, Map<string, ResolvedVariant>>();
+
+function parseVariant(loaded: LoadedScenario, name: string): ResolvedVariant {
   const variant = loaded.scenario.variants[name];
   if (variant === undefined) {
     const known = Object.keys(loaded.scenario.variants);

@@ -19,12 +19,22 @@ export async function writeComparison(folder: string, comparison: Comparison): P
 /**
  * Reads a folder's `comparison.json` and all records that it names.
  *
+ * @param known - Records of this folder that the caller has read already.
  * @throws RecordError naming the file, the path within it, what was found and what is accepted.
  */
-export async function readComparison(folder: string): Promise<{ comparison: Comparison; records: RunRecord[] }> {
+export async function readComparison(
+  folder: string,
+  known: readonly RunRecord[] = [],
+): Promise<{ comparison: Comparison; records: RunRecord[] }> {
   const file = join(folder, FILE);
   const comparison = checked(file, await readJson(file, "a folder written by 'evenkeel run' or 'compare'"));
-  const records = await Promise.all(comparison.trials.map((trial) => readRecord(join(folder, trial.file))));
+  const records = await Promise.all(
+    comparison.trials.map(
+      (trial) =>
+        known.find(({ variant, seed }) => variant.name === trial.variant && seed === trial.seed) ??
+        readRecord(join(folder, trial.file)),
+    ),
+  );
   return { comparison, records };
 }
 

@@ -1,7 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeWhole } from '../../files.ts';
-import { checkRecord } from '../../record/read.ts';
 import { recordFileName } from '../../record/write.ts';
 import type { LoadedScenario } from '../load.ts';
 import { TrialCache } from './trial-cache.ts';
@@ -52,7 +51,8 @@ export class TrialMemory {
     const text = await this.#cache.find(this.#keyed.keyOf(task));
     if (text === undefined) return undefined;
     const file = recordFileName(task.variant, task.seed);
-    const report = reportOf(checkRecord(JSON.parse(text), file), file);
+    // This program validated the record when it wrote it, and the cache has verified its digest.
+    const report = reportOf(JSON.parse(text), file);
     await writeWhole(join(task.folder, file), text, { sync: false });
     return report;
   }
