@@ -13,6 +13,7 @@ import {
   hoverLayer,
   type Layer,
   MARGIN_PX,
+  MS_LABEL,
   middle,
   timeParameters,
   timeX,
@@ -29,10 +30,11 @@ export const benefit: Chart = {
   id: 'benefit',
   timed: true,
   marginPx: MARGIN_PX,
-  absent: 'Nothing was moved, so nothing was paid or bought.',
-  title: () => 'At whose expense was data moved, and what did it buy?',
-  look: (page) =>
-    `Read from top to bottom: while data moves, does clients’ p99 leave its usual level (dashes), and do the two lines below come down towards 1, which is even? Movement that lowers neither was for redundancy, or for nothing. Colours: ${causeLegend(page)}.`,
+  absent: 'Nothing was moved, so there is no cost or benefit to show.',
+  title: () => 'What did the moves cost clients, and did they help?',
+  look: () =>
+    'Look at whether p99 rises while data moves, and whether the two lines below fall towards 1, which is even.',
+  legend: (page) => [...causeLegend(page), ['dashes', 'base', 'p99 while nothing moves']],
   switches: variantSwitch,
   drawable: (page) => causesOf(page).length > 0,
   table: {
@@ -66,8 +68,7 @@ export const benefit: Chart = {
             axis: {
               values: COARSE_LOG_TICKS,
               labelOverlap: 'greedy',
-              labelExpr:
-                "datum.value >= 1000 ? format(datum.value / 1000, '.3~r') + ' s' : format(datum.value, '.3~r') + ' ms'",
+              labelExpr: MS_LABEL,
             },
           }),
         ]),

@@ -16,6 +16,7 @@ export interface Chart {
   title(page: PageData, choice: Choice): string;
   /** One sentence on what to look for. */
   look(page: PageData, choice: Choice): string;
+  legend?(page: PageData, choice: Choice): readonly LegendEntry[];
   /** Whether its x axis is virtual time, so that it takes part in zoom and linked hover. */
   readonly timed: boolean;
   /** Whether it shows the chosen window of time although its x axis is another. */
@@ -36,6 +37,13 @@ export interface Chart {
     readonly columns: readonly { readonly field: string; readonly label: string }[];
   };
 }
+
+/** `colour` names a CSS custom property, such as `accent`. */
+export type LegendEntry = readonly [
+  shape: 'area' | 'shade' | 'line' | 'dashes' | 'dots',
+  colour: string,
+  label: string,
+];
 
 /** A row of buttons that sets one member of {@link Choice}. */
 export interface Switch {
@@ -60,4 +68,8 @@ export function variantSwitch(page: PageData): Switch[] {
 export function operationSwitch(page: PageData): Switch[] {
   if (page.operations.length < 2) return [];
   return [{ name: 'operation', label: 'Operation', options: page.operations.map((op) => ({ value: op, label: op })) }];
+}
+
+export function entryIf(isShown: boolean, ...entry: LegendEntry): LegendEntry[] {
+  return isShown ? [entry] : [];
 }

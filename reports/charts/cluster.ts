@@ -21,7 +21,7 @@ export const cluster: Chart = {
   title: (page, choice) => `What did the cluster look like at ${formatMs(choice.at * page.time.msPerUnit)}?`,
   look: (page, choice) => {
     const states = page.variants[choice.variant]?.cluster;
-    return `${states === undefined ? '' : `${inWords(states, choice.at)} `}Colour is how busy a node is, the bar below it what it holds, a line data on its way to the dot.`;
+    return `${states === undefined ? '' : `${inWords(states, choice.at)} `}Colour shows how busy a node is, and the bar below it how much it stores. Lines are transfers, towards the dot.`;
   },
   switches: variantSwitch,
   drawable: (page) => page.variants.some((variant) => variant.cluster.nodes.length > 0),

@@ -1,10 +1,19 @@
 import { shorten } from '../compare/format.ts';
 import type { Chart } from './chart.ts';
 import { config, RIGHT_PX } from './frame.ts';
+import type { PageData } from './model.ts';
 
 /** Room for the names of variants. */
 const NAMES_PX = 120;
-const RATIO_TICKS = [0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5, 0.7, 0.8, 0.9, 1, 1.1, 1.2, 1.4, 2, 3, 5, 10, 20, 50, 100];
+
+/** Ticks far enough apart for a phone, always with 1 among them. */
+function ratioTicks({ differences: rows }: PageData): number[] {
+  const span = Math.max(1, ...rows.map(({ high }) => high)) / Math.min(1, ...rows.map(({ low }) => low));
+  if (span > 100) return [0.0001, 0.001, 0.01, 0.1, 1, 10, 100, 1000];
+  if (span > 20) return [0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30, 100];
+  if (span > 4) return [0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20];
+  return span > 1.5 ? [0.3, 0.5, 0.7, 1, 1.4, 2, 3] : [0.7, 0.8, 0.9, 1, 1.1, 1.2, 1.4];
+}
 
 /** Headline figures as ratios to the baseline, with their intervals: what is real and what may be chance. */
 export const differences: Chart = {
@@ -14,7 +23,12 @@ export const differences: Chart = {
   absent: 'There is nothing to compare: one variant ran, or one seed.',
   title: () => 'Which differences are real?',
   look: (page) =>
-    `Each dot is a variant’s figure over that of ${shorten(page.variants[page.baseline]?.name ?? 'the baseline')}, with its 95 % interval over ${page.seeds} seeds. Green is significantly better, red worse. Grey may be chance, even if its interval misses 1: among many comparisons, some do.`,
+    `Each dot is a variant’s figure divided by that of ${shorten(page.variants[page.baseline]?.name ?? 'the baseline')}, with its 95 % interval over ${page.seeds} seeds. Among many comparisons, some intervals miss 1 by chance.`,
+  legend: () => [
+    ['line', 'good', 'significantly better'],
+    ['line', 'bad', 'significantly worse'],
+    ['line', 'base', 'may be chance'],
+  ],
   switches: () => [],
   drawable: (page) => page.differences.length > 0,
   table: {
@@ -80,9 +94,10 @@ export const differences: Chart = {
                 axis: {
                   title: null,
                   grid: true,
-                  values: RATIO_TICKS,
+                  values: ratioTicks(page),
                   labelExpr: "format(datum.value, '.3~r') + ' ×'",
                   labelOverlap: 'greedy',
+                  labelSeparation: 6,
                 },
               },
               x2: { field: 'high' },

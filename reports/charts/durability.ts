@@ -1,13 +1,13 @@
-import { formatMs, shorten } from '../compare/format.ts';
+import { shorten } from '../compare/format.ts';
 import type { Chart, Row } from './chart.ts';
 import { AXIS_PX, bandRows, MARGIN_PX, timeX } from './frame.ts';
 import { DURABILITY_LEVELS, type PageData } from './model.ts';
 import { stripFrame, stripsSpec } from './strips.ts';
 
 const COLOURS: Readonly<Record<(typeof DURABILITY_LEVELS)[number], string>> = {
-  'under-replicated': 'var(--warn)',
-  unavailable: 'var(--bad)',
-  lost: 'var(--ink)',
+  'under-replicated': 'warn',
+  unavailable: 'bad',
+  lost: 'ink',
 };
 
 /** How many partitions lacked redundancy, when, and how badly. */
@@ -18,7 +18,8 @@ export const durability: Chart = {
   absent: 'Every partition had all its replicas throughout: nothing was under-replicated, unavailable or lost.',
   title: () => 'When was data at risk?',
   look: () =>
-    'Partitions with fewer replicas than promised (amber), with none up (red), with none left at all (ink). Look for how long a strip stays above zero after a fault: a second failure in that time costs more.',
+    'Partitions with fewer replicas than configured. Look at how long this lasts: a second failure in that time is more dangerous.',
+  legend: () => DURABILITY_LEVELS.map((level) => ['area', COLOURS[level], level]),
   switches: () => [],
   drawable: (page) =>
     page.variants.some((variant) =>
@@ -53,12 +54,12 @@ export const durability: Chart = {
           },
         },
       ],
-      { readout: "datum.level + ': ' + datum.partitions", height: page.variants.length > 6 ? 36 : 52 },
+      { readout: "datum.level + ': ' + datum.partitions", height: page.variants.length > 3 ? 36 : 52 },
     ),
   data: (page, choice) => ({
     strips: [
       ...page.variants.flatMap((_, v) => spans(page, v)),
-      ...stripFrame(page, choice, (v) => `${shorten(page.variants[v]?.name ?? '', 32)}  ·  ${exposure(page, v)}`),
+      ...stripFrame(page, choice, (v) => `${shorten(page.variants[v]?.name ?? '', 32)}  ·  ${peak(page, v)}`),
     ],
     bands: bandRows(page, page.variants[0]?.bands ?? []),
   }),
@@ -82,7 +83,7 @@ function spans(page: PageData, v: number): Row[] {
           kind: 'point',
           variant: variant.name,
           level,
-          colour: COLOURS[level],
+          colour: `var(--${COLOURS[level]})`,
           t: (t0 + t1) / 2,
           t0,
           t1,
@@ -94,11 +95,8 @@ function spans(page: PageData, v: number): Row[] {
   });
 }
 
-function exposure(page: PageData, v: number): string {
-  const width = page.time.width * page.time.msPerUnit;
-  const parts = DURABILITY_LEVELS.flatMap((level) => {
-    const bins = page.variants[v]?.durability[level].filter((value) => value > 0).length ?? 0;
-    return bins > 0 ? [`${level} ${formatMs(bins * width)}`] : [];
-  });
-  return parts.length > 0 ? parts.join(', ') : 'full redundancy throughout';
+/** The caption gives no duration: whole bins would add up to more than the scorecard's figure. */
+function peak(page: PageData, v: number): string {
+  const most = Math.max(0, ...(page.variants[v]?.durability['under-replicated'] ?? []));
+  return most > 0 ? `up to ${most}` : 'none';
 }

@@ -38,7 +38,12 @@ export function eventsOf(record: RunRecord, most: number): { events: RunEvent[];
     ),
     ...record.epochs.map(({ atMs, epoch, why }) => event(atMs, 'epoch', [], `epoch ${epoch}: ${why}`)),
     ...record.decisions.entries.map(({ atMs, by, subject, chose, why }) =>
-      event(atMs, 'decision', named(subject, chose), `${by} on ${subject}: ${chose}, for ${why}`),
+      event(
+        atMs,
+        'decision',
+        named(subject, chose),
+        `${by}${subject === 'balance' ? '' : `, ${subject}`}: ${chose}; ${why}`,
+      ),
     ),
     ...record.ledger.entries.map(({ startMs, cause, partition, from, to, bytes, outcome, why }) =>
       event(

@@ -135,7 +135,7 @@ export function bandLabels(bands: readonly Band[], choice: Choice): Row[] {
     const width = label.length * CHARACTER_PX * perPx;
     const x = Math.max(choice.from, Math.min(Math.max(band.start, choice.from), choice.to - width));
     const lane = [0, 1, 2, 3].find((candidate) => (ends[candidate] ?? Number.NEGATIVE_INFINITY) <= x);
-    if (lane === undefined || lane >= LANES) {
+    if (lane === undefined) {
       hidden += 1;
       continue;
     }
@@ -145,6 +145,9 @@ export function bandLabels(bands: readonly Band[], choice: Choice): Row[] {
   if (hidden > 0) rows.push({ x: choice.from, label: `and ${hidden} more faults in this window`, lane: LANES });
   return rows;
 }
+
+export const MS_LABEL =
+  "datum.value >= 1000 ? format(datum.value / 1000, '.3~r') + ' s' : format(datum.value, '.3~r') + ' ms'";
 
 /** Ticks for a logarithmic axis of ms with little room: two a decade. Those outside the data are not drawn. */
 export const COARSE_LOG_TICKS = [0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30, 100, 300, 1e3, 3e3, 1e4, 3e4, 1e5, 3e5, 1e6];

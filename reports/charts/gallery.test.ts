@@ -33,7 +33,7 @@ describe('gallery', async () => {
     const entries = CHARTS.map(
       (chart) => `## ${chart.title(page, choice)}\n\n${chart.look(page, choice)}\n\n![${chart.id}](${chart.id}.svg)\n`,
     );
-    const text = `# Gallery\n\nEvery chart, drawn from made-up records. Written by \`npm run gallery\`; the tests compare it.\n\n${entries.join('\n')}`;
+    const text = `# Gallery\n\nEvery chart, drawn from made-up records. A report also shows a legend above each. Written by \`npm run gallery\`; the tests compare it.\n\n${entries.join('\n')}`;
     await expect(text).toMatchFileSnapshot('gallery/README.md');
   });
 });

@@ -1,5 +1,6 @@
 import { formatNumber, shorten } from '../compare/format.ts';
 import type { Chart, Row } from './chart.ts';
+import { entryIf } from './chart.ts';
 import { AXIS_PX, bandRows, MARGIN_PX, middle, timeX } from './frame.ts';
 import { IMBALANCE_METRICS, type ImbalanceMetric, type PageData } from './model.ts';
 import { objectivesOn } from './objectives.ts';
@@ -42,23 +43,15 @@ export const imbalance: Chart = {
   marginPx: MARGIN_PX,
   absent: 'No load was measured on the data nodes, so there is no imbalance to show.',
   title: () => 'How evenly is the load spread?',
-  look: (page, choice) => {
-    const { says, optimum, figures } = NAMES[choice.imbalance];
-    const objectives = objectivesOn(page, figures).says;
-    const lines = [
-      `the thin line at ${optimum} is the optimum`,
-      ...(choice.imbalance === 'peakToMean'
-        ? [
-            'grey dashes are what a random choice of node would give',
-            `red dashes are the hotspot factor ${formatNumber(page.hotspotFactor)}`,
-          ]
-        : []),
-      ...(objectives === '' ? [] : [objectives]),
-      ...(page.variants.length > 1 ? ['grey is the baseline'] : []),
-      ...(topOf(page, choice.imbalance) < Number.POSITIVE_INFINITY ? ['▲ gives values above the axis'] : []),
-    ];
-    return `Shows ${says}. Look for how soon a line comes back to its level after a fault; ${lines.join(', ')}.`;
-  },
+  look: (page, choice) =>
+    `Shows ${NAMES[choice.imbalance].says}. Look at how soon a line recovers after a fault.${topOf(page, choice.imbalance) < Number.POSITIVE_INFINITY ? ' ▲ marks values above the axis.' : ''}`,
+  legend: (page, { imbalance: metric }) => [
+    ['line', 'accent', `${NAMES[metric].label} (optimum ${NAMES[metric].optimum})`],
+    ...entryIf(page.variants.length > 1, 'line', 'base', 'baseline'),
+    ...entryIf(metric === 'peakToMean', 'dashes', 'base', 'random choice of node'),
+    ...entryIf(metric === 'peakToMean', 'dashes', 'bad', `hotspot factor ${formatNumber(page.hotspotFactor)}`),
+    ...objectivesOn(page, NAMES[metric].figures).legend,
+  ],
   switches: () => [
     {
       name: 'imbalance',
@@ -129,7 +122,7 @@ export const imbalance: Chart = {
             baseline: 'top',
             dy: 1,
             fontSize: 10,
-            fill: 'var(--accent)',
+            fontWeight: 700,
           },
           encoding: {
             x: timeX(page, 't'),
@@ -209,7 +202,7 @@ function spikes(page: PageData, metric: ImbalanceMetric, top: number): Row[] {
       });
     }
     // The worst few that have room for a label; the table behind the chart has all.
-    const room = page.time.end * 0.06;
+    const room = page.time.end * 0.15;
     return rows
       .sort((a, b) => Number(b['peak']) - Number(a['peak']))
       .filter((row, i, all) => !all.slice(0, i).some((worse) => Math.abs(Number(worse['t']) - Number(row['t'])) < room))

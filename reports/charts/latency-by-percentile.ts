@@ -1,8 +1,8 @@
 import { shorten } from '../compare/format.ts';
 import { type Chart, operationSwitch, type Row } from './chart.ts';
-import { AXIS_PX, config, FINE_LOG_TICKS, variantColour } from './frame.ts';
+import { AXIS_PX, config, FINE_LOG_TICKS, MS_LABEL, variantColour } from './frame.ts';
 import type { Choice, PageData, VariantData } from './model.ts';
-import { nameTimeouts, timeoutsReached } from './timeouts.ts';
+import { timeoutLegend, timeoutsReached } from './timeouts.ts';
 
 const HEIGHT_PX = 300;
 const LABEL_STEP_PX = 14;
@@ -15,11 +15,10 @@ export const latencyByPercentile: Chart = {
   timed: false,
   marginPx: AXIS_PX + LABELS_PX,
   absent: 'No request was answered, so there are no percentiles to show.',
-  title: (_page, choice) => `Who waits longest, and how many are they? (${choice.operation})`,
-  look: (page, choice) => {
-    const met = nameTimeouts(timeouts(page, choice.operation));
-    return `Each step to the right is one nine: a tenth as many requests. Look for where lines part; a steep end means that a few requests wait very long.${page.seeds > 1 ? ` Lines are the mean over ${page.seeds} seeds, shades reach from the least to the most.` : ''}${met === '' ? '' : ` A line that lies flat on dashes has met a time-out: ${met}.`}`;
-  },
+  title: (_page, choice) => `How long is the tail? (${choice.operation})`,
+  look: (page) =>
+    `Each step to the right is a tenth as many requests. A steep end means that a few of them wait very long.${page.seeds > 1 ? ` Lines are means of ${page.seeds} seeds, shades their range.` : ''}`,
+  legend: (page, choice) => timeoutLegend(timeouts(page, choice.operation)),
   switches: operationSwitch,
   drawable: (page) => page.variants.some((variant) => Object.values(variant.quantiles).some((list) => list.length > 0)),
   table: {
@@ -83,8 +82,7 @@ export const latencyByPercentile: Chart = {
               values: FINE_LOG_TICKS,
               minExtent: AXIS_PX,
               maxExtent: AXIS_PX,
-              labelExpr:
-                "datum.value >= 1000 ? format(datum.value / 1000, '.3~r') + ' s' : format(datum.value, '.3~r') + ' ms'",
+              labelExpr: MS_LABEL,
               labelOverlap: 'greedy',
             },
           },
@@ -159,7 +157,7 @@ function endLabels(page: PageData, choice: Choice): Row[] {
         ? [
             {
               i,
-              label: shorten(variant.name, choice.widthPx < 400 ? 12 : 18),
+              label: shorten(variant.name, 18),
               y: HEIGHT_PX * (1 - (Math.log(Math.max(last[1], 0.01)) - low) / span),
             },
           ]

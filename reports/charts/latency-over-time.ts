@@ -1,10 +1,10 @@
 import { shorten } from '../compare/format.ts';
-import { type Chart, operationSwitch, type Row } from './chart.ts';
-import { AXIS_PX, bandRows, COARSE_LOG_TICKS, MARGIN_PX, middle, timeX } from './frame.ts';
+import { type Chart, entryIf, operationSwitch, type Row } from './chart.ts';
+import { AXIS_PX, bandRows, COARSE_LOG_TICKS, MARGIN_PX, MS_LABEL, middle, timeX } from './frame.ts';
 import type { Choice, PageData, VariantData } from './model.ts';
 import { objectivesOn } from './objectives.ts';
 import { stripFrame, stripsSpec } from './strips.ts';
-import { nameTimeouts, timeoutsReached } from './timeouts.ts';
+import { timeoutLegend, timeoutsReached } from './timeouts.ts';
 
 /** Median and 99th percentile over time, one strip a variant. */
 export const latencyOverTime: Chart = {
@@ -13,11 +13,15 @@ export const latencyOverTime: Chart = {
   marginPx: MARGIN_PX,
   absent: 'No request was answered, so there is no latency to show.',
   title: (_page, choice) => `How long do requests wait while things break? (${choice.operation})`,
-  look: (page, choice) => {
-    const { says } = objectivesOn(page, judgedBy(choice.operation));
-    const met = nameTimeouts(page.variants.flatMap((_, v) => reached(page, choice, v)));
-    return `The upper line is p99, the lower edge of the shade is p50, on a logarithmic axis. Look for p99 leaving p50 behind: some requests queue at one node while most don’t${page.variants.length > 1 ? '; grey is the baseline’s p99' : ''}${says && `; ${says}`}${met === '' ? '' : `; where p99 lies flat on dashes, requests ran into a time-out: ${met}`}.`;
-  },
+  look: () =>
+    'Look for p99 rising far above p50: some requests queue at one node while most don’t. The axis is logarithmic.',
+  legend: (page, choice) => [
+    ['line', 'accent', 'p99'],
+    ['shade', 'accent', 'p50 to p99'],
+    ...entryIf(page.variants.length > 1, 'line', 'base', 'baseline’s p99'),
+    ...objectivesOn(page, judgedBy(choice.operation)).legend,
+    ...timeoutLegend(page.variants.flatMap((_, v) => reached(page, choice, v))),
+  ],
   switches: operationSwitch,
   drawable: (page) =>
     page.variants.some((variant) =>
@@ -42,8 +46,7 @@ export const latencyOverTime: Chart = {
         values: COARSE_LOG_TICKS,
         minExtent: AXIS_PX,
         maxExtent: AXIS_PX,
-        labelExpr:
-          "datum.value >= 1000 ? format(datum.value / 1000, '.3~r') + ' s' : format(datum.value, '.3~r') + ' ms'",
+        labelExpr: MS_LABEL,
         labelOverlap: 'greedy',
       },
     } as const;

@@ -17,8 +17,8 @@ export const moves: Chart = {
   marginPx: MARGIN_PX,
   absent: 'Nothing was moved: no repair, no join or drain, no rebalancing for load.',
   title: () => 'What does balance cost in bytes moved?',
-  look: (page) =>
-    `Look for movement that no fault explains, and for a total far above the least needed: what leaving nodes held, or what an even spread gives new ones. Colours: ${causeLegend(page)}.`,
+  look: () => 'Look for movement that no fault explains, and for a total far above the least needed.',
+  legend: causeLegend,
   switches: () => [],
   drawable: (page) => causesOf(page).length > 0,
   table: {

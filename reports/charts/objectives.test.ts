@@ -58,9 +58,9 @@ describe('objectives', () => {
       { start: 20, end: 22 },
       { start: 39, end: 40 },
     ]);
-    expect(overview.look(data, choice)).toContain('availability at least 99.9 %');
+    expect(overview.legend?.(data, choice).join()).toContain('availability at least 99.9 %');
     const without = page([], failed);
     expect(overview.data(without, choice)['short']).toEqual([]);
-    expect(overview.look(without, choice)).not.toContain('objective');
+    expect(overview.legend?.(without, choice).join()).not.toContain('availability');
   });
 });

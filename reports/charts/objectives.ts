@@ -1,6 +1,7 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { formatLimits, formatList, inSentence } from '../compare/format.ts';
+import { formatLimits, inSentence } from '../compare/format.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
+import type { LegendEntry } from './chart.ts';
 import type { Objective, PageData, Span, TimeAxis } from './model.ts';
 import { type Bins, keepMax } from './thin.ts';
 
@@ -16,19 +17,19 @@ export function objectivesOf({ slos }: Scorecard): Objective[] {
 }
 
 /**
- * The objectives on what a chart draws: rows for the lines at their limits, and what the chart's sentence says of them, '' if there are none.
+ * The objectives on what a chart draws: rows for the lines at their limits, and their legend.
  *
  * @param figures - those that sum up a line of the chart in the unit of its axis
  */
-export function objectivesOn(page: PageData, figures: readonly string[]): { rows: { y: number }[]; says: string } {
+export function objectivesOn(
+  page: PageData,
+  figures: readonly string[],
+): { rows: { y: number }[]; legend: LegendEntry[] } {
   const found = page.objectives.filter(({ figure }) => figures.includes(figure));
   return {
     rows: found.flatMap(({ limits }) => limits.map((y) => ({ y }))),
     // A line over time may cross the dots although the run as a whole keeps to them.
-    says:
-      found.length === 0
-        ? ''
-        : `dots are the objective${found.length > 1 ? 's' : ''} for the run as a whole, ${formatList(found.map(({ says }) => says))}`,
+    legend: found.map(({ says }) => ['dots', 'bad', `objective for the whole run: ${says}`]),
   };
 }
 

@@ -1,5 +1,5 @@
 import type { Chart } from './chart.ts';
-import { variantSwitch } from './chart.ts';
+import { entryIf, variantSwitch } from './chart.ts';
 import {
   AXIS_PX,
   bandLabelLayers,
@@ -12,7 +12,6 @@ import {
   timeParameters,
   timeX,
 } from './frame.ts';
-import type { PageData } from './model.ts';
 import { objectivesOn } from './objectives.ts';
 
 /** The whole run at a glance; its window is what all other time charts show. */
@@ -23,7 +22,16 @@ export const overview: Chart = {
   absent: 'The run holds no requests.',
   title: () => 'What happened, and when?',
   look: (page) =>
-    `Look for dips in the answered rate and for failures (red) at the edges of the named faults.${objectives(page)}${page.time.warmup > 0 ? ' The grey start is warm-up, which no total counts.' : ''} Drag across any time chart to zoom all of them.${page.seeds > 1 ? ` Charts over time show seed ${page.seed}, the median one of ${page.seeds}.` : ''}`,
+    `Look for dips and failures where faults begin and end. Drag across any time chart to zoom all of them.${page.seeds > 1 ? ` They show seed ${page.seed}, the median of ${page.seeds}.` : ''}`,
+  legend: (page) => [
+    ['area', 'quiet', 'answered'],
+    ['area', 'bad', 'failed or unknown'],
+    ...entryIf(page.time.warmup > 0, 'area', 'warmup', 'warm-up, not counted'),
+    ...objectivesOn(page, ['goodputPerS']).legend,
+    ...page.objectives.flatMap(({ figure, says }) =>
+      entryIf(figure === 'availability', 'line', 'bad', `along the top: short of ${says}`),
+    ),
+  ],
   switches: variantSwitch,
   drawable: (page) => page.variants.some((variant) => variant.operations['all'] !== undefined),
   table: {
@@ -53,8 +61,7 @@ export const overview: Chart = {
             axis: {
               title: null,
               tickCount: 3,
-              format: '~s',
-              labelExpr: "datum.label + '/s'",
+              labelExpr: "format(datum.value, datum.value < 1000 ? '~r' : '~s') + '/s'",
               minExtent: AXIS_PX,
               maxExtent: AXIS_PX,
             },
@@ -109,15 +116,3 @@ export const overview: Chart = {
     };
   },
 };
-
-/** Failures that break a promise of several nines are too few to be seen in a rate: availability has marks of its own. */
-function objectives(page: PageData): string {
-  const rate = objectivesOn(page, ['goodputPerS']).says;
-  const share = page.objectives.find(({ figure }) => figure === 'availability')?.says;
-  return [
-    rate && ` The ${rate}.`,
-    share
-      ? ` Red along the top marks when a smaller share was answered than the objective asks of the run as a whole, ${share}.`
-      : '',
-  ].join('');
-}

@@ -1,4 +1,5 @@
 import { MOVE_CAUSES, type RunRecord } from '../../sim/record/schema.ts';
+import { answeringRow } from '../compare/answer.ts';
 import { rebalancing } from '../compare/rebalancing.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
 import type { Trials } from '../compare/trials.ts';
@@ -106,10 +107,10 @@ export function pageData(trials: Trials, card: Scorecard): PageData {
 
 /**
  * The one seed whose time series the page shows, the same for all variants so that they saw the same traffic and faults:
- * that on which the variants stand closest to the middle of their own seeds in the first headline figure.
+ * that on which the variants stand closest to the middle of their own seeds in the figure of the answer.
  */
 export function medianSeed(trials: Trials, card: Scorecard): number {
-  const key = card.rows.find((row) => row.headline === 0)?.figure ?? card.rows[0]?.figure ?? '';
+  const key = answeringRow(card)?.figure ?? card.rows[0]?.figure ?? '';
   const complete = trials.seeds.filter((seed) => trials.variants.every((variant) => trials.at(variant, seed) !== null));
   const candidates = complete.length > 0 ? complete : trials.seeds;
   const distance = (seed: number): number =>

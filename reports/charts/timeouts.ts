@@ -1,4 +1,5 @@
-import { formatList, formatMs } from '../compare/format.ts';
+import { formatMs } from '../compare/format.ts';
+import type { LegendEntry } from './chart.ts';
 import type { VariantData } from './model.ts';
 
 /** Share of a time-out from which on latencies are taken to have met it: answers that came in time make them a little less. */
@@ -15,7 +16,8 @@ export function timeoutsReached(
   );
 }
 
-/** `attempt at a data node 1 s and client’s deadline 10 s`, each once: beside the lines these names would run into each other. */
-export function nameTimeouts(timeouts: VariantData['timeouts']): string {
-  return formatList([...new Set(timeouts.map(({ what, ms }) => `${what} ${formatMs(ms)}`))]);
+/** Time-outs are named in the legend: beside their lines the labels would overlap. */
+export function timeoutLegend(timeouts: VariantData['timeouts']): LegendEntry[] {
+  const labels = new Set(timeouts.map(({ what, ms }) => `${formatMs(ms)} time-out: ${what}`));
+  return [...labels].map((label) => ['dashes', 'muted', label]);
 }

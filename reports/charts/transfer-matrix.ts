@@ -22,8 +22,9 @@ export const transferMatrix: Chart = {
   marginPx: AXIS_PX + SUMS_PX,
   absent: 'No node sent data to another.',
   title: () => 'Where did the bytes go?',
-  look: (page) =>
-    `Each row sends, each column gets; a bar’s length is bytes. Look for a column that fills from few rows, which pay for it, and for rows that send while they also get. Colours: ${causeLegend(page)}.`,
+  look: () =>
+    'Rows send, columns receive, and a bar’s length is bytes. Look for a node that is filled by few senders, and for nodes that both send and receive.',
+  legend: causeLegend,
   switches: variantSwitch,
   drawable: (page) => page.senders.length > 0,
   table: {

@@ -1,4 +1,4 @@
-import { formatMs, shorten } from '../compare/format.ts';
+import { formatMs, formatValue, shorten } from '../compare/format.ts';
 import { type Chart, type Row, variantSwitch } from './chart.ts';
 import { config } from './frame.ts';
 import type { Choice, FollowedRequest, PageData } from './model.ts';
@@ -10,18 +10,23 @@ const NAMES_PX = 184;
 const INDENT_PX = 8;
 /** Letters that have room beside the bars. */
 const NAME_LENGTH = 33;
-const RIGHT_PX = 8;
+const DURATIONS_PX = 58;
 
 /** Where the slowest requests spent their time, step by step. */
 export const waterfall: Chart = {
   id: 'waterfall',
   timed: false,
   windowed: true,
-  marginPx: NAMES_PX + RIGHT_PX + 2,
+  marginPx: NAMES_PX + DURATIONS_PX + 2,
   absent: 'No request was followed; a scenario asks for it with followRequests: 500.',
   title: () => 'Where did the slowest requests lose their time?',
   look: (page, choice) =>
-    `The ${SLOWEST} slowest of those that were followed${choice.from > 0 || choice.to < page.time.end ? ' in the chosen window' : ''}, and an ordinary one. Each bar is a step, below the one that asked for it. Look for the lowest bar that is as long as the whole: that is where the time went. Red has failed. A bar that begins late was kept waiting before.`,
+    `The ${SLOWEST} slowest traced requests${choice.from > 0 || choice.to < page.time.end ? ' in the chosen window' : ''}, and a typical one. Each step stands below its caller. The innermost long bar is where the time went.`,
+  legend: () => [
+    ['area', 'quiet', 'request'],
+    ['area', 'accent', 'step'],
+    ['area', 'bad', 'failed'],
+  ],
   switches: variantSwitch,
   drawable: (page) => page.variants.some(({ followed }) => followed.length > 0),
   table: {
@@ -36,7 +41,7 @@ export const waterfall: Chart = {
     ],
   },
   spec: () => ({
-    config: { ...config, padding: { left: 0, right: RIGHT_PX, top: 4, bottom: 2 } },
+    config: { ...config, padding: { left: 0, right: 0, top: 4, bottom: 2 } },
     width: 600,
     height: 20,
     datasets: { steps: [] },
@@ -69,6 +74,13 @@ export const waterfall: Chart = {
         encoding: {
           y: { field: 'middle', type: 'quantitative', scale: null, axis: null },
           text: { field: 'label', type: 'nominal' },
+        },
+      },
+      {
+        mark: { type: 'text', align: 'right', baseline: 'middle', x: 'width', dx: DURATIONS_PX, fontSize: 10.5 },
+        encoding: {
+          y: { field: 'middle', type: 'quantitative', scale: null, axis: null },
+          text: { field: 'took', type: 'nominal' },
         },
       },
     ],
@@ -125,9 +137,14 @@ function stepsOf(request: FollowedRequest, { time }: PageData): Row[] {
       const room = NAME_LENGTH - Math.ceil(1.4 * (depth + 1));
       const label = shorten(`${step}${outcome === '' ? '' : `: ${outcome}`}`, room);
       const to = Math.min(toMs ?? latencyMs, Math.max(latencyMs, fromMs));
-      return [{ request: name, label, depth, node, what, from: fromMs, to, outcome }, ...below(i, depth + 1)];
+      // A step may outlast its request, such as a read that the gateway gave up on.
+      const took = formatValue(Number(((toMs ?? to) - fromMs).toFixed(2)), 'ms', toMs === null);
+      return [{ request: name, label, took, depth, node, what, from: fromMs, to, outcome }, ...below(i, depth + 1)];
     });
   const outcome = status === 'ok' ? '' : status;
-  const label = `${shorten(`${op} ${key}`, 24)}, ${formatMs(latencyMs)}`;
-  return [{ request: name, label, depth: -1, node: '', what: op, from: 0, to: latencyMs, outcome }, ...below(-1, 0)];
+  const label = shorten(`${op} ${key}`, 28);
+  return [
+    { request: name, label, took: formatMs(latencyMs), depth: -1, node: '', what: op, from: 0, to: latencyMs, outcome },
+    ...below(-1, 0),
+  ];
 }

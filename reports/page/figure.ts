@@ -5,6 +5,7 @@ import { defaultChoice, type PageData } from '../charts/model.ts';
 import { shorten } from '../compare/format.ts';
 import type { Drawing } from './draw.ts';
 import { type Html, html, raw } from './html.ts';
+import { legend } from './legend.ts';
 
 /** One chart: its question, what to look for, its switches, its picture, and the table behind it. */
 export function chartFigure({ chart, svg }: Drawing, page: PageData): Html {
@@ -13,16 +14,17 @@ export function chartFigure({ chart, svg }: Drawing, page: PageData): Html {
 <h2 class="title">${chart.title(page, choice)}</h2>
 <p class="look">${chart.look(page, choice)}</p>
 ${switches(chart.switches(page), page)}
+<div class="legend series">${legend(chart.legend?.(page, choice))}</div>
 <div class="plot${chart.timed ? ' timed' : ''}">${raw(svg)}</div>
 ${chart.id === 'heatmap' ? heatLegend() : null}${chart.id === 'cluster' ? clock(page) : null}
-<div class="save" role="group" aria-label="Take this chart along">${[
+<div class="save" role="group" aria-label="Save this chart">${[
     ['copy', 'Copy data'],
     ['csv', 'CSV'],
     ['json', 'JSON'],
     ['svg', 'SVG'],
     ['png', 'PNG'],
   ].map(([form, label]) => html`<button type="button" data-act="save" data-value="${form}">${label}</button>`)}</div>
-<details class="behind"><summary>Table behind the chart</summary><div class="scroll" tabindex="0"></div></details>
+<details class="behind"><summary>Table</summary><div class="scroll" tabindex="0"></div></details>
 </figure>`;
 }
 

@@ -56,13 +56,14 @@ describe('the picture of the answer', () => {
     ]);
   });
 
-  it('draws the mean as a bar from 0, and a line from the lowest seed to the highest, on one scale', () => {
+  it('draws the mean as a bar from 0, and its 95 % interval as a line, on one scale', () => {
     const [, , ring = '', random = ''] = rowsOf(shown);
     const number = (text: string, pattern: RegExp) => Number(pattern.exec(text)?.[1]);
     const scale = number(ring, /<rect[^>]* width="([\d.]+)%"/) / 756;
     expect(number(random, /<rect[^>]* width="([\d.]+)%"/)).toBeCloseTo(800 * scale, 0);
-    expect(number(random, /class="range" x1="([\d.]+)%"/)).toBeCloseTo(760 * scale, 0);
-    expect(number(random, /class="range" x1="[\d.]+%" x2="([\d.]+)%"/)).toBeCloseTo(840 * scale, 0);
+    // 756 ± 2.776 × 169.3; the seeds reach from 80 to 950.
+    expect(number(ring, /class="range" x1="([\d.]+)%"/)).toBeCloseTo(286 * scale, 0);
+    expect(number(ring, /class="range" x1="[\d.]+%" x2="([\d.]+)%"/)).toBeCloseTo(1226 * scale, 0);
     expect(number(random, /class="limit" x1="([\d.]+)%"/)).toBeCloseTo(100 * scale, 0);
   });
 

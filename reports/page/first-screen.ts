@@ -60,18 +60,23 @@ function axisOf({ cells, unit }: ScorecardRow, limits: SloOutcome | undefined): 
   const limit = limits?.max ?? limits?.min ?? null;
   if (unit === 'fraction' && lowest >= NEARLY_ALL && lowest < 1)
     return { from: 1 - 1.1 * (1 - Math.min(lowest, limit ?? 1)), to: 1, limit };
+  // With two or three seeds an interval can be many times the mean, and would flatten all bars.
+  const widest = Math.max(highest, ...cells.map(({ interval }) => interval?.high ?? highest));
+  const end = Math.max(highest, Math.min(widest, unit === 'fraction' ? 1 : 2 * highest));
   // An objective far away would leave no room for what differs.
   const isNear = limit !== null && limit <= (cells.length > 1 ? 2 : 20) * highest;
   return {
     from: Math.min(0, lowest),
-    to: (isNear ? Math.max(limit, highest) : highest) || 1,
+    to: (isNear ? Math.max(limit, end) : end) || 1,
     limit: isNear ? limit : null,
   };
 }
 
-function bar({ mean, least, most }: ScorecardCell, { from, to, limit }: Axis): Html {
+function bar({ mean, interval }: ScorecardCell, { from, to, limit }: Axis): Html {
   const x = (value: number): string => `${Math.round(((value - from) / (to - from)) * 980) / 10}%`;
-  const hasRange = least !== null && most !== null && least < most;
+  // An end beyond the axis has no cap.
+  const cap = (end: number) =>
+    end >= from && end <= to && html`<line class="range" x1="${x(end)}" x2="${x(end)}" y1="9" y2="17"/>`;
   return html`<svg width="100%" height="26" aria-hidden="true">${
     // A bar that does not begin at 0 would lie about how much larger one is than another.
     mean === null
@@ -80,16 +85,16 @@ function bar({ mean, least, most }: ScorecardCell, { from, to, limit }: Axis): H
         ? html`<circle cx="${x(mean)}" cy="13" r="5"/>`
         : html`<rect y="6" height="14" width="${x(mean)}"/>`
   }${
-    hasRange
-      ? html`<line class="range" x1="${x(least)}" x2="${x(most)}" y1="13" y2="13"/><line class="range" x1="${x(least)}" x2="${x(least)}" y1="9" y2="17"/><line class="range" x1="${x(most)}" x2="${x(most)}" y1="9" y2="17"/>`
-      : null
+    interval === null || interval.low === interval.high
+      ? null
+      : html`<line class="range" x1="${x(Math.max(from, interval.low))}" x2="${x(Math.min(to, interval.high))}" y1="13" y2="13"/>${cap(interval.low)}${cap(interval.high)}`
   }${limit === null ? null : html`<line class="limit" x1="${x(limit)}" x2="${x(limit)}" y1="0" y2="26"/>`}</svg>`;
 }
 
 function key({ from, limit }: Axis, limits: SloOutcome | undefined, { seeds, dropped }: Scorecard): string {
   return [
     seeds.length > 1
-      ? `${from > 0 ? 'Dot' : 'Bar'}: mean of ${dropped.length > 0 ? 'up to ' : ''}${seeds.length} seeds; line: lowest to highest.`
+      ? `${from > 0 ? 'Dot' : 'Bar'}: mean of ${dropped.length > 0 ? 'up to ' : ''}${seeds.length} seeds; line: its 95 % interval.`
       : 'One seed.',
     limits === undefined || limit === null
       ? ''

@@ -1,7 +1,7 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
 import type { PageData } from '../charts/model.ts';
+import { closedLoopWarning } from '../compare/explanations.ts';
 import { formatMs, formatNumber, NO_SAMPLE, shorten } from '../compare/format.ts';
-import { quantileName } from '../compare/resemblance.ts';
 import { type Html, html } from './html.ts';
 
 const QUANTILES = [0.5, 0.9, 0.95, 0.99, 0.999];
@@ -10,13 +10,15 @@ const QUANTILES = [0.5, 0.9, 0.95, 0.99, 0.999];
 export function latencyTable(records: readonly RunRecord[], page: PageData): Html | null {
   const [all, ...others] = page.operations;
   if (all === undefined) return null;
+  const warning = closedLoopWarning(records);
   return html`<h2>How long did requests take?</h2>
+${warning === undefined ? null : html`<p class="warnings">${warning}</p>`}
 ${table(records, all, page)}
 ${others.length === 0 ? null : html`<details><summary>By operation</summary>${others.map((op) => html`<h3>${op}</h3>${table(records, op, page)}`)}</details>`}`;
 }
 
 function table(records: readonly RunRecord[], op: string, { seed }: PageData): Html {
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="Latencies, ${op}"><table class="tiles"><thead><tr><th class="text">${op === 'all' ? 'All operations' : op} (seed ${seed})</th><th>Requests</th><th>Failed</th><th>Mean</th>${QUANTILES.map((q) => html`<th>${quantileName(q)}</th>`)}<th>Longest</th></tr></thead><tbody>
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="Latencies, ${op}"><table class="tiles"><thead><tr><th class="text">${op === 'all' ? 'All operations' : op} (seed ${seed})</th><th>Requests</th><th>Failed</th><th>Mean</th>${QUANTILES.map((q) => html`<th>p${formatNumber(100 * q)}</th>`)}<th>Longest</th></tr></thead><tbody>
 ${records.map(({ variant, operations }) => {
   const found = operations.find((operation) => operation.op === op);
   const { latency } = found ?? {};
@@ -25,6 +27,6 @@ ${records.map(({ variant, operations }) => {
   const has = (latency?.count ?? 0) > 0;
   const ms = (value: number | null | undefined): string =>
     has && typeof value === 'number' ? formatMs(value) : NO_SAMPLE;
-  return html`<tr><th class="text name" scope="row">${shorten(variant.name, 40)}</th><td data-of="Requests">${formatNumber(found?.requests ?? 0, 9)}</td><td data-of="Failed" class="${failed > 0 ? 'bad' : ''}">${formatNumber(failed, 9)}</td><td data-of="Mean">${ms(latency?.meanMs)}</td>${QUANTILES.map((q) => html`<td data-of="${quantileName(q)}">${ms(of.get(q))}</td>`)}<td data-of="Longest">${ms(latency?.maxMs)}</td></tr>`;
+  return html`<tr><th class="text name" scope="row">${shorten(variant.name, 40)}</th><td data-of="Requests">${formatNumber(found?.requests ?? 0, 9)}</td><td data-of="Failed" class="${failed > 0 ? 'bad' : ''}">${formatNumber(failed, 9)}</td><td data-of="Mean">${ms(latency?.meanMs)}</td>${QUANTILES.map((q) => html`<td data-of="p${formatNumber(100 * q)}">${ms(of.get(q))}</td>`)}<td data-of="Longest">${ms(latency?.maxMs)}</td></tr>`;
 })}</tbody></table></div>`;
 }

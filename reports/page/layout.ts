@@ -2,7 +2,7 @@ import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
 import { CHARTS, CHARTS_BY_SECTION } from '../charts/all.ts';
 import type { PageData } from '../charts/model.ts';
 import { thinningNotes } from '../charts/thinning-notes.ts';
-import { standstill, switchedOff } from '../compare/explanations.ts';
+import { grayNodes, standstill, switchedOff } from '../compare/explanations.ts';
 import { formatMs, formatNumber, formatSome, formatValue, shorten } from '../compare/format.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
 import { type Standings, withColumns } from '../compare/standings.ts';
@@ -85,6 +85,7 @@ export function body({ comparison, trials: all, card, standings, page, drawings 
   return html`${navigation(filled)}
 ${opening(card, lead, comparison.resemblance, comparison.live)}
 <main>
+${[...switchedOff(shown), ...grayNodes(shown)].map((sentence) => html`<p class="warnings">${sentence}</p>`)}
 ${resemblanceSection(comparison.resemblance)}
 ${standings === null ? null : standingsSection(card, standings)}
 ${filled.map(({ id, content }) => html`<section id="${id}">${content}</section>${id === 'scorecard' ? revisionsSection(comparison) : null}`)}
@@ -122,7 +123,7 @@ function moves(shown: readonly RunRecord[], page: PageData, charts: Html | null)
           charts === null ? null : 'Why nothing more moved',
           (record) => shorten(standstill(record)?.why ?? 'still at work', 200),
           standstillTable,
-          false,
+          NONE,
         )
       : null
   }`;
@@ -136,29 +137,36 @@ function mostMoves(shown: readonly RunRecord[]): number {
 function hotspots(shown: readonly RunRecord[], page: PageData): Html | null {
   if (shown.every((record) => record.hotspots.length === 0)) return null;
   return html`<h2>What was hot, and which keys were behind it?</h2>
-<p class="look">A node, partition or key whose load stayed above ${formatNumber(page.hotspotFactor)} × its fair share. Look for the same name under every variant: that is the traffic’s doing; a name under one variant alone is the balancer’s.</p>
-${eachVariant(shown, page, null, (record) => (record.hotspots.length === 0 ? 'none' : `${record.hotspots.length}, worst node ${worst(record)}`), hotspotTable)}`;
+<p class="look">A node, partition or key whose load stayed above ${formatNumber(page.hotspotFactor)} × its fair share. If it is hot under every variant, the traffic is the cause; if under one only, that variant is.</p>
+${eachVariant(
+  shown,
+  page,
+  null,
+  (record) => (record.hotspots.length === 0 ? 'none' : `${record.hotspots.length} found, worst node ${worst(record)}`),
+  hotspotTable,
+  shown.findIndex((record) => record.hotspots.length > 0),
+)}`;
 }
 
 function phases(shown: readonly RunRecord[], page: PageData): Html | null {
   if (shown.every((record) => record.phases.length === 0)) return null;
   return html`<h2>Before, during and after each fault</h2>
-<p class="look">Look along a row: a balancer that suffers in one phase and not in the others has met the fault it can’t see.</p>
+<p class="look">The p99 of all operations on seed ${page.seed}. A variant that is slow in one phase only does not cope with that fault.</p>
 ${phaseMatrix(shown, page)}
-<details><summary>All figures by phase</summary>${eachVariant(shown, page, null, () => '', phaseTable, false)}</details>`;
+<details><summary>All figures by phase</summary>${eachVariant(shown, page, null, () => '', phaseTable, NONE)}</details>`;
 }
 
 function decisions(shown: readonly RunRecord[], page: PageData): Html | null {
   if (shown.every((record) => record.decisions.entries.length === 0)) return null;
-  return html`<h2>Why was it done?</h2>
-<p class="look">What failure detector, repair and rebalancer decided, and what they turned down.</p>
+  return html`<h2>What did the cluster decide, and why?</h2>
+<p class="look">Decisions of failure detector, repair and rebalancer, with the options that they rejected.</p>
 ${eachVariant(
   shown,
   page,
   null,
   (record) => `${formatNumber(record.decisions.entries.length + record.decisions.omitted, 9)} decisions`,
   (record, variant) => decisionTable(record, variant, mostMoves(shown)),
-  false,
+  NONE,
 )}`;
 }
 
@@ -178,7 +186,6 @@ function limitations(
     first &&
     `No node, partition or key stayed above ${formatNumber(first.scenario.hotspot.factor)} × its fair share for ${formatMs(first.scenario.hotspot.forMs)}.`;
   const notes = [
-    ...switchedOff(shown),
     ...thinningNotes(page, trials),
     ...new Set(shown.flatMap((record) => record.notes)),
     ...absent,
@@ -199,14 +206,16 @@ function faultButtons(page: PageData): Html | null {
     })}</div></div>`;
 }
 
-/** A list for each variant, the baseline's open; variants with the same list share it. Native disclosure: it works without scripts and by keyboard. */
+const NONE = -1;
+
+/** A folded list for each variant; variants with the same list share it. `open` is the index of the one that starts unfolded. */
 function eachVariant(
   shown: readonly RunRecord[],
   page: PageData,
   title: string | null,
   summary: (record: RunRecord) => string,
   list: (record: RunRecord, variant: number) => Html,
-  open = true,
+  open = page.baseline,
 ): Html {
   const groups = new Map<string, { names: string[]; about: string; content: Html; isOpen: boolean }>();
   for (const [i, record] of shown.entries()) {
@@ -214,7 +223,7 @@ function eachVariant(
     const key = `${about} ${content.text}`;
     const group = groups.get(key) ?? { names: [], about, content, isOpen: false };
     group.names.push(shorten(record.variant.name, 48));
-    group.isOpen ||= open && i === page.baseline;
+    group.isOpen ||= i === open;
     groups.set(key, group);
   }
   return html`${title === null ? null : html`<h3>${title}</h3>`}${[...groups.values()].map(

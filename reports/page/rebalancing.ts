@@ -6,7 +6,7 @@ import { type Html, html } from './html.ts';
 /** What moving data cost under each variant, beside what it bought. */
 export function rebalancingTable(page: PageData): Html {
   const bytes = (value: number | null): string => (value === null ? '–' : formatBytes(value));
-  return html`<h3>What it cost, and what it bought</h3>
+  return html`<h3>Cost and benefit</h3>
 <div class="scroll" tabindex="0" role="region" aria-label="Cost and benefit of moves"><table><thead><tr><th class="text">Variant</th><th>Moved</th><th>Least for<br>this result</th><th>Least<br>needed</th><th>Moved<br>back</th><th>Clients’ p99<br>at rest → meanwhile</th><th>Disk usage, peak to mean<br>before → after</th><th>Time to<br>balance</th><th>Requests, peak to mean<br>before → after</th></tr></thead><tbody>
 ${page.variants.map(({ name, rebalancing: each }) => {
   const { still, moving } = each.p99Ms;

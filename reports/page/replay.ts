@@ -13,7 +13,7 @@ export function replay(comparison: Comparison, trials: Trials, record: RunRecord
   return html`<h2>Configuration and replay</h2>
 <p class="look">Same scenario, variant and seed give the same bytes on any machine; a different fingerprint means that the run diverged.</p>
 <dl class="replay">
-<dt>All of it</dt><dd><pre>${comparison.command}</pre></dd>
+<dt>The comparison</dt><dd><pre>${comparison.command}</pre></dd>
 <dt>The run in the charts</dt><dd><pre>${record.command}</pre></dd>
 <dt>Scenario</dt><dd>${scenario.name}, digest <code>${comparison.digest}</code></dd>
 <dt>Traffic</dt><dd>${scenario.traffic}</dd>
@@ -36,5 +36,5 @@ function cluster(record: RunRecord): string {
   const roles = [...new Set(record.nodes.map((node) => node.role))];
   const zones = new Set(record.nodes.map((node) => node.zone)).size;
   const parts = roles.map((role) => `${record.nodes.filter((node) => node.role === role).length} ${role}`);
-  return `${parts.join(', ')} in ${zones} zone${zones === 1 ? '' : 's'}`;
+  return `${parts.join(', ')} nodes in ${zones} zone${zones === 1 ? '' : 's'}`;
 }

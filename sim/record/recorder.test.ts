@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
-import { input, NODES, operation, served, stage } from '../testdata/recorder-stage.ts';
+import { input, map, NODES, operation, served, stage } from '../testdata/recorder-stage.ts';
 
 describe('Recorder', () => {
   it('makes a valid record of a run in which nothing happens', () => {
@@ -23,6 +23,16 @@ describe('Recorder', () => {
     expect(imbalance.jain.slice(0, 3)).toEqual([1, 1, expect.closeTo(1 / 3, 5)]);
     expect(imbalance.random[0]).toBeGreaterThan(1.05);
     expect(nodes.find(({ id }) => id === 'data-0')?.series.requests.slice(0, 4)).toEqual([100, 100, 300, 0]);
+  });
+
+  it('counts space that is not freed yet as disk usage, but not as stored data', () => {
+    const { gauges, at, finish } = stage();
+    Object.assign(gauges, { partitionBytes: (partition: number) => (partition === 0 ? 60 : 40) });
+    for (const node of NODES) gauges.now.set(node, { usedBytes: node === 'data-0' ? 120 : 40 });
+    at(0, '', map(1, [NODES.slice(0, 2), NODES.slice(0, 2)]));
+    at(9_000, '', map(2, [NODES.slice(0, 2), NODES.slice(2)]));
+    at(11_000, '', map(3, [NODES.slice(2), NODES.slice(2)]));
+    expect(finish().figures).toMatchObject({ storedPeakToMean: { value: 1.2 }, diskPeakToMean: { value: 2 } });
   });
 
   it('names what ended a hotspot', () => {

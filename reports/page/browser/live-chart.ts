@@ -2,6 +2,7 @@ import { changeset, parse, type Spec, View } from 'vega';
 import { expressionInterpreter } from 'vega-interpreter';
 import type { Chart } from '../../charts/chart.ts';
 import type { Choice, PageData } from '../../charts/model.ts';
+import { legend } from '../legend.ts';
 import { fillTable, type Table, tableOf } from './table.ts';
 
 /** A static picture that came alive: a Vega view with the chart's data for the reader's choice. */
@@ -55,6 +56,8 @@ export class LiveChart {
     if (title) title.textContent = this.chart.title(this.#page, choice);
     this.plot.querySelector('[role="img"]')?.setAttribute('aria-label', title?.textContent ?? '');
     if (look) look.textContent = this.chart.look(this.#page, choice);
+    const series = this.figure.querySelector('.series');
+    if (series) series.innerHTML = legend(this.chart.legend?.(this.#page, choice)).text;
     this.fillTable();
     await this.view.runAsync();
   }
