@@ -21,5 +21,4 @@ export const CHARTS_BY_SECTION = {
   moves: [moves, benefit, transferMatrix],
 } as const satisfies Record<string, readonly Chart[]>;
 
-/** Every chart of the page. */
 export const CHARTS: readonly Chart[] = Object.values(CHARTS_BY_SECTION).flat();

@@ -22,10 +22,10 @@ import type { PageData, VariantData } from './model.ts';
 import { moveBars, moveColumns } from './moves.ts';
 
 const PANEL_PX = 62;
-/** Of the captions, which are bold. */
+/** The mean character width of the bold captions. */
 const CHARACTER_PX = 6.6;
 
-/** Moves above what clients felt meanwhile, and above the balance that was to be had for it. */
+/** Moved bytes, client latency and imbalance on one time axis. */
 export const benefit: Chart = {
   id: 'benefit',
   timed: true,

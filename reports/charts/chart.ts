@@ -2,7 +2,6 @@ import type { TopLevelSpec } from 'vega-lite';
 import type { Choice, PageData } from './model.ts';
 
 export type Cell = string | number | null;
-/** One row of a data set behind a chart. */
 export type Row = Readonly<Record<string, Cell>>;
 export type DataSets = Readonly<Record<string, readonly Row[]>>;
 

@@ -1,14 +1,14 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
 import { stateSpans } from './heat-rows.ts';
 import type { ClusterStates } from './model.ts';
-import { naturalOrder } from './natural-order.ts';
+import { naturalOrder } from './names.ts';
 import { binsFor, filled, keepMax, rounded } from './thin.ts';
 
-/** Instants of a small cluster, and the fewest of the largest. */
+/** Larger clusters get fewer time bins, within these limits. */
 const MOST_BINS = 300;
 const LEAST_BINS = 25;
 const MOST_MOVES = 6_000;
-const MOST_HAPPENINGS = 200;
+const MOST_MILESTONES = 200;
 const ROLES = ['metadata', 'gateway', 'data'] as const;
 
 /**
@@ -50,12 +50,12 @@ export function clusterStates(record: RunRecord, cells: number, variants: number
     })),
     movesUntil:
       record.ledger.omitted + record.ledger.entries.length > moves.length ? time(moves.at(-1)?.startMs ?? 0) : null,
-    happenings: happenings(record).map(({ atMs, text }) => ({ at: time(atMs), text })),
+    milestones: milestones(record).map(({ atMs, text }) => ({ at: time(atMs), text })),
   };
 }
 
-/** What a reader may want to stop at, in order of time. */
-function happenings(record: RunRecord): { readonly atMs: number; readonly text: string }[] {
+/** The events that the slider steps through, in order of time. */
+function milestones(record: RunRecord): { readonly atMs: number; readonly text: string }[] {
   const moved = record.ledger.entries;
   return [
     ...record.faults.flatMap(({ kind, targets, startMs, endMs }) => {
@@ -80,5 +80,5 @@ function happenings(record: RunRecord): { readonly atMs: number; readonly text: 
   ]
     .filter(({ atMs }) => atMs < record.scenario.durationMs)
     .sort((a, b) => a.atMs - b.atMs)
-    .slice(0, MOST_HAPPENINGS);
+    .slice(0, MOST_MILESTONES);
 }

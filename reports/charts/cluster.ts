@@ -4,7 +4,7 @@ import { type Chart, type Row, variantSwitch } from './chart.ts';
 import { config } from './frame.ts';
 import { HEAT_STEPS, STATE_FILL } from './heatmap.ts';
 import type { ClusterStates } from './model.ts';
-import { zoneName } from './zone-name.ts';
+import { zoneName } from './names.ts';
 
 /** Blocks of zones beside each other, and the least width of one. */
 const BLOCK_GAP_PX = 28;

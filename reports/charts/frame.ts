@@ -166,7 +166,6 @@ export function stripHeight(count: number): number {
   return count <= 1 ? 170 : count <= 3 ? 104 : count <= 6 ? 72 : 54;
 }
 
-/** Colour of the i-th variant, as a CSS property. */
 export function variantColour(i: number): string {
   return `var(--v${i % 8})`;
 }

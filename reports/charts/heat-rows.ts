@@ -1,10 +1,9 @@
 import { NODE_STATES, type NodeRecord, type RunRecord } from '../../sim/record/schema.ts';
 import { HEAT_METRICS, type HeatMetric, type HeatRows } from './model.ts';
-import { naturalOrder } from './natural-order.ts';
+import { naturalOrder, zoneName } from './names.ts';
 import { type Bins, binsFor, filled, keepMax, rounded } from './thin.ts';
-import { zoneName } from './zone-name.ts';
 
-/** Rows of nodes that a person can still read; beyond them the busiest are shown, and quantiles stand for the rest. */
+/** With more nodes than this, the busiest are shown, and quantiles for the rest. */
 const MOST_NODES = 58;
 const LEAST_NODES = 24;
 const QUANTILES = [1, 0.95, 0.75, 0.5, 0.25, 0];

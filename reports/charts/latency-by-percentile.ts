@@ -121,7 +121,6 @@ function colour(page: PageData) {
   } as const;
 }
 
-/** Time-outs that some line arrives at. */
 function timeouts(page: PageData, operation: string): VariantData['timeouts'] {
   return page.variants.flatMap(({ quantiles, timeouts }) =>
     timeoutsReached(timeouts, operation, quantiles[operation]?.at(-1)?.[1] ?? 0),

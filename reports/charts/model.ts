@@ -86,7 +86,7 @@ export interface ClusterStates {
   }[];
   /** From then on moves are missing; null where none is. */
   readonly movesUntil: number | null;
-  readonly happenings: readonly { readonly at: number; readonly text: string }[];
+  readonly milestones: readonly { readonly at: number; readonly text: string }[];
 }
 
 /** A request that was followed through the cluster; `at` in the axis' unit. */

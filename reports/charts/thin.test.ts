@@ -21,7 +21,7 @@ describe('thinning', () => {
     );
   });
 
-  it('takes a gap for a gap and not for zero', () => {
+  it('keeps gaps instead of turning them into zeros', () => {
     expect(keepMean([null, 4, null, null], binsFor(4, 2))).toEqual([4, null]);
     expect(keepMax([null, 4, null, null], binsFor(4, 2))).toEqual([4, null]);
   });

@@ -41,12 +41,10 @@ export function keepMean(series: Gappy, bins: Bins): (number | null)[] {
   });
 }
 
-/** Sum of each bin. */
 export function keepSum(series: readonly number[], bins: Bins): number[] {
   return grouped(series, bins, (group) => group.reduce((sum, value) => sum + value, 0));
 }
 
-/** The same with gaps as zero, for counts. */
 export function filled(series: Gappy): number[] {
   return series.map((value) => value ?? 0);
 }

@@ -2,7 +2,7 @@ import { formatMs } from '../compare/format.ts';
 import type { LegendEntry } from './chart.ts';
 import type { VariantData } from './model.ts';
 
-/** Share of a time-out from which on latencies are taken to have met it: answers that came in time make them a little less. */
+/** A latency above this share of a time-out counts as having reached it. */
 const REACHED = 0.9;
 
 /** Time-outs that concern an operation and at which its latencies arrived: others would only stretch the axis. */

@@ -8,8 +8,8 @@ import type { Choice, PageData, Transfer } from './model.ts';
 const ROW_PX = 20;
 /** Room for what each sender sent in all. */
 const SUMS_PX = 64;
-/** A name or a number that lies needs about so much. */
-const LYING_PX = 58;
+/** The width that a horizontal label needs. */
+const LABEL_PX = 58;
 /** The shortest bar: a pair that exchanged anything must not look as if it had not. */
 const LEAST_BAR = 0.015;
 /** The longest, so that there is room between columns. */
@@ -122,7 +122,7 @@ function bars(page: PageData, transfers: readonly Transfer[]): Row[] {
 /** Names of senders and receivers, with what each sent and got in all. They stand upright where columns are narrow. */
 function names(page: PageData, transfers: readonly Transfer[], choice: Choice): Row[] {
   const [rows, columns] = [page.senders.length, page.receivers.length];
-  const angle = choice.widthPx / columns < LYING_PX ? -90 : 0;
+  const angle = choice.widthPx / columns < LABEL_PX ? -90 : 0;
   const total = (end: 'from' | 'to', i: number): string => {
     const bytes = transfers.reduce((sum, one) => sum + (one[end] === i ? one.bytes : 0), 0);
     return bytes === 0 ? '' : formatBytes(bytes);

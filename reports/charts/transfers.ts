@@ -1,7 +1,6 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
 import type { Transfer } from './model.ts';
-import { naturalOrder } from './natural-order.ts';
-import { zoneName } from './zone-name.ts';
+import { naturalOrder, zoneName } from './names.ts';
 
 /** With more nodes than this, the busiest are shown singly, and the others are summed by zone, or over all zones. */
 const MOST_LINES = 24;

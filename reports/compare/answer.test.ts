@@ -42,7 +42,7 @@ describe('the answer', () => {
     );
   });
 
-  it('crowns nobody who did not do the job', () => {
+  it('recommends no variant that did not do the job', () => {
     const measured = {
       timeToBalanceMs: {
         rendezvous: [9, 10, 11, 10, 9],
@@ -190,7 +190,7 @@ describe('the answer', () => {
   });
 });
 
-describe('between equals', () => {
+describe('A/A comparisons', () => {
   /** Seeds differ much, figures hang together, and tails are heavy; each value is dealt to a variant by chance. */
   function shareWithClaims(
     variants: readonly string[],
@@ -230,11 +230,11 @@ describe('between equals', () => {
       5,
       { slo: [{ figure: 'getP99Ms', max: 15 }] },
     ],
-  ])('of %s, hardly ever is anything claimed', (_what, variants, seeds, more) => {
+  ])('claim a difference in about 5 %% of draws at most: %s', (_what, variants, seeds, more) => {
     expect(shareWithClaims(variants, seeds, more)).toBeLessThan(0.06);
   });
 
-  it('is a choice of the fit as rare as it is: one of two that never fails, though on each of six seeds one does', () => {
+  it('computes the chance that some equal variants never fail', () => {
     expect(chanceOfSparing(2, 1, [1, 1, 1, 1, 1, 1])).toBeCloseTo(2 / 64, 12);
     expect(chanceOfSparing(6, 2, [4, 4])).toBeCloseTo(15 / 225, 12);
     expect(chanceOfSparing(3, 3, [0, 0])).toBe(1);

@@ -1,4 +1,4 @@
-import { metThroughout } from './failures.ts';
+import { metThroughout, sloKey } from './failures.ts';
 import { formatList, formatSome, formatValue, inSentence, shorten } from './format.ts';
 import type { Scorecard, ScorecardCell, ScorecardRow } from './scorecard.ts';
 import { rank } from './scorecard.ts';
@@ -21,7 +21,7 @@ export interface Answer {
   readonly claims: readonly Claim[];
 }
 
-/** Variants that are worth naming one by one. */
+/** Up to this many variants are named one by one. */
 export const FEW = 3;
 
 /** A winner whose worst seed is so many times worse than the loser's may be a gamble. */
@@ -169,7 +169,7 @@ function alone(rows: readonly ScorecardRow[], card: Scorecard): string {
 
 /** `meet both objectives`, or what else the others failed to do. */
 function job(subjects: number, { slos, fitness }: Scorecard): string {
-  const objectives = new Set(slos.map(({ figure, max, min }) => `${figure} ${max} ${min}`)).size;
+  const objectives = new Set(slos.map(sloKey)).size;
   // A variant that met every objective but violated a check must not be said to miss an objective.
   if (!fitness.unfit.every(({ missed }) => missed.length > 0)) return 'did what was asked';
   const what =

@@ -25,9 +25,9 @@ export interface Measured {
 export type AreApart = (figure: string, one: string, other: string) => boolean;
 
 /**
- * Judges many differences at once: the chance that any of them is named although all variants are equal stays below `error` (Holm).
+ * Tests many differences at a family-wise error rate of `error` (Holm).
  *
- * @param pairs - Those that may be named. Fewer of them need less to be sure of each.
+ * @param pairs - The pairs to test. Fewer pairs give each test more power.
  * @param isSequential - Whether the results decided how many seeds ran.
  */
 export function apartBeyondChance(

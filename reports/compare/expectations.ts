@@ -3,7 +3,7 @@ import { formatLimits, formatList, formatValue, inSentence, shorten } from './fo
 import { type Outcome, predictionsOf } from './predictions.ts';
 import type { Trials } from './trials.ts';
 
-/** Something that a variant should have come to on every seed, and did not on one. */
+/** An expectation that failed on one seed. */
 export interface Unmet {
   readonly variant: string;
   readonly seed: number;
@@ -11,27 +11,26 @@ export interface Unmet {
   readonly what: string;
 }
 
-/** The check that a variant is there to violate, and did. */
+/** An expected violation that occurred. */
 export interface Shown {
   readonly variant: string;
   readonly check: string;
   readonly seeds: readonly number[];
-  /** Of the first seed that shows it. */
+  /** The detail from the first of these seeds. */
   readonly detail: string;
 }
 
 /** What the scenario expects of its variants, set against each trial. */
 export interface Expectations {
-  /** How many variants something is expected of. */
+  /** The number of variants with expectations. */
   readonly variants: number;
   /** All that was expected, of single variants and of how they compare, and on how many seeds it came true. */
   readonly outcomes: readonly Outcome[];
   readonly unmet: readonly Unmet[];
-  /** One for each variant that went wrong as it should: whatever it is ahead in is worth nothing. */
+  /** Variants with an expected violation. They can't win. */
   readonly shown: readonly Shown[];
 }
 
-/** Holds each trial to what its variant should come to. */
 export function expectationsOf(trials: Trials): Expectations {
   const records = trials.variants.flatMap((variant) => trials.of(variant).filter((record) => record !== null));
   const judged = records.filter(({ variant }) => variant.expected !== undefined);
@@ -53,7 +52,7 @@ export function expectationsOf(trials: Trials): Expectations {
   };
 }
 
-/** Of one variant: `round-robin: get p99 at least 250 ms`. */
+/** Describes one variant's expectation: `round-robin: get p99 at least 250 ms`. */
 function outcomeOf(records: readonly RunRecord[]): Outcome[] {
   const [first] = records;
   const { expected } = first?.variant ?? {};
@@ -73,7 +72,7 @@ function outcomeOf(records: readonly RunRecord[]): Outcome[] {
 
 function shownBy(variant: string, records: readonly RunRecord[]): readonly Shown[] {
   const found = records.flatMap((record) => {
-    const check = signatureOf(record);
+    const check = expectedViolation(record);
     return check === undefined ? [] : [{ seed: record.seed, check }];
   });
   const [first] = found;
@@ -82,8 +81,7 @@ function shownBy(variant: string, records: readonly RunRecord[]): readonly Shown
   return [{ variant, check: id, seeds: found.map(({ seed }) => seed), detail }];
 }
 
-/** The violation that the variant is there to show, if it did. */
-function signatureOf({ variant, checks }: RunRecord): CheckResult | undefined {
+function expectedViolation({ variant, checks }: RunRecord): CheckResult | undefined {
   const [wanted] = variant.expected?.violates ?? [];
   return checks.find(({ id, verdict }) => id === wanted && verdict === 'violated');
 }
@@ -110,7 +108,7 @@ export function unmetBy(record: RunRecord): readonly string[] {
   if (expected.runState !== undefined && runState !== expected.runState)
     unmet.unshift(`run state: found ${runState ?? 'none'}, expected ${expected.runState}`);
   const [check] = expected.violates;
-  if (check !== undefined && signatureOf(record) === undefined)
+  if (check !== undefined && expectedViolation(record) === undefined)
     unmet.unshift(`found no violation of ${check}, expected one`);
   return unmet;
 }

@@ -2,7 +2,7 @@ import { type CheckResult, isViolated, type RunRecord } from '../../sim/record/s
 import type { Trials } from './trials.ts';
 import { describeWitness } from './witness.ts';
 
-/** What one check came to over all trials of one variant. */
+/** The results of one check over all trials of a variant. */
 export interface CheckOutcome {
   readonly id: string;
   readonly statement: string;
@@ -10,13 +10,13 @@ export interface CheckOutcome {
   readonly variant: string;
   readonly held: number;
   readonly violatedSeeds: readonly number[];
-  /** Seeds that violated it as their variant is there to show. */
+  /** Seeds with an expected violation. */
   readonly expectedSeeds: readonly number[];
   readonly unjudgedSeeds: readonly number[];
   readonly evaluated: number;
-  /** Of the first seed that violated it, otherwise of the first. */
+  /** The detail from the first violation, or else from the first seed. */
   readonly detail: string;
-  /** Where the first seed that violated it shows it, and how to play that again; '' if none did. */
+  /** The first violation and its replay command; '' if there is none. */
   readonly witness: string;
 }
 
@@ -33,6 +33,11 @@ export interface SloOutcome {
   /** Seeds without a sample, or without a record, can't be said to meet anything. */
   readonly unjudgedSeeds: readonly number[];
   readonly worst: number | null;
+}
+
+/** Identifies an objective across variants. */
+export function sloKey({ figure, max, min }: SloOutcome): string {
+  return `${figure} ${max} ${min}`;
 }
 
 /** Met on every seed of the comparison: one that gave no sample may have failed as well. */
@@ -75,7 +80,6 @@ export function checkOutcomes(trials: Trials): CheckOutcome[] {
   });
 }
 
-/** All objectives of the scenario for all variants. */
 export function sloOutcomes(trials: Trials): SloOutcome[] {
   return trials.variants.flatMap((variant) => {
     const records = trials.of(variant).filter((record) => record !== null);

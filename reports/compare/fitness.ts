@@ -14,7 +14,7 @@ export interface Fitness {
   readonly fit: readonly string[];
   /** All others, with the figures whose objectives they missed. */
   readonly unfit: readonly { readonly variant: string; readonly missed: readonly string[]; readonly why: string }[];
-  /** Whether equals would hardly ever part so. */
+  /** Whether the split into fit and unfit is significant. */
   readonly isBeyondChance: boolean;
 }
 

@@ -29,7 +29,7 @@ export interface LiveRow {
   readonly live: string;
   /** Simulated minus live. */
   readonly error: string;
-  /** Of the error over the rounds, 95 %; '' where there is none. */
+  /** The 95 % interval of the error over the rounds, or ''. */
   readonly interval: string;
   /** Whether the mean error meets its target; null if it is not judged. */
   readonly isWithin: boolean | null;

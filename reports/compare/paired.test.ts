@@ -16,7 +16,7 @@ describe('Student quantile', () => {
     expect(() => t975(0)).toThrow('degrees of freedom');
   });
 
-  it.each([1, 2, 3, 4, 9, 24, 120])('is where its tails hold 5 %%, of %i degrees', (degrees) => {
+  it.each([1, 2, 3, 4, 9, 24, 120])('leaves 5 %% in the tails at %i degrees of freedom', (degrees) => {
     expect(studentTails(t975(degrees), degrees)).toBeCloseTo(0.05, 4);
     expect(studentTails(-t975(degrees), degrees)).toBeCloseTo(0.05, 4);
     expect(studentTails(0, degrees)).toBe(1);

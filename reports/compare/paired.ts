@@ -24,14 +24,14 @@ export interface PairedDifference {
   readonly lower: number;
   readonly higher: number;
   readonly equal: number;
-  /** How likely a difference of this size or more is between equals; 1 where there are too few pairs to say. */
+  /** The two-sided p-value; 1 with too few pairs. */
   readonly probability: number;
 }
 
 /**
  * Difference of two variants that ran on the same seeds (common random numbers), with a 95 % interval by Student's t.
  *
- * Of positive values ratios are judged, as logarithms, so that seeds that differ much among themselves hide no common factor. What is printed is
+ * Positive values are tested as log ratios, so that variation between seeds does not hide a common factor. What is printed is
  * the ratio of the two means, which a reader can check; where a few seeds pull it away from the ratio of a typical seed, the interval spans both.
  *
  * @param base values of the variant compared with, one a seed; null where the run gave no sample
@@ -88,7 +88,7 @@ export function meanWithInterval(values: readonly number[]): Estimate {
   return { value, low: value - half, high: value + half };
 }
 
-/** An interval that holds a shift and the mean of `values`, each with their uncertainty, and how likely equals are as far apart. */
+/** An interval that covers both `shift` and the mean of `values`, and the p-value of the one nearer to 0. */
 function spanning(
   shift: number,
   values: readonly number[],
@@ -104,7 +104,7 @@ function spanning(
   };
 }
 
-/** How likely a mean as far from 0 is, on either side, if the values spread around 0. */
+/** The two-sided p-value of a one-sample t test; of a sign test if the values are constant. */
 function probabilityOf(values: readonly number[], distance = Math.abs(meanWithError(values).value)): number {
   const n = values.length;
   if (n < 2 || distance === 0) return 1;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { syntheticRecord } from '../testdata/synthetic.ts';
 import { rebalancing } from './rebalancing.ts';
 
-it('sets what moving cost beside what it bought, from the first byte to the last', () => {
+it('reports cost and benefit from the first moved byte to the last', () => {
   const record = syntheticRecord('p2c', 1, { buckets: 10, durationMs: 10_000, calm: true });
   const [all] = record.operations;
   if (all === undefined) throw new Error('no operations');

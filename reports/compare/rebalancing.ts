@@ -7,13 +7,13 @@ export interface Change {
   readonly after: number;
 }
 
-/** What moving data cost in one run, and what it bought. */
+/** The cost and benefit of the moves in one run. */
 export interface Rebalancing {
   readonly movedBytes: number;
   /** What changes of membership had to move; null where there were none. */
   readonly leastBytes: number | null;
   readonly movedBackBytes: number;
-  /** What of it changed how much each node stores: no plan with the same result moves less. The rest went to and fro. */
+  /** The net change of what the nodes store. No plan with the same result moves less. */
   readonly leastForResultBytes: number;
   /** Median over time of the p99 that clients saw, ms: while bytes arrived, and while none did. */
   readonly p99Ms: { readonly moving: number | null; readonly still: number | null };
@@ -25,7 +25,7 @@ export interface Rebalancing {
   readonly requests: Change | null;
 }
 
-/** Reads the price of its moves from a record; warm-up is cut from what clients and loads show. */
+/** Latencies and loads leave out warm-up. */
 export function rebalancing(record: RunRecord): Rebalancing {
   const { ledger, imbalance, buckets, scenario } = record;
   const arrived = Array.from({ length: buckets.count }, (_, i) =>

@@ -15,7 +15,7 @@ const revisions = (parted: readonly number[], parting: { seed: number; event: st
 });
 
 describe('two revisions', () => {
-  it('part at the first event that differs', () => {
+  it('diverge at the first event that differs', () => {
     const parting = { seed: 2, event: 'at 1.2 s, gateway-1: attempt (backend data-3, was data-2)', decision: '' };
     expect(describeFirstDivergence(revisions([2], parting))).toBe(
       'On seed 2, here diverges from main at 1.2 s, gateway-1: attempt (backend data-3, was data-2)',
@@ -29,7 +29,7 @@ describe('two revisions', () => {
     );
   });
 
-  it('are no matter where variants are compared', () => {
+  it('are not described in a comparison of variants', () => {
     expect(describeFirstDivergence(comparison)).toBeNull();
   });
 });

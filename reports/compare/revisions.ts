@@ -1,6 +1,6 @@
 import type { Comparison } from '../../sim/record/schema.ts';
 
-/** Seeds on which the code of two revisions took different courses, by the fingerprints of their runs. */
+/** Seeds on which the fingerprints of two revisions differ. */
 export function divergingSeeds({ seeds, trials }: Comparison): readonly number[] {
   return seeds.filter(
     (seed) => new Set(trials.filter((trial) => trial.seed === seed).map(({ fingerprint }) => fingerprint)).size > 1,

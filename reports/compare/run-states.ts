@@ -4,12 +4,11 @@ import type { Trials } from './trials.ts';
 /** The run states of one variant after the faults, from best to worst, then the undetermined ones. */
 export interface StateOutcome {
   readonly variant: string;
-  /** What the scenario says that they should be; null if nothing. */
   readonly expected: RunState | null;
   readonly states: readonly { readonly state: RunState | null; readonly seeds: readonly number[] }[];
 }
 
-/** The states that runs of each variant were left in; none where nothing struck any. */
+/** The run states of each variant; empty if no run had a fault. */
 export function stateOutcomes(trials: Trials): StateOutcome[] {
   const outcomes = trials.variants.map((variant) => {
     const records = trials.of(variant).filter((record) => record !== null);

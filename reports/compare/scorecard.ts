@@ -53,8 +53,8 @@ export interface ScorecardRow {
    */
   readonly best: string | null;
   /**
-   * Of the variants that did their job, with a sample on every seed that gave any of them one: those without a significant difference to the best mean, it
-   * first. Empty where there is no such variant, or the figure has no direction.
+   * The variant with the best mean, then those that it does not beat significantly. Only variants that did their job and lack no
+   * sample count. Empty if the figure has no direction.
    */
   readonly leaders: readonly string[];
   /** All pairs of variants that differ beyond chance, over all that is compared at once. */
@@ -71,7 +71,7 @@ export interface ScorecardRow {
 export interface Scorecard {
   readonly scenario: string;
   readonly baseline: string;
-  /** Whether the baseline runs an algorithm of its author's. */
+  /** Whether the baseline runs a custom algorithm. */
   readonly asksForOwn: boolean;
   readonly variants: readonly string[];
   readonly seeds: readonly number[];
@@ -85,9 +85,9 @@ export interface Scorecard {
   readonly slos: readonly SloOutcome[];
   readonly states: readonly StateOutcome[];
   readonly expectations: Expectations;
-  /** Variants that failed by an algorithm of their author's: nothing else here is about them. */
+  /** Variants whose custom code failed. All other fields leave them out. */
   readonly broken: Comparison['failures'];
-  /** What about the scenario is hardly meant. */
+  /** The linter's warnings about the scenario. */
   readonly warnings: Comparison['warnings'];
   /** The part of a recorded trace that was played, and the load that the results hold for. */
   readonly load: { readonly replayed: string; readonly holds: string } | null;
@@ -95,17 +95,16 @@ export interface Scorecard {
   readonly parting: string | null;
 }
 
-/** The scorecard of a comparison. */
 export function scorecard(comparison: Comparison, records: readonly RunRecord[]): Scorecard {
   const trials = arrangeTrials(comparison, records);
   const expectations = expectationsOf(trials);
   const slos = sloOutcomes(trials);
   const fitness = fitnessOf(trials, slos);
   const asksForOwn = comparison.own.includes(trials.baseline);
-  const isThereToFail = (variant: string) => expectations.shown.some((wrong) => wrong.variant === variant);
+  const isExpectedToFail = (variant: string) => expectations.shown.some((wrong) => wrong.variant === variant);
   const alike = alikeIn(trials);
   const eligible = (
-    fitness.fit.length > 0 ? fitness.fit : trials.variants.filter((variant) => !isThereToFail(variant))
+    fitness.fit.length > 0 ? fitness.fit : trials.variants.filter((variant) => !isExpectedToFail(variant))
   ).filter((variant) => !isCopy(variant, alike, trials.baseline));
   return {
     scenario: comparison.scenario,
@@ -192,7 +191,7 @@ function differByObjective(
   );
 }
 
-/** The least that a figure can need. A variant that stays below has not done all of the work, and is not better for it. */
+/** The optimum of a figure. A variant below it has left work undone, so it is not better. */
 const LEAST_NEEDED: Readonly<Record<string, number>> = { bytesMovedOverLeast: 1 };
 
 type Pairs = readonly (readonly [one: string, other: string])[];

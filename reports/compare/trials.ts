@@ -54,7 +54,6 @@ export function arrangeTrials(comparison: Comparison, records: readonly RunRecor
   };
 }
 
-/** The trials of these variants alone. */
 export function onlyOf(trials: Trials, variants: readonly string[]): Trials {
   return { ...trials, variants: trials.variants.filter((variant) => variants.includes(variant)) };
 }

@@ -55,7 +55,7 @@ describe('verdict', () => {
     ]);
   });
 
-  it('says first what a variant is there to do wrong, and lets it win nothing', () => {
+  it('names an expected violation first, and lets that variant win nothing', () => {
     const { comparison, records } = comparing({ ring: [20, 22, 18, 21], p2c: [12, 13, 11, 12.3] });
     const changed = records.map((record) => {
       const [check] = record.checks;
@@ -135,7 +135,7 @@ describe('verdict', () => {
     expect(lone([12, null, null])).toBe('Get, p99 is 12 ms on one of 3 seeds');
   });
 
-  it('holds its tongue where nothing was sampled', () => {
+  it('claims nothing without samples', () => {
     const text = sentences({ ring: [null, null], p2c: [null, null] }).join();
     expect(text).not.toMatch(/NaN|beats|null/);
   });
@@ -186,7 +186,7 @@ describe('verdict where samples are missing', () => {
     );
   });
 
-  it('is at no loss where a seed has no sample under any variant', () => {
+  it('ignores a seed on which no variant has a sample', () => {
     expect(sentences({ ring: [20, 22, 18, 21, null], p2c: [12, 13, 11, 12.3, null] })[0]).toMatch(
       /^p2c beats ring on get p99 by .*, 4 of 4 seeds \(12\.1 ms against 20\.3 ms\)$/,
     );

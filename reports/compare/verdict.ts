@@ -1,6 +1,6 @@
 import type { Figure } from '../../sim/record/schema.ts';
 import { describeUnmet } from './expectations.ts';
-import { metThroughout, type SloOutcome } from './failures.ts';
+import { metThroughout, type SloOutcome, sloKey } from './failures.ts';
 import { formatLimits, formatList, formatNumber, formatSome, formatValue, inSentence, shorten } from './format.ts';
 import type { Estimate, PairedDifference } from './paired.ts';
 import type { Scorecard, ScorecardCell, ScorecardRow } from './scorecard.ts';
@@ -49,14 +49,14 @@ export function describeIdentical(variants: readonly string[]): string {
   return `${formatSome(variants.map((name) => shorten(name)))} are the same, event by event: what differs between them never took effect`;
 }
 
-/** What a variant did not come to though the scenario says so, a store that did not come back, a violated check or a missed objective. */
+/** An unmet expectation, a metastable run, a violated check or a missed objective. */
 export interface Failure {
   readonly sentence: string;
   /** For a violated check: its first occurrence, and the command that replays it. */
   readonly witness: string;
 }
 
-/** Variants that an algorithm of their author's broke, and how: they are in no figure. */
+/** Describes the variants whose custom code failed. */
 export function brokenVariants({ broken }: Scorecard): string[] {
   return broken.map(
     ({ variant, seed, failure }) =>
@@ -73,7 +73,7 @@ export function failuresWithWitness(card: Scorecard): Failure[] {
 export function malfunctions(card: Scorecard): Failure[] {
   return [
     ...plain(card.expectations.unmet.map(describeUnmet)),
-    ...plain(stayedDown(card, false)),
+    ...plain(describeMetastable(card, false)),
     ...violations(card, 'correctness'),
     ...violations(card, 'liveness'),
   ];
@@ -88,8 +88,8 @@ export function failures(card: Scorecard): string[] {
   return failuresWithWitness(card).map(({ sentence }) => sentence);
 }
 
-/** Variants that never came back though what had struck them was gone: those that are there to show it, or the others. */
-export function stayedDown({ states, rows }: Scorecard, asExpected: boolean): string[] {
+/** Describes the metastable variants: either the expected or the unexpected ones. */
+export function describeMetastable({ states, rows }: Scorecard, asExpected: boolean): string[] {
   return states.flatMap(({ variant, expected, states: found }) => {
     const down = found.find(({ state }) => state === 'metastable');
     if (down === undefined || (expected === 'metastable') !== asExpected) return [];
@@ -116,8 +116,8 @@ function violations(card: Scorecard, kind: 'correctness' | 'liveness'): Failure[
 
 function misses(card: Scorecard): string[] {
   const missed = card.slos.filter((slo) => slo.failedSeeds.length > 0);
-  return [...new Set(missed.map((slo) => `${slo.figure} ${slo.max} ${slo.min}`))].flatMap((key) => {
-    const same = card.slos.filter((slo) => `${slo.figure} ${slo.max} ${slo.min}` === key);
+  return [...new Set(missed.map(sloKey))].flatMap((key) => {
+    const same = card.slos.filter((slo) => sloKey(slo) === key);
     const [first] = same;
     if (first === undefined) return [];
     const by = same
@@ -267,7 +267,6 @@ function isTie({ difference }: NonNullable<ScorecardRow['lead']>, { unit, leader
   );
 }
 
-/** The mean of a variant, or what it is at least. */
 export function formatMean(cell: ScorecardCell | undefined, unit: Figure['unit']): string {
   return formatValue(cell?.mean ?? null, unit, cell?.atLeast);
 }

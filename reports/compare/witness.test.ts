@@ -9,7 +9,7 @@ describe('describeWitness', () => {
     );
   });
 
-  it('leaves out what there is not', () => {
+  it('omits missing fields', () => {
     const nowhere = { timeMs: null, node: '', key: '', event: 'read-back' };
     expect(describeWitness(nowhere, '')).toBe('event read-back');
     expect(describeWitness(undefined, 'evenkeel run x')).toBe('replay with evenkeel run x');

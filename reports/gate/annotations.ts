@@ -1,7 +1,7 @@
 import type { GateResult } from './result.ts';
 import { describeFigure, describeTask, describeViolation, failing } from './words.ts';
 
-/** GitHub shows so many errors of a step, and drops the others without a word. */
+/** GitHub shows this many errors for a step, and silently drops the rest. */
 const MOST = 10;
 
 /** Workflow commands that show the failures beside a pull request on GitHub, one a line; none where all is well. */

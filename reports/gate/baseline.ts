@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { writeWhole } from '../../sim/files.ts';
 import { measurementSchema } from './measurement.ts';
-import { WAY_OUT } from './way-out.ts';
+import { ACCEPT_HINT } from './words.ts';
 
 const BASELINE_VERSION = 3;
 
@@ -20,7 +20,7 @@ const environment = z.strictObject({
   node: z.string().describe('version of Node'),
 });
 
-/** A committed baseline: what a scenario measured when somebody last said that this is how it should be, and why. */
+/** A committed baseline: the last accepted measurement of a scenario, with the reasons. */
 const baselineSchema = z.strictObject({
   version: z.literal(BASELINE_VERSION),
   digest: z.string().describe('of all the rest: shows a file that was edited by hand, or merged'),
@@ -38,7 +38,6 @@ export class BaselineError extends Error {
   override readonly name = 'BaselineError';
 }
 
-/** Most acceptances that a baseline remembers. */
 const MAX_ACCEPTANCES = 20;
 
 /**
@@ -65,23 +64,23 @@ export async function readBaseline(folder: string, scenario: string): Promise<Ba
 function parseBaseline(file: string, text: string): Baseline {
   const value = parseJson(file, text);
   if (typeof value !== 'object' || value === null || !('version' in value))
-    throw new BaselineError(`${file}: found no version, so it is no baseline; ${WAY_OUT}`);
+    throw new BaselineError(`${file}: found no version, so it is no baseline; ${ACCEPT_HINT}`);
   const { version } = value;
   if (version !== BASELINE_VERSION)
     throw new BaselineError(
-      `${file}: version: found ${JSON.stringify(version)}; accepted: ${BASELINE_VERSION}. Another evenkeel wrote it; ${WAY_OUT}`,
+      `${file}: version: found ${JSON.stringify(version)}; accepted: ${BASELINE_VERSION}. Another evenkeel wrote it; ${ACCEPT_HINT}`,
     );
   const parsed = baselineSchema.safeParse(value);
   if (!parsed.success) {
     const lines = parsed.error.issues.map(({ path, message }) =>
       [file, ...path.slice(0, 1).map(() => path.join('.')), message].join(': '),
     );
-    throw new BaselineError(`${lines.join('\n')}; ${WAY_OUT}`);
+    throw new BaselineError(`${lines.join('\n')}; ${ACCEPT_HINT}`);
   }
   const digest = digestOf(parsed.data);
   if (digest !== parsed.data.digest)
     throw new BaselineError(
-      `${file}: digest: found ${parsed.data.digest}; accepted: ${digest}. The file was edited by hand or merged; ${WAY_OUT}`,
+      `${file}: digest: found ${parsed.data.digest}; accepted: ${digest}. The file was edited by hand or merged; ${ACCEPT_HINT}`,
     );
   return parsed.data;
 }
@@ -91,7 +90,9 @@ function parseJson(file: string, text: string): unknown {
     return JSON.parse(text);
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
-    throw new BaselineError(`${file}: no JSON, or cut off (${why}); take it from version control again, or ${WAY_OUT}`);
+    throw new BaselineError(
+      `${file}: no JSON, or cut off (${why}); take it from version control again, or ${ACCEPT_HINT}`,
+    );
   }
 }
 

@@ -12,14 +12,14 @@ const decision = (atMs: number, chose: string): LoggedEvent => ({
   event: { kind: 'decision', by: 'repair', chose, rejected: [{ option: 'x', why: 'y' }] },
 });
 
-describe('two courses of one trial', () => {
+describe('two event logs of one trial', () => {
   const base = [attempt(-500, 'data-1'), attempt(1_200, 'data-2'), decision(3_000, 'data-4')];
 
-  it('part nowhere if they are the same', () => {
+  it('do not diverge if they are equal', () => {
     expect(firstDivergenceOf(base, [...base])).toBeUndefined();
   });
 
-  it('part at the first event that differs, and at the first decision', () => {
+  it('diverge at the first event that differs, and at the first decision', () => {
     expect(
       firstDivergenceOf(base, [attempt(-500, 'data-1'), attempt(1_200, 'data-3'), decision(3_000, 'data-5')]),
     ).toEqual({
@@ -28,7 +28,7 @@ describe('two courses of one trial', () => {
     });
   });
 
-  it('part where something comes later; a decision that is the same at another time is the same', () => {
+  it('diverge where something comes later; a decision that is the same at another time is the same', () => {
     expect(
       firstDivergenceOf(base, [attempt(-500, 'data-1'), attempt(1_200.5, 'data-2'), decision(3_001, 'data-4')]),
     ).toEqual({
@@ -37,14 +37,14 @@ describe('two courses of one trial', () => {
     });
   });
 
-  it('part where another node does the same', () => {
+  it('diverge where another node does the same', () => {
     const other = { ...attempt(1_200, 'data-2'), node: 'gateway-2' };
     expect(firstDivergenceOf(base, [attempt(-500, 'data-1'), other])?.event).toBe(
       'at 1.2 s, gateway-2, was gateway-1: attempt (backend data-2; outcome ok; latencyMs 4.25)',
     );
   });
 
-  it('part where one ends, or something else happens', () => {
+  it('diverge where one ends, or something else happens', () => {
     expect(firstDivergenceOf(base, base.slice(0, 1))?.event).toMatch(
       /^nothing more, where there was at 1\.2 s, gateway-1/,
     );

@@ -2,29 +2,28 @@ import { formatMs, formatNumber } from '../compare/format.ts';
 
 /** Something that a node reported while a trial ran. */
 export interface LoggedEvent {
-  /** Of the scenario's own time: below 0 while the store is filled. */
+  /** Scenario time, which is negative while the store is filled. */
   readonly atMs: number;
   readonly node: string;
   readonly event: { readonly kind: string; readonly [field: string]: unknown };
 }
 
-/** Where two courses part, in words. */
 export interface FirstDivergence {
   /** The first event that differs, and how: `at 1.2 s, gateway-1: attempt (backend data-3, was data-2; outcome ok)`. */
   readonly event: string;
-  /** The first decision that fell otherwise, whenever it was taken; '' where there is none. */
+  /** The first decision that differs, ignoring its time; '' if there is none. */
   readonly decision: string;
 }
 
-/** Finds the first event in which two courses of the same trial differ; undefined if they don't. */
+/** Compares two event logs of the same trial; undefined if they are equal. */
 export function firstDivergenceOf(
   base: readonly LoggedEvent[],
   head: readonly LoggedEvent[],
 ): FirstDivergence | undefined {
   const event = firstDifference(base, head, (logged) => logged);
   if (event === undefined) return undefined;
-  const decisions = (course: readonly LoggedEvent[]) => course.filter(({ event: { kind } }) => kind === 'decision');
-  // When it was taken is no matter: a disk that is a little slower delays them all.
+  const decisions = (log: readonly LoggedEvent[]) => log.filter(({ event: { kind } }) => kind === 'decision');
+  // Times are ignored, because a slightly slower disk delays every decision.
   const decision = firstDifference(decisions(base), decisions(head), (logged) => logged?.event);
   return { event: describe(event), decision: decision === undefined ? '' : describe(decision) };
 }

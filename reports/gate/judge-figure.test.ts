@@ -23,7 +23,7 @@ describe('paired seeds', () => {
   const by = (percent: number, noise = 0) =>
     base.map((value, i) => value * (1 + percent / 100) + (i % 2 ? noise : -noise));
 
-  it('tells the same, different, worse and better apart', () => {
+  it('distinguishes same, different, worse and better', () => {
     expect(judge(base, base, PAIRED).judgement).toBe('same');
     expect(judge(base, by(0, 1), PAIRED).judgement).toBe('same');
     expect(judge(base, by(1, 0.2), PAIRED).judgement).toBe('different');
@@ -50,7 +50,7 @@ describe('paired seeds', () => {
     expect(chance).toBeLessThan(1e-5);
   });
 
-  it('refuses fewer seeds than could ever tell', () => {
+  it('refuses too few seeds to reach significance', () => {
     expect(fewestSeeds(LEVEL)).toBe(11);
     expect(judge(base.slice(0, 10), by(50).slice(0, 10), PAIRED)).toMatchObject({
       judgement: 'cannot-judge',
@@ -60,7 +60,7 @@ describe('paired seeds', () => {
 
   it('raises no false alarm and misses no 5 % where seeds are as noisy as those of the gate suite', () => {
     const random = seedrandom.alea('gate');
-    // 1.7 % between two courses of one seed.
+    // 1.7 % between two builds on one seed.
     const noise = () => 2.95 * (random() + random() + random() + random() - 2);
     const head = (percent: number) => SEEDS.map(() => 100 + percent + noise());
     const base = SEEDS.map(() => 100);

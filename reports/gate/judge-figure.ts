@@ -1,4 +1,4 @@
-import { formatList, formatValue } from '../compare/format.ts';
+import { formatLimits, formatList } from '../compare/format.ts';
 import { meanWithInterval } from '../compare/paired.ts';
 import { signedRank, signedRankUp } from '../statistics/signed-rank.ts';
 import type { MeasuredFigure } from './measurement.ts';
@@ -21,7 +21,7 @@ interface Sides {
 /**
  * Judges one figure by its policy. A pure function of what was measured.
  *
- * @param level how likely a verdict on chance alone may be, for this figure: see {@link levelOf}
+ * @param level the significance level: see {@link levelOf}
  */
 export function judgeFigure(
   base: MeasuredFigure,
@@ -121,14 +121,10 @@ function eachSeed(
 function budget(
   { seeds, base, head }: Sides,
   worse: readonly number[],
-  { max = Number.POSITIVE_INFINITY, min = Number.NEGATIVE_INFINITY }: Extract<Policy, { kind: 'budget' }>,
+  { max, min }: Extract<Policy, { kind: 'budget' }>,
   unit: MeasuredFigure['unit'],
 ): Comparison {
-  const beyond = seeds.filter((_, i) => (head[i] ?? 0) > max || (head[i] ?? 0) < min);
-  const limits = [
-    ...(Number.isFinite(max) ? [`at most ${formatValue(max, unit)}`] : []),
-    ...(Number.isFinite(min) ? [`at least ${formatValue(min, unit)}`] : []),
-  ];
+  const beyond = seeds.filter((_, i) => (head[i] ?? 0) > (max ?? Infinity) || (head[i] ?? 0) < (min ?? -Infinity));
   const within = worse.every((difference) => difference === 0) ? 'same' : 'different';
   return {
     judgement: beyond.length > 0 ? 'regressed' : within,
@@ -137,11 +133,13 @@ function budget(
     interval: null,
     allowed: null,
     chance: null,
-    note: beyond.length === 0 ? '' : `must be ${limits.join(' and ')}, and is not ${onSeeds(beyond)}`,
+    note:
+      beyond.length === 0
+        ? ''
+        : `must be ${formatLimits(max ?? null, min ?? null, unit)}, and is not ${onSeeds(beyond)}`,
   };
 }
 
-/** For a figure that can't be judged, and why. */
 export function undecided(note: string): Comparison {
   return {
     judgement: 'cannot-judge',

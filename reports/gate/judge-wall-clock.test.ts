@@ -16,7 +16,7 @@ function timing(task: string, factor: number, noise = 0.05): Timing {
 const judgements = (timings: Timing[]) => judgeWallClock(timings).map(({ judgement }) => judgement);
 
 describe('the wall clock', () => {
-  it('tells slower and faster from the same, through spells and hiccups', () => {
+  it('detects slower and faster tasks despite noise', () => {
     const timings = [timing('a', 1), timing('b', 1.05), timing('c', 1.5), timing('d', 0.6)];
     expect(judgements(timings)).toEqual(['same', 'same', 'regressed', 'improved']);
     expect(judgeWallClock(timings)[2]?.ratio).toBeCloseTo(1.5, 1);
@@ -26,7 +26,7 @@ describe('the wall clock', () => {
     expect(judgements([timing('a', 1.05, 3)])).toEqual(['inconclusive']);
   });
 
-  it('never cries wolf over forty tasks that did not change', () => {
+  it('raises no false alarm over forty unchanged tasks', () => {
     const timings = Array.from({ length: 40 }, (_, i) => timing(`task ${i}`, 1, 0.3));
     expect(judgements(timings).filter((judgement) => judgement === 'regressed')).toEqual([]);
   });

@@ -1,11 +1,10 @@
 import { judgeFigure, levelOf, undecided } from './judge-figure.ts';
-import { type MeasuredVariant, type Measurement, misfit } from './measurement.ts';
+import { lengthMismatch, type MeasuredVariant, type Measurement } from './measurement.ts';
 import type { Policies } from './policy.ts';
 import type { JudgedFigure } from './result.ts';
 import { changedAlgorithms, describeChanges } from './shape.ts';
-import { WAY_OUT } from './way-out.ts';
+import { ACCEPT_HINT } from './words.ts';
 
-/** A scenario as it was measured now, what is asked of it, and what it measured before. */
 export interface Case {
   readonly baseline: Measurement | undefined;
   readonly head: Measurement;
@@ -23,7 +22,7 @@ export function judge(cases: readonly Case[]): readonly JudgedFigure[] {
   return cases.flatMap((each) => judgeCase(each, level));
 }
 
-/** How likely a verdict on chance alone may be: the more figures are judged, the surer each verdict must be. */
+/** The significance level of each test, corrected for the number of paired figures. */
 export function levelFor(cases: readonly Case[]): number {
   return levelOf(cases.reduce((sum, each) => sum + pairedFigures(each), 0));
 }
@@ -33,7 +32,7 @@ function pairedFigures({ head, policies }: Case): number {
   return paired * Object.keys(head.variants).length;
 }
 
-/** One scenario of a run in which all that is judged by its seeds is judged at this level: see {@link levelFor}. */
+/** Judges one scenario at the significance level from {@link levelFor}. */
 export function judgeCase({ baseline, head, policies }: Case, level: number): readonly JudgedFigure[] {
   const refusal = incomparable(baseline, head, policies);
   if (baseline === undefined || refusal !== undefined) return [unjudged(head.scenario, '', '', refusal ?? '')];
@@ -42,11 +41,11 @@ export function judgeCase({ baseline, head, policies }: Case, level: number): re
 }
 
 function incomparable(baseline: Measurement | undefined, head: Measurement, policies: Policies): string | undefined {
-  if (baseline === undefined) return `no baseline; ${WAY_OUT}`;
+  if (baseline === undefined) return `no baseline; ${ACCEPT_HINT}`;
   if (Object.keys(policies).length === 0) return 'the scenario asks for nothing; name figures in its `gate`';
   const [base, now] = [baseline.seeds.join(','), head.seeds.join(',')];
-  if (base !== now) return `baseline has seeds ${base}, this run ${now}; ${WAY_OUT}`;
-  const [broken, cut] = [misfit(baseline), misfit(head)];
+  if (base !== now) return `baseline has seeds ${base}, this run ${now}; ${ACCEPT_HINT}`;
+  const [broken, cut] = [lengthMismatch(baseline), lengthMismatch(head)];
   if (broken !== undefined) return `baseline: ${broken}`;
   if (cut !== undefined) return `this run: ${cut}`;
   return undefined;
@@ -67,7 +66,7 @@ function judgeVariant(
   if (base.digest !== now.digest && changedAlgorithms(base.shape, now.shape) === undefined) {
     const changed = base.shape && now.shape ? describeChanges(base.shape, now.shape) : '';
     const what = changed || `its file has changed, or a default (digest ${base.digest} → ${now.digest})`;
-    return [unjudged(scenario, name, '', `another scenario than the baseline's: ${what}; ${WAY_OUT}`)];
+    return [unjudged(scenario, name, '', `another scenario than the baseline's: ${what}; ${ACCEPT_HINT}`)];
   }
   const sameCourse = base.fingerprints.every((fingerprint, i) => fingerprint === now.fingerprints[i]);
   const figures = [...new Set([...Object.keys(policies), ...Object.keys(base.figures)])];
@@ -86,7 +85,7 @@ function judgeVariant(
   ];
 }
 
-/** One row a check that came to a verdict in the baseline and comes to none now. A new one speaks for itself. */
+/** Lists checks that were evaluated in the baseline and no longer are. */
 function lostChecks(
   { scenario, seeds }: Measurement,
   variant: string,

@@ -1,7 +1,6 @@
 import { escaped, list, paragraphs, table } from '../export/markdown.ts';
 import type { GateResult } from './result.ts';
-import { type Row, rowsOf } from './rows.ts';
-import { describeDivergence, describeRace, describeViolation, headline } from './words.ts';
+import { describeDivergence, describeRace, describeViolation, headline, type Row, rowsOf } from './words.ts';
 
 const HEAD = ['', 'where', 'figure', 'baseline', 'now', 'worse by', 'how sure', 'allowed'];
 

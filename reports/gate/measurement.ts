@@ -11,7 +11,7 @@ const measuredFigure = figureSchema.omit({ value: true, atLeast: true }).extend(
 const measuredVariant = z.strictObject({
   digest: z.string().describe('of the scenario as this variant runs it'),
   shape: shapeSchema.optional().describe('by path, all that the digest is of'),
-  fingerprints: z.array(z.string()).describe('one a seed: equal ones took the same course'),
+  fingerprints: z.array(z.string()).describe('one a seed: equal fingerprints mean identical runs'),
   figures: z.record(z.string(), measuredFigure),
   checks: z
     .record(z.string(), z.array(checkSchema.shape.verdict.nullable()))
@@ -26,11 +26,10 @@ export const measurementSchema = z
     variants: z.record(z.string(), measuredVariant),
   })
   .superRefine((measurement, context) => {
-    const message = misfit(measurement);
+    const message = lengthMismatch(measurement);
     if (message !== undefined) context.addIssue({ code: 'custom', path: ['variants'], message });
   });
 
-/** See {@link measurementSchema}. */
 export type Measurement = z.infer<typeof measurementSchema>;
 export type MeasuredFigure = z.infer<typeof measuredFigure>;
 export type MeasuredVariant = z.infer<typeof measuredVariant>;
@@ -48,7 +47,7 @@ export const measuredTrialSchema = z.object({
 type MeasuredTrial = z.infer<typeof measuredTrialSchema>;
 
 /** Names the first list that does not hold exactly one entry a seed; undefined where all do. */
-export function misfit({ seeds, variants }: Pick<Measurement, 'seeds' | 'variants'>): string | undefined {
+export function lengthMismatch({ seeds, variants }: Pick<Measurement, 'seeds' | 'variants'>): string | undefined {
   const lists = Object.entries(variants).flatMap(([name, { fingerprints, figures, checks }]) => [
     { path: `${name}.fingerprints`, list: fingerprints },
     ...Object.entries(figures).map(([figure, { values }]) => ({

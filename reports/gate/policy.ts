@@ -10,7 +10,7 @@ export interface Allowance {
  * What a scenario asks of one figure, as it is named in its `gate`.
  *
  * - `paired`: the seeds are a sample. Regressed only if the difference to the baseline, paired by seed, exceeds the allowance
- *   surely. For figures that any harmless change of the course shakes.
+ *   significantly. For figures that vary with any harmless change.
  * - `band`: these seeds are all that counts: regressed if their mean is worse by more than the allowance.
  * - `exact`: each seed gives what it gave before.
  * - `ratchet`: on no seed worse than before; what got better becomes the measure once it is accepted.
@@ -23,7 +23,7 @@ export type Policy = (
   | { readonly kind: 'ratchet' }
   | { readonly kind: 'budget'; readonly max?: number | undefined; readonly min?: number | undefined }
 ) & {
-  /** Which way is better, where the scenario sees that otherwise than the figure does. */
+  /** Overrides the figure's direction. */
   readonly better?: 'lower' | 'higher' | undefined;
 };
 

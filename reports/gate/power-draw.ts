@@ -2,9 +2,9 @@ import type { Case } from './judge.ts';
 import type { Measurement } from './measurement.ts';
 import type { Policies } from './policy.ts';
 
-/** A scenario that was measured in several courses, on the same seeds, and what is asked of it. */
-export interface Courses {
-  readonly courses: readonly Measurement[];
+/** One scenario, measured on the same seeds by several builds that differ only in harmless changes. */
+export interface Builds {
+  readonly builds: readonly Measurement[];
   readonly policies: Policies;
 }
 
@@ -12,16 +12,15 @@ export interface Courses {
 export type Random = () => number;
 
 /**
- * Draws a gate run from measurements: on each seed two different courses take the two sides. Where all courses are
- * equally good, so are the sides, and whatever the gate then says is chance. A change that leaves a trial's course as it was
- * brings no other one: it would only make the figures look calmer than they are.
+ * Draws an A/A gate run: on each seed, two different builds take the two sides. Builds with equal fingerprints count once,
+ * because they would understate the noise.
  *
- * @param share how many of the scenario's seeds take part
+ * @param share - The share of the scenario's seeds to use.
  */
-export function drawHarmless({ courses, policies }: Courses, share: number, random: Random): Case {
-  const at = drawSeeds(courses, share, random);
+export function drawHarmless({ builds, policies }: Builds, share: number, random: Random): Case {
+  const at = drawSeeds(builds, share, random);
   const sides = at.map((position) => {
-    const different = distinct(courses, position);
+    const different = distinct(builds, position);
     const base = below(different.length, random);
     // Any but the one that is the base, where there is another.
     const head = (base + 1 + below(different.length - 1, random)) % different.length;
@@ -29,28 +28,28 @@ export function drawHarmless({ courses, policies }: Courses, share: number, rand
   });
   const side = (which: 'base' | 'head') =>
     assemble(
-      courses,
+      builds,
       at,
       sides.map((drawn) => drawn[which]),
     );
   return { baseline: side('base'), head: side('head'), policies };
 }
 
-/** The same with one course as the head, which has a change in it that matters. */
-export function drawAgainst(changed: Measurement, { courses, policies }: Courses, share: number, random: Random): Case {
-  const at = drawSeeds(courses, share, random);
-  const bases = at.map(() => below(courses.length, random));
+/** Draws a gate run whose head has a real regression. */
+export function drawAgainst(changed: Measurement, { builds, policies }: Builds, share: number, random: Random): Case {
+  const at = drawSeeds(builds, share, random);
+  const bases = at.map(() => below(builds.length, random));
   const head = assemble(
     [changed],
     at,
     at.map(() => 0),
   );
-  return { baseline: assemble(courses, at, bases), head, policies };
+  return { baseline: assemble(builds, at, bases), head, policies };
 }
 
 /** A scenario that the change leaves alone. */
-export function unchanged({ courses: [first], policies }: Courses): Case {
-  if (first === undefined) throw new RangeError('courses: found none, must be one or more');
+export function unchanged({ builds: [first], policies }: Builds): Case {
+  if (first === undefined) throw new RangeError('builds: found none, must be one or more');
   return { baseline: first, head: first, policies };
 }
 
@@ -76,12 +75,12 @@ function drawSeeds([first]: readonly Measurement[], share: number, random: Rando
   return at;
 }
 
-/** Which courses differ at a seed, the first of equal ones. */
-function distinct(courses: readonly Measurement[], position: number): readonly number[] {
+/** Indexes of the builds with distinct fingerprints on a seed. */
+function distinct(builds: readonly Measurement[], position: number): readonly number[] {
   const known = new Map<string, number>();
-  for (const [i, { variants }] of courses.entries()) {
-    const course = Object.values(variants).map(({ fingerprints }) => fingerprints[position]);
-    const key = course.join();
+  for (const [i, { variants }] of builds.entries()) {
+    const build = Object.values(variants).map(({ fingerprints }) => fingerprints[position]);
+    const key = build.join();
     if (!known.has(key)) known.set(key, i);
   }
   return [...known.values()];
@@ -91,23 +90,23 @@ function below(limit: number, random: Random): number {
   return Math.floor(random() * limit);
 }
 
-/** One measurement of several: the seeds at these positions, each as the chosen course gave it. */
-function assemble(courses: readonly Measurement[], at: readonly number[], chosen: readonly number[]): Measurement {
-  const [first] = courses;
-  if (first === undefined) throw new RangeError('courses: found none, must be one or more');
-  const gather = <T>(listOf: (course: Measurement) => readonly T[] | undefined): T[] =>
-    at.flatMap((position, i) => listOf(courses[chosen[i] ?? 0] ?? first)?.slice(position, position + 1) ?? []);
+/** One measurement of several: the seeds at these positions, each as the chosen build gave it. */
+function assemble(builds: readonly Measurement[], at: readonly number[], chosen: readonly number[]): Measurement {
+  const [first] = builds;
+  if (first === undefined) throw new RangeError('builds: found none, must be one or more');
+  const gather = <T>(listOf: (build: Measurement) => readonly T[] | undefined): T[] =>
+    at.flatMap((position, i) => listOf(builds[chosen[i] ?? 0] ?? first)?.slice(position, position + 1) ?? []);
   const variants = Object.entries(first.variants).map(([name, variant]) => {
     const figures = Object.entries(variant.figures).map(([figure, measured]) => [
       figure,
-      { ...measured, values: gather((course) => course.variants[name]?.figures[figure]?.values) },
+      { ...measured, values: gather((build) => build.variants[name]?.figures[figure]?.values) },
     ]);
-    const checks = Object.keys(variant.checks).map((id) => [id, gather((course) => course.variants[name]?.checks[id])]);
+    const checks = Object.keys(variant.checks).map((id) => [id, gather((build) => build.variants[name]?.checks[id])]);
     return [
       name,
       {
         digest: variant.digest,
-        fingerprints: gather((course) => course.variants[name]?.fingerprints),
+        fingerprints: gather((build) => build.variants[name]?.fingerprints),
         figures: Object.fromEntries(figures),
         checks: Object.fromEntries(checks),
       },

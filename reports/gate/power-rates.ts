@@ -2,8 +2,9 @@ import seedrandom from 'seedrandom';
 import { wilsonInterval } from '../statistics/wilson.ts';
 import { judge, judgeCase, levelFor } from './judge.ts';
 import type { Measurement } from './measurement.ts';
-import { type Courses, drawAgainst, drawHarmless, unchanged, worsened } from './power-draw.ts';
+import { type Builds, drawAgainst, drawHarmless, unchanged, worsened } from './power-draw.ts';
 import type { JudgedFigure } from './result.ts';
+import { fails } from './result.ts';
 
 /** How often something happened, and the 95 % interval of its probability. */
 export interface Rate {
@@ -19,37 +20,36 @@ export type FigurePlace = Pick<JudgedFigure, 'scenario' | 'variant' | 'figure' |
 export interface FigureRates extends FigurePlace {
   /** On how many seeds its scenario ran. */
   readonly seeds: number;
-  /** Though nothing got worse. */
+  /** False alarms. */
   readonly alarms: Rate;
-  /** When it had got worse by {@link WORSE}; null where seeds are not taken as a sample, so that there is nothing to draw. */
+  /** Detections of a regression by {@link WORSE}; null unless the policy is `paired`. */
   readonly seen: Rate | null;
 }
 
-/** What a gate makes of changes that runs each scenario on a part of its seeds. */
+/** The error rates of a gate that uses only a share of the seeds. */
 export interface SeedRates {
-  /** Of the seeds that each scenario has. */
   readonly share: number;
   /** Runs that failed, for whatever figure, though nothing got worse. */
   readonly alarms: Rate;
   readonly figures: readonly FigureRates[];
 }
 
-/** The share by which a figure gets worse that a gate must see. */
+/** The relative size of the regression that the gate must detect. */
 export const WORSE = 0.05;
 
 /**
- * Draws gate runs out of courses that are equally good, and has each judged twice: as it is, and with every figure worse by
+ * Draws gate runs out of builds that are equally good, and has each judged twice: as it is, and with every figure worse by
  * {@link WORSE}. The same arguments give the same rates.
  *
- * @param suite every scenario, each measured in the same courses
+ * @param suite every scenario, each measured by the same builds
  */
-export function drawnRates(suite: readonly Courses[], share: number, runs: number): SeedRates {
+export function drawnRates(suite: readonly Builds[], share: number, runs: number): SeedRates {
   const random = seedrandom.alea(`harmless:${share}`);
   const figures = new Map<string, { readonly row: JudgedFigure; alarms: number; seen: number }>();
   const seeds = new Map<string, number>();
   let alarms = 0;
   for (let run = 0; run < runs; run++) {
-    const cases = suite.map((courses) => drawHarmless(courses, share, random));
+    const cases = suite.map((builds) => drawHarmless(builds, share, random));
     const plain = judge(cases);
     const worse = new Set(
       judge(cases.map((each) => worsened(each, WORSE)))
@@ -77,29 +77,24 @@ export function drawnRates(suite: readonly Courses[], share: number, runs: numbe
 /** How often a gate with this share of the seeds fails a figure of a scenario that was measured with a real regression in it. */
 export function seenRate(
   changed: Measurement,
-  suite: readonly Courses[],
+  suite: readonly Builds[],
   { variant, figure }: Pick<FigurePlace, 'variant' | 'figure'>,
   share: number,
   runs: number,
 ): Rate {
   const random = seedrandom.alea(`regression:${share}`);
-  const courses = suite.find(({ courses: [first] }) => first?.scenario === changed.scenario);
-  const asked = courses?.policies[figure];
-  if (courses === undefined || asked === undefined)
+  const builds = suite.find(({ builds: [first] }) => first?.scenario === changed.scenario);
+  const asked = builds?.policies[figure];
+  if (builds === undefined || asked === undefined)
     throw new RangeError(`found no figure ${figure} of ${changed.scenario} in the suite`);
   const level = levelFor(suite.map(unchanged));
   const key = keyOf({ scenario: changed.scenario, variant, figure });
   let seen = 0;
   for (let run = 0; run < runs; run++) {
-    const drawn = drawAgainst(changed, { ...courses, policies: { [figure]: asked } }, share, random);
+    const drawn = drawAgainst(changed, { ...builds, policies: { [figure]: asked } }, share, random);
     if (judgeCase(drawn, level).some((row) => regressed(row) && keyOf(row) === key)) seen++;
   }
   return rateOf(seen, runs);
-}
-
-/** Whether a row fails the gate. */
-export function fails({ judgement }: JudgedFigure): boolean {
-  return judgement === 'regressed' || judgement === 'cannot-judge';
 }
 
 /** @param runs at least one */

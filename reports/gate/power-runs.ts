@@ -1,10 +1,11 @@
 import { judge } from './judge.ts';
 import type { Measurement } from './measurement.ts';
-import { type Courses, unchanged } from './power-draw.ts';
-import { type FigurePlace, fails } from './power-rates.ts';
+import { type Builds, unchanged } from './power-draw.ts';
+import type { FigurePlace } from './power-rates.ts';
 import type { JudgedFigure } from './result.ts';
+import { fails } from './result.ts';
 
-/** Gate runs just as a team would have them: each course of the whole suite against each other one, nothing drawn. */
+/** Gate runs without resampling: each build against every other. */
 export interface WholeRuns {
   readonly runs: number;
   /** Those that failed. They share their trials, so no interval could be honest. */
@@ -13,16 +14,16 @@ export interface WholeRuns {
   readonly failed: readonly JudgedFigure[];
 }
 
-/** Judges every pair of courses, either way round. They are equally good, so each failure is a false alarm. */
-export function wholeRuns(suite: readonly Courses[]): WholeRuns {
-  const courses = (suite[0]?.courses ?? []).map((_, i) => i);
-  const pairs = courses.flatMap((base) => courses.filter((head) => head !== base).map((head) => [base, head] as const));
+/** Judges every pair of builds, either way round. They are equally good, so each failure is a false alarm. */
+export function wholeRuns(suite: readonly Builds[]): WholeRuns {
+  const builds = (suite[0]?.builds ?? []).map((_, i) => i);
+  const pairs = builds.flatMap((base) => builds.filter((head) => head !== base).map((head) => [base, head] as const));
   const rows = pairs.map(([base, head]) =>
     judge(
-      suite.map(({ courses: measured, policies }) => {
+      suite.map(({ builds: measured, policies }) => {
         const [baseline, now] = [measured[base], measured[head]];
         if (baseline === undefined || now === undefined)
-          throw new RangeError(`courses: found ${measured.length}, must be ${courses.length} in every scenario`);
+          throw new RangeError(`builds: found ${measured.length}, must be ${builds.length} in every scenario`);
         return { baseline, head: now, policies };
       }),
     ).filter(fails),
@@ -33,11 +34,11 @@ export function wholeRuns(suite: readonly Courses[]): WholeRuns {
 /** What one gate run makes of a figure when one scenario has a real regression in it. @throws RangeError if there is no such figure */
 export function judgeChanged(
   changed: Measurement,
-  suite: readonly Courses[],
+  suite: readonly Builds[],
   place: Omit<FigurePlace, 'label'>,
 ): JudgedFigure {
-  const cases = suite.map((courses) => {
-    const plain = unchanged(courses);
+  const cases = suite.map((builds) => {
+    const plain = unchanged(builds);
     return changed.scenario === plain.head.scenario ? { ...plain, head: changed } : plain;
   });
   const { scenario, variant, figure } = place;

@@ -1,5 +1,6 @@
 import Table from 'cli-table3';
 import { formatNumber, formatPercent } from '../compare/format.ts';
+import { table as markdownTable } from '../export/markdown.ts';
 import type { GatePower } from './power.ts';
 import { type FigureRates, type Rate, WORSE } from './power-rates.ts';
 import { describeWorse, placeOf } from './words.ts';
@@ -20,12 +21,12 @@ export function powerForTerminal(power: GatePower): string {
 /** The same in Markdown and short: each figure once, where it is seen least. */
 export function powerForReadme(power: GatePower): string {
   const sheets = [falseAlarms(power), seen(power, leastSeen(pairedFigures(power))), planted(power)];
-  return sheets.map((sheet) => `${sheet.title}\n\n${markdown(sheet)}`).join('\n\n');
+  return sheets.map((sheet) => `${sheet.title}\n\n${markdownTable(sheet.head, sheet.rows)}`).join('\n\n');
 }
 
 function falseAlarms({ wholeRuns, drawn }: GatePower): Sheet {
   return {
-    title: `Harmless changes: gate runs that fail for nothing. ${wholeRuns.alarms} of ${wholeRuns.runs} whole runs did, of each change against each other. More runs are drawn from the same trials, on each seed two changes by chance:`,
+    title: `Harmless changes: gate runs that raise a false alarm. ${wholeRuns.alarms} of ${wholeRuns.runs} whole runs did, of each change against each other. More runs are drawn from the same trials, on each seed two changes by chance:`,
     head: ['', ...sharesOf({ drawn })],
     rows: [[`${drawn[0]?.alarms.runs} drawn runs`, ...drawn.map(({ alarms }) => describeRate(alarms))]],
   };
@@ -62,7 +63,6 @@ function sharesOf({ drawn }: Pick<GatePower, 'drawn'>): readonly string[] {
   return drawn.map(({ share }) => (share === 1 ? 'all seeds' : `${formatPercent(share)} of the seeds`));
 }
 
-/** Those that a regression can be drawn for. */
 function pairedFigures({ drawn }: GatePower): readonly FigureRates[] {
   return (drawn.at(-1)?.figures ?? []).filter((figure) => figure.seen !== null);
 }
@@ -97,8 +97,4 @@ function boxed({ head, rows }: Sheet): string {
   const table = new Table({ head: [...head], style: { head: [], border: [] } });
   for (const row of rows) table.push([...row]);
   return table.toString();
-}
-
-function markdown({ head, rows }: Sheet): string {
-  return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }

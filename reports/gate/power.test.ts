@@ -3,15 +3,15 @@ import { describe, expect, it } from 'vitest';
 import type { Measurement } from './measurement.ts';
 import type { Policies } from './policy.ts';
 import { powerOf } from './power.ts';
-import { type Courses, drawHarmless, worsened } from './power-draw.ts';
+import { type Builds, drawHarmless, worsened } from './power-draw.ts';
 import { powerForReadme, powerForTerminal } from './power-tables.ts';
 
 const SEEDS = 16;
 const RUNS = 60;
 const policies: Policies = { p99: { kind: 'paired', worsePercent: 1, worseAbsolute: 0 } };
 
-/** One course of a scenario: 10 ms on average, with as much noise, and worse by `factor`. */
-function course(name: string, noise: number, factor = 1): Measurement {
+/** One build of a scenario: 10 ms on average, with as much noise, and worse by `factor`. */
+function build(name: string, noise: number, factor = 1): Measurement {
   const random = seedrandom.alea(name);
   const values = Array.from(
     { length: SEEDS },
@@ -25,14 +25,14 @@ function course(name: string, noise: number, factor = 1): Measurement {
   };
 }
 
-function suite(...courses: readonly Measurement[]): readonly Courses[] {
-  return [{ courses, policies }];
+function suite(...builds: readonly Measurement[]): readonly Builds[] {
+  return [{ builds, policies }];
 }
 
 describe('the power of a gate', () => {
-  const quiet = suite(course('a', 0.02), course('b', 0.02), course('c', 0.02));
+  const quiet = suite(build('a', 0.02), build('b', 0.02), build('c', 0.02));
 
-  it('is whole where a regression is far beyond the noise, and so is the silence where there is none', () => {
+  it('is full for a regression far above the noise, without false alarms', () => {
     const { wholeRuns, drawn } = powerOf(quiet, [], [0.75, 1], RUNS);
     expect(wholeRuns).toEqual({ runs: 6, alarms: 0, failed: [] });
     for (const { alarms, figures } of drawn) {
@@ -41,24 +41,24 @@ describe('the power of a gate', () => {
     }
   });
 
-  it('is lost where the noise is far beyond the regression, and silence still holds', () => {
-    const [rates] = powerOf(suite(course('a', 1), course('b', 1), course('c', 1)), [], [1], RUNS).drawn;
+  it('is lost if noise far exceeds the regression, still without false alarms', () => {
+    const [rates] = powerOf(suite(build('a', 1), build('b', 1), build('c', 1)), [], [1], RUNS).drawn;
     expect(rates?.alarms.hits).toBeLessThanOrEqual(RUNS / 20);
     expect(rates?.figures[0]?.seen?.hits).toBeLessThanOrEqual(RUNS / 10);
   });
 
-  it('is nil with too few seeds to tell anything: such a gate fails always', () => {
+  it('is zero with too few seeds, and the gate always fails', () => {
     const [rates] = powerOf(quiet, [], [0.25], 5).drawn;
     expect([rates?.alarms.hits, rates?.figures[0]?.seen?.hits]).toEqual([5, 0]);
   });
 
-  it('names what a change does that is not as harmless as was thought', () => {
-    const { wholeRuns } = powerOf(suite(course('a', 0.02), course('b', 0.02, 1.1)), [], [1], 1);
+  it('names the figure that a supposedly harmless change made worse', () => {
+    const { wholeRuns } = powerOf(suite(build('a', 0.02), build('b', 0.02, 1.1)), [], [1], 1);
     expect(wholeRuns).toMatchObject({ runs: 2, alarms: 1, failed: [{ figure: 'p99', judgement: 'regressed' }] });
   });
 
-  it('tells the size of a planted regression, and who sees it', () => {
-    const planted = { description: 'a slow disk', variant: 'v', figure: 'p99', changed: course('d', 0.02, 1.05) };
+  it('includes the size and detection rate of a planted regression', () => {
+    const planted = { description: 'a slow disk', variant: 'v', figure: 'p99', changed: build('d', 0.02, 1.05) };
     const power = powerOf(quiet, [planted], [1], RUNS);
     const [row] = power.planted;
     expect((row?.judged.worse ?? 0) / (row?.judged.base ?? 1)).toBeCloseTo(0.05, 1);
@@ -73,23 +73,22 @@ describe('the power of a gate', () => {
 });
 
 describe('a drawn gate run', () => {
-  it('compares another course on each seed, and each seed with itself', () => {
+  it('compares another build on each seed, and each seed with itself', () => {
     const random = seedrandom.alea('draw');
     const names = ['a', 'b', 'c'];
-    const courses = names.map((name) => course(name, 0.1));
-    const { baseline = course('none', 0), head } = drawHarmless({ courses, policies }, 0.55, random);
+    const builds = names.map((name) => build(name, 0.1));
+    const { baseline = build('none', 0), head } = drawHarmless({ builds, policies }, 0.55, random);
     const [base, now] = [baseline, head].map(({ variants }) => variants['v']?.fingerprints ?? []);
     expect(baseline.seeds).toEqual(head.seeds);
     expect(new Set(head.seeds).size).toBe(9);
     expect(base?.every((name, i) => name !== now?.[i])).toBe(true);
     expect(new Set(base).size).toBeGreaterThan(1);
-    const at = (seed: number) =>
-      courses[names.indexOf(now?.[0] ?? '')]?.variants['v']?.figures['p99']?.values[seed - 1];
+    const at = (seed: number) => builds[names.indexOf(now?.[0] ?? '')]?.variants['v']?.figures['p99']?.values[seed - 1];
     expect(head.variants['v']?.figures['p99']?.values[0]).toBe(at(head.seeds[0] ?? 0));
   });
 
   it('gets worse downwards where more is better, and only in what is judged by its seeds', () => {
-    const plain = course('a', 0);
+    const plain = build('a', 0);
     const asked: Policies = { p99: { kind: 'paired', worsePercent: 1, worseAbsolute: 0, better: 'higher' } };
     const valuesOf = (own: Policies) =>
       worsened({ baseline: plain, head: plain, policies: own }, 0.05).head.variants['v']?.figures['p99']?.values[0];

@@ -1,5 +1,5 @@
 import type { Measurement } from './measurement.ts';
-import type { Courses } from './power-draw.ts';
+import type { Builds } from './power-draw.ts';
 import { drawnRates, type FigurePlace, type Rate, type SeedRates, seenRate } from './power-rates.ts';
 import { judgeChanged, type WholeRuns, wholeRuns } from './power-runs.ts';
 import type { JudgedFigure } from './result.ts';
@@ -10,7 +10,6 @@ export interface Planted extends Omit<FigurePlace, 'label' | 'scenario'> {
   readonly changed: Measurement;
 }
 
-/** What the gate makes of a planted regression. */
 export interface PlantedPower {
   readonly description: string;
   /** Its figure, as one gate run with all seeds judges it: the size of the regression, and whether it fails. */
@@ -19,7 +18,7 @@ export interface PlantedPower {
   readonly seen: readonly Rate[];
 }
 
-/** How far a gate can be trusted: how often it fails for nothing, and how surely for something. */
+/** The gate's false alarm rate and detection rate. */
 export interface GatePower {
   readonly wholeRuns: WholeRuns;
   readonly drawn: readonly SeedRates[];
@@ -29,12 +28,12 @@ export interface GatePower {
 /**
  * Measures a gate by what its suite measured under harmless changes and under real ones.
  *
- * @param suite every scenario, in the course of the code as it is and in that of each harmless change
+ * @param suite every scenario, measured without a change and with each harmless change
  * @param shares of each scenario's seeds: with how many of them would the gate do?
  * @param runs how many gate runs are drawn for each share
  */
 export function powerOf(
-  suite: readonly Courses[],
+  suite: readonly Builds[],
   planted: readonly Planted[],
   shares: readonly number[],
   runs: number,

@@ -28,7 +28,7 @@ const judgedFigure = z.strictObject({
   chance: number.describe(
     'how likely chance alone makes it exceed what is allowed by as much; null where the seeds are no sample',
   ),
-  sameCourse: z.boolean().nullable().describe('whether all of its trials took the course of the baseline'),
+  sameCourse: z.boolean().nullable().describe('whether all of its trials have the fingerprints of the baseline'),
   note: z.string(),
 });
 
@@ -59,7 +59,7 @@ const violation = checkSchema.omit({ expected: true }).extend({
   command: z.string().describe('plays the trial again'),
 });
 
-/** What a gate run came to: `--json` prints it, and every other output is made of it. */
+/** The result of a gate run. `--json` prints it, and all other outputs derive from it. */
 export const resultSchema = z.strictObject({
   version: z.literal(RESULT_VERSION),
   verdict: z.enum(['passed', 'regressed', 'cannot-judge', 'correctness-violated', 'liveness-violated']),
@@ -67,12 +67,11 @@ export const resultSchema = z.strictObject({
   figures: z.array(judgedFigure).readonly(),
   violated: z.array(violation).readonly().describe('checks that this run found violated'),
   wallClock: z.array(judgedTask).readonly().describe('empty where no other revision was there to race against'),
-  divergences: z.array(divergence).readonly().describe('where what regressed left the course of the base'),
+  divergences: z.array(divergence).readonly().describe('first divergence from the base of each variant that regressed'),
   notes: z.array(z.string()).readonly().describe('what differs between both sides, though it should not matter'),
   reports: z.array(z.string()).readonly().describe('paths of the HTML reports'),
 });
 
-/** See {@link resultSchema}. */
 export type GateResult = z.infer<typeof resultSchema>;
 export type JudgedFigure = z.infer<typeof judgedFigure>;
 export type JudgedTask = z.infer<typeof judgedTask>;
@@ -94,4 +93,8 @@ function verdictOf({
   if (violated.length > 0) return 'liveness-violated';
   if (figures.length === 0 || figures.some((row) => row.judgement === 'cannot-judge')) return 'cannot-judge';
   return [...figures, ...wallClock].some((row) => row.judgement === 'regressed') ? 'regressed' : 'passed';
+}
+
+export function fails({ judgement }: JudgedFigure): boolean {
+  return judgement === 'regressed' || judgement === 'cannot-judge';
 }

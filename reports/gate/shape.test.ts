@@ -16,6 +16,6 @@ it.each([
     { traffic: { rate: 1, mix: { put: 1 } }, faults: [{ kind: 'pause', at: 1 }] },
     'traffic.rate 500 → 1, traffic.mix.get 1 is gone, faults.0.kind crash → pause, faults.0.at 4000 → 1 and 2 more',
   ],
-])('a scenario that changed tells where: %s', (_what, changed, told) => {
-  expect(describeChanges(leavesOf(scenario), leavesOf(changed))).toBe(told);
+])('names the changed setting: %s', (_what, changed, reported) => {
+  expect(describeChanges(leavesOf(scenario), leavesOf(changed))).toBe(reported);
 });

@@ -16,7 +16,7 @@ export function leavesOf(value: unknown, path = ''): Shape {
   return leaf.success ? { [path]: leaf.data } : {};
 }
 
-/** What stands behind the name of an algorithm in a file of its author's. */
+/** The digest that follows the name of a custom algorithm. */
 const FILE_DIGEST = /, sha256 [0-9a-f]{16}(?=\))/;
 
 /**
@@ -32,7 +32,7 @@ export function changedAlgorithms(base: Shape | undefined, head: Shape | undefin
   return [...new Set(paths.map((path) => String(plain(head[path]))))];
 }
 
-/** More are seldom needed to see what was changed. */
+/** The number of changes that a message lists. */
 const MOST = 4;
 
 /** What differs between two shapes, in words; '' where nothing does. */

@@ -3,6 +3,7 @@ import { type Case, judge, outsideSuite, unjudged } from './judge.ts';
 import type { Measurement } from './measurement.ts';
 import type { Policies } from './policy.ts';
 import type { JudgedFigure } from './result.ts';
+import { fails } from './result.ts';
 import { changedAlgorithms } from './shape.ts';
 
 /** What a scenario of the suite measured, and what is asked of it. */
@@ -17,7 +18,6 @@ export interface SuiteRun {
 /** What a scenario measured before. */
 export type Base = Pick<Baseline, 'measurement' | 'environment'>;
 
-/** A suite, judged. */
 export interface JudgedSuite {
   readonly figures: readonly JudgedFigure[];
   /** What differs between both sides, though it should not matter. */
@@ -53,9 +53,7 @@ export function judgeSuite(
 /** What fails even against itself: a broken budget, a figure without a sample, too few seeds. No baseline can mend that. */
 export function failingAlone(runs: readonly SuiteRun[]): readonly JudgedFigure[] {
   const cases = runs.map(({ measurement, policies }) => ({ baseline: measurement, head: measurement, policies }));
-  return [...runs.flatMap(failedVariants), ...judge(cases)].filter(
-    ({ judgement }) => judgement === 'regressed' || judgement === 'cannot-judge',
-  );
+  return [...runs.flatMap(failedVariants), ...judge(cases)].filter(fails);
 }
 
 function failedVariants({ measurement, failures }: SuiteRun): readonly JudgedFigure[] {

@@ -1,8 +1,7 @@
 import Table from 'cli-table3';
 import pc from 'picocolors';
 import type { GateResult } from './result.ts';
-import { type Row, rowsOf } from './rows.ts';
-import { describeDivergence, describeRace, describeViolation, headline } from './words.ts';
+import { describeDivergence, describeRace, describeViolation, headline, type Row, rowsOf } from './words.ts';
 
 const HEAD = ['', 'where', 'figure', 'baseline → now', 'worse by', 'how sure', 'allowed'];
 

@@ -1,6 +1,8 @@
+import { commandLine } from '../../sim/installation.ts';
 import { formatList, formatNumber, formatValue, inSentence } from '../compare/format.ts';
 import { describeWitness } from '../compare/witness.ts';
 import type { Divergence, GateResult, JudgedFigure, JudgedTask, Violation } from './result.ts';
+import { fails } from './result.ts';
 
 /** Rows that a reader must see: failures first, then what changed. */
 export function notable({ figures }: GateResult): readonly JudgedFigure[] {
@@ -10,7 +12,7 @@ export function notable({ figures }: GateResult): readonly JudgedFigure[] {
 
 /** Rows that fail the gate. */
 export function failing({ figures }: GateResult): readonly JudgedFigure[] {
-  return figures.filter(({ judgement }) => judgement === 'regressed' || judgement === 'cannot-judge');
+  return figures.filter(fails);
 }
 
 /** `gate-steady power-of-two`, or as much of it as there is. */
@@ -33,7 +35,7 @@ export function describeAllowed({ allowed, base, unit, policy }: JudgedFigure): 
   return base === 0 ? formatValue(allowed, unit) : `${percentOf(allowed, base)} %`;
 }
 
-/** How sure it is that a figure is worse than allowed; of others there is nothing to be sure of. */
+/** The p-value, only for a figure that looks worse than allowed. */
 export function describeChance({ chance, judgement }: JudgedFigure): string {
   if (chance === null || (judgement !== 'regressed' && judgement !== 'unclear')) return '';
   return chance < 0.001 ? 'p < 0.001' : `p = ${formatNumber(chance, 2)}`;
@@ -72,14 +74,12 @@ export function describeRace({ wallClock }: GateResult): readonly string[] {
   ];
 }
 
-/** Where what regressed left the course of the base. */
 export function describeDivergence(divergence: Divergence): string {
   const { seed, base, event, decision } = divergence;
-  const first = `${placeOf(divergence)}, seed ${seed}, leaves the course of ${base} ${event}`;
+  const first = `${placeOf(divergence)}, seed ${seed}, diverges from ${base} ${event}`;
   return decision === '' ? first : `${first}. First decision that differs: ${decision}`;
 }
 
-/** What the run came to, in one line. */
 export function headline({ verdict, figures, violated, wallClock, against }: GateResult): string {
   const count = (judgement: JudgedFigure['judgement']): number =>
     figures.filter((row) => row.judgement === judgement).length;
@@ -99,4 +99,46 @@ export function headline({ verdict, figures, violated, wallClock, against }: Gat
 
 function percentOf(value: number, base: number): string {
   return formatNumber((100 * value) / Math.abs(base), 2);
+}
+
+/** What to do where there is no baseline that can be used; the end of a message. */
+export const ACCEPT_HINT = `accept the current figures: ${commandLine('gate', 'gate')} accept --reason '…'`;
+
+/** One judged figure in the words of a table, whatever it is printed on. */
+export interface Row {
+  readonly judgement: JudgedFigure['judgement'];
+  readonly where: string;
+  readonly figure: string;
+  readonly before: string;
+  readonly now: string;
+  readonly worse: string;
+  readonly sure: string;
+  readonly allowed: string;
+  readonly note: string;
+}
+
+/** What a reader must see: figures with their values for a table, and a sentence for each that can't be judged. */
+export function rowsOf(result: GateResult): { readonly judged: readonly Row[]; readonly unjudged: readonly string[] } {
+  const rows = notable(result);
+  const isJudged = ({ judgement }: JudgedFigure) => judgement !== 'cannot-judge';
+  return {
+    judged: rows.filter(isJudged).map(rowOf),
+    unjudged: rows.filter((row) => !isJudged(row)).map(describeFigure),
+  };
+}
+
+function rowOf(row: JudgedFigure): Row {
+  const { judgement, label, unit, base, head, note } = row;
+  const value = (figure: number | null): string => (unit === null ? '' : formatValue(figure, unit));
+  return {
+    judgement,
+    where: placeOf(row),
+    figure: label,
+    before: value(base),
+    now: value(head),
+    worse: describeWorse(row),
+    sure: describeChance(row),
+    allowed: describeAllowed(row),
+    note,
+  };
 }

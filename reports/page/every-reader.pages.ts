@@ -77,7 +77,7 @@ describe.skipIf(!HAS_CHROMIUM)(
       });
     });
 
-    it('takes hostile and endless names for names', async () => {
+    it('shows hostile and very long names as text', async () => {
       const names = [HOSTILE, `${'a'.repeat(10_000)}${HOSTILE}`, '__proto__', "'; alert(1) //\\u0022"];
       const { comparison, records } = syntheticComparison({ variants: names, seeds: 2, dataNodes: 4, buckets: 30 });
       const poisoned = records.map((record) => ({

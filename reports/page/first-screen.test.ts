@@ -85,7 +85,7 @@ describe('the picture of the answer', () => {
     expect(text).toContain('The axis begins at 94.5 %.');
   });
 
-  it('marks nobody where nothing is sure', () => {
+  it('marks no variant without a significant difference', () => {
     expect(page({ a: [5, 6, 7], b: [6, 5, 8] })).not.toMatch(/★|✗/);
   });
 });

@@ -1,5 +1,5 @@
 import { answeringRow, answerOf } from '../compare/answer.ts';
-import { metThroughout, type SloOutcome } from '../compare/failures.ts';
+import { metThroughout, type SloOutcome, sloKey } from '../compare/failures.ts';
 import { formatLimits, formatValue, NO_SAMPLE, shorten } from '../compare/format.ts';
 import { isBest, type Scorecard, type ScorecardCell, type ScorecardRow } from '../compare/scorecard.ts';
 import { placeOf, standings, withColumns } from '../compare/standings.ts';
@@ -107,15 +107,14 @@ function key({ from, limit }: Axis, limits: SloOutcome | undefined, { seeds, dro
 
 /** Objectives × variants: met or missed, with the figure of the worst seed. */
 function objectives(shown: ScorecardRow, order: readonly ScorecardCell[], card: Scorecard): Html {
-  const keyOf = ({ figure, max, min }: SloOutcome) => `${figure} ${max} ${min}`;
-  const columns = card.slos.filter((slo, i) => card.slos.findIndex((other) => keyOf(other) === keyOf(slo)) === i);
+  const columns = card.slos.filter((slo, i) => card.slos.findIndex((other) => sloKey(other) === sloKey(slo)) === i);
   // What the bars show comes first.
   columns.sort((a, b) => Number(b.figure === shown.figure) - Number(a.figure === shown.figure));
   const shareMissed = ({ failedSeeds, metSeeds }: SloOutcome): string =>
     `${failedSeeds.length}/${failedSeeds.length + metSeeds}`;
   const partly = card.slos.filter(({ failedSeeds }) => failedSeeds.length > 0).map(shareMissed)[0];
   const cellOf = (column: SloOutcome, variant: string): Html => {
-    const found = card.slos.find((slo) => slo.variant === variant && keyOf(slo) === keyOf(column));
+    const found = card.slos.find((slo) => slo.variant === variant && sloKey(slo) === sloKey(column));
     const judged = (found?.metSeeds ?? 0) + (found?.failedSeeds.length ?? 0);
     if (found === undefined || judged === 0) return html`<td class="muted">${NO_SAMPLE}</td>`;
     const missed = found.failedSeeds.length;

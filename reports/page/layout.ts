@@ -1,5 +1,6 @@
 import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
 import { CHARTS, CHARTS_BY_SECTION } from '../charts/all.ts';
+import { variantSwitch } from '../charts/chart.ts';
 import type { PageData } from '../charts/model.ts';
 import { thinningNotes } from '../charts/thinning-notes.ts';
 import { grayNodes, standstill, switchedOff } from '../compare/explanations.ts';
@@ -8,14 +9,12 @@ import type { Scorecard } from '../compare/scorecard.ts';
 import { type Standings, withColumns } from '../compare/standings.ts';
 import { onlyOf, type Trials } from '../compare/trials.ts';
 import type { Drawing } from './draw.ts';
-import { eventList } from './events.ts';
-import { chartFigure } from './figure.ts';
+import { chartFigure, switches } from './figure.ts';
 import { type Html, html } from './html.ts';
 import { latencyTable } from './latency.ts';
-import { decisionTable, hotspotTable, movesTable, phaseTable, standstillTable } from './lists.ts';
+import { decisionTable, hotspotTable, movesTable, phaseMatrix, phaseTable, standstillTable } from './lists.ts';
 import { liveSection } from './live.ts';
 import { opening } from './opening.ts';
-import { phaseMatrix } from './phases.ts';
 import { rebalancingTable } from './rebalancing.ts';
 import { replay } from './replay.ts';
 import { resemblanceSection } from './resemblance.ts';
@@ -98,7 +97,7 @@ function navigation(sections: readonly Section[]): Html {
 <span class="zoom"><output aria-live="polite"></output><button type="button" data-act="undo" disabled title="Undo zoom (Esc)">Undo</button><button type="button" data-act="reset" disabled>All</button><button type="button" data-act="theme" aria-label="Dark or light">◐</button></span></div></nav>`;
 }
 
-/** What was moved, what that cost, and why nothing more was; `charts` is null where nothing moved. */
+/** `charts` is null if nothing moved. */
 function moves(shown: readonly RunRecord[], page: PageData, charts: Html | null): Html | null {
   const rests = shown.some((record) => standstill(record) !== null);
   if (charts === null && !rests) return null;
@@ -242,4 +241,14 @@ function worst(record: RunRecord): string {
   return nodes.length === 0
     ? 'none'
     : `${formatNumber(Math.max(...nodes.map(({ peakFactor }) => peakFactor)))} × its share`;
+}
+
+/** A list of everything that happened, which the page's script fills and filters. */
+function eventList(page: PageData): Html {
+  return html`<h2>What happened to a node, and when?</h2>
+<p class="look">Everything in the chosen window of time, in order. Filter by node, kind or words: <code>node:data-3</code>, <code>kind:move repair</code>, <code>"partition 37"</code>. Click a time to see the cluster at that instant.</p>
+<p class="plain muted">This list needs scripts; those of moves, hotspots and decisions don’t.</p>
+${switches(variantSwitch(page), page)}
+<div class="filter"><input type="search" aria-label="Filter events" placeholder="node:… kind:… words" spellcheck="false" autocomplete="off"><output aria-live="polite"></output></div>
+<div class="scroll events" tabindex="0" role="region" aria-label="Events"><table><thead><tr><th>At</th><th class="text">Kind</th><th class="text">What</th></tr></thead><tbody></tbody></table></div>`;
 }

@@ -1,4 +1,5 @@
 import { type Decision, type LedgerEntry, OPERATOR, type RunRecord } from '../../sim/record/schema.ts';
+import type { PageData } from '../charts/model.ts';
 import { standstill } from '../compare/explanations.ts';
 import { formatBytes, formatMs, formatNumber, formatPercent, NO_SAMPLE, shorten } from '../compare/format.ts';
 import { type Html, html } from './html.ts';
@@ -49,10 +50,7 @@ function helped(change: { before: number; after: number } | null): Html {
 
 /** Hotspots of one variant, with the keys behind them. */
 export function hotspotTable(record: RunRecord): Html {
-  const ranked = [...record.hotspots]
-    .map((spot, i) => ({ spot, i }))
-    .sort((a, b) => b.spot.peakFactor - a.spot.peakFactor || a.i - b.i)
-    .map(({ spot }) => spot);
+  const ranked = record.hotspots.toSorted((a, b) => b.peakFactor - a.peakFactor);
   if (ranked.length === 0) {
     return html`<p class="muted">No node, partition or key stayed above ${formatNumber(record.scenario.hotspot.factor)} × its fair share for ${formatMs(record.scenario.hotspot.forMs)}.</p>`;
   }
@@ -65,7 +63,6 @@ ${ranked
   )}</tbody></table></div>${ranked.length > MOST_HOTSPOTS ? html`<p class="muted">${ranked.length - MOST_HOTSPOTS} milder ones are in the record.</p>` : null}`;
 }
 
-/** Before, during and after each fault. */
 export function phaseTable(record: RunRecord): Html {
   if (record.phases.length === 0) return html`<p class="muted">The record holds no phases.</p>`;
   const ms = (value: number | null): string => (value === null ? NO_SAMPLE : formatMs(value));
@@ -113,4 +110,21 @@ function sample<T>(entries: readonly T[], limit: number): readonly T[] {
   if (entries.length <= limit) return entries;
   const picked = new Set(Array.from({ length: limit }, (_, i) => Math.round((i * (entries.length - 1)) / (limit - 1))));
   return entries.filter((_, i) => picked.has(i));
+}
+
+/** Phases × variants: p99, and below it the share of requests that were not answered well. */
+export function phaseMatrix(records: readonly RunRecord[], page: PageData): Html {
+  const names = [...new Set(records.flatMap((record) => record.phases.map((phase) => phase.name)))];
+  if (names.length === 0) return html`<p class="muted">The records hold no phases.</p>`;
+  return html`<div class="scroll sticky" tabindex="0" role="region" aria-label="p99 by phase"><table class="phases stacks"><thead><tr><th class="text">p99 by phase (seed ${page.seed})</th>${records.map(({ variant }) => html`<th class="name">${shorten(variant.name, 28)}</th>`)}</tr></thead><tbody>
+${names.map(
+  (phaseName) =>
+    html`<tr><th class="text" scope="row">${shorten(phaseName, 44)}</th>${records.map((record) => {
+      const phase = record.phases.find((candidate) => candidate.name === phaseName);
+      const name = shorten(record.variant.name, 28);
+      if (!phase) return html`<td class="muted" data-of="${name}">${NO_SAMPLE}</td>`;
+      const bad = phase.failed + phase.unknown;
+      return html`<td data-of="${name}"><span>${phase.p99Ms === null ? NO_SAMPLE : formatMs(phase.p99Ms)}</span>${bad > 0 ? html`<span class="bad small">${phase.requests > 0 ? formatPercent(bad / phase.requests) : formatNumber(bad, 9)} not ok</span>` : null}</td>`;
+    })}</tr>`,
+)}</tbody></table></div>`;
 }

@@ -10,7 +10,7 @@ it('says above the picture which variant its own algorithm broke, and how', () =
   const failures = [{ variant: 'mine', seed: 2, failure: 'balancer "mine": pick threw: out of ideas' }];
   const page = opening(scorecard({ ...comparison, failures }, records), record).text;
   const message = 'mine failed on seed 2 and is left out: balancer &quot;mine&quot;: pick threw: out of ideas';
-  expect(page).toContain('1 variant failed by an algorithm of its own');
+  expect(page).toContain('1 variant failed in custom code');
   expect(page).toContain(message);
   expect(page.indexOf(message)).toBeLessThan(page.indexOf('class="first"'));
 });
@@ -29,7 +29,7 @@ it('names the load that the verdict holds for, where a trace was played', () => 
   );
 });
 
-it('warns above the picture of a scenario that is hardly meant so', () => {
+it('shows lint warnings above the picture', () => {
   const { comparison, records } = syntheticComparison({ variants: ['random', 'p2c'], seeds: 2, buckets: 20 });
   const [record] = records;
   if (record === undefined) throw new Error('no record');

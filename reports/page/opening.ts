@@ -4,12 +4,12 @@ import { formatList, formatMs } from '../compare/format.ts';
 import { liveSummary } from '../compare/live.ts';
 import { consequence } from '../compare/resemblance.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
-import { brokenVariants, malfunctions, stayedDown } from '../compare/verdict.ts';
+import { brokenVariants, describeMetastable, malfunctions } from '../compare/verdict.ts';
 import { firstScreen } from './first-screen.ts';
 import { type Html, html } from './html.ts';
 
 /** The scenario's question, its answer as a sentence and as a picture, what was expected; what failed stands above all but the sentence. */
-export function opening(card: Scorecard, record: RunRecord, likeness?: Resemblance, live?: LiveComparison): Html {
+export function opening(card: Scorecard, record: RunRecord, resemblance?: Resemblance, live?: LiveComparison): Html {
   const { scenario } = record;
   const dataNodes = record.nodes.filter((node) => node.role === 'data').length;
   const failed = [...brokenVariants(card).map((sentence) => ({ sentence, witness: '' })), ...malfunctions(card)];
@@ -19,15 +19,15 @@ export function opening(card: Scorecard, record: RunRecord, likeness?: Resemblan
 <h1>${scenario.question}</h1>
 <p class="answer">${answerOf(card).sentence}.</p>
 ${failed.length > 0 ? html`<div class="failures" role="alert"><h2>${failureTitle(card)}</h2><ul>${failed.map(({ sentence, witness }) => html`<li>${sentence}.${witness === '' ? null : html`<br><span class="muted small">${witness}</span>`}</li>`)}</ul></div>` : null}
-${accidents(card)}${live === undefined ? null : html`<p class="state">${liveSummary(live).answer}. <a href="#live">Simulated and live figures</a></p>`}
+${lintWarnings(card)}${live === undefined ? null : html`<p class="state">${liveSummary(live).answer}. <a href="#live">Simulated and live figures</a></p>`}
 ${firstScreen(card)}
 ${failed.length === 0 ? html`<p class="allheld"><a href="#checks">${held(card)}</a></p>` : null}
 <p class="hypothesis"><b>Expected.</b> ${scenario.hypothesis}</p>
 ${outcomes(card)}
 ${scenario.incident ? incident(scenario.incident) : null}
 ${card.load === null ? null : html`<p><b>Load.</b> ${card.load.replayed}. The results hold ${card.load.holds}.</p>`}
-${stayedDown(card, true).map((text) => html`<p class="state">${text}.</p>`)}
-${likeness === undefined ? null : html`<p class="state">${consequence(likeness)}. <a href="#resemblance">How long answers take</a></p>`}
+${describeMetastable(card, true).map((text) => html`<p class="state">${text}.</p>`)}
+${resemblance === undefined ? null : html`<p class="state">${consequence(resemblance)}. <a href="#resemblance">How long answers take</a></p>`}
 ${card.parting === null ? null : html`<p class="state">${brief(card.parting)}. <a href="#revisions">Details</a></p>`}
 </header>`;
 }
@@ -48,8 +48,8 @@ function outcomes({ expectations }: Scorecard): Html | null {
 }
 
 /** Without the details in brackets, where they are many: the section of the revisions has them. */
-function brief(parting: string): string {
-  return parting.length > 200 ? parting.replaceAll(/ \([^()]*\)/g, '') : parting;
+function brief(divergence: string): string {
+  return divergence.length > 200 ? divergence.replaceAll(/ \([^()]*\)/g, '') : divergence;
 }
 
 /** The published incident behind the scenario, and its source. */
@@ -57,8 +57,7 @@ function incident({ story, source, url }: NonNullable<RunRecord['scenario']['inc
   return html`<p class="incident"><b>What happened.</b> ${story} <span class="muted">Source: ${url === undefined ? source : html`<a href="${url}">${source}</a>`}.</span></p>`;
 }
 
-/** What the linter says of the scenario: a verdict may be worth nothing for it. */
-function accidents({ warnings }: Scorecard): Html | null {
+function lintWarnings({ warnings }: Scorecard): Html | null {
   if (warnings.length === 0) return null;
   return html`<div class="warnings"><h2>This scenario may not ask what it means to</h2><ul>
 ${warnings.map(({ path, message }) => html`<li><code>${path}</code>: ${message}.</li>`)}</ul></div>`;
@@ -67,14 +66,12 @@ ${warnings.map(({ path, message }) => html`<li><code>${path}</code>: ${message}.
 function failureTitle(card: Scorecard): string {
   const violated = new Set(card.checks.filter((check) => check.violatedSeeds.length > 0).map((check) => check.id)).size;
   const { unmet } = card.expectations;
-  const down = stayedDown(card, false).length;
+  const down = describeMetastable(card, false).length;
   return formatList([
     ...(unmet.length > 0 ? [`${unmet.length} ${plural(unmet.length, 'expectation')} not met`] : []),
-    ...(down > 0 ? [`${down} ${plural(down, 'variant')} that never came back`] : []),
+    ...(down > 0 ? [`${down} ${plural(down, 'variant')} did not recover`] : []),
     ...(card.broken.length > 0
-      ? [
-          `${card.broken.length} ${plural(card.broken.length, 'variant')} failed by an algorithm of ${card.broken.length === 1 ? 'its' : 'their'} own`,
-        ]
+      ? [`${card.broken.length} ${plural(card.broken.length, 'variant')} failed in custom code`]
       : []),
     ...(violated > 0 ? [`${violated} ${plural(violated, 'check')} violated`] : []),
   ]);

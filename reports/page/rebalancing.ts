@@ -3,7 +3,6 @@ import { formatBytes, formatMs, formatNumber, shorten } from '../compare/format.
 import type { Rebalancing } from '../compare/rebalancing.ts';
 import { type Html, html } from './html.ts';
 
-/** What moving data cost under each variant, beside what it bought. */
 export function rebalancingTable(page: PageData): Html {
   const bytes = (value: number | null): string => (value === null ? '–' : formatBytes(value));
   return html`<h3>Cost and benefit</h3>

@@ -3,7 +3,7 @@ import { formatMs, formatNumber, shorten } from '../compare/format.ts';
 import type { Trials } from '../compare/trials.ts';
 import { type Html, html } from './html.ts';
 
-/** How to get these very figures again, on what they were got, and what each variant sets. */
+/** The replay commands, the environment and the settings of each variant. */
 export function replay(comparison: Comparison, trials: Trials, record: RunRecord): Html {
   const { scenario } = record;
   const { environment } = comparison;

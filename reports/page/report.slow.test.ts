@@ -30,7 +30,7 @@ describe('report file', () => {
     expect(existsSync(written.path)).toBe(true);
   });
 
-  it('refuses records that are none', async () => {
+  it('refuses an empty list of records', async () => {
     await expect(
       writeReport({ comparison: typical.comparison, records: [] }, join(folder, 'none.html')),
     ).rejects.toThrow('at least one');
@@ -47,7 +47,7 @@ describe('report file', () => {
     expect(columns.length).toBeLessThan(9);
   });
 
-  it('is listed with its verdict in the index, and files that are none are passed over', async () => {
+  it('is listed with its verdict in the index, which skips other files', async () => {
     await writeFile(join(folder, 'deep', 'stray.html'), '<p>not a report');
     const { path, reports } = await writeIndex(join(folder, 'deep'));
     expect(reports).toBe(1);

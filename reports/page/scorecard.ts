@@ -8,7 +8,6 @@ import { type Html, html } from './html.ts';
 /** The number of figures that are shown unfolded; those that answer the question come first. */
 const OPEN_FIGURES = 5;
 
-/** Variants × figures, with paired differences; then checks with what they came to. */
 export function scorecardSection(card: Scorecard, chart: Html | null): Html {
   const answering = answeringRow(card)?.figure;
   const rows = [...card.rows]

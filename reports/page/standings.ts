@@ -4,7 +4,6 @@ import { placeOf, type Standings } from '../compare/standings.ts';
 import { formatDifference, formatMean } from '../compare/verdict.ts';
 import { type Html, html } from './html.ts';
 
-/** Many variants, the best first, with what the verdict speaks of. */
 export function standingsSection(card: Scorecard, { figures, order, closer }: Standings): Html {
   const baseline = shorten(card.baseline);
   return html`<section id="standings"><h2>Standings</h2>

@@ -33,7 +33,6 @@ export class Buckets {
     return Math.min(this.count - 1, Math.max(0, Math.floor(nowMs / this.widthMs)));
   }
 
-  /** A series of zeros. */
   zeros(): number[] {
     return new Array<number>(this.count).fill(0);
   }

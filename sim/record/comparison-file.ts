@@ -6,7 +6,6 @@ import { type Comparison, comparisonSchema, type RunRecord } from './schema.ts';
 
 const FILE = 'comparison.json';
 
-/** True if a folder has a `comparison.json`. */
 export async function hasComparison(folder: string): Promise<boolean> {
   return (await stat(join(folder, FILE)).catch(() => undefined))?.isFile() === true;
 }

@@ -95,7 +95,7 @@ describe('Histogram', () => {
     );
   });
 
-  it('takes hours, days and the absurd', () => {
+  it('accepts very long durations', () => {
     const histogram = filled([1, 86_400e3, 1e15, 1e15]);
     expect(histogram.quantileMs(0.5)).toBeGreaterThan(86_400e3 * 0.996);
     expect(histogram.quantileMs(0.5)).toBeLessThan(86_400e3 * 1.004);

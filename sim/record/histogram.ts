@@ -63,7 +63,6 @@ export class Histogram {
     this.#buckets = new Uint32Array((RANGE_BITS - subBucketBits + 1) << subBucketBits);
   }
 
-  /** Number of recorded values. */
   get count(): number {
     return this.#count;
   }

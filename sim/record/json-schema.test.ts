@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { recordJsonSchema } from './json-schema.ts';
 
 describe('record.schema.json', () => {
-  it('says what the schema says', () => {
+  it('is up to date', () => {
     const committed: unknown = JSON.parse(readFileSync(new URL('record.schema.json', import.meta.url), 'utf8'));
     expect(
       committed,

@@ -15,7 +15,7 @@ export interface AnswersInSpan {
   readonly requests: number;
   /** Failed, or of unknown outcome. */
   readonly bad: number;
-  /** Of those that ended `ok`. */
+  /** Only operations that ended `ok` count. */
   readonly latency: Histogram;
 }
 

@@ -98,7 +98,6 @@ export class Phases {
     phase?.record(event);
   }
 
-  /** The running phase ends. */
   closePhase(nowMs: number): void {
     const phase = this.#phases[this.#open++];
     if (phase === undefined) return;

@@ -27,7 +27,7 @@ export interface RecorderInput extends Pick<RunRecord, 'scenario' | 'variant' | 
   readonly bucketWidthMs?: number;
   /** Longest time that an operation may take. */
   readonly deadlineMs: number;
-  /** Of the whole traffic. If there are too few, evenness is computed over the whole run, not by bucket. */
+  /** With too few requests, evenness is computed over the whole run, not by bucket. */
   readonly expectedRequests?: number;
   /** Names of the loads that have figures of their own. */
   readonly loads?: readonly string[];

@@ -13,7 +13,7 @@ import { save } from './save.ts';
 /** Browsers refuse an address that changes too often, as it would while the clock runs. */
 const ADDRESS_AFTER_MS = 250;
 
-/** Brings the static page to life: live charts, one zoom with undo, linked hover, switches, theme, and a link to all that. */
+/** Makes the static page interactive: zoom with undo, linked hover, switches, theme and deep links. */
 class Application {
   readonly charts = new Map<string, LiveChart>();
   readonly #page: PageData;
@@ -162,7 +162,7 @@ class Application {
     });
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.#showControls());
     addEventListener('hashchange', () => {
-      // A link to a place on the page is none to a view.
+      // An anchor link does not encode a view.
       if (!location.hash.includes('=')) return reveal(location.hash.slice(1));
       this.#view = fromFragment(this.#page, location.hash, this.choice.widthPx);
       for (const live of this.charts.values()) void live.show(this.choice);

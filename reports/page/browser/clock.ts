@@ -1,6 +1,5 @@
 import type { Choice, PageData } from '../../charts/model.ts';
 
-/** What the clock asks of the page. */
 export interface ClockActions {
   readonly page: PageData;
   choice(): Choice;
@@ -32,12 +31,12 @@ export class Clock {
       figure.querySelector(`[data-clock="${name}"]`)?.addEventListener('click', () => this.#step(direction));
   }
 
-  /** Shows where the page is, however it got there. */
+  /** Updates the controls to the current instant. */
   show(): void {
     const { page } = this.#actions;
     const { at, variant } = this.#actions.choice();
     const bin = Math.min(page.time.starts.length - 1, Math.floor(at / page.time.width));
-    const here = page.variants[variant]?.cluster.happenings.filter((each) => this.#binOf(each.at) === bin) ?? [];
+    const here = page.variants[variant]?.cluster.milestones.filter((each) => this.#binOf(each.at) === bin) ?? [];
     const words = here.map(({ text }) => text).join('; ');
     if (this.#slider) {
       this.#slider.value = String(bin);
@@ -60,7 +59,7 @@ export class Clock {
 
   #step(direction: 1 | -1): void {
     const { variant } = this.#actions.choice();
-    const bins = (this.#actions.page.variants[variant]?.cluster.happenings ?? []).map(({ at }) => this.#binOf(at));
+    const bins = (this.#actions.page.variants[variant]?.cluster.milestones ?? []).map(({ at }) => this.#binOf(at));
     const next = direction > 0 ? bins.find((bin) => bin > this.#bin) : bins.findLast((bin) => bin < this.#bin);
     if (next !== undefined) this.#go(next);
   }

@@ -3,14 +3,12 @@ import type { PageData } from '../../charts/model.ts';
 import { formatMs, formatNumber } from '../../compare/format.ts';
 import type { View } from './link.ts';
 
-/** What the list asks of the page. */
 export interface EventListActions {
   view(): View;
   filter(words: string): void;
   moveTo(at: number): void;
 }
 
-/** More rows than a person reads. */
 const MOST_ROWS = 200;
 
 /** What happened in the chosen variant and window, picked by words. */

@@ -26,7 +26,7 @@ it('leads back to the same view', () => {
   expect(fromFragment(page, `#${toFragment(page, other)}`, 600)).toEqual(other);
 });
 
-it('passes over what makes no sense on this page', () => {
+it('ignores invalid values', () => {
   for (const odd of ['window=90-60', 'window=0-9999', 'at=-1', 'at=x', 'variant=none', 'heat=cold', 'theme=<b>'])
     expect(fromFragment(page, `#${odd}`, 600)).toEqual({ choice: usual, filter: '', theme: '' });
 });

@@ -1,9 +1,9 @@
 import { type Choice, defaultChoice, HEAT_METRICS, IMBALANCE_METRICS, type PageData } from '../../charts/model.ts';
 
-/** All that a link to the page can say. */
+/** The state that a deep link holds. */
 export interface View {
   readonly choice: Choice;
-  /** Words that pick events. */
+  /** The filter of the event list. */
   readonly filter: string;
   /** '' where the reader has chosen none, so that the page follows the system. */
   readonly theme: string;

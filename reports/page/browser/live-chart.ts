@@ -5,7 +5,7 @@ import type { Choice, PageData } from '../../charts/model.ts';
 import { legend } from '../legend.ts';
 import { fillTable, type Table, tableOf } from './table.ts';
 
-/** A static picture that came alive: a Vega view with the chart's data for the reader's choice. */
+/** An interactive Vega view that replaces a static picture. */
 export class LiveChart {
   readonly chart: Chart;
   readonly view: View;
@@ -13,6 +13,7 @@ export class LiveChart {
   readonly plot: HTMLElement;
   readonly #page: PageData;
   readonly #widthSignal: string;
+  #choice: Choice;
 
   constructor(chart: Chart, spec: Spec, figure: HTMLElement, page: PageData, choice: Choice) {
     this.chart = chart;
@@ -29,8 +30,6 @@ export class LiveChart {
     figure.querySelector('details.behind')?.addEventListener('toggle', () => this.fillTable());
     this.#choice = choice;
   }
-
-  #choice: Choice;
 
   /** Puts the live picture in the place of the static one. */
   async mount(): Promise<void> {
@@ -106,7 +105,6 @@ export class LiveChart {
     if (details?.open) fillTable(details, this.table());
   }
 
-  /** What it shows as rows. */
   table(): Table {
     return tableOf(this.chart, this.#page, this.#choice);
   }

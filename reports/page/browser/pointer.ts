@@ -2,7 +2,6 @@ import { heatReadout } from '../../charts/heatmap.ts';
 import type { Choice, PageData } from '../../charts/model.ts';
 import type { LiveChart } from './live-chart.ts';
 
-/** What the pointer means to the page. */
 export interface PointerActions {
   readonly page: PageData;
   choice(): Choice;

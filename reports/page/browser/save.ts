@@ -2,7 +2,7 @@ import { standalone } from '../../charts/standalone.ts';
 import { csvOf } from '../../export/csv.ts';
 import type { LiveChart } from './live-chart.ts';
 
-/** Pixels of a saved picture for each of the screen. */
+/** The pixel ratio of a saved PNG. */
 const SCALE = 2;
 
 /** Saves or copies what a chart shows: its data as CSV or JSON, its picture as SVG or PNG. */

@@ -2,7 +2,7 @@ import type { Cell, Chart } from '../../charts/chart.ts';
 import type { Choice, PageData } from '../../charts/model.ts';
 import { formatNumber } from '../../compare/format.ts';
 
-/** More rows than a person reads or a browser likes. */
+/** Longer tables slow the browser down. */
 const MOST_ROWS = 1500;
 
 /** What a chart shows as rows: same data, same window. */
@@ -25,7 +25,6 @@ export function tableOf(chart: Chart, page: PageData, choice: Choice): Table {
   };
 }
 
-/** Fills the table behind a chart. */
 export function fillTable(details: HTMLElement, { columns, rows }: Table): void {
   const target = details.querySelector('.scroll');
   if (!target) return;

@@ -33,18 +33,18 @@ async function accept(root: string, options: SuiteOptions & { readonly reason: s
     process.exitCode = exitCodeOf(violations);
     return;
   }
-  const hopeless = failingAlone(runs.map(suiteRun));
-  if (hopeless.length > 0)
-    throw new UserError(hopeless.map((row) => `${describeFigure(row)}; accepting can't change that`).join('\n'));
+  const unacceptable = failingAlone(runs.map(suiteRun));
+  if (unacceptable.length > 0)
+    throw new UserError(unacceptable.map((row) => `${describeFigure(row)}; accepting can't change that`).join('\n'));
   const folder = resolve(root, options.baselines);
   const pending = [];
   for (const run of runs.map(suiteRun)) {
-    // An unusable baseline is no hindrance: it is what accepting repairs.
+    // Accepting must also replace an unusable baseline.
     const earlier = await readBaseline(folder, run.measurement.scenario).catch(() => undefined);
     const rows = judge([{ baseline: earlier?.measurement, head: run.measurement, policies: run.policies }]);
     pending.push({ run, earlier, rows });
   }
-  refuseSlack(pending.flatMap(({ rows }) => rows));
+  enforceRatchets(pending.flatMap(({ rows }) => rows));
   for (const { run, earlier, rows } of pending) {
     const accepted = {
       reason: options.reason,
@@ -56,10 +56,10 @@ async function accept(root: string, options: SuiteOptions & { readonly reason: s
   }
 }
 
-/** @throws UserError if a ratchet would turn back */
-function refuseSlack(rows: readonly JudgedFigure[]): void {
+/** @throws UserError if a figure with a ratchet got worse */
+function enforceRatchets(rows: readonly JudgedFigure[]): void {
   const slack = rows.filter(({ policy, judgement }) => policy === 'ratchet' && judgement === 'regressed');
   if (slack.length === 0) return;
-  const lines = slack.map((row) => `${describeFigure(row)}; a ratchet gives nothing up: mend it, or change its policy`);
+  const lines = slack.map((row) => `${describeFigure(row)}; a ratchet may not get worse: fix it, or change its policy`);
   throw new UserError(lines.join('\n'));
 }

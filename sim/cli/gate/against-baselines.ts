@@ -4,13 +4,12 @@ import { promisify } from 'node:util';
 import { readBaselines } from '../../../reports/gate/baseline.ts';
 import { type GateResult, type JudgedFigure, resultOf } from '../../../reports/gate/result.ts';
 import { judgeSuite } from '../../../reports/gate/suite.ts';
-import { WAY_OUT } from '../../../reports/gate/way-out.ts';
+import { ACCEPT_HINT } from '../../../reports/gate/words.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { type Bases, explain } from './explain.ts';
 import { runSuite, type Suite, type SuiteOptions, type SuiteTrials, suiteRun } from './suite.ts';
 import { withWorktree } from './worktree.ts';
 
-/** A suite that ran, and what that came to. */
 export interface Judged {
   readonly runs: readonly SuiteTrials[];
   readonly result: GateResult;
@@ -25,7 +24,7 @@ export async function againstBaselines(root: string, suite: Suite, options: Suit
   const folder = resolve(root, options.baselines);
   const baselines = await readBaselines(folder);
   if (!suite.sessions.some(({ loaded }) => baselines.has(loaded.scenario.name)))
-    throw new UserError(`no baseline in ${options.baselines}; ${WAY_OUT}`);
+    throw new UserError(`no baseline in ${options.baselines}; ${ACCEPT_HINT}`);
   const runs = await runSuite(root, suite, options);
   if (runs === undefined) return undefined;
   const { figures, notes } = judgeSuite(baselines, suite.names, runs.map(suiteRun));
@@ -38,7 +37,7 @@ export async function againstBaselines(root: string, suite: Suite, options: Suit
   };
 }
 
-/** A baseline holds no events. The code that it came from does: that of the commit which brought it, if history reaches so far. */
+/** A baseline holds no events, so the commit that last changed it is replayed to get them. */
 async function explainByHistory(
   root: string,
   folder: string,
@@ -54,8 +53,8 @@ async function explainByHistory(
     const divergences = await withWorktree(root, commit, (tree) => explain(root, tree, figures, runs, baselines));
     return { divergences, notes: [] };
   } catch (error) {
-    // Outside a repository, or where that commit can't run any more, the figures speak for themselves.
+    // The figures are still valid outside a repository, or if that commit no longer runs.
     const [why] = (error instanceof Error ? error.message : String(error)).split('\n');
-    return { divergences: [], notes: [`where the runs left their course is not known: ${why}`] };
+    return { divergences: [], notes: [`the first divergence is unknown: ${why}`] };
   }
 }

@@ -11,7 +11,7 @@ import { runSuite, type Suite, type SuiteOptions, suiteRun } from './suite.ts';
 import { measureThere } from './suite-there.ts';
 import { shareCache, type Worktree, withWorktree } from './worktree.ts';
 
-/** Runs the suite by the code of here and of another revision, and races both on the wall clock. Undefined if it was interrupted. */
+/** Runs the suite at this and another revision, and benchmarks both. Undefined if it was interrupted. */
 export async function againstRevision(
   root: string,
   revision: string,

@@ -10,9 +10,7 @@ const MOST = 3;
 /** What a run was compared with, by scenario. */
 export type Bases = ReadonlyMap<string, Base>;
 
-/**
- * Finds where the trials behind regressed figures left the course that they take by the base's code.
- */
+/** Finds the first divergence from the base revision for variants that regressed. */
 export async function explain(
   root: string,
   there: Worktree,
@@ -33,8 +31,8 @@ export async function explain(
       const isDefective = session.loaded.scenario.variants[variant]?.defect !== undefined;
       if (!isWorse || isDefective || seed === undefined || divergences.length >= MOST) continue;
       const trial = { loaded: session.loaded, variant, seed };
-      const parting = await findFirstDivergence(root, there, trial);
-      if (parting !== undefined) divergences.push({ scenario, variant, seed, base: there.commit, ...parting });
+      const divergence = await findFirstDivergence(root, there, trial);
+      if (divergence !== undefined) divergences.push({ scenario, variant, seed, base: there.commit, ...divergence });
     }
   }
   return divergences;

@@ -14,18 +14,13 @@ const run = promisify(execFile);
 
 const EVENT_LOG = 'sim/cli/gate/event-log.ts';
 
-/** A trial as both sides know it. */
 export interface SharedTrial {
   readonly loaded: LoadedScenario;
   readonly variant: string;
   readonly seed: number;
 }
 
-/**
- * Plays a trial by the code of here and of there, and finds where they part.
- *
- * @returns undefined if they don't part
- */
+/** Runs a trial at both revisions and compares the event logs; undefined if they are equal. */
 export async function findFirstDivergence(
   root: string,
   { root: there, interrupt }: Worktree,

@@ -107,11 +107,11 @@ describe('a violated check', { timeout: TIMEOUT_MS }, () => {
   it('of liveness ends the gate with 4, whatever the figures say', async () => {
     const known = await readBaseline(folder, 'tiny');
     if (known === undefined) throw new Error('no baseline');
-    const measurement = { ...known.measurement, scenario: 'hopeless' };
+    const measurement = { ...known.measurement, scenario: 'unacceptable' };
     const accepted = { reason: 'a test', author: 'test', on: '2024-01-01', changes: [] };
     await writeBaseline(join(folder, 'violated'), { ...known, measurement }, accepted, undefined);
-    const { code, stdout } = await violated('--only', 'hopeless');
-    expect(stdout).toMatch(/^violated I8 is violated in hopeless only, seed 1: .*replay with npm run evenkeel/m);
+    const { code, stdout } = await violated('--only', 'unacceptable');
+    expect(stdout).toMatch(/^violated I8 is violated in unacceptable only, seed 1: .*replay with npm run evenkeel/m);
     expect(code).toBe(4);
   });
 

@@ -10,7 +10,7 @@ export interface Regression extends Change {
   readonly figure: string;
 }
 
-/** Changes that every team makes daily. They shake the course of each run, and mean nothing. */
+/** Everyday changes, which alter the events of each run but not its performance. */
 export const HARMLESS: readonly Change[] = [
   {
     id: 'extra-draw',

@@ -1,14 +1,14 @@
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { Command } from 'commander';
+import { formatMs } from '../../../reports/compare/format.ts';
 import { type Planted, powerOf } from '../../../reports/gate/power.ts';
-import type { Courses } from '../../../reports/gate/power-draw.ts';
+import type { Builds } from '../../../reports/gate/power-draw.ts';
 import { powerForReadme, powerForTerminal } from '../../../reports/gate/power-tables.ts';
 import { writeTable } from '../../search/report.ts';
 import { parseCount, parseNames } from '../options.ts';
 import { HARMLESS, REGRESSIONS } from './power-changes.ts';
 import { type CopyOptions, measureCopies } from './power-copies.ts';
-import { PowerProgress } from './power-progress.ts';
 import { planSuite, type Suite, type SuiteOptions } from './suite.ts';
 
 interface PowerOptions extends SuiteOptions {
@@ -16,7 +16,7 @@ interface PowerOptions extends SuiteOptions {
   readonly write?: true;
 }
 
-/** Of the seeds: would fewer do? */
+/** Shares of the seeds to try, to show whether fewer would do. */
 const SHARES = [0.5, 0.75, 1];
 /** Where the manual shows the result: behind the line `begin`. */
 export const RESULT_PLACE = {
@@ -24,7 +24,7 @@ export const RESULT_PLACE = {
   begin: '<!-- written by npm run gate:power -- --write -->',
 };
 
-/** `evenkeel gate power`: how often does the gate fail for nothing, and how surely for something? */
+/** `evenkeel gate power` measures the gate's false alarm rate and detection rate. */
 export function powerCommand(): Command {
   return new Command('power')
     .description(
@@ -48,7 +48,7 @@ async function measurePower(root: string, options: PowerOptions): Promise<void> 
   const progress = new PowerProgress(parts, options.quiet === true);
   const { jobs = availableParallelism() } = options;
   const copying: CopyOptions = { jobs, onMeasured: (what, remembered) => progress.onMeasured(what, remembered) };
-  const suite = await harmlessCourses(root, plan, copying);
+  const suite = await harmlessBuilds(root, plan, copying);
   const planted = await plantedRegressions(root, plan, suite, copying);
   progress.note(`drawing ${options.runs} gate runs of each kind from these trials`);
   const power = powerOf(suite, planted, SHARES, options.runs);
@@ -64,11 +64,11 @@ async function measurePower(root: string, options: PowerOptions): Promise<void> 
 }
 
 /** The suite by the code as it is, and by that of each harmless change. */
-async function harmlessCourses(root: string, { sessions }: Suite, copying: CopyOptions): Promise<readonly Courses[]> {
+async function harmlessBuilds(root: string, { sessions }: Suite, copying: CopyOptions): Promise<readonly Builds[]> {
   const orders = [undefined, ...HARMLESS].map((change) => ({ change, sessions }));
   const measured = await measureCopies(root, orders, copying);
   return sessions.map(({ loaded }, i) => ({
-    courses: measured.flatMap((course) => course.slice(i, i + 1)),
+    builds: measured.flatMap((build) => build.slice(i, i + 1)),
     policies: loaded.scenario.gate,
   }));
 }
@@ -77,12 +77,12 @@ async function harmlessCourses(root: string, { sessions }: Suite, copying: CopyO
 async function plantedRegressions(
   root: string,
   { sessions }: Suite,
-  suite: readonly Courses[],
+  suite: readonly Builds[],
   copying: CopyOptions,
 ): Promise<readonly Planted[]> {
   const wanted = REGRESSIONS.flatMap((change) => {
     const session = sessionOf({ sessions }, change.scenario);
-    const plain = suite.map(({ courses: [first] }) => first).find((course) => course?.scenario === change.scenario);
+    const plain = suite.map(({ builds: [first] }) => first).find((build) => build?.scenario === change.scenario);
     if (session === undefined || plain === undefined) return [];
     return [{ change, plain, sessions: [{ ...session, variants: [change.variant] }] }];
   });
@@ -95,4 +95,34 @@ async function plantedRegressions(
 
 function sessionOf({ sessions }: Pick<Suite, 'sessions'>, scenario: string): Suite['sessions'][number] | undefined {
   return sessions.find(({ loaded }) => loaded.scenario.name === scenario);
+}
+
+/** Prints how far the measuring is, and at the end how long it took. */
+class PowerProgress {
+  readonly #parts: number;
+  readonly #isQuiet: boolean;
+  readonly #startedMs = performance.now();
+  #measured = 0;
+  #remembered = 0;
+
+  /** @param parts - Scenarios to be measured, each as often as it is. */
+  constructor(parts: number, isQuiet: boolean) {
+    this.#parts = parts;
+    this.#isQuiet = isQuiet;
+  }
+
+  note(text: string): void {
+    if (!this.#isQuiet) process.stderr.write(`gate power: ${text}\n`);
+  }
+
+  /** @param remembered - How many of its trials had been run before. */
+  onMeasured(what: string, remembered: number): void {
+    this.#remembered += remembered;
+    this.note(`${++this.#measured}/${this.#parts} ${what}`);
+  }
+
+  /** How long all of it took; '' where a part of the work was done before. */
+  took(cores: number): string {
+    return this.#remembered > 0 ? '' : `This took ${formatMs(performance.now() - this.#startedMs)} on ${cores} cores.`;
+  }
 }

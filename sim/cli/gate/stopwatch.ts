@@ -7,7 +7,7 @@ import { GROUPS, type Task } from './tasks.ts';
  * nothing that older revisions lack.
  */
 
-/** What the stopwatch says first. */
+/** The first message to the parent process. */
 export interface Ready {
   readonly tasks: readonly { readonly name: string; readonly unit: string }[];
   /** Groups that this revision can't run, and why. */

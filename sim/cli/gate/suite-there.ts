@@ -15,7 +15,6 @@ import type { Worktree } from './worktree.ts';
 
 const run = promisify(execFile);
 
-/** Output of a command that nobody reads unless it fails. */
 const MAX_OUTPUT_BYTES = 64 * 1024 * 1024;
 
 /**
@@ -127,7 +126,7 @@ async function evenkeelThere(
   signal: AbortSignal,
 ): Promise<void> {
   try {
-    // Its comparison is no result of this job.
+    // Keep the base revision's result out of the job summary.
     const env = { ...process.env, GITHUB_STEP_SUMMARY: '' };
     await run(process.execPath, words, { cwd, env, signal, maxBuffer: MAX_OUTPUT_BYTES });
   } catch (error) {

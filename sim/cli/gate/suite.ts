@@ -41,7 +41,6 @@ export interface Suite {
   readonly sessions: readonly PlannedSession[];
 }
 
-/** One scenario of the suite, run. */
 export interface SuiteTrials {
   readonly session: PlannedSession;
   readonly trials: SessionTrials;
@@ -65,9 +64,9 @@ export async function planSuite(root: string, { only, ...options }: SuiteOptions
   }
   if (sessions.length === 0) throw noScenarioIn(options.suite);
   const names = sessions.map(nameOf);
-  const stranger = only?.find((name) => !names.includes(name));
-  if (stranger !== undefined)
-    throw new UserError(`--only: found '${stranger}'; accepted: ${names.join(', ')}${didYouMean(stranger, names)}`);
+  const unknown = only?.find((name) => !names.includes(name));
+  if (unknown !== undefined)
+    throw new UserError(`--only: found '${unknown}'; accepted: ${names.join(', ')}${didYouMean(unknown, names)}`);
   return { names, sessions: sessions.filter((session) => only?.includes(nameOf(session)) ?? true) };
 }
 
@@ -142,6 +141,6 @@ function violationsOf(record: RunRecord): readonly Violation[] {
 
 const EXPECTED = {
   id: 'expect',
-  statement: 'A variant comes to what its scenario expects of it.',
+  statement: 'A variant meets the expectations of its scenario.',
   kind: 'correctness',
 } as const;

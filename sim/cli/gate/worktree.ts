@@ -52,10 +52,7 @@ export async function withWorktree<T>(
   });
 }
 
-/**
- * Has a revision keep its trials in a folder that outlasts it, and find there those that it ran before. It is put where every revision
- * looks by itself, since old ones know no option for it.
- */
+/** Shares the trial cache with a revision, at the default path, because old revisions have no option for it. */
 export async function shareCache({ root }: Worktree, folder: string): Promise<void> {
   await mkdir(folder, { recursive: true });
   await rm(join(root, '.evenkeel'), { recursive: true, force: true });

@@ -124,7 +124,6 @@ export class ClusterHistory {
     };
   }
 
-  /** Notes for the record. */
   notes(): string[] {
     const notes: string[] = [];
     const { omitted } = this.#durability;

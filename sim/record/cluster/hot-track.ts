@@ -7,7 +7,7 @@ export interface HotRule {
   readonly windowMs: number;
 }
 
-/** An episode in the making. Loads and fair shares are sums over its windows. */
+/** An open episode. Loads and fair shares are sums over its windows. */
 export interface Episode {
   readonly startMs: number;
   /** End of the last window above the factor. */
@@ -17,7 +17,7 @@ export interface Episode {
   peakFactor: number;
 }
 
-/** Of the windows of a beginning episode, the share that must exceed the factor; noise may hide the others. */
+/** The share of windows that must exceed the factor for an episode to begin; noise may hide the others. */
 const HOT_SHARE = 0.75;
 /** Once hot, it stays so until its mean falls to this share of the factor: the hysteresis against flapping. */
 const EXIT = 0.85;

@@ -18,7 +18,6 @@ export type ProcessState = 'absent' | 'up' | 'paused' | 'down';
 /** One node's counts and its states over time. */
 export class TrackedNode {
   readonly info: NodeInfo;
-  /** Its index in the table. */
   readonly index: number;
   /** Requests that it answered or ended, since the start. */
   requests = 0;

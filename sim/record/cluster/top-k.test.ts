@@ -72,7 +72,7 @@ describe('TopK', () => {
     expect(topK.estimate('a')).toBe(0);
   });
 
-  it('refuses to keep nothing', () => {
+  it('refuses a capacity of 0', () => {
     expect(() => new TopK(0)).toThrow('capacity is 0');
   });
 });

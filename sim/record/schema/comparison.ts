@@ -120,7 +120,7 @@ export const comparisonSchema = z.strictObject({
       base: z.string().describe('commit whose code ran the baseline'),
       parting: firstDivergenceSchema
         .nullable()
-        .describe('where the first seed that differs leaves the course of the baseline; null if no event differs'),
+        .describe('where the first seed that differs diverges from the baseline; null if no event differs'),
     })
     .optional()
     .describe('where the variants are one, run by the code of two revisions'),

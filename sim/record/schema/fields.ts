@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** Of records and comparisons. */
+/** The format version of records and comparisons. */
 export const RECORD_VERSION = 1;
 
 export const ms = z.number().nonnegative().describe('virtual ms from the start of the run');

@@ -36,7 +36,6 @@ export const ledgerEntrySchema = z.strictObject({
     .describe('peak-to-mean of stored bytes in proportion to weight, before and after'),
 });
 
-/** All of them. */
 export const ledgerSchema = z.strictObject({
   entries: z.array(ledgerEntrySchema).describe('the first ones in order of start; totals count all'),
   omitted: count,

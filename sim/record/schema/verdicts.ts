@@ -46,7 +46,7 @@ export type Figure = z.infer<typeof figureSchema>;
 export type RunState = (typeof RUN_STATES)[number];
 export type CheckResult = z.infer<typeof checkSchema>;
 
-/** Violated, and not because its variant is there to show that. */
+/** True for a violation that the scenario does not expect. */
 export function isViolated({ verdict, expected }: Pick<CheckResult, 'verdict' | 'expected'>): boolean {
   return verdict === 'violated' && expected === undefined;
 }

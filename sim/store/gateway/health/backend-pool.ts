@@ -42,7 +42,7 @@ export class PooledBackend implements Backend, PeerHealth {
     this.standing = standingOf(node);
   }
 
-  /** Neither the map nor a policy speaks against it. */
+  /** True if both the map and all policies consider it healthy. */
   get isSound(): boolean {
     return this.standing === 'sound' && this.bars === 0;
   }

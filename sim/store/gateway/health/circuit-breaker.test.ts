@@ -66,7 +66,7 @@ describe('a circuit', () => {
     expect(isOpen(rig)).toBe(false);
     policy.sent(backend);
     expect(isOpen(rig)).toBe(true);
-    // A probe that tells nothing gives its turn back.
+    // A probe without a result gives its turn back.
     policy.ended(backend, 'nothing', rig.nowMs);
     expect(isOpen(rig)).toBe(false);
   });
@@ -183,7 +183,7 @@ describe('a circuit', () => {
     expect(rig.decisions).toEqual(['circuit-breaker data-1 open', 'circuit-breaker data-1 half-open']);
   });
 
-  it('of a node that has left stirs no more', () => {
+  it('stops changing state after its node has left', () => {
     const rig = new PolicyRig(2);
     const policy = rig.start(new CircuitBreaker(rig, policySettings.circuitBreaker.unwrap().parse({})));
     rig.play(1, ...times(5, 'fault'));

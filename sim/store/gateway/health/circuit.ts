@@ -14,7 +14,7 @@ export class Circuit implements TimerHandler {
   readonly #backend: PooledBackend;
   /** Calls since the circuit closed. */
   readonly #window: CallWindow;
-  /** Those since it is half-open. */
+  /** Calls since the circuit became half-open. */
   readonly #probed: CallWindow;
   #state: 'closed' | 'open' | 'half-open' = 'closed';
   #faultsInARow = 0;
@@ -83,7 +83,7 @@ export class Circuit implements TimerHandler {
     else if (this.#probed.calls >= enough) this.#close();
   }
 
-  /** Why a circuit opens that had these calls; undefined where it does not, or where there are too few to say. */
+  /** The reason to open after these calls; undefined if there is none, or the calls are too few. */
   #faultIn({ calls, faults, slow }: CallWindow, minimumCalls: number): string | undefined {
     const { failureShare, slowShare, slowMs } = this.#config;
     if (calls < minimumCalls) return undefined;

@@ -107,7 +107,6 @@ export type CircuitBreakerConfig = z.infer<typeof circuitBreakerSchema>;
 export type BackendLimitsConfig = z.infer<typeof backendLimitsSchema>;
 export type SlowStartConfig = z.infer<typeof slowStartSchema>;
 
-/** What of a gateway's settings the policies are built from. */
 export interface PolicySettings {
   readonly outlierEjection?: OutlierEjectionConfig | undefined;
   readonly circuitBreaker?: CircuitBreakerConfig | undefined;

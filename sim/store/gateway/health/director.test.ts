@@ -67,7 +67,7 @@ describe('the director', () => {
     expect(ids(route.sound)).toEqual(['data-1', 'data-2', 'data-3']);
   });
 
-  it('knows no way to a partition that does not exist', () => {
+  it('has no route to an unknown partition', () => {
     const director = directed(mapOf(3));
     expect([director.has(7), director.has(8), director.has(-1), director.has(Number.NaN)]).toEqual([
       true,
@@ -106,7 +106,7 @@ describe('the pool of backends', () => {
     expect(pool.get('data-1')).toBeUndefined();
   });
 
-  it('refuses a node that stands twice', () => {
+  it('refuses a duplicate node', () => {
     const map = mapOf(3);
     expect(() => new BackendPool(unconcerned).update({ ...map, nodes: [...map.nodes, ...map.nodes] })).toThrow(
       'map 1: nodes: found data-1 twice, accepted: distinct ids',

@@ -68,18 +68,17 @@ export class Director {
     });
   }
 
-  /** Is there such a partition? */
   has(partition: number): boolean {
     return this.#routes[partition] !== undefined;
   }
 
-  /** Leads nowhere if there is no such partition. */
+  /** The route is empty for an unknown partition. */
   route(partition: number): Route {
     return this.#routes[partition] ?? NOWHERE;
   }
 
   #known(ids: readonly NodeId[]): readonly PooledBackend[] {
-    // Of the right length at once: a list that grows takes room for seventeen, and there is one a partition at each gateway.
+    // Allocated at its final length: a growing array reserves 17 slots, and each gateway has one for every partition.
     const known = ids.map((id) => this.#pool.get(id));
     return known.every(isKnown) ? known : known.filter(isKnown);
   }

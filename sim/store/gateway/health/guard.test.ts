@@ -178,7 +178,7 @@ describe('the policies of a gateway', () => {
     expect(share()).toBe(25);
   });
 
-  it('work together: who was left out starts slowly', () => {
+  it('work together: a readmitted backend starts slowly', () => {
     const rig = rigWith({ circuitBreaker: { consecutiveFaults: 1, openMs: 500, probes: 1 }, slowStart: {} });
     shed(rig, 1);
     for (let i = 0; i < 6; i++) rig.ask(getRequest(block));

@@ -69,7 +69,7 @@ export class BackendGuard implements PolicyContext {
     return this.#isRetired;
   }
 
-  /** Judges no more, and reports nothing. */
+  /** Stops all policies and their reports. */
   retire(): void {
     this.#isRetired = true;
   }
@@ -152,7 +152,7 @@ export class BackendGuard implements PolicyContext {
     const { table } = this.#pool;
     if (this.#panicShare === 0 || table.length === 0) return;
     const sound = table.reduce((sum, { isSound }) => sum + (isSound ? 1 : 0), 0);
-    // Envoy takes 1.4 times the sound ones for what the load needs at most: with 5 of 7 there is none too few.
+    // Envoy's overprovisioning factor is 1.4, so 5 healthy backends of 7 are enough.
     const isShort = 7 * sound < 5 * table.length;
     const panic = isShort && sound < this.#panicShare * table.length;
     if (panic === this.selection.panic) return;

@@ -68,7 +68,7 @@ describe('the health report', () => {
     },
   );
 
-  it('counts stragglers that stay out for good, though the writes are well', () => {
+  it('counts replicas that never answer, even if the writes succeed', () => {
     const rig = new Rig();
     rig.node(3).script = () => 'silent';
     expect(rig.ask(putRequest(testBlock('w1')), 1_500)).toMatchObject({ kind: 'gateway.stored' });

@@ -6,7 +6,7 @@ import type { Verdict } from '../traffic-window.ts';
 import type { BackendPool, PooledBackend } from './backend-pool.ts';
 import { LatencyHistogram } from './latency-histogram.ts';
 
-/** What a report takes on the wire, and each node in it. */
+/** Wire sizes of a report and of each node in it. */
 const REPORT_BYTES = 32;
 const NODE_BYTES = 24;
 
@@ -75,7 +75,7 @@ export class HealthReporter implements TimerHandler, MetadataHandler {
     };
     this.#gets.clear();
     for (const { traffic } of this.#pool.table) traffic.clear();
-    // A leader that had less time than it may take would be passed over, and the next report would look for another.
+    // A shorter time-out would give up on a healthy leader, and the next report would look for another.
     const timeoutMs = Math.max(this.#everyMs, this.#channel.config.metadataTimeoutMs);
     this.#channel.ask(report, nowMs + timeoutMs, this, 0);
   }

@@ -24,7 +24,7 @@ describe('the histogram of latencies', () => {
     expect(histogram.quantileMs(0.5)).toBeGreaterThan(60_000);
   });
 
-  it('knows nothing before the first and after it was cleared', () => {
+  it('has no quantile when empty or cleared', () => {
     const histogram = new LatencyHistogram();
     expect(histogram.quantileMs(0.99)).toBeUndefined();
     histogram.add(3);

@@ -64,7 +64,7 @@ describe('an idle gateway', () => {
     expect(sum(heardWhileIdle({ name, options }, 10_000))).toBe(expected);
   });
 
-  it('leaves those in peace that are not sound', () => {
+  it('does not probe unhealthy nodes', () => {
     const [down, ...others] = heardWhileIdle({ name: 'prequal' }, 10_000, mapOf(4, { 'data-1': 'down' }));
     expect(down).toBe(0);
     expect(others).toEqual([20, 20, 20]);
@@ -94,14 +94,14 @@ describe('the load prober', () => {
     world.addNode(smallNode('asker'), (host) => hosts.push(host));
     for (const id of ['data-1', 'asker']) world.start(id);
     kernel.run(1_000);
-    const told: unknown[] = [];
+    const reported: unknown[] = [];
     const balancer: Balancer = {
       update: () => {},
       pick: () => {
         throw new Error('nobody picks here');
       },
       onDone: () => {},
-      onFeedback: ({ id }, feedback) => told.push([id, feedback]),
+      onFeedback: ({ id }, feedback) => reported.push([id, feedback]),
     };
     const pool = new BackendPool(balancer);
     pool.update(mapOf(2));
@@ -112,6 +112,6 @@ describe('the load prober', () => {
       for (const id of ['data-1', 'data-2', 'nobody']) prober.ask(id);
       kernel.run(kernel.nowMs + 2_000);
     }
-    expect(told).toEqual(new Array(3).fill(['data-1', { kind: 'probe', inFlight: 0, latencyMs: 0 }]));
+    expect(reported).toEqual(new Array(3).fill(['data-1', { kind: 'probe', inFlight: 0, latencyMs: 0 }]));
   });
 });

@@ -30,12 +30,11 @@ export class LoadProber implements CallHandler, TimerHandler {
     this.#balancer = balancer;
   }
 
-  /** The balancer knows a table from now on. */
+  /** Call it once the balancer has a backend table. */
   start(): void {
     this.onTimer();
   }
 
-  /** The balancer is asked no more what it wants to know. */
   stop(): void {
     this.#isStopped = true;
   }

@@ -72,7 +72,7 @@ describe('outlier ejection', () => {
     expect(out(rig)).toEqual(['data-2']);
   });
 
-  it('stays out the longer the more often, up to the most, and is forgiven an interval at a time', () => {
+  it('lengthens repeated ejections up to a limit, and shortens them each interval', () => {
     const rig = rigWith(10, { intervalMs: 1_000, baseEjectionMs: 3_000, maxEjectionMs: 7_000 });
     const eject = () => {
       rig.play(1, ...times(5, 'fault'));
@@ -123,7 +123,7 @@ describe('outlier ejection', () => {
     expect(out(rig)).toEqual([]);
   });
 
-  it('ejects beyond a share of failures, if it is told one', () => {
+  it('ejects above a configured share of failures', () => {
     const failureShare = { threshold: 0.85, minimumBackends: 1 };
     const rig = rigWith(10, { ...MIXED_OUT, failureShare });
     rig.play(1, ...times(8, 'success'), ...times(44, 'fault'));

@@ -4,16 +4,15 @@ import { EJECTED, type PooledBackend } from './backend-pool.ts';
 import type { OutlierEjectionConfig } from './config.ts';
 import type { BackendPolicy, PolicyContext } from './policy.ts';
 
-/** What is remembered of one backend. */
 interface History {
   readonly backend: PooledBackend;
-  /** Of the current interval. */
+  /** Counts in the current interval. */
   successes: number;
   faults: number;
-  /** Without a success between them. */
+  /** Consecutive faults. */
   faultsInARow: number;
   ejectedMs: number;
-  /** How many times the base time it is out; falls by one an interval while it is in. */
+  /** Multiplies the base ejection time. It falls by one for each interval without an ejection. */
   multiplier: number;
 }
 
@@ -67,7 +66,7 @@ export class OutlierEjection implements BackendPolicy, TimerHandler {
     const { consecutiveFaults } = this.#config;
     if (consecutiveFaults === 0 || record.faultsInARow < consecutiveFaults) return;
     this.#eject(record, `${record.faultsInARow} faults in a row`);
-    // Also where too many are out already: then it takes as many again.
+    // The counter resets even if the ejection limit prevents this ejection.
     record.faultsInARow = 0;
   }
 
@@ -125,7 +124,7 @@ export class OutlierEjection implements BackendPolicy, TimerHandler {
     this.#context.bar(backend, EJECTED, NAME, 'eject', `${why}; out for ${this.#outForMs(record)} ms`);
   }
 
-  /** Whether another one may be out, beside those that are. */
+  /** Whether the ejection limit allows one more. */
   #mayEject(): boolean {
     const { maxEjectedShare, alwaysEjectOne } = this.#config;
     if (alwaysEjectOne === undefined) return this.#ejected < maxEjectedShare * this.#records.size;

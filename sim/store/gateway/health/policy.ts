@@ -32,7 +32,7 @@ export interface PolicyContext {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly metrics: GatewayMetrics;
-  /** A successor has taken over: there is nothing left to judge. */
+  /** True once a newer instance has replaced this one. */
   readonly isRetired: boolean;
   /** Excludes a backend or readmits it, reports why, and counts the healthy backends again. */
   bar(backend: PooledBackend, bit: number, policy: string, chose: string, why: string): void;

@@ -7,7 +7,7 @@ export interface QueuedRequest {
 }
 
 /**
- * Requests that wait for a data node with room: whenever a node ends a request, the one goes on that has waited for it longest.
+ * Requests that wait for a data node with room: whenever a node ends a request, the one that has waited longest for it is sent.
  *
  * Source: HAProxy's queues, where requests beyond a server's `maxconn` wait for up to `timeout queue`. There, one that no server is bound to
  * waits for any of them; here, for any of its replicas.

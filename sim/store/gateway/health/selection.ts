@@ -53,7 +53,7 @@ export class Selection {
     return this.#keepOpen(route.down, tried, false) ? kept : NONE;
   }
 
-  /** Keeps those that nothing speaks against. */
+  /** Keeps the backends that no health check excludes. */
   #keepClear(backends: readonly PooledBackend[], tried: readonly PooledBackend[] | undefined, nowMs: number): boolean {
     for (const backend of backends)
       if (backend.bars === 0 && !this.#health.isOut(backend, nowMs) && this.#isFree(backend, tried))

@@ -14,7 +14,7 @@ describe('slow start', () => {
     expect(rig.decisions).toEqual([]);
   });
 
-  it('ramps up a newcomer, and reports to the balancer at each step', () => {
+  it('ramps up a new backend, and updates the balancer at each step', () => {
     const rig = new PolicyRig(3);
     const policy = new SlowStart(rig, config);
     policy.update(rig.backends.slice(0, 2));
@@ -30,7 +30,7 @@ describe('slow start', () => {
     expect(rig.reweighs).toBe(20);
   });
 
-  it('ramps up who was down, suspect or left out, from the beginning each time', () => {
+  it('restarts the ramp of a backend that was down, suspect or excluded', () => {
     const rig = new PolicyRig(2);
     const policy = rig.start(new SlowStart(rig, config));
     rig.backend(1).standing = 'down';

@@ -3,7 +3,7 @@ import type { PooledBackend, Standing } from './backend-pool.ts';
 import type { SlowStartConfig } from './config.ts';
 import type { BackendPolicy, PolicyContext } from './policy.ts';
 
-/** How many times the weight changes on its way. */
+/** The number of weight updates during a ramp. */
 const STEPS = 20;
 
 /**
@@ -20,7 +20,7 @@ export class SlowStart implements BackendPolicy, TimerHandler {
   readonly #config: SlowStartConfig;
   /** Standings by the last map; empty before the first, whose backends start together and need no ramp. */
   #standings = new Map<PooledBackend, Standing>();
-  /** Since when those are starting that do. */
+  /** The start time of each backend that is ramping up. */
   readonly #starts = new Map<PooledBackend, number>();
   #ticking = false;
 
