@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
-/** Who may import whom, and what code in virtual time may not touch: held by this test, not by memory. */
+/** Enforces the import rules, the limits on folders, and the ban on nondeterminism in simulated code. */
 
 const ROOT = resolve(import.meta.dirname, '..');
 
@@ -23,7 +23,7 @@ const product = sources.filter(
 );
 
 /**
- * What a folder or file may import of the project, beside itself: from the bottom to the top. What is not listed may import anything.
+ * The allowed imports of each folder or file, lowest layer first. Unlisted folders may import anything.
  * A failure names the import; either the code belongs in another folder, or the rule is changed here, with the reason in the commit.
  */
 const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])[] = [
@@ -104,23 +104,40 @@ describe('the architecture', () => {
     expect(strays).toEqual([]);
   });
 
-  it('has no circles of imports; only within a folder may types refer to each other', () => {
+  it('has no cycles of imports; only within a folder may types refer to each other', () => {
     const imports = product.map(
       ({ file, local, types }) => [file, local.filter((target) => !isBeside(file, target, types))] as const,
     );
-    expect(circles(imports)).toEqual([]);
+    expect(cycles(imports)).toEqual([]);
   });
 
-  it('has no circles between the folders of a folder', () => {
+  it('has no cycles between the folders of a folder', () => {
     const neighbours = product.flatMap(({ file, local, types }) =>
       local.filter((target) => !isBeside(file, target, types)).map((target) => neighboursOf(file, target)),
     );
-    expect(circles(neighbours.map(([folder, other]) => [folder, [other]]))).toEqual([]);
+    expect(cycles(neighbours.map(([folder, other]) => [folder, [other]]))).toEqual([]);
   });
 
   it('has folders of at most four levels', () => {
     const deep = new Set(sources.map(({ file }) => dirname(file)).filter((folder) => folder.split('/').length > 4));
     expect([...deep]).toEqual([]);
+  });
+});
+
+describe('the public API', () => {
+  const textOf = (file: string) => readFileSync(join(ROOT, 'sim', file), 'utf8');
+  const declared = (text: string) =>
+    [...text.matchAll(/^export (?:type|interface|async function) (\w+)/gm)].map(([, name = '']) => name);
+  const undocumented = (text: string, names: readonly string[]) =>
+    names.filter((name) => !new RegExp(`@example((?!\\*/)[^])*\\*/\nexport [a-z {]*\\b${name}\\b`).test(text));
+
+  it.each(['index.ts', 'conformance.ts', 'cli/api.ts'])('has TSDoc with an example for each export of %s', (entry) => {
+    const text = textOf(entry);
+    const passedOn = [...text.matchAll(/^export ([^;]*) from '(.*)'/gm)].flatMap(([, list = '', file = '']) => {
+      const source = textOf(join(dirname(entry), file));
+      return undocumented(source, list.match(/\b(?!type\b)\w+/g) ?? declared(source));
+    });
+    expect([...passedOn, ...undocumented(text, declared(text))]).toEqual([]);
   });
 });
 
@@ -215,7 +232,7 @@ function neighboursOf(file: string, target: string): readonly [string, string] {
   return [here.slice(0, fork + 1).join('/'), there.slice(0, fork + 1).join('/')];
 }
 
-function circles(imports: readonly (readonly [from: string, to: readonly string[]])[]): readonly string[] {
+function cycles(imports: readonly (readonly [from: string, to: readonly string[]])[]): readonly string[] {
   const edges = new Map<string, Set<string>>();
   for (const [from, to] of imports) edges.set(from, new Set([...(edges.get(from) ?? []), ...to]));
   const found: string[] = [];

@@ -9,7 +9,11 @@
  * inspected and cancelled, and costs no allocation per step.
  */
 
-/** Name of a node, unique in a cluster: `data-3`, `gateway-1`, `metadata-1`, `client-2`. */
+/**
+ * Name of a node, unique in a cluster: `data-3`, `gateway-1`, `metadata-1`, `client-2`.
+ *
+ * @example `const node: NodeId = 'data-3'`
+ */
 export type NodeId = string;
 
 /**
@@ -57,7 +61,11 @@ export interface Timers {
   cancel(timer: TimerId): void;
 }
 
-/** A sequence of random draws with a name of its own, so that a draw added elsewhere moves none here. */
+/**
+ * A sequence of random draws with a name of its own, so that a draw added elsewhere moves none here.
+ *
+ * @example `const die = (random: RandomStream) => 1 + random.below(6)`
+ */
 export interface RandomStream {
   /** Uniform in [0, 1). */
   next(): number;

@@ -1,14 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { type AlgorithmDefinition, parseOptions } from './algorithm.ts';
 
-/** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 60_000;
 
 /**
- * The suite of one algorithm: what is asked of those of every family, that it describes itself, has a default for each option and
- * refuses what makes no sense, and then what its family asks.
+ * Tests what all families share (description, option defaults, validation), then runs the family's tests.
  *
- * @param options - What the suite is run with; undefined for the defaults.
+ * @param options - Undefined for the defaults.
  */
 export function algorithmSuite<Options, Context, Instance>(
   family: string,
@@ -24,7 +22,7 @@ export function algorithmSuite<Options, Context, Instance>(
       for (const text of [summary, source, complexity, weakness]) expect(text).toMatch(/^\S.*\S$/);
     });
 
-    it('has a default for every option, and refuses what it does not know or what makes no sense', () => {
+    it('has a default for every option, and refuses unknown or invalid ones', () => {
       const defaults = Object(parseOptions(family, definition, {}));
       expect(() => parseOptions(family, definition, { noSuchOption: 1 })).toThrow('noSuchOption');
       for (const option of Object.keys(defaults)) {

@@ -1,12 +1,17 @@
 import { z } from 'zod';
 import { closestName } from '../names.ts';
 
-/** For the options of algorithms that live where no package is installed. */
+/**
+ * For custom algorithms in projects that do not have zod.
+ *
+ * @example `const options = z.strictObject({ choices: z.int().min(1).default(2).describe('Backends drawn per pick.') })`
+ */
 export { z };
 
 /**
- * What every algorithm of every family says of itself; `evenkeel list algorithms` prints it and the
- * scenario's options are checked against `options`.
+ * An algorithm's description, as `evenkeel list algorithms` prints it.
+ *
+ * @example `const line = ({ name, summary }: AlgorithmInfo) => name + ': ' + summary`
  */
 export interface AlgorithmInfo {
   /** Name in scenarios: lower case with hyphens. */
@@ -21,18 +26,18 @@ export interface AlgorithmInfo {
   readonly weakness: string;
 }
 
-/** One algorithm of a family: what it says of itself, its options with their defaults, and how to build it. */
+/** An algorithm: its description, options and factory. */
 export interface AlgorithmDefinition<Options, Context, Instance> extends AlgorithmInfo {
   /** Strict object schema; every option has a default and a description. */
   readonly options: z.ZodType<Options>;
   create(context: Context, options: Options): Instance;
 }
 
-/** A definition of the user's own: it may leave out `options` where it has none. */
+/** A custom definition may omit `options`. */
 export type Custom<Definition extends { readonly options: z.ZodType }> = Omit<Definition, 'options'> &
   Partial<Pick<Definition, 'options'>>;
 
-/** The whole definition: one without options refuses all; one that has them is given back as it is. */
+/** Adds an empty option schema to a definition that has none. */
 export function completed<Definition extends { readonly options?: z.ZodType }>(
   definition: Definition,
 ): Definition & { readonly options: NonNullable<Definition['options']> };
@@ -44,7 +49,7 @@ function isComplete(definition: { readonly options?: z.ZodType }): definition is
   return definition.options !== undefined;
 }
 
-/** The name of an algorithm of the registry, for the options of one that stands over another. */
+/** Schema of an option that names another algorithm of the registry. */
 export function registeredName<Context, Instance>(
   family: string,
   registry: AlgorithmRegistry<Context, Instance>,
@@ -59,7 +64,7 @@ export function registeredName<Context, Instance>(
   });
 }
 
-/** A shipped algorithm by its name, or a definition of the user's own, for schemas. */
+/** Schema for the name of a shipped algorithm, or a custom definition. */
 export function algorithmChoice<Definition extends { readonly name: string }>() {
   return z.custom<string | Definition>((value) => typeof value === 'string' || isDefinition(value), {
     error: 'accepted: a name, the path of a file, or a definition',
@@ -74,7 +79,7 @@ export function isDefinition<Context = never, Instance = unknown>(
   return typeof value.name === 'string' && typeof value.create === 'function';
 }
 
-/** Where a refused choice or input stands, what was found there and what is accepted. */
+/** The details of an {@link AlgorithmError}. */
 export interface AlgorithmFault {
   /** `balancer`, `placement`, … */
   readonly family: string;
@@ -84,7 +89,7 @@ export interface AlgorithmFault {
   readonly path?: string | undefined;
   readonly found: unknown;
   readonly accepted: string;
-  /** The accepted word that comes nearest to what was found. */
+  /** The closest accepted value. */
   readonly didYouMean?: string | undefined;
 }
 
@@ -105,7 +110,6 @@ export class AlgorithmError extends Error {
 /** The algorithms of one family by name, in the order in which they are listed. */
 export type AlgorithmRegistry<Context, Instance> = ReadonlyMap<string, AlgorithmDefinition<unknown, Context, Instance>>;
 
-/** Puts the shipped algorithms of a family into a registry. */
 export function registryOf<Definition extends AlgorithmInfo>(
   definitions: readonly Definition[],
 ): ReadonlyMap<string, Definition> {
@@ -113,7 +117,7 @@ export function registryOf<Definition extends AlgorithmInfo>(
 }
 
 /**
- * Finds an algorithm by name; a definition of the user's own is taken as it is.
+ * Finds an algorithm by name; a custom definition is returned unchanged.
  *
  * @throws AlgorithmError for an unknown name, or a definition that takes the name of a shipped one.
  */
@@ -184,7 +188,7 @@ function valueAt(options: unknown, path: readonly PropertyKey[]): unknown {
   return value;
 }
 
-/** What is wrong with settings, in words: what was found at the place of the issue, and what is accepted there. */
+/** Describes a validation issue: the value found, and what is accepted. */
 export function foundAndAccepted(given: unknown, issue: z.core.$ZodIssue): string {
   return issue.code === 'custom' || issue.code === 'unrecognized_keys'
     ? issue.message

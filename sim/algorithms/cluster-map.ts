@@ -1,18 +1,32 @@
 import type { NodeId } from '../host.ts';
 
-/** Is it alive? Judged by the metadata leader's failure detector. */
+/**
+ * Set by the metadata leader's failure detector.
+ *
+ * @example `const mayAnswer = (liveness: Liveness) => liveness !== 'down'`
+ */
 export type Liveness = 'up' | 'suspect' | 'down';
 
-/** Does it belong? Changed by operators and by the node itself, never by the failure detector. */
+/**
+ * Changed by operators and by the node itself, never by the failure detector.
+ *
+ * @example `const stays = (state: Membership) => state === 'joining' || state === 'active'`
+ */
 export type Membership = 'joining' | 'active' | 'draining' | 'left';
 
 /**
  * How full a disk is. From `near-full` on it is reported, from `no-backfill` on it gets no moves, and from `read-only` on no new
  * blocks.
+ *
+ * @example `const takesWrites = (fullness: Fullness) => fullness !== 'read-only'`
  */
 export type Fullness = 'ok' | 'near-full' | 'no-backfill' | 'read-only';
 
-/** A data node in the cluster map. */
+/**
+ * A data node in the cluster map.
+ *
+ * @example `const isHealthy = (node: MapNode) => node.liveness === 'up' && !node.gray`
+ */
 export interface MapNode {
   readonly id: NodeId;
   readonly zone: string;
@@ -26,17 +40,25 @@ export interface MapNode {
   readonly fullness: Fullness;
 }
 
-/** The nodes that hold one partition. Reads go to `replicas` and `readers`, writes to all. */
+/**
+ * The nodes that hold one partition. Reads go to `replicas` and `readers`, writes to all.
+ *
+ * @example `const isMoving = (partition: PartitionEntry) => partition.joining.length > 0`
+ */
 export interface PartitionEntry {
   /** N nodes. Reads prefer the first where the balancer does (`primary-first`). */
   readonly replicas: readonly NodeId[];
   /** Nodes that are being filled and will become replicas. */
   readonly joining: readonly NodeId[];
-  /** Copies beyond N, for as long as many want to read: they count for no quorum and no redundancy. Absent where there are none. */
+  /** Extra read-only copies of a hot partition. They count for neither quorum nor redundancy. */
   readonly readers?: readonly NodeId[] | undefined;
 }
 
-/** Which nodes hold which partition. Each epoch has a new map; a map never changes. */
+/**
+ * Which nodes hold which partition. Each epoch has a new map; a map never changes.
+ *
+ * @example `const held = (map: ClusterMap) => map.partitions.filter(({ replicas }) => replicas.includes('data-1'))`
+ */
 export interface ClusterMap {
   readonly epoch: number;
   /** N: how many replicas each partition should have. */
@@ -46,17 +68,25 @@ export interface ClusterMap {
   readonly partitions: readonly PartitionEntry[];
 }
 
-/** What a replica serves to clients: rates that forget the past within seconds. */
+/**
+ * A replica's client traffic, as moving averages over a few seconds.
+ *
+ * @example `const readBytesPerS = (traffic: Traffic) => traffic.bytesPerS - traffic.writtenBytesPerS`
+ */
 export interface Traffic {
   readonly requestsPerS: number;
   readonly bytesPerS: number;
-  /** What of these was written. */
+  /** The part of the bytes that was written. */
   readonly writtenBytesPerS: number;
   /** Reads of its most-read key. */
   readonly topKeyPerS: number;
 }
 
-/** Why a partition's replica changes hands; `load` is about what nodes hold, `heat` about what they serve. */
+/**
+ * Why a replica moves. `load` evens out stored data, `heat` evens out requests.
+ *
+ * @example `const cause: MoveCause = 'heat'`
+ */
 export type MoveCause = 'repair' | 'join' | 'leave' | 'drain' | 'load' | 'heat';
 
 /** Whether a move serves nothing but balance: it may wait, and must not make anything worse. */
@@ -64,7 +94,11 @@ export function isForBalance(cause: MoveCause): boolean {
   return cause === 'join' || cause === 'load' || cause === 'heat';
 }
 
-/** A change of the nodes that serve a partition's reads which copies nothing. */
+/**
+ * Changes which nodes serve a partition's reads, without copying data.
+ *
+ * @example `const change: ServingChange = { kind: 'prefer', partition: 7, node: 'data-2', why: 'data-1 is hot' }`
+ */
 export interface ServingChange {
   /** `prefer`: the replica comes first from now on. `retire`: the reader is needed no longer. */
   readonly kind: 'prefer' | 'retire';

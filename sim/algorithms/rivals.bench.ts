@@ -4,45 +4,41 @@ import type { PickRequest } from './balancers/balancer.ts';
 import { hashKey } from './hashes/hash.ts';
 import { benchCluster, retainedBytes } from './placements/placement.bench.ts';
 
-/** How the keys of a measurement come. */
 export const arrivals = ['fresh', 'repeated', 'kept'] as const;
 /**
- * `fresh`: keys that were never asked for. `repeated`: a thousand keys again and again, each time as a new string, as it comes from a socket. `kept`: the same, but the caller has kept its string, or with ours the request with the key's hash, as a gateway does.
+ * `fresh`: keys that were never asked for. `repeated`: a thousand keys repeatedly, each time as a new string, as it comes from a socket. `kept`: the same, but the caller has kept its string, or with ours the request with the key's hash, as a gateway does.
  */
 export type Arrival = (typeof arrivals)[number];
 
-/** What finding the owner of a key costs with one of ours or with a package from npm, in wall-clock time. */
+/** The wall-clock cost of a key lookup, in evenkeel or in an npm package. */
 export interface RivalBenchRow {
   /** `ring-hash`, `npm hashring` and so on. */
   readonly name: string;
   readonly nodes: number;
   /** From the key's text to its owner: the median over interleaved rounds, of the best sample of each. */
   readonly nsPerKey: Readonly<Record<Arrival, number>>;
-  /** How many times as long as ours that does the same: the median of the rounds' ratios. */
+  /** Time relative to evenkeel's equivalent: the median of the rounds' ratios. */
   readonly timesOurs: Readonly<Record<Arrival, number>>;
   /** Processor time to build it from a list of names, up to the first answer; and to add a node, likewise. */
   readonly buildMs: number;
   readonly growMs: number;
-  /** What it keeps in memory; undefined without `--expose-gc`. */
+  /** Retained memory; undefined without `--expose-gc`. */
   readonly bytes: number | undefined;
 }
 
 const KEYS = 1000;
-/** Keys in a sample, at most, and how long one may take: those that the machine interrupts are lost, and must stay the fewer ones. */
+/** Limits on the keys and the time of a sample. Samples must be short, so that most are not preempted. */
 const PER_SAMPLE = 256;
 const SAMPLE_NS = 50_000;
 const WARM_UP_MS = 100;
-/** Time for building one again and again, and for adding nodes: at first the code is not compiled yet, and the median must not be of then. */
+/** Time spent on repeated builds and joins; long enough that the median is of compiled code. */
 const CHANGES_MS = 250;
-/** Samples of one before it is another's turn, of which the best counts: the first ones find the processor's caches full of the others. */
+/** Consecutive samples per contestant. The best counts, since the first ones run with cold caches. */
 const IN_A_ROW = 5;
 /** A package that would take longer to build is left out. */
 const TOO_LONG_MS = 10_000;
 
-/**
- * Measures, in one run, ours against the packages that users would otherwise take, with their options as they are. All of a contest
- * are asked in turns, so that a slow spell of the machine hits them alike.
- */
+/** Measures evenkeel against comparable npm packages with their default options. Samples are interleaved, so that noise affects all alike. */
 export function runRivalBench(rounds = 50, sizes: readonly number[] = [10, 100, 1000, 10_000]): RivalBenchRow[] {
   const rows: RivalBenchRow[] = [];
   for (const nodes of sizes) {
@@ -88,7 +84,7 @@ function compare(contest: readonly Contestant[], nodes: number, rounds: number):
   }));
 }
 
-/** Some put the work off until they are asked, so they are. */
+/** Forces a first lookup, since some packages build lazily. */
 function asked(finder: Finder): Finder {
   finder.ownerOf('first');
   return finder;
@@ -106,7 +102,7 @@ function changing(build: () => Finder, nodes: number): Pick<RivalBenchRow, 'buil
   };
   const bytes = retainedBytes(buildAnother);
   const buildMs = medianMs(buildAnother);
-  // None gets more than a tenth of what it had: the quick ones would be measured at other sizes.
+  // Growth is capped at a tenth; otherwise fast contestants would be measured at larger sizes.
   const mostJoins = Math.ceil(nodes / 10);
   let joins = 0;
   const growMs = medianMs(
@@ -121,7 +117,6 @@ function changing(build: () => Finder, nodes: number): Pick<RivalBenchRow, 'buil
   return { buildMs, growMs, bytes };
 }
 
-/** Processor time of doing it, as often as there is time for, and each time after `prepare`. */
 function medianMs(work: () => void, prepare = () => {}): number {
   const times: number[] = [];
   const end = processorMs() + CHANGES_MS;
@@ -134,13 +129,12 @@ function medianMs(work: () => void, prepare = () => {}): number {
   return median(times);
 }
 
-/** What the process has used so far, which others that run on the machine make no longer. */
 function processorMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1_000;
 }
 
-/** Asks until the code is compiled and caches are full, and says how many keys fit into a sample. */
+/** Warms up, and returns how many keys fit into a sample. */
 function sampleSize(finder: Finder, arrival: Arrival): number {
   const keys = new Keys(arrival, 64);
   const samples: number[] = [];
@@ -158,7 +152,6 @@ function timed(finder: Finder, arrival: Arrival, requests: readonly PickRequest[
   return ((performance.now() - start) * 1e6) / requests.length;
 }
 
-/** The keys of one measurement, a sample at a time. */
 class Keys {
   readonly #arrival: Arrival;
   readonly #perSample: number;
@@ -180,7 +173,7 @@ class Keys {
   }
 }
 
-/** Its text is one piece in memory of its own, as one that was just decoded. */
+/** The key is a fresh flat string, as if just decoded. */
 function requestOf(i: number): PickRequest {
   const key = Buffer.from(`photos/2024/${i * 7919}.jpg`).toString('latin1');
   return { key, keyHash: hashKey(key) };

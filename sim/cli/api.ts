@@ -8,7 +8,11 @@ import { exitCodeOfRuns } from './failure.ts';
 import { planSession, sweepSession, writeReports } from './session.ts';
 import { plainResult } from './tables.ts';
 
-/** What of a scenario is compared, and where its files go. Each field is the option of `evenkeel compare` of that name. */
+/**
+ * Options of {@link compare}. Each field is the option of `evenkeel compare` with that name.
+ *
+ * @example `const options: CompareOptions = { seeds: 5, set: { 'traffic.rate': 2_000 } }`
+ */
 export interface CompareOptions {
   /** A number of seeds, or the seeds themselves; by default what the scenario says. */
   readonly seeds?: number | readonly number[] | 'auto';
@@ -28,7 +32,11 @@ export interface CompareOptions {
   readonly onTrial?: (finished: number, planned: number) => void;
 }
 
-/** What `evenkeel compare --json` prints, and the exit code that the command would have. */
+/**
+ * What `evenkeel compare --json` prints, and the exit code that the command would have.
+ *
+ * @example `const headline = ({ answer }: CompareResult) => answer?.sentence`
+ */
 export type CompareResult = ReturnType<typeof plainResult> & { readonly exitCode: number };
 
 /**

@@ -8,6 +8,11 @@ import type { TraceRecord } from '../traffic/readers/format.ts';
 
 /** The contracts of custom figures, checks, gateway layers and log formats. `custom/` loads them and enforces these. */
 
+/**
+ * The fields that custom figures, checks and layers share.
+ *
+ * @example `const part: CustomPart<unknown, TrialContext, EventObserver> = { name: 'mine', create: () => ({}) }`
+ */
 export interface CustomPart<Options, Context, Instance> {
   /** Letters, digits and hyphens. */
   readonly name: string;
@@ -17,7 +22,11 @@ export interface CustomPart<Options, Context, Instance> {
   create(context: Context, options: Options): Instance;
 }
 
-/** What a figure or check knows of its trial. */
+/**
+ * The trial as a figure or check sees it.
+ *
+ * @example `const measuredMs = (trial: TrialContext) => trial.durationMs - trial.warmupMs`
+ */
 export interface TrialContext {
   readonly warmupMs: number;
   readonly durationMs: number;
@@ -25,11 +34,21 @@ export interface TrialContext {
   map(): ClusterMap;
 }
 
+/**
+ * Receives the store's events during a trial.
+ *
+ * @example `const collect = (kinds: Set<string>): EventObserver => ({ onEvent: (event) => kinds.add(event.kind) })`
+ */
 export interface EventObserver {
   /** Gets events in order, read-only. `node` reported the event; `nowMs` is the scenario's time. */
   onEvent?(event: StoreEvent, node: NodeId, nowMs: number): void;
 }
 
+/**
+ * A custom figure during one trial.
+ *
+ * @example `const episodes: FigureObserver = { value: (record) => record.hotspots.length }`
+ */
 export interface FigureObserver extends EventObserver {
   /** Called once, with the finished record. Null if the trial gave no sample. */
   value(record: RunRecord): number | null;
@@ -54,13 +73,22 @@ export interface CustomFigure<Options = unknown>
   extends CustomPart<Options, TrialContext, FigureObserver>,
     Pick<Figure, 'label' | 'unit' | 'better'> {}
 
-/** A check that calls neither `pass` nor `fail` in a trial is reported as not judged. */
+/**
+ * A check that calls neither `pass` nor `fail` in a trial is reported as not judged.
+ *
+ * @example `const judge = (ms: number, { pass, fail }: CheckContext) => (ms < 500 ? pass() : fail('too slow'))`
+ */
 export interface CheckContext extends TrialContext {
   pass(): void;
   /** Time, node and key of the current event are added to the report. */
   fail(message: string): void;
 }
 
+/**
+ * A custom check during one trial.
+ *
+ * @example `const create = ({ pass }: CheckContext): CheckObserver => ({ finish: () => pass() })`
+ */
 export interface CheckObserver extends EventObserver {
   /** Called once, with the finished record and its custom figures. */
   finish?(record: RunRecord): void;

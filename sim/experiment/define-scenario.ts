@@ -8,6 +8,11 @@ type ImportingScenario = Omit<ScenarioInput, 'cluster'> & {
   cluster: Omit<ClusterInput, 'zones' | 'data'> & { import: ImportInput; data?: Omit<ClusterInput['data'], 'count'> };
 };
 
+/**
+ * The argument and result of {@link defineScenario}.
+ *
+ * @example `const longer = (base: ScenarioDefinition) => defineScenario({ ...base, duration: '2m' })`
+ */
 export type ScenarioDefinition = ScenarioInput | ImportingScenario;
 
 /**

@@ -8,7 +8,7 @@ it('a new node fills without copying if new data goes to the emptier of two', {
   const scenario = smallScenario({
     duration: '10s',
     cluster: { data: { count: 6, standby: 1 }, partitions: 256, rebalancer: 'power-of-two' },
-    // Fewer keys than partitions, deleted and written anew: there are always partitions that hold nothing yet.
+    // Fewer keys than partitions, deleted and written again: there are always partitions that hold nothing yet.
     traffic: { ...smallScenario().traffic, rate: 150, keys: { count: 200 }, mix: { put: 0.5, delete: 0.5 } },
     faults: [{ kind: 'add-nodes', target: 'data-7', at: '1s' }],
   });

@@ -279,9 +279,18 @@ export const scenarioSchema = strict({
   gate: z.record(z.string(), gatePolicySchema).default({}).describe('the policy of `evenkeel gate` for each figure'),
 });
 
-/** A scenario as written, before defaults. */
+/**
+ * A scenario as written, before defaults.
+ *
+ * @example `const cluster: ScenarioInput['cluster'] = { data: { count: 9 }, replication: 3 }`
+ */
 export type ScenarioInput = z.input<typeof scenarioSchema>;
-/** A validated scenario, with defaults. */
+
+/**
+ * A validated scenario, with defaults.
+ *
+ * @example `const measuredMs = (scenario: Scenario) => scenario.duration - scenario.warmup`
+ */
 export type Scenario = z.output<typeof scenarioSchema>;
 /** The part of a scenario that one trial needs: no other variants, no objectives. */
 export type TrialScenario = Omit<Scenario, 'variants' | 'baseline' | 'seeds' | 'gate'>;

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { supermarketPrediction } from '../testdata/supermarket.ts';
 import { expectTheory } from '../testdata/theory.ts';
 
-/** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 120_000;
 
 /** One case of each kind. Those that need more customers, up to millions near load 1, are in `supermarket.theory.ts`. */

@@ -50,7 +50,7 @@ describe('an entry built with at()', () => {
     at(0).slowDisk('data-1');
     // @ts-expect-error: a partition has another side
     at(0).partition('data-1');
-    // @ts-expect-error: nodes are added for good
+    // @ts-expect-error: nodes are added permanently
     expect(at(0).addNodes('data-1').for('1s')).toMatchObject({ kind: 'add-nodes' });
     // @ts-expect-error: what is clogged must flow again
     const endless: { kind: string } = at(0).clog('data-1');

@@ -8,10 +8,32 @@ import type { OperationKind } from './faults/operations.ts';
  * verbs are the kinds of fault in camel case. They follow from the types alone, so a new kind has its verb at once.
  */
 
-/** Targets of faults: all nodes of a role. */
+/**
+ * All clients, as the target of a fault.
+ *
+ * @example `at('5s').cut(clients, 'gateway-1').for('2s')`
+ */
 export const clients = 'role:client';
+
+/**
+ * All gateways, as the target of a fault.
+ *
+ * @example `at('5s').cut(gateways, 'data-3').for('2s')`
+ */
 export const gateways = 'role:gateway';
+
+/**
+ * All data nodes, as the target of a fault.
+ *
+ * @example `at('5s').slowDisk(dataNodes, { factor: 2 })`
+ */
 export const dataNodes = 'role:data';
+
+/**
+ * All metadata nodes, as the target of a fault.
+ *
+ * @example `at('5s').crash(metadataNodes).for('2s')`
+ */
 export const metadataNodes = 'role:metadata';
 
 /**

@@ -8,7 +8,7 @@ import { type TraceSpec, trafficSchema } from '../traffic/schema.ts';
 import { demandOf } from './demand.ts';
 import { fittingPace } from './trace-pace.ts';
 
-/** Six data nodes for 3 s; each can do some 240 gets a second. */
+/** Six data nodes for 3 s; each can do some 240 gets per second. */
 const { scenario } = variantOf(smallScenario(), 'only');
 
 let root = '';
@@ -52,7 +52,7 @@ describe('the pace of a trace that suits a cluster', () => {
     expect(whole).toMatchObject({ from: 0, timeScale: 39.9, loops: 1 });
   });
 
-  it('plays a short log again and again, to the end of the scenario', async () => {
+  it('plays a short log repeatedly, to the end of the scenario', async () => {
     const thin = await played(traceOf(10, 5));
     expect(thin.busy).toBeCloseTo(0.2, 1);
     expect(thin.loops).toBeGreaterThan(10);

@@ -108,6 +108,11 @@ export const recordSchema = z.strictObject({
   notes: z.array(z.string()).describe('limitations: what was thinned or not measured'),
 });
 
+/**
+ * The results of one trial.
+ *
+ * @example `const episodes = (record: RunRecord) => record.hotspots.length`
+ */
 export type RunRecord = z.infer<typeof recordSchema>;
 
 export * from './schema/clients.ts';

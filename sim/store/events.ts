@@ -5,6 +5,8 @@ import type { Condition } from './model.ts';
 /**
  * What components report to the recorder and the checks through `host.trace`. The store works the same whether anybody listens or
  * not.
+ *
+ * @example `const isSlow = (event: StoreEvent) => event.kind === 'operation' && event.latencyMs > 100`
  */
 export type StoreEvent =
   /** A client operation ended. */

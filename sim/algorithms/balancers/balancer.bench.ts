@@ -6,31 +6,30 @@ import type { Backend, Balancer, LoadFeedback, PickRequest } from './balancer.ts
 import { balancers, createBalancer } from './registry.ts';
 import { seededStream } from './shared/seeded-stream.ts';
 
-/** What a balancer costs, in wall-clock time and memory. */
 export interface BalancerBenchRow {
   readonly balancer: string;
   /** Size of the table. */
   readonly backends: number;
-  /** A pick where three of them could answer, as with replicas: median over samples, each of which is the mean of a batch. */
+  /** Median time of a pick among three eligible backends. */
   readonly nsPerPickOfFew: number;
-  /** The same where all of them could. */
+  /** Median time of a pick among all backends. */
   readonly nsPerPickOfAll: number;
-  /** What a pick leaves to the garbage collector; undefined without `--expose-gc`. */
+  /** Garbage per pick; undefined without `--expose-gc`. */
   readonly bytesPerPick: number | undefined;
-  /** Taking over the first table, median. */
+  /** Median time of the first update. */
   readonly buildMs: number;
-  /** Taking over a table with one backend more, median. */
+  /** Median time of an update that adds one backend. */
   readonly resizeMs: number;
-  /** What it keeps in memory; undefined without `--expose-gc`. */
+  /** Retained memory; undefined without `--expose-gc`. */
   readonly bytes: number | undefined;
 }
 
 /** Distinct requests, a power of two. */
 const REQUESTS = 1024;
-/** Picks in a sample. It must be short: one that the machine interrupts is lost, and the median must not be one of those. */
+/** Samples are short, so that most are not preempted and the median is clean. */
 export const picksPerSample = 64;
 const REPLICAS = 3;
-/** Backends in a table by which is seen what a pick leaves behind. */
+/** Table size at which garbage per pick is measured. */
 const ENOUGH = 100;
 
 /** The answer of every data node. */
@@ -75,7 +74,7 @@ async function measure(
   picks.add('all', pickingBy(balancer, table, backends, perScan));
   await picks.run();
   let isLarger = false;
-  // Not before the picks are through: tinybench calls a task once as it is added. Some tables take a second to build: once must do.
+  // Added only after the picks, because tinybench calls each task when it is added. One iteration: some tables take a second.
   const changes = new Bench({ time: timeMs, warmup: false, iterations: 1, throws: true });
   changes.add('build', () => balancerOver(name, {}, table));
   changes.add('resize', () => {
@@ -89,7 +88,7 @@ async function measure(
     backends,
     nsPerPickOfFew: (medianMs(picks, 'few') * 1e6) / picksPerSample,
     nsPerPickOfAll: (medianMs(picks, 'all') * 1e6) / perScan,
-    // It takes very many picks, which in a large table are long walks for some, and what they leave does not go by its size.
+    // Garbage does not depend on the table's size, and measuring it in a large table is slow.
     bytesPerPick: knownBytesPerPick ?? allocated(picking(name, {}, Math.min(backends, ENOUGH), REPLICAS, REQUESTS)),
     buildMs: medianMs(changes, 'build'),
     resizeMs: medianMs(changes, 'resize'),
@@ -125,8 +124,8 @@ function eligibleSets(table: readonly Backend[], size: number): (readonly Backen
   });
 }
 
-/** Below a bound it draws by whole numbers alone, so that what a pick leaves behind is the balancer's: V8 boxes the others now and then. */
-function thriftyStream(): RandomStream {
+/** A random stream that uses only integers. V8 sometimes boxes doubles, which would count as the balancer's garbage. */
+function integerStream(): RandomStream {
   let state = 1;
   const below = (bound: number) => {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) | 0;
@@ -138,13 +137,12 @@ function thriftyStream(): RandomStream {
 /** A balancer that knows this table, with load reports from as many backends as it may use. */
 function balancerOver(name: string, options: unknown, table: readonly Backend[]): Balancer {
   const seat = { zone: 'zone-0', position: 0, zones: ['zone-0', 'zone-1', 'zone-2'] };
-  const balancer = createBalancer(name, options, { random: thriftyStream(), nowMs: () => 0, probe: () => {}, seat });
+  const balancer = createBalancer(name, options, { random: integerStream(), nowMs: () => 0, probe: () => {}, seat });
   balancer.update(table);
   for (const backend of table.slice(0, 128)) balancer.onFeedback?.(backend, FEEDBACK);
   return balancer;
 }
 
-/** A batch of picks by a new balancer. */
 export function picking(
   name: string,
   options: unknown,

@@ -6,7 +6,11 @@ import type { AttemptOutcome, BalancerContext, CustomBalancer } from './balancer
 import { ConformanceGateway, type Member } from './shared/conformance-gateway.ts';
 import { seededStream } from './shared/seeded-stream.ts';
 
-/** What a balancer promises beyond the contract that all of them keep. */
+/**
+ * Optional properties for {@link balancerConformance} to test.
+ *
+ * @example `balancerConformance(mine, { share: { of: 'weight', within: 0.05 } })`
+ */
 export interface BalancerPromises {
   /** Options to run the suite with; undefined for the defaults. */
   readonly options?: unknown;
@@ -14,7 +18,7 @@ export interface BalancerPromises {
   readonly share?: { readonly of: 'weight' | 'equal'; readonly within: number };
   /** In every period (the sum of whole weights, or the number of backends for equal shares) shares are exact. */
   readonly exact?: boolean;
-  /** It asks the same one time and again, by design. */
+  /** It may pick the same backend every time, by design. */
   readonly starves?: boolean;
   /** A key goes to the same backend in whatever order a gateway lists them, so that all gateways agree. */
   readonly agrees?: boolean;
@@ -39,8 +43,9 @@ const changing = fc.array(
 );
 
 /**
- * States with vitest what every balancer keeps to, and what this one promises beyond it. Call it at the top
- * level of a test file of your own.
+ * Registers vitest tests of the balancer contract and of `promises`. Call it at the top level of a test file.
+ *
+ * @example `balancerConformance(mine)`
  */
 export function balancerConformance<Options>(given: CustomBalancer<Options>, promises: BalancerPromises = {}): void {
   const definition = completed(given);
@@ -53,7 +58,7 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
   const runs = { seed: 1, numRuns: 40 };
 
   algorithmSuite('balancer', definition, promises.options, () => {
-    it('picks one of the eligible, whatever happens to the table, and the same ones again with the same draws', () => {
+    it('always picks an eligible backend, and is deterministic', () => {
       fc.assert(
         fc.property(members, changing, fc.nat(), (first, steps, seed) => {
           const course = play(gatewayOf(first, seed), steps);
@@ -63,7 +68,7 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
       );
     });
 
-    it('goes on as before after an update to the same table', () => {
+    it('is not affected by an update to the same table', () => {
       fc.assert(
         fc.property(members, steady, (first, steps) => {
           const course = play(gatewayOf(first), steps);
@@ -74,7 +79,7 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
       );
     });
 
-    it('picks the only eligible one, and outlives an empty table', () => {
+    it('picks the only eligible backend, and survives an empty table', () => {
       const table = [
         { id: 'a', weight: 1 },
         { id: 'b', weight: 2 },
@@ -94,7 +99,7 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
       expect(() => balancer.pick([], { key: 'key', keyHash: 1 })).toThrow();
     });
 
-    it.skipIf(promises.starves === true)('starves nobody, also after failures all round', () => {
+    it.skipIf(promises.starves === true)('starves no backend, even after all have failed', () => {
       const few = fc.array(fc.integer({ min: 1, max: 5 }), { minLength: 1, maxLength: 8 });
       fc.assert(
         fc.property(few, fc.nat(), (each, seed) => {

@@ -1,7 +1,11 @@
 import type { NodeId, RandomStream } from '../../host.ts';
 import type { AlgorithmDefinition, Custom } from '../algorithm.ts';
 
-/** A data node as one gateway sees it. Only the gateway changes it. */
+/**
+ * A data node as one gateway sees it. Only the gateway changes it.
+ *
+ * @example `const load = (backend: Backend) => backend.inFlight / backend.weight`
+ */
 export interface Backend {
   readonly id: NodeId;
   /** Its position in the current table, 0 to n − 1. Valid until the next `update`. */
@@ -16,19 +20,29 @@ export interface Backend {
   readonly inFlight: number;
 }
 
-/** The request for which a replica is picked. */
+/**
+ * The request for which a replica is picked.
+ *
+ * @example `const sticky = (eligible: Backend[], request: PickRequest) => eligible[request.keyHash % eligible.length]`
+ */
 export interface PickRequest {
   readonly key: string;
   /** Unsigned 32-bit hash of the key: the same on every gateway. */
   readonly keyHash: number;
 }
 
-/** How an attempt ended: `failed` is an error answer or a refused call, `cancelled` says nothing about the backend. */
+/**
+ * The outcome of an attempt: `failed` is an error answer or a refused call, `cancelled` says nothing about the backend.
+ *
+ * @example `const isBad = (outcome: AttemptOutcome) => outcome === 'failed' || outcome === 'timeout'`
+ */
 export type AttemptOutcome = 'ok' | 'failed' | 'timeout' | 'cancelled';
 
 /**
  * A data node's report of its load. With the answer to a read: how long it worked on that request. With the answer to a probe:
  * how long a request would take now, judged by the latest ones that found it about as busy.
+ *
+ * @example `const ms = (load: LoadFeedback) => (load.kind === 'probe' ? load.latencyMs : load.serviceMs)`
  */
 export type LoadFeedback =
   | { readonly kind: 'answer'; readonly inFlight: number; readonly serviceMs: number }
@@ -37,6 +51,8 @@ export type LoadFeedback =
 /**
  * Picks the replica that answers a read. Each gateway has one instance. It is on the path of every request, so a pick allocates
  * nothing and the state is O(1) for each backend.
+ *
+ * @example `const first: Balancer = { update() {}, pick: (eligible) => eligible[0]!, onDone() {} }`
  */
 export interface Balancer {
   /**
@@ -63,11 +79,15 @@ export interface Balancer {
    * @param sound - The backends that are healthy now, in the order of the table; may be empty.
    */
   refresh?(sound: readonly Backend[]): number;
-  /** Why its rule has no effect with the present table, so that it chooses like another balancer; undefined if it has. */
+  /** Why the balancer's rule has no effect with the current table; undefined if it has one. */
   readonly offBecause?: string | undefined;
 }
 
-/** This gateway's place among all gateways, for balancers that divide the backends between them. */
+/**
+ * This gateway's position among all gateways, for balancers that divide the backends between them.
+ *
+ * @example `const myZone = (seat: GatewaySeat) => seat.zones[seat.position]`
+ */
 export interface GatewaySeat {
   readonly zone: string;
   /** Its position among the gateways, 0 to n − 1, the same for all of them. */
@@ -76,7 +96,11 @@ export interface GatewaySeat {
   readonly zones: readonly string[];
 }
 
-/** What a balancer gets when it is created. */
+/**
+ * The first argument of a balancer's `create`.
+ *
+ * @example `const coin = ({ random }: BalancerContext) => random.below(2) === 0`
+ */
 export interface BalancerContext {
   /** The balancer's own random stream. */
   readonly random: RandomStream;
@@ -88,11 +112,15 @@ export interface BalancerContext {
   readonly seat?: GatewaySeat;
 }
 
-/** A balancer as scenarios choose it: its description, its options, and how to create it. */
+/**
+ * A balancer as scenarios choose it: its description, its options, and how to create it.
+ *
+ * @example `const defaults = <Options>(balancer: BalancerDefinition<Options>) => balancer.options.parse({})`
+ */
 export type BalancerDefinition<Options> = AlgorithmDefinition<Options, BalancerContext, Balancer>;
 
 /**
- * A balancer in a file of the user's own, which a scenario names by its path.
+ * A custom balancer. A scenario names it by the path of its file.
  *
  * @example
  * ```ts

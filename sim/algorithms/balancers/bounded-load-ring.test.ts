@@ -117,7 +117,7 @@ describe('bounded-load ring', () => {
     );
   });
 
-  it('is the plain ring while nobody is full', () => {
+  it('equals the plain ring while no backend is full', () => {
     const table = tableOf(Array.from({ length: 20 }, (_, i) => `data-${i}`));
     const [plain, bounded] = ['ring-hash', 'bounded-load-ring'].map((name) => {
       const balancer = createBalancer(name, {}, { random: seededStream(1), nowMs: () => 0 });

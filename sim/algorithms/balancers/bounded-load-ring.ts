@@ -21,14 +21,13 @@ const options = z.strictObject({
   virtualNodes: virtualNodesOption(),
 });
 
-/** Options of the balancer `bounded-load-ring`. */
 export type BoundedLoadRingOptions = z.infer<typeof options>;
 
-/** How many requests each of the eligible may have in flight, by how many they all have. */
+/** The bound on requests in flight for each eligible backend. */
 export class LoadBound {
   readonly #balanceFactor: number;
   readonly #isExact: boolean;
-  /** With the one to come. */
+  /** Includes the request being placed. */
   #requests = 0;
   #totalWeight = 0;
 
@@ -37,7 +36,7 @@ export class LoadBound {
     this.#isExact = mean === 'exact';
   }
 
-  /** Another request is to come to one of these. */
+  /** Computes the totals for the next request. */
   measure(eligible: readonly Backend[]): void {
     this.#requests = 1;
     this.#totalWeight = 0;
@@ -56,8 +55,8 @@ export class LoadBound {
 }
 
 /**
- * The owner of the first point clockwise from the key's hash whose backend is eligible and has room for one more. Loads and weights are
- * those of the eligible: a bound over the whole table might leave no replica of a key with room. As it is, there always is one.
+ * The owner of the first point clockwise from the key's hash whose backend is eligible and has room for one more. Loads and weights
+ * are those of the eligible backends: a bound over the whole table might leave no replica of a key with room. This way one always has room.
  */
 class BoundedLoadRing implements Balancer {
   readonly #virtualNodes: number;

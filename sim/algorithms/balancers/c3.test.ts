@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { balancerOf, picksOf, REQUEST, tableOf } from '../testdata/test-backends.ts';
 import type { Backend, Balancer } from './balancer.ts';
 
-/** An answer that says what it says and took so long. */
 function answer(balancer: Balancer, backend: Backend | undefined, inFlight: number, serviceMs: number, tookMs: number) {
   if (backend === undefined) throw new Error('no such backend');
   balancer.onFeedback?.(backend, { kind: 'answer', inFlight, serviceMs });
@@ -41,7 +40,7 @@ describe('c3', () => {
     expect(new Set(picksOf(balancer, table, 20))).toEqual(new Set([expected]));
   });
 
-  it('smooths by nine parts of the newest and one of what was', () => {
+  it('weights the newest sample by 0.9', () => {
     const table = tableOf([1, 1]);
     const balancer = balancerOf('c3', { rateControl: false }, table);
     answer(balancer, table[0], 0, 100, 100);
@@ -53,7 +52,7 @@ describe('c3', () => {
     expect(new Set(picksOf(balancer, table, 20))).toEqual(new Set([0]));
   });
 
-  it('tries those that it knows nothing of, each at times', () => {
+  it('tries every backend that has no samples yet', () => {
     const table = tableOf([1, 1, 1]);
     const balancer = balancerOf('c3', plain, table);
     expect(new Set(picksOf(balancer, table, 60)).size).toBe(3);
@@ -61,7 +60,7 @@ describe('c3', () => {
     expect(new Set(picksOf(balancer, table, 60))).toEqual(new Set([1, 2]));
   });
 
-  it('passes over the best when it was sent more than it answered', () => {
+  it('skips the best backend when it exceeds its send rate', () => {
     const table = tableOf([1, 1]);
     const balancer = balancerOf('c3', { smoothing: 1 }, table);
     answer(balancer, table[0], 0, 1, 1);
@@ -71,7 +70,7 @@ describe('c3', () => {
     expect(picks.slice(10)).toEqual(new Array(10).fill(1));
   });
 
-  it('forgets nobody who stays, and everybody who leaves', () => {
+  it('keeps the state of remaining backends, and drops that of removed ones', () => {
     const table = tableOf([1, 1]);
     const [a, b] = table;
     if (a === undefined || b === undefined) throw new Error('no table');

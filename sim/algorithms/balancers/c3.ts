@@ -17,28 +17,25 @@ const options = z.strictObject({
     .min(0)
     .max(100_000)
     .default(0)
-    .describe(
-      'Gateways that send to these backends: a request in flight here stands for so many. 0: as many as are known.',
-    ),
+    .describe('Number of gateways, by which local requests in flight are multiplied. 0: all known gateways.'),
   smoothing: z.number().gt(0).max(1).default(0.9).describe('Weight of the newest answer in the moving averages.'),
-  rateControl: z.boolean().default(true).describe('Pass over a backend that was sent more of late than it answered.'),
+  rateControl: z.boolean().default(true).describe('Skip a backend whose recent send rate exceeds its answer rate.'),
   dropsAfterPause: z
     .boolean()
     .default(false)
     .describe(
-      'Count no answer that follows 20 ms without one, as the authors’ code does: fewer than 50 answers a second then look like none.',
+      'Count no answer that follows 20 ms without one, as the authors’ code does: fewer than 50 answers per second then look like none.',
     ),
 });
 
-/** Options of the balancer `c3`. */
 export type C3Options = z.infer<typeof options>;
 
-/** What is known of a backend by its answers; moving averages. */
+/** Moving averages of a backend's answers. */
 interface ReplicaRecord {
   queue: number;
   serviceMs: number;
   responseMs: number;
-  /** The queue that was reported with the answer which is about to end; −1: none. */
+  /** Queue length reported with the current answer; −1 if none. */
   reportedQueue: number;
   reportedServiceMs: number;
   readonly rate: CubicRate;
@@ -54,7 +51,7 @@ class C3 implements Balancer {
   readonly #options: C3Options;
   readonly #clients: number;
   #byId = new Map<NodeId, ReplicaRecord>();
-  /** Those of the current table, by place. */
+  /** By table index. */
   #records: ReplicaRecord[] = [];
 
   constructor({ random, nowMs, seat }: BalancerContext, chosen: C3Options) {
@@ -81,7 +78,7 @@ class C3 implements Balancer {
       const waitMs = this.#options.rateControl ? (this.#records[backend.index]?.rate.waitMs(nowMs) ?? 0) : 0;
       const score = this.#scoreOf(backend);
       if (waitMs > leastWaitMs || (waitMs === leastWaitMs && score > best)) continue;
-      // Those that nothing is known of are alike; each must have the chance to become known.
+      // Backends without samples tie. A random choice lets each get sampled.
       ties = waitMs === leastWaitMs && score === best ? ties + 1 : 1;
       if (ties > 1 && this.#random.below(ties) !== 0) continue;
       picked = backend;

@@ -14,7 +14,6 @@ const options = z.strictObject({
     .describe('Backends that a gateway talks to at least; rounded up so that all backends are in as many apertures.'),
 });
 
-/** Options of the balancer `deterministic-aperture`. */
 export type DeterministicApertureOptions = z.infer<typeof options>;
 
 /** Arcs that differ by less are the same. */
@@ -24,15 +23,15 @@ const SAME = 1e-4;
 const TRIES = 5;
 
 /**
- * The less loaded of two of the eligible, drawn in proportion to how much of this gateway's aperture each has; load counts in proportion to
- * that too. Among equals, the one drawn first, which is the only one where the others have next to nothing. Where none of the eligible
- * has any of the aperture, all are drawn by weight, for a request must go to a node that has its block.
+ * Power of two choices within this gateway's aperture. Both the draw and the load are weighted by a backend's share of the aperture;
+ * the first draw wins ties. If no eligible backend is in the aperture, all are drawn by weight, since a request must reach a node that
+ * has its block.
  */
 class DeterministicAperture implements Balancer {
   readonly #random: RandomStream;
   readonly #seat: Pick<GatewaySeat, 'position' | 'zones'>;
   readonly #minAperture: number;
-  /** By place in the table. */
+  /** By table index. */
   #arcs = new Float64Array(0);
   #offBecause: string | undefined;
 
@@ -80,7 +79,6 @@ class DeterministicAperture implements Balancer {
     // Loads are read off the backends.
   }
 
-  /** Why the aperture takes in all backends. */
   #whyAll(count: number): string {
     if (count <= this.#minAperture)
       return `there are ${count} data nodes, and an aperture takes in at least ${this.#minAperture}`;
@@ -94,7 +92,7 @@ class DeterministicAperture implements Balancer {
     return isInside ? (this.#arcs[index] ?? 0) : weight;
   }
 
-  /** One of the eligible, each as likely as its share. */
+  /** Draws an eligible backend in proportion to its share. */
   #draw(eligible: readonly Backend[], isInside: boolean): Backend {
     let total = 0;
     for (const backend of eligible) total += this.#shareOf(backend, isInside);

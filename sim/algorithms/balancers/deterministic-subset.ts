@@ -1,11 +1,9 @@
 import { z } from 'zod';
+import { MersenneTwister } from '../hashes/mersenne-twister.ts';
 import { compareIds } from '../placements/shared/hash-ring.ts';
 import type { Backend, Balancer, BalancerContext, BalancerDefinition } from './balancer.ts';
-import { MersenneTwister } from './shared/mersenne-twister.ts';
-import { Narrowing } from './shared/narrowing.ts';
-import { createWithin, type InnerBalancers, withinOptions } from './shared/within.ts';
+import { createWithin, type InnerBalancers, Narrowing, withinOptions } from './shared/narrowing.ts';
 
-/** Options of the balancer `deterministic-subset`, beside the balancer inside. */
 interface DeterministicSubsetOptions {
   readonly within: string;
   readonly withinOptions: Readonly<Record<string, unknown>>;
@@ -27,7 +25,7 @@ const draws = new MersenneTwister();
 export function subsetOf(count: number, client: number, subsetSize: number): readonly number[] {
   const subsets = Math.max(1, Math.floor(count / subsetSize));
   const order = Array.from({ length: count }, (_, place) => place);
-  draws.seedByWord(Math.floor(client / subsets));
+  draws.seedAsPython(Math.floor(client / subsets));
   for (let last = count - 1; last > 0; last--) {
     const other = Math.floor(draws.nextUnit() * (last + 1));
     const moved = order[last] ?? 0;
@@ -39,8 +37,8 @@ export function subsetOf(count: number, client: number, subsetSize: number): rea
 }
 
 /**
- * Leaves to another balancer the choice among the eligible of this gateway's subset; where none of them is in it, among all that
- * are eligible, for a request must go to a node that has its block.
+ * Restricts the inner balancer to this gateway's subset. If no eligible backend is in it, all are allowed, since a request must reach
+ * a node that has its block.
  */
 class DeterministicSubset extends Narrowing {
   readonly #client: number;
@@ -81,7 +79,6 @@ class DeterministicSubset extends Narrowing {
   }
 }
 
-/** The balancer `deterministic-subset` over these. */
 export function deterministicSubsetOver(inner: InnerBalancers): BalancerDefinition<DeterministicSubsetOptions> {
   return {
     name: 'deterministic-subset',
@@ -91,7 +88,7 @@ export function deterministicSubsetOver(inner: InnerBalancers): BalancerDefiniti
     complexity:
       'Pick O(eligible) and that of the balancer inside; memory O(backends); update O(backends log backends).',
     weakness:
-      'A change of the table shuffles anew for all; with few replicas, most requests find none in the subset and go beyond it; few gateways leave backends out.',
+      'A change of the table shuffles again for all; with few replicas, most requests find none in the subset and go beyond it; few gateways leave backends out.',
     options: z.strictObject({
       ...withinOptions(inner, 'round-robin'),
       subsetSize: z.int().min(1).max(100_000).default(20).describe('Backends that a gateway talks to.'),

@@ -6,7 +6,7 @@ import { seededStream } from './shared/seeded-stream.ts';
 const fromTheStart = { random: steadyStream(0) };
 
 describe('earliest deadline first', () => {
-  it('is a plain circle for equal weights', () => {
+  it('is plain round robin for equal weights', () => {
     const table = tableOf([1, 1, 1, 1]);
     expect(picksOf(balancerOf('earliest-deadline-first', {}, table, fromTheStart), table, 8)).toEqual([
       0, 1, 2, 3, 0, 1, 2, 3,
@@ -55,7 +55,7 @@ describe('earliest deadline first', () => {
     });
   });
 
-  it('lets nobody make good for turns missed while not eligible', () => {
+  it('does not make up for turns missed while ineligible', () => {
     const table = tableOf([1, 1]);
     const balancer = balancerOf('earliest-deadline-first', {}, table, fromTheStart);
     expect(picksOf(balancer, table.slice(0, 1), 50)).toEqual(new Array(50).fill(0));

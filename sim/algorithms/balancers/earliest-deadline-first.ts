@@ -5,7 +5,6 @@ import { Deadlines } from './shared/deadlines.ts';
 
 const options = z.strictObject({});
 
-/** Options of the balancer `earliest-deadline-first`: none. */
 export type EarliestDeadlineFirstOptions = z.infer<typeof options>;
 
 class EarliestDeadlineFirst implements Balancer {

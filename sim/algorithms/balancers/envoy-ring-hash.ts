@@ -20,7 +20,6 @@ const options = z.strictObject({
   hashBalanceFactor: hashBalanceFactorOption(),
 });
 
-/** Options of the balancer `envoy-ring-hash`. */
 export type EnvoyRingHashOptions = z.infer<typeof options>;
 
 /**

@@ -10,11 +10,10 @@ const options = z.strictObject({
     .positive()
     .max(3_600_000)
     .default(10_000)
-    .describe('In so many ms the weight of what was measured fades to 1 / e.'),
+    .describe('Time in ms after which a sample’s weight has decayed to 1 / e.'),
   choices: z.int().min(1).max(16).default(2).describe('How many distinct backends are looked at for a pick.'),
 });
 
-/** Options of the balancer `ewma`. */
 export type EwmaOptions = z.infer<typeof options>;
 
 /** Draws a few backends and picks the one with the lowest recent latency. */
@@ -41,8 +40,7 @@ class Ewma implements Balancer {
       sum += this.#latencies.at(index);
       known++;
     });
-    // A newcomer that counted as infinitely fast would get everything at once; but the first answer of those that were there
-    // before anybody had answered counts in full.
+    // A new backend starts at the mean; at zero it would get all requests. If there is no mean yet, its first answer counts in full.
     origins.forEach((origin, index) => {
       if (origin >= 0) return;
       if (known === 0) this.#latencies.set(index, 0, Number.NEGATIVE_INFINITY);
@@ -81,10 +79,10 @@ export const ewma: BalancerDefinition<EwmaOptions> = {
   summary:
     'Draws two backends and picks the one with the lower moving average of latency, which fades while it is not asked.',
   source:
-    'ingress-nginx, balancer/ewma.lua: decay 10 s, two of all, newcomers start at the mean of those that have answered. The average is Finagle’s Ema. It learns from each attempt that ended, there from the last one of each request.',
+    'ingress-nginx, balancer/ewma.lua: decay 10 s, two of all, new backends start at the mean of those that have answered. The average is Finagle’s Ema. It learns from each attempt that ended, there from the last one of each request.',
   complexity: 'Pick O(choices²); memory O(backends).',
   weakness:
-    'Blind to requests in flight: between two answers everything goes to who was fast, and a backend that fails fast looks best of all.',
+    'Blind to requests in flight: between two answers everything goes to the backend that was fast, and a backend that fails fast looks best of all.',
   options,
   create: (context, chosen) => new Ewma(context, chosen),
 };

@@ -12,7 +12,7 @@ const options = z.strictObject({
   avalanche: z
     .boolean()
     .default(true)
-    .describe('Whether the hash is mixed once more; without, keys that differ in the end crowd.'),
+    .describe('Whether the hash is mixed once more; otherwise keys that differ only at the end cluster.'),
   hashBalanceFactor: z
     .int()
     .refine((factor) => factor === 0 || factor > 100, '0, or more than 100')
@@ -22,12 +22,11 @@ const options = z.strictObject({
     ),
 });
 
-/** Options of the balancer `haproxy-consistent`. */
 export type HaproxyConsistentOptions = z.infer<typeof options>;
 
 const POINTS_PER_WEIGHT = 16;
 const POINTS_PER_SERVER = 4096;
-/** What the largest of weights that are no whole numbers counts as: a step of 1/16. */
+/** Fractional weights are scaled so that the largest is this: a resolution of 1/16. */
 const LARGEST_WEIGHT = 16;
 
 /** The points of a server by its number, 1 or more. */
@@ -45,14 +44,14 @@ function haproxyPoints(serverNumber: number, count: number): readonly number[] {
 class HaproxyConsistent implements Balancer {
   readonly #options: HaproxyConsistentOptions;
   readonly #table = new HashedTable();
-  /** Numbers of the servers, which stay theirs: the least free one in the order of the table. */
+  /** Stable server numbers. A new server gets the lowest free one. */
   #numbers = new Map<NodeId, number>();
   #ring = new HashRing<Backend>(
     [],
     () => 0,
     () => [],
   );
-  /** Slots of the eligible, by place in the table. */
+  /** Slots of the eligible backends, by table index. */
   #slots = new Float64Array(0);
   readonly #hasSlot = ({ index, inFlight }: Backend): boolean => inFlight < (this.#slots[index] ?? 0);
 
@@ -103,7 +102,7 @@ class HaproxyConsistent implements Balancer {
     return backward <= forward ? before : after;
   }
 
-  /** Divides the slots, of which there are `factor` % of the requests in flight with this one, among the eligible. */
+  /** Divides the slots, of which there are `factor` % of the requests in flight with this one, among the eligible backends. */
   #share(eligible: readonly Backend[], factor: number): void {
     let served = 0;
     let totalWeight = 0;

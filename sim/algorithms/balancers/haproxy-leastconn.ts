@@ -6,19 +6,18 @@ import { wholeWeights } from './shared/whole-weights.ts';
 
 const options = z.strictObject({});
 
-/** Options of the balancer `haproxy-leastconn`: none. */
 export type HaproxyLeastconnOptions = z.infer<typeof options>;
 
-/** HAProxy's largest weight: what loads are scaled by before they are rounded down. */
+/** HAProxy's largest weight. Loads are multiplied by it before they are rounded down. */
 const SCALE = 256;
 
 /**
- * The least (requests in flight + 1) / weight, but the idle before all others, so that the heaviest does not get everything at low
+ * Picks the lowest (requests in flight + 1) / weight. Idle backends come first, so that the heaviest does not get everything at low
  * load. Among equals, the one whose requests changed longest ago. A scan of the eligible takes the place of HAProxy's tree.
  */
 class HaproxyLeastconn implements Balancer {
   readonly #table = new Table();
-  /** By place in the table; and as whole numbers. */
+  /** Weights by table index: as given, and as integers. */
   #given = new Float64Array(0);
   #weights: readonly number[] = [];
   /** When each backend last got or ended a request, joined, or changed in weight. */
@@ -67,7 +66,7 @@ class HaproxyLeastconn implements Balancer {
 export const haproxyLeastconn: BalancerDefinition<HaproxyLeastconnOptions> = {
   name: 'haproxy-leastconn',
   summary:
-    'The fewest requests per weight, counting the next one; the idle first; among equals, who has rested longest.',
+    'Picks the fewest requests per weight, counting the next one. Idle backends come first; ties go to the least recently used.',
   source: 'HAProxy 2.6, lb_fwlc.c, `balance leastconn`; bit-exact for whole weights up to 256.',
   complexity: 'Pick O(eligible); memory O(backends).',
   weakness:

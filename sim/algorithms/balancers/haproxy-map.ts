@@ -10,7 +10,6 @@ const options = z.strictObject({
   avalanche: z.boolean().default(false).describe('Whether the hash is mixed once more.'),
 });
 
-/** Options of the balancer `haproxy-map`. */
 export type HaproxyMapOptions = z.infer<typeof options>;
 
 /** HAProxy's static map: as many slots as the weights, divided by their greatest common divisor, sum up to; evenly interleaved. */

@@ -6,18 +6,17 @@ import { wholeWeights } from './shared/whole-weights.ts';
 
 const options = z.strictObject({});
 
-/** Options of the balancer `haproxy-roundrobin`: none. */
 export type HaproxyRoundrobinOptions = z.infer<typeof options>;
 
 /** HAProxy gives a unit of weight this many turns of a window. */
 const SCALE = 16;
 
 /** Position of a backend in the order of turns. */
-interface Standing {
-  /** As it was given; and as turns of a window, 0 for one that has just come. */
+interface Schedule {
+  /** The weight as given, and in turns per window (0 for a new backend). */
   given: number;
   weight: number;
-  /** The window in which it is due; beyond that by 1 if it has had all its turns of that one, an old one if it has had none yet. */
+  /** The window in which it is due. One more if it has used up that window; an old window if it has had no turn yet. */
   window: number;
   /** Its next turn, and its last one. */
   due: number;
@@ -25,7 +24,7 @@ interface Standing {
   /** The remainder when turns were divided by its weight. */
   rest: number;
   /** When it was last queued: among equals, the earliest is first. */
-  lined: number;
+  queued: number;
 }
 
 /**
@@ -37,9 +36,9 @@ interface Standing {
  * A scan of the eligible backends replaces HAProxy's trees.
  */
 class HaproxyRoundrobin implements Balancer {
-  #byId = new Map<NodeId, Standing>();
+  #byId = new Map<NodeId, Schedule>();
   /** Of the current table, by place. */
-  #standings: readonly Standing[] = [];
+  #schedules: readonly Schedule[] = [];
   /** An odd number. */
   #window = 1;
   /** Turns in this window, and in those that begin from now on. */
@@ -52,21 +51,21 @@ class HaproxyRoundrobin implements Balancer {
   update(backends: readonly Backend[]): void {
     const before = this.#byId;
     const inOrder = [...backends].sort((a, b) => a.index - b.index);
-    this.#byId = new Map(inOrder.map(({ id }) => [id, before.get(id) ?? newcomer()]));
-    this.#standings = [...this.#byId.values()];
+    this.#byId = new Map(inOrder.map(({ id }) => [id, before.get(id) ?? initialSchedule()]));
+    this.#schedules = [...this.#byId.values()];
     const weights = wholeWeights(inOrder).map((weight) => weight * SCALE);
-    const changed = this.#standings.flatMap((standing, place) => {
-      const given = inOrder[place]?.weight ?? standing.given;
-      const isSame = standing.given === given;
-      standing.given = given;
-      if (!isSame) return { standing, weight: weights[place] ?? SCALE };
-      // All may count in other units from now on, and be as heavy as before.
-      standing.weight = weights[place] ?? SCALE;
+    const changed = this.#schedules.flatMap((schedule, place) => {
+      const given = inOrder[place]?.weight ?? schedule.given;
+      const isSame = schedule.given === given;
+      schedule.given = given;
+      if (!isSame) return { schedule, weight: weights[place] ?? SCALE };
+      // Rescaling may change the units without changing relative weights.
+      schedule.weight = weights[place] ?? SCALE;
       return [];
     });
-    this.#nextLength = this.#standings.reduce((sum, { weight }) => sum + weight, 0);
+    this.#nextLength = this.#schedules.reduce((sum, { weight }) => sum + weight, 0);
     // One after the other, as if each had changed by itself.
-    for (const { standing, weight } of changed) this.#reweigh(standing, weight);
+    for (const { schedule, weight } of changed) this.#reweigh(schedule, weight);
     if (before.size === 0) this.#beginWindow();
   }
 
@@ -76,8 +75,8 @@ class HaproxyRoundrobin implements Balancer {
       this.#beginWindow();
       picked = this.#next(eligible) ?? firstOf(eligible);
     }
-    const standing = this.#standings[picked.index];
-    if (standing !== undefined) this.#take(standing);
+    const schedule = this.#schedules[picked.index];
+    if (schedule !== undefined) this.#take(schedule);
     return picked;
   }
 
@@ -91,81 +90,81 @@ class HaproxyRoundrobin implements Balancer {
     this.#turn = this.#length;
   }
 
-  /** Whose turn it is; undefined if all have had theirs in this window. */
+  /** The backend that is due; undefined if all have used up this window. */
   #next(eligible: readonly Backend[]): Backend | undefined {
     let due: Backend | undefined;
     let fresh: Backend | undefined;
-    let first: Standing | undefined;
-    let heaviest: Standing | undefined;
+    let first: Schedule | undefined;
+    let heaviest: Schedule | undefined;
     for (const backend of eligible) {
-      const standing = this.#standings[backend.index];
-      if (standing === undefined || standing.window > this.#window) continue;
-      if (standing.window < this.#window) {
-        if (heaviest !== undefined && !isHeavier(standing, heaviest)) continue;
+      const schedule = this.#schedules[backend.index];
+      if (schedule === undefined || schedule.window > this.#window) continue;
+      if (schedule.window < this.#window) {
+        if (heaviest !== undefined && !isHeavier(schedule, heaviest)) continue;
         fresh = backend;
-        heaviest = standing;
-      } else if (first === undefined || isBefore(standing, first)) {
+        heaviest = schedule;
+      } else if (first === undefined || isBefore(schedule, first)) {
         due = backend;
-        first = standing;
+        first = schedule;
       }
     }
     return first !== undefined && (heaviest === undefined || first.due <= this.#turn) ? due : fresh;
   }
 
-  #take(standing: Standing): void {
-    const { weight } = standing;
-    const hasBegun = standing.window === this.#window;
-    const rest = (hasBegun ? standing.rest : 0) + (this.#nextLength % weight);
-    standing.last = hasBegun ? standing.due : this.#turn;
-    standing.rest = rest >= weight ? rest - weight : rest;
+  #take(schedule: Schedule): void {
+    const { weight } = schedule;
+    const hasBegun = schedule.window === this.#window;
+    const rest = (hasBegun ? schedule.rest : 0) + (this.#nextLength % weight);
+    schedule.last = hasBegun ? schedule.due : this.#turn;
+    schedule.rest = rest >= weight ? rest - weight : rest;
     this.#turn++;
-    this.#line(standing, standing.last + Math.floor(this.#nextLength / weight) + (rest >= weight ? 1 : 0));
+    this.#enqueue(schedule, schedule.last + Math.floor(this.#nextLength / weight) + (rest >= weight ? 1 : 0));
   }
 
-  /** A newcomer gets its share of what is left of the window; else a new weight brings the next turn forward, never back. */
-  #reweigh(standing: Standing, weight: number): void {
-    const isNew = standing.weight === 0;
-    this.#nextLength += weight - standing.weight;
-    standing.weight = weight;
+  /** A new backend gets its share of the rest of the window. For others, a new weight can only bring the next turn forward. */
+  #reweigh(schedule: Schedule, weight: number): void {
+    const isNew = schedule.weight === 0;
+    this.#nextLength += weight - schedule.weight;
+    schedule.weight = weight;
     if (isNew && this.#length > 0) {
       const left = this.#nextLength + this.#length - this.#turn;
-      this.#line(standing, this.#turn + Math.floor(left / weight));
-    } else if (standing.window < this.#window) standing.lined = ++this.#lines;
+      this.#enqueue(schedule, this.#turn + Math.floor(left / weight));
+    } else if (schedule.window < this.#window) schedule.queued = ++this.#lines;
     else {
       const pause = Math.floor(this.#nextLength / weight);
-      const due = standing.due + (standing.window > this.#window ? this.#length : 0);
-      const sooner = Math.min(due, standing.last + pause);
-      standing.rest = 0;
+      const due = schedule.due + (schedule.window > this.#window ? this.#length : 0);
+      const sooner = Math.min(due, schedule.last + pause);
+      schedule.rest = 0;
       // But no turn is due at once.
-      this.#line(standing, sooner < this.#turn + 2 ? this.#turn + pause : sooner);
+      this.#enqueue(schedule, sooner < this.#turn + 2 ? this.#turn + pause : sooner);
     }
   }
 
   /** Puts a backend in line for a turn of this window, or for the next window if it comes too late. */
-  #line(standing: Standing, due: number): void {
+  #enqueue(schedule: Schedule, due: number): void {
     const isLate = due >= 2 * this.#length || due >= this.#length + this.#nextLength;
-    standing.window = isLate ? this.#window + 1 : this.#window;
-    standing.due = isLate ? due - this.#length : due;
-    standing.lined = ++this.#lines;
+    schedule.window = isLate ? this.#window + 1 : this.#window;
+    schedule.due = isLate ? due - this.#length : due;
+    schedule.queued = ++this.#lines;
   }
 }
 
-function newcomer(): Standing {
-  return { given: 0, weight: 0, window: 0, due: 0, last: 0, rest: 0, lined: 0 };
+function initialSchedule(): Schedule {
+  return { given: 0, weight: 0, window: 0, due: 0, last: 0, rest: 0, queued: 0 };
 }
 
-/** Among those that are due together the heaviest is first, less what it had left over. */
-function isBefore(one: Standing, other: Standing): boolean {
+/** Ties go to the highest weight minus remainder. */
+function isBefore(one: Schedule, other: Schedule): boolean {
   const later = one.due - other.due || lightness(one) - lightness(other);
-  return later < 0 || (later === 0 && one.lined < other.lined);
+  return later < 0 || (later === 0 && one.queued < other.queued);
 }
 
-function lightness({ rest, weight }: Standing): number {
+function lightness({ rest, weight }: Schedule): number {
   return Math.floor((rest - weight) / SCALE);
 }
 
-function isHeavier(one: Standing, other: Standing): boolean {
-  return one.weight > other.weight || (one.weight === other.weight && one.lined < other.lined);
+function isHeavier(one: Schedule, other: Schedule): boolean {
+  return one.weight > other.weight || (one.weight === other.weight && one.queued < other.queued);
 }
 
 export const haproxyRoundrobin: BalancerDefinition<HaproxyRoundrobinOptions> = {

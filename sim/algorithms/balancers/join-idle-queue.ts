@@ -13,10 +13,9 @@ import { carryOver, Table } from './shared/table.ts';
 
 const options = z.strictObject({});
 
-/** Options of the balancer `join-idle-queue`: none. */
 export type JoinIdleQueueOptions = z.infer<typeof options>;
 
-/** In the place of a ticket: not in the queue of the idle. */
+/** Ticket of a backend that is not in the idle queue. */
 const BUSY = 0;
 
 /**
@@ -26,7 +25,7 @@ const BUSY = 0;
 class JoinIdleQueue implements Balancer {
   readonly #random: RandomStream;
   readonly #table = new Table();
-  /** Place in the queue: the lowest is first; {@link BUSY} if not in it. */
+  /** Index in the queue: the lowest is first; {@link BUSY} if not in it. */
   #ticket = new Float64Array(0);
   /** Requests of all gateways that each had left when it last answered. */
   #left = new Float64Array(0);
@@ -40,7 +39,7 @@ class JoinIdleQueue implements Balancer {
     const origins = this.#table.update(backends);
     this.#ticket = carryOver(this.#ticket, origins);
     this.#left = carryOver(this.#left, origins);
-    // A newcomer has nothing to do.
+    // A new backend is idle.
     origins.forEach((origin, index) => {
       if (origin < 0) this.#ticket[index] = ++this.#tickets;
     });
@@ -83,7 +82,7 @@ export const joinIdleQueue: BalancerDefinition<JoinIdleQueueOptions> = {
     'Y. Lu, Q. Xie, G. Kliot, A. Geller, J. R. Larus, A. Greenberg, "Join-Idle-Queue" (2011), JIQ with random fallback. There an idle server calls at a random dispatcher; here it joins the one that it has just answered, which costs no message.',
   complexity: 'Pick O(eligible); memory O(backends).',
   weakness:
-    'Near saturation nobody is idle and it becomes a blind draw. A backend that fell idle by another gateway’s request waits in that one’s queue only.',
+    'Near saturation no backend is idle and it becomes a blind draw. A backend that fell idle by another gateway’s request waits in that one’s queue only.',
   options,
   create: (context: BalancerContext) => new JoinIdleQueue(context.random),
 };

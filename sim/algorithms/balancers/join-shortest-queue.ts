@@ -5,10 +5,9 @@ import { firstOf } from './shared/eligible.ts';
 
 const options = z.strictObject({});
 
-/** Options of the balancer `join-shortest-queue`: none. */
 export type JoinShortestQueueOptions = z.infer<typeof options>;
 
-/** The shortest queue of all; among equals each as likely. */
+/** Picks the shortest queue, with random tie-breaks. */
 class JoinShortestQueue implements Balancer {
   readonly #random: RandomStream;
 

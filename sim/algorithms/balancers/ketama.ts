@@ -14,7 +14,6 @@ const options = z.strictObject({
     .describe('Points of a backend of mean weight, four a digest; libketama has 160.'),
 });
 
-/** Options of the balancer `ketama`. */
 export type KetamaOptions = z.infer<typeof options>;
 
 /** libketama's continuum, as the placement `ketama` has it. */
@@ -35,7 +34,7 @@ export const ketama: BalancerDefinition<KetamaOptions> = {
   complexity:
     'Pick O(eligible × √virtualNodes), or O(backends / eligible) where that is less, and an MD5; memory O(backends × virtualNodes); update O(p) for that many points.',
   weakness:
-    'Blind to load; MD5 costs more than the look-up; rounds down to whole digests, so a weight of less than 1/40 of the mean gets nothing.',
+    'Blind to load; MD5 costs more than the lookup; rounds down to whole digests, so a weight of less than 1/40 of the mean gets nothing.',
   options,
   create: (_context, { virtualNodes }) =>
     new RingBalancer(

@@ -14,7 +14,6 @@ const options = z.strictObject({
     ),
 });
 
-/** Options of the balancer `least-outstanding`. */
 export type LeastOutstandingOptions = z.infer<typeof options>;
 
 /** Fewest requests in flight per weight; those that tie take turns by smooth weighted round robin. */

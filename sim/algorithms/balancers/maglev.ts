@@ -25,7 +25,6 @@ const options = z.strictObject({
   hashBalanceFactor: hashBalanceFactorOption(),
 });
 
-/** Options of the balancer `maglev`. */
 export type MaglevOptions = z.infer<typeof options>;
 
 const hash = new Word64();
@@ -92,8 +91,7 @@ class Maglev implements Balancer {
 
 export const maglev: BalancerDefinition<MaglevOptions> = {
   name: 'maglev',
-  summary:
-    'Consistent hashing by one look-up in a table that backends fill in turn: even shares, nearly minimal moves.',
+  summary: 'Consistent hashing by one lookup in a table that backends fill in turn: even shares, nearly minimal moves.',
   source:
     'D. Eisenbud et al., "Maglev" (NSDI 2016); tables bit-exact with Envoy (MAGLEV, with its weights and hashBalanceFactor) and go-maglev.',
   complexity:

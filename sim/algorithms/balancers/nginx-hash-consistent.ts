@@ -10,11 +10,10 @@ import { wholeWeights } from './shared/whole-weights.ts';
 
 const options = z.strictObject(nginxOptions('Points of backends that are not eligible that are passed over'));
 
-/** Options of the balancer `nginx-hash-consistent`. */
 export type NginxHashConsistentOptions = z.infer<typeof options>;
 
 const POINTS_PER_WEIGHT = 160;
-/** What the largest of weights that are no whole numbers counts as: a step of 1/16, without a ring of millions of points. */
+/** Fractional weights are scaled so that the largest is this: a resolution of 1/16, without a ring of millions of points. */
 const LARGEST_WEIGHT = 16;
 
 /** The points of one server: CRC-32 of host, NUL, port and the point before, in order. An id without a port has an empty one. */
@@ -38,14 +37,14 @@ export function nginxRing(backends: readonly Backend[], before?: HashRing<Backen
 
 /**
  * The owner of the first point at or after the key's CRC-32 whose backend is eligible. After `maxTries` points of others, and for an empty
- * key, the eligible take turns.
+ * key, the eligible backends take turns.
  */
 class NginxHashConsistent implements Balancer {
   readonly #maxTries: number;
   readonly #turns: SmoothWeights;
   readonly #table = new HashedTable();
   #ring: HashRing<Backend> | undefined;
-  /** For a turn of the one that was found. */
+  /** Reused to give the found backend a round-robin turn. */
   readonly #found: Backend[] = [];
 
   constructor({ maxTries, maxFails }: NginxHashConsistentOptions) {

@@ -41,7 +41,7 @@ describe('nginx hash', () => {
   const table = tableOf(['a', 'b', 'c', 'd', 'e'], [1, 2, 1, 3, 1]);
   const eligible = table.filter(({ index }) => index === 1 || index === 3);
 
-  /** Where the module's loop leads, written down once more from its description. */
+  /** An independent implementation of the module's loop, from its description. */
   function expected(key: string): number {
     const slots = table.flatMap(({ index, weight }) => Array.from({ length: weight }, () => index));
     let hash = 0;
@@ -52,7 +52,7 @@ describe('nginx hash', () => {
     }
   }
 
-  it('hashes again, behind the number of the try, while the backend is not eligible', () => {
+  it('rehashes with the attempt number as prefix while the backend is not eligible', () => {
     const balancer = createBalancer('nginx-hash', { maxTries: 1000 }, context);
     balancer.update(table);
     for (let i = 0; i < 300; i++) {

@@ -10,18 +10,17 @@ const options = z.strictObject({
     .positive()
     .max(3_600_000)
     .default(10_000)
-    .describe('In so many ms the weight of what was measured fades to 1 / e.'),
+    .describe('Time in ms after which a sample’s weight has decayed to 1 / e.'),
 });
 
-/** Options of the balancer `peak-ewma`. */
 export type PeakEwmaOptions = z.infer<typeof options>;
 
 /** Load of a backend that has requests in flight and has never answered: beyond any real one. */
 const UNKNOWN = 140_737_488_355_327;
 
 /**
- * Of two backends that are drawn, the one with the lower latency × (requests in flight + 1). To look at an average lets it fade for
- * good: what counts as a peak after that is less, which is why a look is not the same as none.
+ * Picks the lower latency × (requests in flight + 1) of two random backends. Reading an average decays it permanently, which lowers
+ * the bar for the next peak.
  */
 class PeakEwma implements Balancer {
   readonly #nowMs: () => number;

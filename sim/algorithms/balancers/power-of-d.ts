@@ -11,7 +11,6 @@ const options = z.strictObject({
     .describe('How many distinct backends are looked at for a pick; all of them where there are fewer.'),
 });
 
-/** Options of the balancer `power-of-d`. */
 export type PowerOfDOptions = z.infer<typeof options>;
 
 export const powerOfD: BalancerDefinition<PowerOfDOptions> = {

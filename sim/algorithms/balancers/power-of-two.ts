@@ -6,7 +6,6 @@ const options = z.strictObject({
   choices: z.int().min(1).max(16).default(2).describe('How many distinct backends are looked at for a pick.'),
 });
 
-/** Options of the balancer `power-of-two`. */
 export type PowerOfTwoOptions = z.infer<typeof options>;
 
 export const powerOfTwo: BalancerDefinition<PowerOfTwoOptions> = {

@@ -11,16 +11,16 @@ function probing(options: object, backends: number) {
   const table = tableOf(new Array<number>(backends).fill(1));
   const world = { nowMs: () => clock.ms, probe: (backend: Backend) => asked.push(backend) };
   const balancer = balancerOf('prequal', { removalsPerRequest: 0, ...options }, table, world);
-  const tell = (place: number, inFlight: number, latencyMs: number) => {
+  const report = (place: number, inFlight: number, latencyMs: number) => {
     const backend = table[place];
     if (backend !== undefined) balancer.onFeedback?.(backend, { kind: 'probe', inFlight, latencyMs });
   };
-  return { clock, asked, table, balancer, tell, pick: () => balancer.pick(table, REQUEST).index };
+  return { clock, asked, table, balancer, report, pick: () => balancer.pick(table, REQUEST).index };
 }
 
 describe('prequal', () => {
-  it('picks the fastest of those that are not hot', () => {
-    const { tell, pick } = probing({}, 4);
+  it('picks the fastest backend that is not hot', () => {
+    const { report, pick } = probing({}, 4);
     // Of 1, 2, 3, 10 the quantile 0.84 is the third: 3. The fastest of all has 10 and is hot.
     [
       [1, 9],
@@ -28,16 +28,16 @@ describe('prequal', () => {
       [3, 8],
       [10, 1],
     ].forEach(([rif = 0, ms = 0], place) => {
-      tell(place, rif, ms);
+      report(place, rif, ms);
     });
     expect(pick()).toBe(1);
   });
 
   it('picks the one with the fewest requests if all are hot', () => {
-    const { table, balancer, tell } = probing({}, 8);
-    for (let place = 2; place < 8; place++) for (let i = 0; i < 10; i++) tell(place, 1, 1);
-    tell(0, 7, 1);
-    tell(1, 6, 50);
+    const { table, balancer, report } = probing({}, 8);
+    for (let place = 2; place < 8; place++) for (let i = 0; i < 10; i++) report(place, 1, 1);
+    report(0, 7, 1);
+    report(1, 6, 50);
     expect(balancer.pick(table.slice(0, 2), REQUEST).index).toBe(1);
   });
 
@@ -45,32 +45,32 @@ describe('prequal', () => {
     { hotQuantile: 0, expected: 0, by: 'requests in flight alone' },
     { hotQuantile: 1, expected: 2, by: 'latency alone' },
   ])('goes by $by at quantile $hotQuantile', ({ hotQuantile, expected }) => {
-    const { tell, pick } = probing({ hotQuantile }, 3);
+    const { report, pick } = probing({ hotQuantile }, 3);
     [
       [3, 100],
       [5, 20],
       [7, 10],
     ].forEach(([rif = 0, ms = 0], place) => {
-      tell(place, rif, ms);
+      report(place, rif, ms);
     });
     expect(pick()).toBe(expected);
   });
 
   it('adds its own requests to an answer, so that the best does not get all', () => {
-    const { tell, pick } = probing({ hotQuantile: 0.5 }, 3);
+    const { report, pick } = probing({ hotQuantile: 0.5 }, 3);
     [2, 2, 2].forEach((rif, place) => {
-      tell(place, rif, 1 + place);
+      report(place, rif, 1 + place);
     });
     expect([pick(), pick(), pick()]).toEqual([0, 1, 2]);
   });
 
-  it('draws while fewer than two of the eligible have answered, or their answers are too old', () => {
-    const { clock, tell, table, balancer } = probing({ maxAgeMs: 100, hotQuantile: 1 }, 3);
+  it('draws while fewer than two of the eligible backends have answered, or their answers are too old', () => {
+    const { clock, report, table, balancer } = probing({ maxAgeMs: 100, hotQuantile: 1 }, 3);
     const picks = () => new Set(picksOf(balancer, table, 60)).size;
-    tell(0, 0, 1);
+    report(0, 0, 1);
     expect(picks()).toBe(3);
-    tell(1, 0, 5);
-    tell(2, 900, 9);
+    report(1, 0, 5);
+    report(2, 900, 9);
     clock.ms = 100;
     expect(picks()).toBe(1);
     clock.ms = 101;
@@ -87,7 +87,7 @@ describe('prequal', () => {
   });
 
   // The paper: probes are triggered by requests, and after a specified maximum idle time.
-  it('asks some without a request where it has asked nobody for the longest time to be idle', () => {
+  it('probes without a request after the maximum idle time', () => {
     const { clock, asked, table, balancer, pick } = probing({ maxIdleMs: 400 }, 10);
     const refresh = () => [balancer.refresh?.(table), new Set(asked.splice(0)).size];
     expect(refresh()).toEqual([400, 3]);
@@ -101,14 +101,14 @@ describe('prequal', () => {
   });
 
   it('uses an answer (1 + δ) / ((1 − m/n) probes − removals) times on average', () => {
-    // n = 100, m = 16, 3 probes, 1 removal: 2 / 1.52 = 1.316. Told apart by removing none of the two that are there.
-    const { tell, table, balancer } = probing({ removalsPerRequest: 1, hotQuantile: 1 }, 100);
+    // n = 100, m = 16, 3 probes, 1 removal: 2 / 1.52 = 1.316. The test keeps both answers from being removed.
+    const { report, table, balancer } = probing({ removalsPerRequest: 1, hotQuantile: 1 }, 100);
     const two = table.slice(0, 2);
     let twice = 0;
     for (let i = 0; i < 3000; i++) {
       // Sixteen newer answers push out those of the round before.
-      for (let place = 50; place < 66; place++) tell(place, 1_000, 1);
-      for (let place = 0; place < 2; place++) tell(place, 0, 1 + place);
+      for (let place = 50; place < 66; place++) report(place, 1_000, 1);
+      for (let place = 0; place < 2; place++) report(place, 0, 1 + place);
       const [one, other] = picksOf(balancer, two, 2);
       if (one === 0 && other === 0) twice++;
     }
@@ -116,10 +116,10 @@ describe('prequal', () => {
     expect(Math.abs(twice / 3000 - 0.658)).toBeLessThan(0.03);
   });
 
-  it('drops the answer of who failed', () => {
-    const { tell, table, balancer, pick } = probing({}, 3);
+  it('drops the answer of a backend that failed', () => {
+    const { report, table, balancer, pick } = probing({}, 3);
     [1, 2, 3].forEach((ms, place) => {
-      tell(place, 0, ms);
+      report(place, 0, ms);
     });
     const [best] = table;
     if (best !== undefined) balancer.onDone(best, 'failed', 0.1);
@@ -127,10 +127,10 @@ describe('prequal', () => {
   });
 
   it('gives the requests of an idle cluster to all alike', () => {
-    const { tell, pick } = probing({}, 4);
+    const { report, pick } = probing({}, 4);
     const counts = [0, 0, 0, 0];
     for (let i = 0; i < 4000; i++) {
-      for (let place = 0; place < 4; place++) tell(place, 0, 2);
+      for (let place = 0; place < 4; place++) report(place, 0, 2);
       const place = pick();
       counts[place] = (counts[place] ?? 0) + 1;
     }

@@ -28,7 +28,7 @@ const options = z.strictObject({
     .min(1)
     .max(3_600_000)
     .default(500)
-    .describe('Where no probe was sent for so long, as many are as for a request.'),
+    .describe('Idle time after which probes are sent without a request.'),
   hotQuantile: z
     .number()
     .min(0)
@@ -45,15 +45,14 @@ const options = z.strictObject({
     .describe('How much more often than needed an answer may be used: δ in (1 + δ) / ((1 − m/n) probes − removals).'),
 });
 
-/** Options of the balancer `prequal`. */
 export type PrequalOptions = z.infer<typeof options>;
 
-/** With fewer answers to choose from, a draw does better than they. */
+/** With fewer probe answers, a random pick does better. */
 const LEAST_ANSWERS = 2;
 
 /**
- * Asks a few backends for their load with each request, and picks by the answers to earlier ones: of those that are not
- * hot, the one where a request takes least time; if all are hot, the one with the fewest requests.
+ * Probes a few backends with each request, and picks by earlier answers: the fastest backend that is not hot, or the one with the
+ * fewest requests if all are hot.
  */
 class Prequal implements Balancer {
   readonly #random: RandomStream;
@@ -118,7 +117,7 @@ class Prequal implements Balancer {
     if (index !== undefined && (outcome === 'failed' || outcome === 'timeout')) this.#pool.drop(index);
   }
 
-  /** By the hot-cold lexicographic rule; undefined if too few of the eligible have answered. */
+  /** By the hot-cold lexicographic rule; undefined if too few of the eligible backends have answered. */
   #best(eligible: readonly Backend[], threshold: number): Backend | undefined {
     let best: Backend | undefined;
     let answers = 0;
@@ -137,7 +136,7 @@ class Prequal implements Balancer {
         if (isHot === isBestHot) {
           const over = isHot ? inFlight - leastRif || latencyMs - leastMs : latencyMs - leastMs || inFlight - leastRif;
           if (over > 0) continue;
-          // Equals are drawn from, or the first of the table would get all requests of an idle cluster.
+          // Ties are broken at random; otherwise the first backend would get all requests of an idle cluster.
           if (over === 0 && this.#random.below(++ties) !== 0) continue;
           if (over < 0) ties = 1;
         } else ties = 1;
@@ -188,17 +187,17 @@ export const prequal: BalancerDefinition<PrequalOptions> = {
   create: (context, chosen) => new Prequal(context, chosen),
 };
 
-/** Answers to probes that the distribution is made of. */
+/** Window of the distribution, in probe answers. */
 const REMEMBERED = 128;
 
-/** More requests in flight than that count as that many. */
+/** Requests in flight are capped at this. */
 const MOST = 4095;
 
 /** Quantile of the requests in flight in the latest answers: the limit beyond which a backend counts as busy. */
 export class RifQuantile {
   readonly #quantile: number;
   readonly #latest = new Uint16Array(REMEMBERED);
-  /** How many of the latest there are of each number of requests. */
+  /** Histogram of the window. */
   readonly #counts = new Uint16Array(MOST + 1);
   #seen = 0;
   #threshold = Number.POSITIVE_INFINITY;

@@ -4,7 +4,6 @@ import { firstOf } from './shared/eligible.ts';
 
 const options = z.strictObject({});
 
-/** Options of the balancer `primary-first`: none. */
 export type PrimaryFirstOptions = z.infer<typeof options>;
 
 /** Leaves the choice to metadata: the map names the replica first that reads should go to. */

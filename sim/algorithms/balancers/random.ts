@@ -7,14 +7,13 @@ const options = z.strictObject({
   weighted: z.boolean().default(true).describe('Draw in proportion to weight; false: all backends alike.'),
 });
 
-/** Options of the balancer `random`. */
 export type RandomOptions = z.infer<typeof options>;
 
-/** A draw among the eligible backends, blind to everything but their weight: what chance alone does. */
+/** Picks at random by weight: the baseline for all other balancers. */
 class RandomBalancer implements Balancer {
   readonly #random: RandomStream;
   readonly #weighted: boolean;
-  /** Backends of one weight need no scan over the eligible. */
+  /** Backends of one weight need no scan over the eligible backends. */
   #alike = true;
 
   constructor(random: RandomStream, weighted: boolean) {
@@ -43,7 +42,7 @@ export const random: BalancerDefinition<RandomOptions> = {
   summary: 'Draws one of the eligible backends, in proportion to weight.',
   source: 'The null model. Loads of n requests on n backends peak at about ln n / ln ln n (balls into bins).',
   complexity: 'Pick O(1), or O(eligible) where weights differ; memory O(1).',
-  weakness: 'Short queues stand beside long ones: it never looks at load, latency or failures.',
+  weakness: 'Queues become uneven: it ignores load, latency and failures.',
   options,
   create: (context: BalancerContext, chosen) => new RandomBalancer(context.random, chosen.weighted),
 };

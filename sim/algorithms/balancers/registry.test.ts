@@ -19,13 +19,13 @@ function refusal(choice: string, options: unknown): AlgorithmError {
 }
 
 describe('createBalancer', () => {
-  it.each([...balancers.keys()])('%s says what is wrong where nobody is eligible', (name) => {
+  it.each([...balancers.keys()])('%s explains an empty list of eligible backends', (name) => {
     const balancer = createBalancer(name, {}, context);
     balancer.update([]);
     expect(() => balancer.pick([], { key: 'key', keyHash: 1 })).toThrow('eligible: found an empty list');
   });
 
-  it('names the known balancers and the nearest one when it knows none of that name', () => {
+  it('lists the known balancers and the closest match for an unknown name', () => {
     const error = refusal('ring-hahs', undefined);
     expect(error.message).toBe(
       `balancer: found "ring-hahs", accepted: ${[...balancers.keys()].join(', ')}; did you mean "ring-hash"?`,
@@ -60,8 +60,8 @@ describe('createBalancer', () => {
     expect(refusal(name, options).message).toBe(message);
   });
 
-  it('builds a balancer of the user’s own and checks its options alike', () => {
-    const options = z.strictObject({ place: z.int().min(0).default(0).describe('Which of the eligible.') });
+  it('builds a custom balancer and validates its options', () => {
+    const options = z.strictObject({ place: z.int().min(0).default(0).describe('Which of the eligible backends.') });
     const fixed: BalancerDefinition<z.infer<typeof options>> = {
       name: 'fixed',
       summary: 'Always the same place.',

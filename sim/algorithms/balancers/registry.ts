@@ -33,7 +33,6 @@ import { weightedLeastRequest } from './weighted-least-request.ts';
 import { weightedRandom } from './weighted-random.ts';
 import { zoneAwareOver } from './zone-aware.ts';
 
-/** Those that choose among all that are eligible. */
 const plain: readonly BalancerDefinition<unknown>[] = [
   random,
   weightedRandom,
@@ -67,7 +66,6 @@ const plain: readonly BalancerDefinition<unknown>[] = [
 ];
 const plainByName = registryOf(plain);
 
-/** The shipped balancers by name. */
 export const balancers: AlgorithmRegistry<BalancerContext, Balancer> = registryOf<BalancerDefinition<unknown>>([
   ...plain,
   zoneAwareOver(plainByName),

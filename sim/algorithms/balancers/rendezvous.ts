@@ -8,12 +8,11 @@ const options = z.strictObject({
   hash: z.enum(['xxh64', 'fnv1a-64', 'siphash24']).default('xxh64').describe('How backends and keys are hashed.'),
 });
 
-/** Options of the balancer `rendezvous`. */
 export type RendezvousOptions = z.infer<typeof options>;
 
 /**
- * Each of the eligible has a score for the key; the highest wins, the first of equals. The score mixes the hashes of key and id by an
- * xorshift* step. Where the eligible differ in weight, the score is read as a number u in (0, 1), and the highest −weight / ln u wins,
+ * Each of the eligible backends has a score for the key; the highest wins, the first of equals. The score mixes the hashes of key and id by an
+ * xorshift* step. Where the eligible backends differ in weight, the score is read as a number u in (0, 1), and the highest −weight / ln u wins,
  * which among equal weights is the same one but for the lowest bits. Nothing but the eligible counts: the table is never walked.
  */
 class Rendezvous implements Balancer {
@@ -77,11 +76,11 @@ class Rendezvous implements Balancer {
 
 export const rendezvous: BalancerDefinition<RendezvousOptions> = {
   name: 'rendezvous',
-  summary: 'Highest random weight: of the eligible, the one that scores highest for the key.',
+  summary: 'Highest random weight: of the eligible backends, the one that scores highest for the key.',
   source:
     'D. Thaler, C. Ravishankar, "Using name-based mappings to increase hit rates" (1998); scores bit-exact with go-rendezvous; weights as in C. Schindelhauer, G. Schomaker (2005).',
   complexity: 'Pick O(eligible), and a logarithm each where weights differ; memory O(backends).',
-  weakness: 'Blind to load; dear where very many are eligible.',
+  weakness: 'Blind to load; slow if very many backends are eligible.',
   options,
   create: (_context, chosen) => new Rendezvous(chosen.hash),
 };

@@ -6,7 +6,6 @@ import { RingBalancer } from './shared/ring-balancer.ts';
 
 const options = z.strictObject({ virtualNodes: virtualNodesOption() });
 
-/** How many points a ring gets, for all balancers that have one of this kind. */
 export function virtualNodesOption() {
   return z
     .int()
@@ -16,13 +15,12 @@ export function virtualNodesOption() {
     .describe('Points of a backend of mean weight on the ring; more even out the shares by their square root.');
 }
 
-/** Options of the balancer `ring-hash`. */
 export type RingHashOptions = z.infer<typeof options>;
 
 /**
- * The ring of the placement `ring`, on which a key stands at its `keyHash`.
+ * The ring of the placement `ring`, on which a key lies at its `keyHash`.
  *
- * @param before - The ring of the table before.
+ * @param before - The ring of the previous table.
  */
 export function murmurRing(
   backends: readonly Backend[],

@@ -11,7 +11,6 @@ const options = z.strictObject({
     .describe('A failure lowers the effective weight by weight / maxFails; 0: failures cost nothing.'),
 });
 
-/** Options of the balancer `smooth-weighted-round-robin`. */
 export type SmoothWeightedRoundRobinOptions = z.infer<typeof options>;
 
 class SmoothWeightedRoundRobin implements Balancer {
@@ -39,7 +38,7 @@ export const smoothWeightedRoundRobin: BalancerDefinition<SmoothWeightedRoundRob
   summary:
     'Takes turns in proportion to weight, evenly spread in time (5, 1, 1 gives a a b a c a a); failures lower the weight for a while.',
   source:
-    'nginx, ngx_http_upstream_round_robin.c. Skipping a failed server for fail_timeout is left to the gateway, which decides who is eligible.',
+    'nginx, ngx_http_upstream_round_robin.c. Skipping a failed server for fail_timeout is left to the gateway, which decides which backends are eligible.',
   complexity: 'Pick O(eligible); memory O(backends).',
   weakness: 'Counts requests, not work: a slow backend or a few costly requests build a queue that it does not see.',
   options,

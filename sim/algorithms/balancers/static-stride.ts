@@ -5,13 +5,12 @@ import { firstOf } from './shared/eligible.ts';
 
 const options = z.strictObject({});
 
-/** Options of the balancer `static-stride`: none. */
 export type StaticStrideOptions = z.infer<typeof options>;
 
 /** A backend of this weight takes every turn. */
 export const FULL_STRIDE = 65_535;
 
-/** Keeps neighbours of like weight from passing on the same rounds. */
+/** Keeps neighbours of similar weight from skipping the same rounds. */
 const OFFSET = (FULL_STRIDE - 1) / 2;
 
 /** Counters of rounds of replica sets, a power of two; one more is that of the whole table. */
@@ -22,7 +21,7 @@ const SEQUENCES = 1024;
  * spread. The only state is the count of turns offered.
  *
  * gRPC has one such count for each set of ready backends, and so does this: replica sets find theirs by hash. With one count for
- * all, sets that are asked in turn would each see the same turns again and again.
+ * all, sets that are asked in turn would each see the same turns repeatedly.
  */
 class StaticStride implements Balancer {
   #weights: Uint16Array = new Uint16Array(0);
@@ -71,13 +70,13 @@ function hashOfSet(eligible: readonly Backend[]): number {
 
 export const staticStride: BalancerDefinition<StaticStrideOptions> = {
   name: 'static-stride',
-  summary: 'Goes round and round; each backend passes on as many rounds as its weight falls short of the largest.',
+  summary: 'Round robin in which each backend skips rounds in proportion to how far its weight is below the largest.',
   source:
     'gRPC, weighted_round_robin, StaticStrideScheduler (gRFC A58). Weights are fixed-point; the largest counts as at most 10 times the mean, the smallest as at least a tenth of it.',
   complexity:
     'Pick O(largest / mean weight) on average, and O(eligible) where only some are eligible; memory O(backends) and 1,025 counters.',
   weakness:
-    'Counts requests, not work, and looks at no load. Weights further than a factor of 10 from the mean are clipped. A backend passes on up to 100 rounds.',
+    'Counts requests, not work, and looks at no load. Weights further than a factor of 10 from the mean are clipped. A backend skips up to 100 rounds.',
   options,
   create: (context: BalancerContext) => new StaticStride(context.random),
 };

@@ -19,7 +19,6 @@ const options = z.strictObject({
     .describe('Where weights differ: a backend counts as weight / (requests in flight + 1)^bias; 0: by weight alone.'),
 });
 
-/** Options of the balancer `weighted-least-request`. */
 export type WeightedLeastRequestOptions = z.infer<typeof options>;
 
 /**

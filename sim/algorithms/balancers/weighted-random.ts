@@ -6,7 +6,6 @@ import { drawByWeight, firstOf } from './shared/eligible.ts';
 
 const options = z.strictObject({});
 
-/** Options of the balancer `weighted-random`: none. */
 export type WeightedRandomOptions = z.infer<typeof options>;
 
 /** A draw in proportion to weight: by alias table while all are eligible, else along the few that are. */
@@ -43,7 +42,7 @@ export const weightedRandom: BalancerDefinition<WeightedRandomOptions> = {
   source:
     'A. J. Walker (1977); M. D. Vose (1991). As `random` does by weight, but in O(1) whatever the number of backends.',
   complexity: 'Pick O(1), O(eligible) where only some are eligible; update O(backends); memory O(backends).',
-  weakness: 'As all blind draws: short queues stand beside long ones; it never looks at load, latency or failures.',
+  weakness: 'As with any random choice, queues become uneven: it ignores load, latency and failures.',
   options,
   create: (context: BalancerContext) => new WeightedRandom(context.random),
 };

@@ -1,11 +1,9 @@
 import { z } from 'zod';
 import type { RandomStream } from '../../host.ts';
 import type { Backend, Balancer, BalancerContext, BalancerDefinition, GatewaySeat } from './balancer.ts';
-import { Narrowing } from './shared/narrowing.ts';
-import { createWithin, type InnerBalancers, withinOptions } from './shared/within.ts';
-import { blindBecause, type ZoneShares, zoneShares } from './shared/zone-shares.ts';
+import { createWithin, type InnerBalancers, Narrowing, withinOptions } from './shared/narrowing.ts';
+import { whyZonesIgnored, type ZoneShares, zoneShares } from './shared/zone-shares.ts';
 
-/** Options of the balancer `zone-aware`, beside the balancer inside. */
 interface ZoneAwareOptions {
   readonly within: string;
   readonly withinOptions: Readonly<Record<string, unknown>>;
@@ -14,7 +12,7 @@ interface ZoneAwareOptions {
 }
 
 /**
- * Chooses a zone for each request, and leaves the choice among the eligible of that zone to another balancer. Shares come from the whole
+ * Chooses a zone for each request, and leaves the choice among the eligible backends of that zone to another balancer. Shares come from the whole
  * table; a request goes only to zones that have an eligible backend, the own one first, then one of those with room, then any.
  */
 class ZoneAware extends Narrowing {
@@ -23,9 +21,9 @@ class ZoneAware extends Narrowing {
   readonly #options: ZoneAwareOptions;
   #shares: ZoneShares = { local: undefined, residual: [] };
   #offBecause: string | undefined;
-  /** Position of the own zone among the zones; −1 if no backend is there. */
+  /** Index of the local zone; −1 if it has no backend. */
   #home = -1;
-  /** Zone of each backend, by place in the table. */
+  /** Zone of each backend, by table index. */
   #zoneOf = new Int32Array(0);
   /** Eligible backends of each zone, during a pick. */
   #counts = new Int32Array(0);
@@ -47,7 +45,7 @@ class ZoneAware extends Narrowing {
     const counts = zones.map((zone) => backends.filter((backend) => backend.zone === zone).length);
     const { minClusterSize } = this.#options;
     this.#shares = zoneShares(zones, counts, gateways, own, minClusterSize);
-    this.#offBecause = blindBecause(zones, counts, gateways, own, minClusterSize);
+    this.#offBecause = whyZonesIgnored(zones, counts, gateways, own, minClusterSize);
     this.#home = zones.indexOf(own);
     this.#zoneOf = new Int32Array(backends.length);
     for (const { index, zone } of backends) this.#zoneOf[index] = zones.indexOf(zone);
@@ -87,7 +85,6 @@ class ZoneAware extends Narrowing {
   }
 }
 
-/** The balancer `zone-aware` over these. */
 export function zoneAwareOver(inner: InnerBalancers): BalancerDefinition<ZoneAwareOptions> {
   return {
     name: 'zone-aware',
@@ -99,8 +96,8 @@ export function zoneAwareOver(inner: InnerBalancers): BalancerDefinition<ZoneAwa
       'Takes all gateways to have as much traffic, and all backends to be as strong; a hot zone stays hot. Where no zone with an eligible backend has room, zones no longer count.',
     options: z.strictObject({
       ...withinOptions(inner, 'random'),
-      minClusterSize: z.int().min(1).default(6).describe('Backends, with fewer of which zones are not looked at.'),
-      routingEnabled: z.int().min(0).max(100).default(100).describe('% of the requests for which zones are looked at.'),
+      minClusterSize: z.int().min(1).default(6).describe('With fewer backends, zones are ignored.'),
+      routingEnabled: z.int().min(0).max(100).default(100).describe('Percentage of requests that are routed by zone.'),
     }),
     create: (context, chosen) => new ZoneAware(context, chosen, createWithin(inner, chosen, context)),
   };

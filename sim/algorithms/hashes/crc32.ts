@@ -12,12 +12,10 @@ const remainders = Int32Array.from({ length: 256 }, (_, byte) => {
 /** The register before the first byte; {@link crc32Final} of the last one is the checksum. */
 export const CRC32_START = 0xffffffff;
 
-/** Takes one byte into the register. */
 export function crc32Byte(register: number, byte: number): number {
   return (remainders[(register ^ byte) & 0xff] ?? 0) ^ (register >>> 8);
 }
 
-/** Takes the UTF-8 of `text` into the register. */
 export function crc32Text(register: number, text: string): number {
   let crc = register;
   for (let i = 0; i < text.length; i++) {

@@ -79,7 +79,7 @@ describe('MurmurHash3_x86_32', () => {
 });
 
 describe('the next hash of at least', () => {
-  it('is the first one that is', () => {
+  it('is the first that reaches the limit', () => {
     const word = fc.integer({ min: 0, max: 0xffffffff });
     const seeds = fc.array(fc.integer({ min: -0x80000000, max: 0x7fffffff }), { maxLength: 40 });
     fc.assert(
@@ -110,7 +110,7 @@ describe('CRC-32C', () => {
     expect(crc32c(bytes)).toBe(expected);
   });
 
-  it('goes on from the checksum of what stands before', () => {
+  it('continues from the checksum of the preceding bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), fc.uint8Array({ maxLength: 100 }), (a, b) => {
         expect(crc32c(b, crc32c(a))).toBe(crc32c(Uint8Array.from([...a, ...b])));

@@ -71,7 +71,7 @@ export function murmur3(text: string, seed = 0): number {
   return avalanche(hash ^ scramble(tail) ^ length);
 }
 
-/** The same by way of the bytes: keys are nearly always ASCII, whose units are their own UTF-8 and hash twice as fast. */
+/** Slow path for non-ASCII text. ASCII keys need no encoding and hash twice as fast. */
 function murmur3Utf8(text: string, seed: number): number {
   if (scratch.length < text.length * 3) scratch = new Uint8Array(text.length * 6);
   return murmur3Bytes(scratch, writeUtf8(text, scratch), seed);
@@ -99,7 +99,7 @@ export function murmur3Word(word: number, seed: number): number {
 
 /**
  * The first position from `from` on whose seed gives `word` a {@link murmur3Word} of `least` or more; the number of seeds if there is
- * none. The inner loop of a look-up that asks all nodes and wants the few best: 1 to 2 ns a seed.
+ * none. The inner loop of a lookup that asks all nodes and wants the few best: 1 to 2 ns a seed.
  *
  * @param seeds - Signed 32-bit numbers. No typed array: V8 may have to ask at every step whether its buffer is still there.
  */
@@ -149,7 +149,7 @@ export function partitionOf(key: string, partitionCount: number): number {
   return partitionOfHash(hashKey(key), partitionCount);
 }
 
-/** What gives a block its partition: an object's first block is named by the key, each later one by the key and its position. */
+/** The name that determines a block's partition: an object's first block is named by the key, each later one by the key and its position. */
 export function blockName(key: string, position: number): string {
   return position === 0 ? key : `${key}/${position}`;
 }
@@ -187,11 +187,11 @@ function slice(tables: Int32Array, at: number): number {
 }
 
 /**
- * CRC-32C of `bytes`, continued from `seed`, the checksum of what stands before them: `crc32c(b, crc32c(a))` is
- * the checksum of a and b together. `start` and `end` select a part without the cost of a view.
+ * CRC-32C of `bytes`, continued from `seed`, the checksum of the preceding bytes: `crc32c(b, crc32c(a))` is the checksum of a and b
+ * together. `start` and `end` select a part without the cost of a view.
  *
- * Source: RFC 3720, appendix B.4 (iSCSI); eight bytes a step after Kounavis and Berry, "Novel table
- * lookup-based algorithms for high-performance CRC generation" (2008).
+ * Source: RFC 3720, appendix B.4 (iSCSI); eight bytes a step after Kounavis and Berry, "Novel table lookup-based algorithms for
+ * high-performance CRC generation" (2008).
  */
 export function crc32c(bytes: Uint8Array, seed = 0, start = 0, end = bytes.length): number {
   const body = end - ((end - start) & 7);

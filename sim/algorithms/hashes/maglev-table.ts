@@ -2,11 +2,10 @@ import { hashText } from './hash64.ts';
 import { Word64 } from './word64.ts';
 import { xxh64 } from './xxh64.ts';
 
-/** One entrant for the slots of a table. */
 export interface MaglevEntrant {
-  /** Where its order of preference starts, 0 to the number of slots − 1. */
+  /** Start of its permutation, 0 to slots − 1. */
   readonly offset: number;
-  /** How far it goes on each time, 1 to the number of slots − 1. */
+  /** Step of its permutation, 1 to slots − 1. */
   readonly skip: number;
   /** More than 0; the ratios alone matter. */
   readonly weight: number;
@@ -17,7 +16,7 @@ export interface MaglevEntrant {
  * weight has every second turn, and so on.
  *
  * Source: D. Eisenbud et al., "Maglev: A fast and reliable software network load balancer" (2016), pseudocode 1; weights
- * as of Envoy, `maglev_lb.cc`.
+ * as in Envoy, `maglev_lb.cc`.
  * Cost: O(M log M) expected for M slots and equal weights; O(M × entrants) at worst where one weight exceeds all others.
  *
  * @param slots - A prime.
@@ -59,7 +58,6 @@ export function envoyEntrant(name: string, weight: number, slots: number): Magle
   return { offset, skip: 1 + hashText(name, skipHash, hash).modulo(slots - 1), weight };
 }
 
-/** Is `value`, a whole number up to 2^31, a prime? */
 export function isPrime(value: number): boolean {
   if (value < 2) return false;
   for (let divisor = 2; divisor * divisor <= value; divisor++) if (value % divisor === 0) return false;

@@ -1,5 +1,5 @@
 /**
- * MD5, for ketama's points: it is fit for nothing that must resist an adversary.
+ * MD5, for ketama's points: not for security.
  *
  * Source: R. Rivest, RFC 1321.
  */
@@ -7,7 +7,7 @@
 /** Constant of each of the 64 steps: the first 32 bits of |sin(step + 1)|. */
 const constants = Int32Array.from({ length: 64 }, (_, step) => Math.floor(Math.abs(Math.sin(step + 1)) * 0x100000000));
 
-/** Left rotation of each step: four of a round, over and over. */
+/** Left rotation of each step: four of a round, repeatedly. */
 const rotations = Int32Array.from(
   { length: 64 },
   (_, step) => [7, 12, 17, 22, 5, 9, 14, 20, 4, 11, 16, 23, 6, 10, 15, 21][(step >> 4) * 4 + (step & 3)] ?? 0,

@@ -83,7 +83,7 @@ export class Word64 {
     return remainder64(this.high, this.low, divisor);
   }
 
-  /** Whether it stands before `other` in the order of unsigned numbers. */
+  /** Unsigned comparison. */
   isBelow(other: Word64): boolean {
     return this.high === other.high ? this.low >>> 0 < other.low >>> 0 : this.high >>> 0 < other.high >>> 0;
   }
@@ -109,7 +109,7 @@ function upperProduct(a: number, b: number): number {
   return (Math.imul(aHigh, bHigh) + (middle >>> 16) + (carry >>> 16)) | 0;
 }
 
-/** The number as two halves; for tables and tests, not for the way of a request. */
+/** The number as two halves; for tables and tests, not for the hot path. */
 export function word64(value: bigint): Word64 {
   return new Word64(Number((value >> 32n) & 0xffffffffn), Number(value & 0xffffffffn));
 }

@@ -73,13 +73,13 @@ describe('anchor', () => {
     );
   });
 
-  /** Ratio of the expected hashes of a look-up to 1 + ln(a / w): G. Mendelson et al. (2020), theorem on its time. */
+  /** Ratio of the expected hashes of a lookup to 1 + ln(a / w): G. Mendelson et al. (2020), theorem on its time. */
   it.each([
     [1000, 900, 1.105],
     [1000, 500, 1.693],
     [1000, 100, 3.303],
     [1000, 10, 5.605],
-  ])('takes 1 + ln(%i / %i) = %f hashes in the mean', (capacity, working, expected) => {
+  ])('takes 1 + ln(%i / %i) = %f hashes on average', (capacity, working, expected) => {
     const anchor = new Anchor(capacity, capacity);
     const order = Array.from({ length: capacity }, (_, i) => i).sort((a, b) => ((a * 617) % 1009) - ((b * 617) % 1009));
     for (const bucket of order.slice(working)) anchor.remove(bucket);
@@ -102,7 +102,7 @@ describe('anchor', () => {
     expect(Math.abs(hashes / keys.length - expected)).toBeLessThan(4 * Math.sqrt(expected / keys.length));
   });
 
-  it('refuses to remove what does not work, or the last that does, and to add beyond its capacity', () => {
+  it('refuses to remove an inactive or the last bucket, and to add beyond its capacity', () => {
     const anchor = new Anchor(3, 2);
     expect(() => anchor.remove(2)).toThrow(RangeError);
     expect(() => anchor.remove(7)).toThrow('bucket: found 7');

@@ -36,7 +36,6 @@ export class Anchor {
     this.#size = working;
   }
 
-  /** Number of working buckets. */
   get size(): number {
     return this.#size;
   }
@@ -87,10 +86,7 @@ export class Anchor {
   }
 }
 
-/**
- * The hashes of a key of two 64-bit words by CRC-32C, as of the authors' code: each from the words that the one
- * before was added to and taken from.
- */
+/** The CRC-32C hash sequence of a 128-bit key, as in the authors' code: each hash is added to one word and subtracted from the other. */
 export class CrcDraws implements Draws {
   readonly #key1 = new Word64();
   readonly #key2 = new Word64();
@@ -124,22 +120,21 @@ const options = z.strictObject({
     .max(1_000_000)
     .default(1024)
     .describe(
-      'Buckets of the anchor: as many nodes as there can ever be at once; a look-up takes 1 + ln(capacity / nodes) hashes.',
+      'Buckets of the anchor: as many nodes as there can ever be at once; a lookup takes 1 + ln(capacity / nodes) hashes.',
     ),
   unequalWeights,
 });
 
-/** Options of the placement `anchor`. */
 export type AnchorOptions = z.infer<typeof options>;
 
 export const anchorHash: PlacementDefinition<AnchorOptions> = {
   name: 'anchor',
   summary: 'AnchorHash: keys of a bucket without a node are hashed again among those that were left when it went.',
   source:
-    'G. Mendelson et al., "AnchorHash: A scalable consistent hash" (2020); hashes as of the authors’ cpp-anchorhash.',
-  complexity: 'Look-up O(1 + ln(capacity / nodes)) expected a replica; memory and build O(capacity).',
+    'G. Mendelson et al., "AnchorHash: A scalable consistent hash" (2020); hashes as in the authors’ cpp-anchorhash.',
+  complexity: 'Lookup O(1 + ln(capacity / nodes)) expected per replica; memory and build O(capacity).',
   weakness:
-    'The capacity is fixed from the start. Who left in which order must be kept and agreed on: built anew, nodes behind one that left change buckets.',
+    'The capacity is fixed from the start. The order of removals must be kept and agreed on: built from scratch, nodes behind one that left change buckets.',
   disruption: 1.75,
   options,
   create: (nodes, { capacity, unequalWeights: choice }, before) => {

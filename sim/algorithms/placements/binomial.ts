@@ -1,7 +1,7 @@
 import { Word64 } from '../hashes/word64.ts';
 import { lastInFirstOut, rankedBuckets } from './shared/ranked-buckets.ts';
 
-/** Second attempts before a key falls back to the smaller tree, as of the authors' code. */
+/** Second attempts before a key falls back to the smaller tree, as in the authors' code. */
 const attempts = 4;
 
 const squared = new Word64();
@@ -51,9 +51,9 @@ export const binomialHash = rankedBuckets(
     summary:
       'BinomialHash: a leaf of the smallest full tree over the nodes, or of the tree of half the size, by integers only.',
     source:
-      'M. Coluzzi et al., "BinomialHash: A constant time, minimal memory consistent hashing algorithm" (2024); hashes as of the authors’ code.',
-    complexity: 'Look-up O(1) a replica; memory O(nodes) for their names.',
-    weakness: `${lastInFirstOut} Slightly uneven just above a power of two, for it gives up after four attempts.`,
+      'M. Coluzzi et al., "BinomialHash: A constant time, minimal memory consistent hashing algorithm" (2024); hashes as in the authors’ code.',
+    complexity: 'Lookup O(1) per replica; memory O(nodes) for their names.',
+    weakness: `${lastInFirstOut} Slightly uneven just above a power of two, because it gives up after four attempts.`,
   },
   binomial,
 );

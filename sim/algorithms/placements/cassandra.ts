@@ -12,7 +12,6 @@ const options = z.strictObject({
   unequalWeights,
 });
 
-/** Options of the placement `cassandra`. */
 export type CassandraOptions = z.infer<typeof options>;
 
 /** The tokens of each node by its place: those that it had, or new ones, in the order of names. */
@@ -40,12 +39,12 @@ function tokensOf(nodes: readonly PlacementNode[], count: number, before?: Place
 
 export const cassandra: PlacementDefinition<CassandraOptions> = {
   name: 'cassandra',
-  summary: 'A ring of few tokens, each newcomer’s where they relieve those of its zone who own most.',
+  summary: 'A ring with few tokens. A new node’s tokens are placed to relieve the largest owners in its zone.',
   source:
     'Apache Cassandra since 4.0: allocate_tokens_for_local_replication_factor where there are as many racks as replicas. Its racks are zones here. With more of them Cassandra weighs all racks together, and here each is allocated for itself.',
-  complexity: 'Look-up O(replicas) expected; memory O(nodes × tokens), build O(nodes × tokens × log(nodes × tokens)).',
+  complexity: 'Lookup O(replicas) expected; memory O(nodes × tokens), build O(nodes × tokens × log(nodes × tokens)).',
   weakness:
-    'Knows no weights. Even where zones are as many as replicas, else up to a quarter off; a leave gives all to few neighbours, and only joins even that out.',
+    'Ignores weights. Even where zones are as many as replicas, else up to a quarter off; a leave gives all to few neighbours, and only joins even that out.',
   options,
   create: (nodes, { tokens: count, unequalWeights: choice }, before) => {
     checkEqualWeights('cassandra', nodes, choice);

@@ -5,7 +5,7 @@ import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
 import { PermutedCopysets } from './shared/permuted-copysets.ts';
 
 const options = z.strictObject({
-  replicas: z.int().min(2).max(16).default(3).describe('Nodes in a copyset; best the store’s number of replicas.'),
+  replicas: z.int().min(2).max(16).default(3).describe('Nodes in a copyset; ideally the store’s number of replicas.'),
   scatterWidth: z
     .int()
     .min(1)
@@ -17,7 +17,6 @@ const options = z.strictObject({
   unequalWeights,
 });
 
-/** Options of the placement `copysets`. */
 export type CopysetsOptions = z.infer<typeof options>;
 
 export const copysets: PlacementDefinition<CopysetsOptions> = {
@@ -27,9 +26,9 @@ export const copysets: PlacementDefinition<CopysetsOptions> = {
   source:
     'A. Cidon et al., "Copysets: reducing the frequency of data loss in cloud storage" (ATC 2013). Chances are MurmurHash3’s.',
   complexity:
-    'Look-up O(nodes); memory O(nodes × scatterWidth), build O(permutations × nodes) with zones enough, O(permutations × nodes²) at worst.',
+    'Lookup O(nodes); memory O(nodes × scatterWidth), build O(permutations × nodes) with zones enough, O(permutations × nodes²) at worst.',
   weakness:
-    'Knows no weights; a loss is rarer but larger; repair has few sources. Built anew for other nodes all groups change, evolved few do.',
+    'Ignores weights; a loss is rarer but larger; repair has few sources. Built from scratch for other nodes all groups change, evolved few do.',
   disruption: 2.5,
   options,
   create: (nodes, { replicas, scatterWidth, unequalWeights: choice }, before) => {

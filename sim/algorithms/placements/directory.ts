@@ -9,16 +9,15 @@ const options = z.strictObject({
     .min(1)
     .max(1_048_576)
     .default(4096)
-    .describe('Rows of the table, best the store’s number of partitions; partition p has row p modulo this.'),
+    .describe('Rows of the table, ideally the store’s number of partitions; partition p has row p modulo this.'),
   replicas: z
     .int()
     .min(1)
     .max(16)
     .default(3)
-    .describe('Replicas that the table names, best the store’s; any beyond them are drawn by hash and weight.'),
+    .describe('Replicas that the table names, ideally the store’s; any beyond them are drawn by hash and weight.'),
 });
 
-/** Options of the placement `directory`. */
 export type DirectoryOptions = z.infer<typeof options>;
 
 class DirectoryPlacement implements Placement {
@@ -43,18 +42,19 @@ class DirectoryPlacement implements Placement {
   }
 
   table(): PlacementTable {
-    return this.#table.handOn();
+    return this.#table.toTable();
   }
 }
 
 export const directory: PlacementDefinition<DirectoryOptions> = {
   name: 'directory',
-  summary: 'A table of who holds what: each replica is given to the emptiest node that keeps it apart from the others.',
+  summary:
+    'An explicit table of owners: each replica is given to the emptiest node that keeps it apart from the others.',
   source:
     'Masters that keep a table and fill the emptiest: S. Ghemawat et al., "The Google File System" (2003), section 4.2; HDFS’s name node. Order within equals: MurmurHash3.',
-  complexity: 'Look-up O(replicas); memory O(partitions × replicas), build O(partitions × replicas × nodes).',
+  complexity: 'Lookup O(replicas); memory O(partitions × replicas), build O(partitions × replicas × nodes).',
   weakness:
-    'The table must be kept and agreed on. Built anew for other nodes it moves nearly everything; evolved from the last one it moves the least.',
+    'The table must be kept and agreed on. Built from scratch for other nodes it moves nearly everything; evolved from the last one it moves the least.',
   disruption: 1.25,
   options,
   create: (nodes, chosen, before) => new DirectoryPlacement(nodes, chosen, before),

@@ -32,8 +32,8 @@ class CountedDraws extends DxDraws {
   }
 }
 
-/** The key by which the authors' code seeks a slot for a newcomer. */
-const newcomer = 1228;
+/** The key with which the authors' code finds a slot for a new node. */
+const joiner = 1228;
 
 describe.skipIf(recorded.reason !== '')(`recorded from the authors’ DxHash${recorded.reason}`, () => {
   it('200 keys with their probes after each of 10 joins and leaves', () => {
@@ -42,7 +42,7 @@ describe.skipIf(recorded.reason !== '')(`recorded from the authors’ DxHash${re
       for (const { op, node, nodes } of steps) {
         if (op === 'remove') dx.remove(node);
         if (op === 'add') {
-          expect(dx.vacantSlotOf(new DxDraws().key(newcomer))).toBe(node);
+          expect(dx.vacantSlotOf(new DxDraws().key(joiner))).toBe(node);
           dx.add(node);
         }
         const found = nodes.map((_, i) => {
@@ -57,7 +57,7 @@ describe.skipIf(recorded.reason !== '')(`recorded from the authors’ DxHash${re
 });
 
 describe('dx', () => {
-  it('takes slots / working probes in the mean', () => {
+  it('takes slots / working probes on average', () => {
     const dx = new DxSlots(1024, 256);
     const draws = new CountedDraws();
     const keys = 4000;

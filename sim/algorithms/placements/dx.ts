@@ -8,10 +8,7 @@ import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
 import { type OwnerStream, StreamPlacement } from './shared/owner-stream.ts';
 import { PartitionHashes } from './shared/partition-hashes.ts';
 
-/**
- * Draws for each slot before a walk gives up on chance: a sequence of hashes may run in a circle that misses all slots
- * sought, which the authors' code would follow for ever.
- */
+/** Limits a walk. A hash sequence may enter a cycle that misses all working slots; the authors' code would then loop forever. */
 const drawsPerSlot = 64;
 
 /**
@@ -45,7 +42,7 @@ export class DxSlots {
     return this.#walk(draws, after, 1);
   }
 
-  /** The slot that a newcomer takes: the first on a walk that doesn't work. At least one must not. */
+  /** The slot for a new node: the first vacant one on a walk. There must be one. */
   vacantSlotOf(draws: Draws): number {
     return this.#walk(draws, -1, 0);
   }
@@ -60,7 +57,7 @@ export class DxSlots {
   }
 }
 
-/** The sequence of a 32-bit key by CRC-32C, as of the authors' code. */
+/** The sequence of a 32-bit key by CRC-32C, as in the authors' code. */
 export class DxDraws implements Draws {
   #key = 0;
   #register = 0;
@@ -100,7 +97,6 @@ const options = z.strictObject({
   unequalWeights,
 });
 
-/** Options of the placement `dx`. */
 export type DxOptions = z.infer<typeof options>;
 
 /** The nodes of the working slots on the partition's walk, in the order of the walk. */
@@ -112,7 +108,7 @@ class DxOwners implements OwnerStream {
   readonly #draws = new DxDraws();
   #slot = -1;
 
-  /** @param places - Place in the list of the node of each slot that works. */
+  /** @param places - Index in the list of the node of each slot that works. */
   constructor(slots: DxSlots, places: Int32Array) {
     this.#slots = slots;
     this.#places = places;
@@ -136,8 +132,8 @@ export const dxHash: PlacementDefinition<DxOptions> = {
   summary:
     'DxHash: each key has a pseudo-random sequence of slots, and its owners are the first on it that have a node.',
   source:
-    'C. Dong, F. Wang, "DxHash: A scalable consistent hashing based on the pseudo-random sequence" (2021); hashes as of the authors’ code.',
-  complexity: 'Look-up O(slots / nodes) expected a replica; memory O(slots).',
+    'C. Dong, F. Wang, "DxHash: A scalable consistent hashing based on the pseudo-random sequence" (2021); hashes as in the authors’ code.',
+  complexity: 'Lookup O(slots / nodes) expected per replica; memory O(slots).',
   weakness:
     'Slow where few of the slots have a node; when all have one their number is doubled, which moves half of the data.',
   options,
@@ -159,7 +155,6 @@ export const dxHash: PlacementDefinition<DxOptions> = {
   },
 };
 
-/** The least one that is at least `least`. */
 function powerOfTwo(least: number): number {
   let power = 1;
   while (power < least) power *= 2;

@@ -12,7 +12,7 @@ export type FlipHashFunction = (key: Word64, bits: number, draw: number) => numb
  * set one flipped by another hash; where that is too large, further hashes decide between the upper half and the lower
  * power of two.
  *
- * Source: C. Masson, H. K. Lee, "FlipHash: A constant-time consistent range-hashing algorithm" (2024); bit by bit as
+ * Source: C. Masson, H. K. Lee, "FlipHash: A constant-time consistent range-hashing algorithm" (2024); bit-exact with
  * `fliphash_64` of their fliphash-rs.
  *
  * @param buckets - A whole number from 1 to 2^30.
@@ -59,8 +59,8 @@ export const flipHash = rankedBuckets(
     name: 'flip',
     summary: 'FlipHash: flipped low bits for a power of two, and a few draws that decide where the rest stands.',
     source:
-      'C. Masson, H. K. Lee, "FlipHash: A constant-time consistent range-hashing algorithm" (2024); hashes as of the authors’ fliphash-rs.',
-    complexity: 'Look-up O(1) expected a replica; memory O(nodes) for their names.',
+      'C. Masson, H. K. Lee, "FlipHash: A constant-time consistent range-hashing algorithm" (2024); hashes as in the authors’ fliphash-rs.',
+    complexity: 'Lookup O(1) expected per replica; memory O(nodes) for their names.',
     weakness: lastInFirstOut,
   },
   (hash, buckets) => flip(hash, buckets),

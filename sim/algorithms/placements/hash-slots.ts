@@ -14,7 +14,6 @@ const options = z.strictObject({
     .describe('Percent by which a node may be off its share before slots are moved; redis-cli’s own is 2.'),
 });
 
-/** Options of the placement `hash-slots`. */
 export type HashSlotsOptions = z.infer<typeof options>;
 
 class HashSlotsPlacement implements Placement {
@@ -36,7 +35,7 @@ class HashSlotsPlacement implements Placement {
     return this.#picker.pick(slot, this.#preferred, count);
   }
 
-  /** Runs of slots of one owner: how long each is, then whose. */
+  /** Run-length encoding of the slots: lengths, then owners. */
   table(): PlacementTable {
     const lengths: number[] = [];
     const owners: number[] = [];
@@ -66,9 +65,9 @@ export const hashSlots: PlacementDefinition<HashSlotsOptions> = {
   summary: 'Partitions hash to 16,384 slots, and a table says which node owns each slot.',
   source:
     'Redis cluster specification (CRC16) and redis-cli, which valkey-cli is equal to: create, then rebalance by weight. Redis gives each owner replicas of its own; here, where all nodes own slots, the further replicas of a slot are drawn by hash and weight (copysets of scatterWidth replicas − 1 are like Redis’ shards).',
-  complexity: 'Look-up O(1) for the owner, O(nodes) for all further replicas; memory O(slots + nodes).',
+  complexity: 'Lookup O(1) for the owner, O(nodes) for all further replicas; memory O(slots + nodes).',
   weakness:
-    'Slots, not bytes, are even. Built anew for other nodes it moves most slots; evolved as redis-cli does it moves the least, but lets all stand that is within the threshold.',
+    'Slots, not bytes, are even. Built from scratch for other nodes it moves most slots; evolved as redis-cli does it moves the least, but tolerates imbalance within the threshold.',
   disruption: 1.5,
   options,
   create: (nodes, { threshold }, before) => {

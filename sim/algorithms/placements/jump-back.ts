@@ -9,7 +9,7 @@ const later = new Word64();
 /**
  * JumpBackHash: the bucket of `hash` among `buckets`. It visits the sizes at which the key would have moved from the
  * largest down, a power of two at a time, and stops at the first that is not too large, hence in constant time.
- * The random numbers are SplitMix64's, as of hash4j.
+ * The random numbers are SplitMix64's, as in hash4j.
  *
  * Source: O. Ertl, "JumpBackHash: Say goodbye to the modulo operation to distribute keys uniformly to buckets" (2024).
  *
@@ -58,10 +58,10 @@ export const jumpBackHash = rankedBuckets(
   {
     name: 'jump-back',
     summary:
-      'JumpBackHash: as even and as stable as jump, in constant time, for it visits the jumps from the last one back.',
+      'JumpBackHash: as even and as stable as jump, in constant time, because it visits the jumps from the last one back.',
     source:
-      'O. Ertl, "JumpBackHash: Say goodbye to the modulo operation to distribute keys uniformly to buckets" (2024); numbers as of hash4j.',
-    complexity: 'Look-up O(1) expected a replica; memory O(nodes) for their names.',
+      'O. Ertl, "JumpBackHash: Say goodbye to the modulo operation to distribute keys uniformly to buckets" (2024); numbers as in hash4j.',
+    complexity: 'Lookup O(1) expected per replica; memory O(nodes) for their names.',
     weakness: lastInFirstOut,
   },
   jumpBack,

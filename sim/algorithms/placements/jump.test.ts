@@ -59,13 +59,13 @@ describe.skipIf(recorded.reason !== '')(`recorded from Guava, go-jump and hash4j
 
 describe('jump', () => {
   /**
-   * J. Lamping, E. Veach (2014): the loop runs once for each number of buckets at which the key moved, H(n) times in the mean. Moves at
+   * J. Lamping, E. Veach (2014): the loop runs once for each number of buckets at which the key moved, H(n) times on average. Moves at
    * distinct numbers are independent, so the variance of a key is below H(n).
    */
   it.each([
     [10, 2.929],
     [100, 5.1874],
-  ])('moves a key that has seen 1 to %i buckets %f times in the mean, the first included', (buckets, expected) => {
+  ])('moves a key that has seen 1 to %i buckets %f times on average, the first included', (buckets, expected) => {
     const keys = hashes.slice(0, 1000);
     let moves = keys.length;
     for (const hash of keys) {

@@ -28,7 +28,7 @@ export const jumpHash = rankedBuckets(
     name: 'jump',
     summary: 'Jump consistent hash: the bucket follows from the hash and the number of nodes alone, without a table.',
     source: 'J. Lamping, E. Veach, "A fast, minimal memory, consistent hash algorithm" (2014).',
-    complexity: 'Look-up O(ln nodes) a replica; memory O(nodes) for their names.',
+    complexity: 'Lookup O(ln nodes) per replica; memory O(nodes) for their names.',
     weakness: lastInFirstOut,
   },
   jump,

@@ -6,7 +6,6 @@ import { type OwnerStream, StreamPlacement } from './shared/owner-stream.ts';
 
 const options = z.strictObject({ unequalWeights });
 
-/** Options of the placement `kafka`. */
 export type KafkaOptions = z.infer<typeof options>;
 
 /** The first nodes of all zones, then the second ones, and so on: zones by name, nodes by number. */
@@ -53,7 +52,7 @@ export const kafka: PlacementDefinition<KafkaOptions> = {
     'First replicas go round over nodes of alternating zones, the others follow at a distance that grows with each round.',
   source:
     'Apache Kafka, `AdminUtils.assignReplicasToBrokers`, from broker 0 on; its racks are zones here. Where replicas outnumber zones, Kafka takes the next broker of any rack, and here the emptiest zone has its turn.',
-  complexity: 'Look-up O(nodes) at worst, O(replicas) where zones are of one size; memory O(nodes).',
+  complexity: 'Lookup O(nodes) at worst, O(replicas) where zones are of one size; memory O(nodes).',
   weakness:
     'Made for new topics: a join or leave moves nearly all of the data. Zones of few nodes get as much as those of many.',
   disruption: Number.POSITIVE_INFINITY,

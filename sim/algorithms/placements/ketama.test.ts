@@ -32,7 +32,7 @@ function continuum(servers: readonly Server[]): HashRing<Server> {
 }
 
 describe.skipIf(recorded.reason !== '')(`recorded from libketama${recorded.reason}`, () => {
-  it('the whole continuum and 500 look-ups, weighted and not', () => {
+  it('the whole continuum and 500 lookups, weighted and not', () => {
     for (const { name, servers: listed, continuum: expected, lookups_0_499: lookups } of recorded.read().cases) {
       const servers = listed.map(([id, weight]) => ({ id, weight: Number(weight) }));
       const ring = continuum(servers);

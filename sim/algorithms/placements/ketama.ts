@@ -14,7 +14,6 @@ function digestOf(text: string): void {
   md5(scratch, writeUtf8(text, scratch), digest);
 }
 
-/** What a node's number of points is a share of. */
 export interface KetamaCluster {
   readonly nodes: number;
   readonly totalWeight: number;
@@ -61,14 +60,13 @@ const options = z.strictObject({
     .describe('Points on the ring of a node of mean weight, a multiple of four.'),
 });
 
-/** Options of the placement `ketama`. */
 export type KetamaOptions = z.infer<typeof options>;
 
 export const ketama: PlacementDefinition<KetamaOptions> = {
   name: 'ketama',
   summary: 'The ring of libketama, point by point: what memcached’s clients agree on.',
   source: 'R. Jones, libketama (2007); a partition’s key is its number in decimal.',
-  complexity: 'Look-up O(replicas) expected after one MD5; memory O(p), build O(p) for p = nodes × virtualNodes.',
+  complexity: 'Lookup O(replicas) expected after one MD5; memory O(p), build O(p) for p = nodes × virtualNodes.',
   weakness:
     'As the ring; points are a share of all weight, so that a join of another weight takes or gives a few points of all, and a node of too little weight has none.',
   weightDisruption: 2.5,

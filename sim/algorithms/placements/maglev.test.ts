@@ -130,7 +130,7 @@ describe('maglev', () => {
   it.each([
     [1, 0.57],
     [10, 2.323],
-  ])('moves few slots between the living as %i of 1,000 fail', (failed, percent) => {
+  ])('moves few slots between surviving backends when %i of 1,000 fail', (failed, percent) => {
     const before = maglevTable(entrants(1000, 65_537), 65_537);
     const after = maglevTable(entrants(1000, 65_537).slice(0, 1000 - failed), 65_537);
     const moved = before.filter((owner, slot) => owner < 1000 - failed && owner !== after[slot]).length;

@@ -16,7 +16,6 @@ const options = z.strictObject({
     .describe('Slots of the table, a prime: with 100 times the nodes or more, shares differ by less than 1 %.'),
 });
 
-/** Options of the placement `maglev`. */
 export type MaglevOptions = z.infer<typeof options>;
 
 /** The owners of a partition's slot and of those behind it. */
@@ -47,9 +46,10 @@ export const maglev: PlacementDefinition<MaglevOptions> = {
   name: 'maglev',
   summary: 'Google’s Maglev: a table that the nodes fill in turn, each in its own order of preference.',
   source:
-    'D. Eisenbud et al., "Maglev: A fast and reliable software network load balancer" (2016); hashes and weights as of Envoy. Replicas behind the first are ours: the owners of the slots that follow.',
-  complexity: 'Look-up O(replicas) expected; memory O(tableSize); build O(tableSize log tableSize) expected.',
-  weakness: 'A join or leave also moves a few slots between the other nodes, and the whole table is built anew.',
+    'D. Eisenbud et al., "Maglev: A fast and reliable software network load balancer" (2016); hashes and weights as in Envoy. Replicas behind the first are ours: the owners of the slots that follow.',
+  complexity: 'Lookup O(replicas) expected; memory O(tableSize); build O(tableSize log tableSize) expected.',
+  weakness:
+    'A join or leave also moves a few slots between the other nodes, and the whole table is built from scratch.',
   disruption: 2,
   options,
   create: (nodes, { tableSize }) => {

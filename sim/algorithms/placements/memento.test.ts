@@ -92,14 +92,14 @@ describe('memento', () => {
   });
 
   /**
-   * M. Coluzzi et al. (2023): the outer loop of a look-up runs once for each removed bucket that hashing comes upon, O(ln(buckets / working))
+   * M. Coluzzi et al. (2023): the outer loop of a lookup runs once for each removed bucket that hashing comes upon, O(ln(buckets / working))
    * times. The factor is 1, as for AnchorHash, whose hashes fall on the same numbers of buckets.
    */
   it.each([
     [1000, 900],
     [1000, 500],
     [1000, 100],
-  ])('hashes again ln(%i / %i) times in the mean', (buckets, working) => {
+  ])('hashes again ln(%i / %i) times on average', (buckets, working) => {
     const memento = new Memento(buckets);
     const order = Array.from({ length: buckets }, (_, i) => i).sort((a, b) => ((a * 617) % 1009) - ((b * 617) % 1009));
     for (const bucket of order.slice(working)) memento.remove(bucket);
@@ -117,7 +117,7 @@ describe('memento', () => {
     expect(Math.abs(hashes / keys - expected)).toBeLessThan(4 * Math.sqrt(expected / keys));
   });
 
-  it('refuses to remove what does not work, or the last that does', () => {
+  it('refuses to remove an inactive or the last bucket', () => {
     const memento = new Memento(2);
     for (const bucket of [-1, 2, Number.NaN]) expect(() => memento.remove(bucket)).toThrow(RangeError);
     memento.remove(0);

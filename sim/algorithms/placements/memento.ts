@@ -7,7 +7,6 @@ import { assignBuckets, bucketTable } from './shared/bucket-owners.ts';
 import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
 import { placementByHash } from './shared/owners-by-hash.ts';
 
-/** What is kept of a removed bucket. */
 interface Replacement {
   /** How many buckets worked right after its removal: those below are where its keys go. */
   readonly replacer: number;
@@ -24,7 +23,7 @@ export type HashAgain = (hash: Word64, bucket: number, bound: number) => number;
  * Source: M. Coluzzi et al., "MementoHash: A stateful, minimal memory, best performing consistent hash algorithm" (2023).
  */
 export class Memento {
-  /** Buckets with those removed from the middle: what jump is asked for. */
+  /** Includes buckets removed from the middle; this is the count passed to jump. */
   #buckets: number;
   #lastRemoved: number;
   readonly #replacements = new Map<number, Replacement>();
@@ -34,7 +33,6 @@ export class Memento {
     this.#lastRemoved = buckets;
   }
 
-  /** Number of working buckets. */
   get size(): number {
     return this.#buckets - this.#replacements.size;
   }
@@ -94,7 +92,6 @@ function splitMixAgain(hash: Word64, bucket: number, bound: number): number {
 
 const options = z.strictObject({ unequalWeights });
 
-/** Options of the placement `memento`. */
 export type MementoOptions = z.infer<typeof options>;
 
 export const mementoHash: PlacementDefinition<MementoOptions> = {
@@ -103,9 +100,9 @@ export const mementoHash: PlacementDefinition<MementoOptions> = {
   source:
     'M. Coluzzi et al., "MementoHash: A stateful, minimal memory, best performing consistent hash algorithm" (2023); the further hashes are SplitMix64’s.',
   complexity:
-    'Look-up O(ln buckets + ln²(buckets / nodes)) expected a replica; memory O(most nodes that there ever were).',
+    'Lookup O(ln buckets + ln²(buckets / nodes)) expected per replica; memory O(most nodes that there ever were).',
   weakness:
-    'Who left in which order must be kept and agreed on: built anew, nodes behind one that left change buckets.',
+    'The order of removals must be kept and agreed on: built from scratch, nodes behind one that left change buckets.',
   disruption: 1.75,
   options,
   create: (nodes, { unequalWeights: choice }, before) => {

@@ -6,7 +6,6 @@ import { type OwnerStream, StreamPlacement } from './shared/owner-stream.ts';
 
 const options = z.strictObject({ unequalWeights });
 
-/** Options of the placement `modulo`. */
 export type ModuloOptions = z.infer<typeof options>;
 
 /** The remainder of the partition, and the nodes behind it. */
@@ -33,7 +32,7 @@ export const modulo: PlacementDefinition<ModuloOptions> = {
   name: 'modulo',
   summary: 'The node at the remainder of the partition by the number of nodes, and those behind it: as even as can be.',
   source: 'Folklore; the replicas behind the first follow in turn.',
-  complexity: 'Look-up O(replicas); memory O(nodes).',
+  complexity: 'Lookup O(replicas); memory O(nodes).',
   weakness: 'A join or leave moves nearly all of the data: n of n + 1 partitions.',
   disruption: Number.POSITIVE_INFINITY,
   options,

@@ -20,7 +20,7 @@ const [zero, ofPoint, ofStep] = [0n, 1n, 2n].map((key) => siphash24(word64(key),
 const point = new Word64();
 const step = new Word64();
 
-/** The owners of keys among shards, all of one name with a number, as of go-mpchash. */
+/** The owners of keys among shards, all of one name with a number, as in go-mpchash. */
 function owners(nodes: number, probes: number, keys: readonly string[]): number[] {
   if (zero === undefined || ofPoint === undefined || ofStep === undefined) throw new Error('no hash function');
   const points = Array.from({ length: nodes }, (_, i) => ({
@@ -54,7 +54,7 @@ describe.skipIf(recorded.reason !== '')(`recorded from go-mpchash${recorded.reas
   });
 });
 
-describe('the way from a probe to a point', () => {
+describe('the distance from a probe to a point', () => {
   const ring = new ProbeRing(
     [
       { point: new Word64(10, 5), place: 0 },

@@ -18,7 +18,6 @@ const options = z.strictObject({
   unequalWeights,
 });
 
-/** Options of the placement `multi-probe`. */
 export type MultiProbeOptions = z.infer<typeof options>;
 
 /**
@@ -52,17 +51,17 @@ class NearestNodes implements OwnerStream {
   }
 }
 
-/** The hash of a node's name onto the circle, as of go-mpchash. */
+/** The hash of a node's name onto the circle, as in go-mpchash. */
 const hashOfName = siphash24(new Word64(), new Word64());
 
 export const multiProbe: PlacementDefinition<MultiProbeOptions> = {
   name: 'multi-probe',
   summary: 'Multi-probe consistent hashing: one point a node, many a key, and the nearest nodes own it.',
   source:
-    'B. Appleton, M. O’Reilly, "Multi-probe consistent hashing" (2015); points of nodes as of go-mpchash. Replicas behind the first are the next nearest, as on a ring.',
-  complexity: 'Look-up O(probes) a replica; memory O(nodes).',
+    'B. Appleton, M. O’Reilly, "Multi-probe consistent hashing" (2015); points of nodes as in go-mpchash. Replicas behind the first are the next nearest, as on a ring.',
+  complexity: 'Lookup O(probes) per replica; memory O(nodes).',
   weakness:
-    'Bounds the fullest node and not the spread: the emptiest stay well below the mean. Knows no weights; a look-up costs as many hashes as probes.',
+    'Bounds the fullest node and not the spread: the emptiest stay well below the mean. Ignores weights; a lookup costs as many hashes as probes.',
   options,
   create: (nodes, { probes, unequalWeights: choice }) => {
     checkEqualWeights('multi-probe', nodes, choice);

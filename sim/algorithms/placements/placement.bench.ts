@@ -3,20 +3,19 @@ import { AlgorithmError } from '../algorithm.ts';
 import type { Placement, PlacementNode } from './placement.ts';
 import { createPlacement, placements } from './registry.ts';
 
-/** What a placement costs, in wall-clock time. */
 export interface PlacementBenchRow {
   readonly placement: string;
   readonly nodes: number;
   readonly zones: number;
-  /** One look-up of three replicas: the median over the samples, each of which is the mean of a batch. */
+  /** One lookup of three replicas: the median over the samples, each of which is the mean of a batch. */
   readonly nsPerLookup: number;
-  /** One look-up of one replica, likewise. */
+  /** One lookup of one replica, likewise. */
   readonly nsPerOwner: number;
   /**
    * Median time to build the placement from the list of nodes. A join or leave costs as much, since the placement is built again.
    */
   readonly buildMs: number;
-  /** What the placement keeps in memory, without the nodes themselves; undefined without `--expose-gc`. */
+  /** Retained memory, without the nodes; undefined without `--expose-gc`. */
   readonly bytes: number | undefined;
   readonly samples: number;
 }
@@ -26,7 +25,7 @@ const replicas = 3;
 const partitions = 4096;
 
 /**
- * Measures each placement with 10, 100, 1,000 and 10,000 nodes in five zones, and in one, where racks must be told apart.
+ * Measures each placement with 10, 100, 1,000 and 10,000 nodes in five zones, and in one, where replicas are spread over racks.
  *
  * @param timeMs - Time spent on each figure.
  */
@@ -90,7 +89,6 @@ function accepts(name: string, members: readonly PlacementNode[]): boolean {
   }
 }
 
-/** A batch of look-ups of this many replicas each, partition by partition. */
 export function lookingUp(placement: Placement, count: number): () => void {
   let partition = 0;
   return () => {
@@ -98,7 +96,7 @@ export function lookingUp(placement: Placement, count: number): () => void {
   };
 }
 
-/** What is kept in memory of what `build` returns; undefined without `--expose-gc`. */
+/** Memory retained by the result of `build`; undefined without `--expose-gc`. */
 export function retainedBytes(build: () => unknown): number | undefined {
   const before = heldBytes();
   const built = [build()];
@@ -106,11 +104,11 @@ export function retainedBytes(build: () => unknown): number | undefined {
   return before === undefined || after === undefined || built.length === 0 ? undefined : after - before;
 }
 
-/** What is in memory after all garbage is collected; undefined without `--expose-gc`. */
+/** Memory in use after a full collection; undefined without `--expose-gc`. */
 function heldBytes(): number | undefined {
   const collect = globalThis.gc;
   if (collect === undefined) return undefined;
-  // What the first run finds to be finalized, only the second one frees.
+  // The second collection frees what the first has finalized.
   collect();
   collect();
   const { heapUsed, arrayBuffers } = process.memoryUsage();

@@ -6,7 +6,11 @@ import { completed } from '../algorithm.ts';
 import type { CustomPlacement, Placement, PlacementNode, PlacementTable, ReplicaSet } from './placement.ts';
 import { createPlacement } from './registry.ts';
 
-/** What a placement promises beyond the contract that all of them keep. */
+/**
+ * Optional properties for {@link placementConformance} to test.
+ *
+ * @example `placementConformance(mine, { weights: 'equal', shareWithin: 0.2 })`
+ */
 export interface PlacementPromises {
   /** Options to run the suite with; undefined for the defaults. */
   readonly options?: unknown;
@@ -32,8 +36,9 @@ const anyNodes = fc.uniqueArray(node, { minLength: 1, maxLength: 16, selector: (
 const nodesOfOneWeight = anyNodes.map((nodes) => nodes.map((each) => ({ ...each, weight: 1 })));
 
 /**
- * States with vitest what every placement keeps to, and what this one promises beyond it. Call it at the top
- * level of a test file of your own.
+ * Registers vitest tests of the placement contract and of `promises`. Call it at the top level of a test file.
+ *
+ * @example `placementConformance(mine)`
  */
 export function placementConformance<Options>(given: CustomPlacement<Options>, promises: PlacementPromises = {}): void {
   const definition = completed(given);
@@ -52,7 +57,7 @@ export function placementConformance<Options>(given: CustomPlacement<Options>, p
       expect(placement.replicas(0, 3).nodes).toHaveLength(3);
     });
 
-    it('gives as many nodes as asked for, as far apart as there are, and says so when that is not far', () => {
+    it('returns the requested number of nodes, maximally spread, and reports degraded spread', () => {
       fc.assert(
         fc.property(nodeSets, fc.nat(15), (nodes, wish) => {
           const count = 1 + (wish % nodes.length);
@@ -69,7 +74,7 @@ export function placementConformance<Options>(given: CustomPlacement<Options>, p
       );
     });
 
-    it('is a function of the set of nodes: neither their order nor earlier look-ups matter', () => {
+    it('is a function of the set of nodes: neither their order nor earlier lookups matter', () => {
       fc.assert(
         fc.property(nodeSets, fc.integer({ min: 1, max: 15 }), (nodes, shift) => {
           const count = Math.min(3, nodes.length);
@@ -163,7 +168,7 @@ export function placementConformance<Options>(given: CustomPlacement<Options>, p
       expect(() => build(nodes)).toThrow(`placement "${definition.name}": node data-2: weight: found 2, accepted: 1`);
     });
 
-    it('is refused for nodes that make no sense', () => {
+    it('refuses invalid nodes', () => {
       const two = cluster(2, 1);
       const heavy = (value: number) => two.map((each) => ({ ...each, weight: value }));
       const create = (nodes: readonly PlacementNode[]) => () => createPlacement(definition, promises.options, nodes);

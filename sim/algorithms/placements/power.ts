@@ -12,10 +12,10 @@ const murmurRehash: Rehash = (hash, seed) => murmur3Word(seed, murmur3Word(hash.
 
 /**
  * Power consistent hashing: the bucket of `hash` among `buckets`. For the next power of two the bucket is the hash's
- * low bits, shuffled on each level; where that is too large, a walk over the upper half as of jump, which takes two
- * steps in the mean, decides between the upper half and the lower power of two.
+ * low bits, shuffled on each level; where that is too large, a walk over the upper half as in jump, which takes two
+ * steps on average, decides between the upper half and the lower power of two.
  *
- * Source: E. Leu, "Fast consistent hashing in constant time" (2023); hashes as of SUPSI's Java code.
+ * Source: E. Leu, "Fast consistent hashing in constant time" (2023); hashes as in SUPSI's Java code.
  *
  * @param buckets - A whole number from 1 to 2^30.
  */
@@ -54,7 +54,7 @@ export const powerHash = rankedBuckets(
     summary: 'Power consistent hashing: shuffled low bits for a power of two, and a short jump walk over the rest.',
     source:
       'E. Leu, "Fast consistent hashing in constant time" (2023), as SUPSI’s Java code; the further hashes are MurmurHash3’s.',
-    complexity: 'Look-up O(1) expected a replica; memory O(nodes) for their names.',
+    complexity: 'Lookup O(1) expected per replica; memory O(nodes) for their names.',
     weakness: lastInFirstOut,
   },
   (hash, buckets) => power(hash, buckets, murmurRehash),

@@ -15,7 +15,6 @@ const options = z.strictObject({
     ),
 });
 
-/** Options of the placement `random-slicing`. */
 export type RandomSlicingOptions = z.infer<typeof options>;
 
 /** The owners of the slices that a partition's points fall into, and after the last point those of the slices behind it. */
@@ -62,7 +61,7 @@ function create(nodes: readonly PlacementNode[], { draws }: RandomSlicingOptions
   const starts = Float64Array.from(slices, ({ start }) => start);
   const owners = Int32Array.from(slices, ({ id }) => places.get(id) ?? 0);
   const stream = new SliceOwners(draws, starts, owners);
-  // Where each slice begins, then whose it is.
+  // Rows: the start of each slice, then its owner.
   const table = () => ({ nodes: nodes.map(({ id }) => id), rows: [[...starts], [...owners]] });
   return Object.assign(new StreamPlacement(nodes, stream, draws + slices.length), { table });
 }
@@ -78,9 +77,9 @@ export const randomSlicing: PlacementDefinition<RandomSlicingOptions> = {
   source:
     'A. Miranda et al., "Random Slicing: efficient and scalable data placement for large-scale storage systems" (ACM TOS 2014). The hash is MurmurHash3.',
   complexity:
-    'Look-up O(replicas × log slices); memory O(slices): those of n joins are O(n²) at worst, far fewer in practice.',
+    'Lookup O(replicas × log slices); memory O(slices): those of n joins are O(n²) at worst, far fewer in practice.',
   weakness:
-    'The slices must be kept and agreed on. Built anew for other nodes it moves much more than the least, up to half of all; a node without a share in the 32 bits of a hash would own nothing.',
+    'The slices must be kept and agreed on. Built from scratch for other nodes it moves much more than the least, up to half of all; a node without a share in the 32 bits of a hash would own nothing.',
   disruption: 2,
   options,
   create,

@@ -6,7 +6,6 @@ const options = z.strictObject({
   length: z.int().min(1).default(8).describe('How many neighbouring partitions go together.'),
 });
 
-/** Options of the placement `ranges`. */
 export type RangesOptions = z.infer<typeof options>;
 
 /**
@@ -17,7 +16,7 @@ export const ranges: PlacementDefinition<RangesOptions> = {
   name: 'ranges',
   summary: 'Neighbouring partitions go together; the node with the highest score for a range, by weight, holds it.',
   source: 'Ranges of hashed keys as in DynamoDB (ATC 2022) and Slicer (OSDI 2016); weighted rendezvous over them.',
-  complexity: 'Look-up O(nodes); memory O(nodes).',
+  complexity: 'Lookup O(nodes); memory O(nodes).',
   weakness:
     'As uneven as the few ranges that there are, until a rebalancer splits those that are too much for their nodes.',
   options,

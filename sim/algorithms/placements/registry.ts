@@ -28,7 +28,6 @@ import { swiftRing } from './swift-ring/swift-ring.ts';
 import { tieredReplication } from './tiered-replication.ts';
 import { weightedRendezvous } from './weighted-rendezvous.ts';
 
-/** The shipped placements by name. */
 export const placements: ReadonlyMap<string, PlacementDefinition<unknown>> = registryOf<PlacementDefinition<unknown>>([
   modulo,
   kafka,
@@ -61,10 +60,10 @@ export const placements: ReadonlyMap<string, PlacementDefinition<unknown>> = reg
  * Creates the placement of a set of nodes from a name or a custom definition.
  *
  * @param options - As in the scenario; undefined for the defaults.
- * @param before - The table of the placement before (`Placement.table`), of the same choice and options. Without it, a placement
- * that remembers is that of a cluster whose nodes all joined at once.
- * @throws AlgorithmError for an unknown name, a refused option, an empty set, a duplicate id or a weight that is not a finite
- * number above 0.
+ * @param before - The table of the placement before (`Placement.table`), of the same choice and options. Without it, a stateful
+ * placement is that of a cluster whose nodes all joined at once.
+ * @throws AlgorithmError for an unknown name, a refused option, an empty set, a duplicate id or a weight that is not a finite number
+ * above 0.
  */
 export function createPlacement(
   choice: string | PlacementDefinition<unknown>,
@@ -77,7 +76,7 @@ export function createPlacement(
   return definition.create(inOrder(definition.name, nodes), parsed, before);
 }
 
-/** The nodes by their ids, so that it never matters how they were listed. */
+/** Sorts by id, so that the input order does not matter. */
 function inOrder(algorithm: string, nodes: readonly PlacementNode[]): readonly PlacementNode[] {
   const about = { family: 'placement', algorithm };
   if (nodes.length === 0)

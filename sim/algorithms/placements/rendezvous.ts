@@ -32,7 +32,7 @@ export class HighestScores implements Candidates, NodeCosts {
     this.#order = new FewCheapest(nodes.length, this);
   }
 
-  /** Begins the order for a key, which must stay as it is, of which hardly more than `few` nodes will be asked for. */
+  /** Starts a lookup that is expected to need at most `few` nodes. `key` must not change meanwhile. */
   start(key: Word64, few: number): void {
     this.#key = key;
     this.#order.start(few);
@@ -64,7 +64,6 @@ export class HighestScores implements Candidates, NodeCosts {
 
 const options = z.strictObject({ unequalWeights });
 
-/** Options of the placement `rendezvous`. */
 export type RendezvousOptions = z.infer<typeof options>;
 
 class Rendezvous implements Placement {
@@ -91,10 +90,9 @@ export const rendezvous: PlacementDefinition<RendezvousOptions> = {
   name: 'rendezvous',
   summary: 'Highest random weight: every node has a score for the partition, and the highest ones own it.',
   source:
-    'D. Thaler, C. Ravishankar, "Using name-based mappings to increase hit rates" (1998); scores as of go-rendezvous.',
-  complexity: 'Look-up O(nodes); memory O(nodes).',
-  weakness:
-    'A look-up asks every node, which is slow for thousands of them. Knows no weights: weighted-rendezvous does.',
+    'D. Thaler, C. Ravishankar, "Using name-based mappings to increase hit rates" (1998); scores as in go-rendezvous.',
+  complexity: 'Lookup O(nodes); memory O(nodes).',
+  weakness: 'A lookup asks every node, which is slow for thousands of them. Ignores weights: weighted-rendezvous does.',
   options,
   create: (nodes, { unequalWeights: choice }) => {
     checkEqualWeights('rendezvous', nodes, choice);

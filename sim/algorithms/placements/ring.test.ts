@@ -30,7 +30,7 @@ describe('ring', () => {
     expect(arrivals.length).toBeLessThan(2 * least);
   });
 
-  it('names the option that it refuses, and what it knows instead of an unknown name', () => {
+  it('names a refused option, and lists the known ones for an unknown name', () => {
     const create = (name: string, options: unknown) => () => createPlacement(name, options, cluster([1]));
     expect(create('ring', { unitWeight: -1 })).toThrow(
       'placement "ring": options.unitWeight: found -1, accepted: more than 0',

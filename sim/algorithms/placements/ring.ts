@@ -21,7 +21,6 @@ const options = z.strictObject({
     ),
 });
 
-/** Options of the placement `ring`. */
 export type RingOptions = z.infer<typeof options>;
 
 /** Keeps the points of partitions apart from those of nodes. */
@@ -44,7 +43,7 @@ export const ring: PlacementDefinition<RingOptions> = {
   summary:
     'Consistent hashing with virtual nodes by weight: the owners are the nodes that follow the partition on a ring.',
   source: 'D. Karger et al. (1997); G. DeCandia et al., "Dynamo" (2007), for virtual nodes and the preference list.',
-  complexity: 'Look-up O(replicas) expected; memory O(p), build O(p) for p = nodes × virtualNodes.',
+  complexity: 'Lookup O(replicas) expected; memory O(p), build O(p) for p = nodes × virtualNodes.',
   weakness:
     'Shares differ by about 1 / √virtualNodes; a zone’s first node after a long run of other zones gets more than its share.',
   weightDisruption: 2.5,

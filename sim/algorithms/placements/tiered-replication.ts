@@ -5,7 +5,7 @@ import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
 import { GreedyCopysets } from './shared/greedy-copysets.ts';
 
 const options = z.strictObject({
-  replicas: z.int().min(2).max(16).default(3).describe('Nodes in a copyset; best the store’s number of replicas.'),
+  replicas: z.int().min(2).max(16).default(3).describe('Nodes in a copyset; ideally the store’s number of replicas.'),
   scatterWidth: z
     .int()
     .min(1)
@@ -15,7 +15,6 @@ const options = z.strictObject({
   unequalWeights,
 });
 
-/** Options of the placement `tiered-replication`. */
 export type TieredReplicationOptions = z.infer<typeof options>;
 
 export const tieredReplication: PlacementDefinition<TieredReplicationOptions> = {
@@ -23,10 +22,10 @@ export const tieredReplication: PlacementDefinition<TieredReplicationOptions> = 
   summary:
     'Copysets made one by one, each for a node that shares data with too few, of those that share with the fewest.',
   source:
-    'A. Cidon et al., "Tiered replication: a cost-effective alternative to full cluster geo-replication" (ATC 2015); sets as of Chartbeat’s trepl. Its backup tier is a zone here.',
-  complexity: 'Look-up O(nodes); memory O(nodes × scatterWidth), build O(nodes² × scatterWidth²).',
+    'A. Cidon et al., "Tiered replication: a cost-effective alternative to full cluster geo-replication" (ATC 2015); sets as in Chartbeat’s trepl. Its backup tier is a zone here.',
+  complexity: 'Lookup O(nodes); memory O(nodes × scatterWidth), build O(nodes² × scatterWidth²).',
   weakness:
-    'Knows no weights; a loss is rarer but larger; repair has few sources. A node may be in more sets than another, and then has up to half more data than its share.',
+    'Ignores weights; a loss is rarer but larger; repair has few sources. A node may be in more sets than another, and then has up to half more data than its share.',
   disruption: 2.5,
   options,
   create: (nodes, { replicas, scatterWidth, unequalWeights: choice }, before) => {

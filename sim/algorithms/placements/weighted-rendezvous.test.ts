@@ -40,7 +40,7 @@ describe('weighted rendezvous', () => {
     expect(Math.abs(moved.length / partitions - 0.25)).toBeLessThan(0.02);
   });
 
-  it('gives the second replica to whom would own the partition without the first', () => {
+  it('gives the second replica to the node that would own the partition without the first', () => {
     const nodes = cluster([1, 2, 3, 4, 5]);
     const all = createPlacement('weighted-rendezvous', {}, nodes);
     for (let partition = 0; partition < 200; partition++) {
@@ -66,7 +66,7 @@ describe('weighted rendezvous', () => {
     );
   });
 
-  it('looks on where the best few leave no choice of zones', () => {
+  it('keeps searching if the best few are in too few zones', () => {
     const nodes = cluster(new Array<number>(200).fill(9)).map((node) => ({ ...node, zone: 'crowd' }));
     const placement = createPlacement('weighted-rendezvous', {}, [
       ...nodes,

@@ -6,7 +6,6 @@ import { WeightedDraws } from './shared/weighted-draws.ts';
 
 const options = z.strictObject({});
 
-/** Options of the placement `weighted-rendezvous`: none. */
 export type WeightedRendezvousOptions = z.infer<typeof options>;
 
 /** Every node scores −w / ln u for the partition, with a u of its own in (0, 1), and the highest scores own it. */
@@ -30,9 +29,9 @@ export const weightedRendezvous: PlacementDefinition<WeightedRendezvousOptions> 
   summary: 'Highest random weight: every node scores the partition by hash and weight, and the highest scores own it.',
   source:
     'D. Thaler, C. Ravishankar (1998); weights by C. Schindelhauer, G. Schomaker, "Weighted distributed hash tables" (2005). The hash is MurmurHash3.',
-  complexity: 'Look-up O(nodes); memory O(nodes).',
+  complexity: 'Lookup O(nodes); memory O(nodes).',
   weakness:
-    'A look-up asks every node, which is slow for thousands of them; shares still differ as chance does, by 1 / √partitions.',
+    'A lookup asks every node, which is slow for thousands of them; shares still differ as chance does, by 1 / √partitions.',
   options,
   create: (nodes) => new WeightedRendezvous(nodes),
 };

@@ -26,23 +26,22 @@ const options = z.strictObject({
     .number()
     .positive()
     .default(500 * GIB)
-    .describe('Most bytes that are on their way at once.'),
+    .describe('Maximum bytes in flight.'),
   maxBytesEntering: z
     .number()
     .positive()
     .default(26 * GIB)
-    .describe('Most of them that enter one node.'),
+    .describe('Maximum bytes in flight to one node.'),
   maxBytesLeaving: z
     .number()
     .positive()
     .default(26 * GIB)
-    .describe('Most of them that leave one node.'),
+    .describe('Maximum bytes in flight from one node.'),
   holdMs,
 });
 
 type Options = z.output<typeof options>;
 
-/** Nodes that are too full, and such as are too empty. */
 interface Unbalanced {
   readonly members: readonly LayoutNode[];
   readonly lower: number;
@@ -51,7 +50,7 @@ interface Unbalanced {
   readonly under: readonly LayoutNode[];
 }
 
-/** What gives and takes data at present: open moves, and those planned so far. */
+/** The sources and targets of open and planned moves. */
 class Iteration {
   readonly leaving = new Map<NodeId, number>();
   readonly entering = new Map<NodeId, number>();
@@ -183,7 +182,7 @@ export const containerBalancer: RebalancerDefinition<Options> = {
   summary:
     'Moves the largest partitions off nodes far above the mean utilisation to nodes far below it, few nodes at a time.',
   source: 'Apache Ozone 2.2: ContainerBalancerTask, FindSourceGreedy, FindTargetGreedyByUsageInfo',
-  complexity: 'O(moves × nodes × partitions) a plan',
+  complexity: 'O(moves × nodes × partitions) per plan',
   weakness:
     'By default it moves nothing in a cluster of fewer than ten nodes, nor where nodes are too full but none is too empty. Knows capacity, not weight.',
   options,

@@ -102,7 +102,7 @@ describe('greedy-exceptions beside osdmaptool --upmap', () => {
   });
 });
 
-/** Zones with the weights of their nodes, and partitions that stand in as many zones as they can. */
+/** Zones with the weights of their nodes, and partitions that are in as many zones as they can. */
 const cluster = fc.record({
   zones: fc.array(fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 1, maxLength: 4 }), {
     minLength: 2,
@@ -124,7 +124,7 @@ describe('greedy-exceptions', () => {
           }),
         );
         const copies = Math.min(replication, zones.length);
-        // Ever other nodes of neighbouring zones.
+        // Varying nodes of neighbouring zones.
         let partitions = starts.map((start, number): RebalancePartition => {
           const replicas = Array.from({ length: copies }, (_, i) => {
             const zone = (start + i) % zones.length;

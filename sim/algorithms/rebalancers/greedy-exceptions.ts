@@ -16,7 +16,7 @@ const options = z.strictObject({
     .int()
     .min(1)
     .default(100)
-    .describe('Changes that would not help, after which a plan looks no further from the full end, or the empty one.'),
+    .describe('Number of useless candidates after which a plan stops searching from the fullest or the emptiest node.'),
   holdMs,
 });
 
@@ -68,7 +68,7 @@ interface Ranks {
   readonly overfull: readonly LayoutNode[];
   readonly underfull: readonly LayoutNode[];
   readonly moreUnderfull: readonly LayoutNode[];
-  /** Those with an underfull node, in the order in which what has to leave its own zone asks them. */
+  /** Zones with an underfull node, in the order in which they are tried. */
   readonly zones: readonly string[];
 }
 
@@ -139,7 +139,7 @@ class GreedyExceptions implements Rebalancer {
     return { overfull: overfull.reverse(), underfull, moreUnderfull, zones: asked };
   }
 
-  /** The first that helps. A partition for which one did not is not looked at again. */
+  /** The first step that helps. A partition that failed once is skipped. */
   #first(
     candidates: readonly Iterable<Step>[],
     layout: Layout,
@@ -258,7 +258,7 @@ export const greedyExceptions: RebalancerDefinition<Options> = {
   name: 'greedy-exceptions',
   summary: 'Moves single replicas off the fullest nodes until none has more than a few too many or too few.',
   source: 'Ceph: OSDMap::calc_pg_upmaps with upmap_max_deviation 5, CrushWrapper::try_remap_rule (16.2)',
-  complexity: 'O(changes × nodes × partitions × replication) a plan',
+  complexity: 'O(changes × nodes × partitions × replication) per plan',
   weakness:
     'Counts replicas: large partitions weigh as much as small ones, and one too many is as bad for a light node as for a heavy one.',
   options,

@@ -16,7 +16,7 @@ const options = z.strictObject({
     .number()
     .min(0)
     .default(10)
-    .describe('Requests a second below which a node gives nothing away, whatever its share.'),
+    .describe('Requests per second below which a node gives nothing away, whatever its share.'),
   holdMs,
 });
 
@@ -65,7 +65,7 @@ class HeatSplit implements Rebalancer {
   }
 }
 
-/** What nodes serve in units of their share of what these members serve, with this many requests a second more. */
+/** Returns a function for a node's load relative to its share among `members`, with `more` requests per second added. */
 function loadAmong(members: readonly LayoutNode[]): (node: LayoutNode, more?: number) => number {
   const total = members.reduce((sum, { heat }) => sum + heat, 0);
   return (node, more = 0) => (node.heat + more) / (node.share * total);
@@ -91,7 +91,7 @@ function relieve(
   return false;
 }
 
-/** The run, or a side of a split where its heat halves, the cooler first, and so on, until one fits; nothing if not even one partition does. */
+/** Halves the run by heat, cooler half first, until a part fits. Empty if no single partition does. */
 function partThat(fits: (heat: number) => boolean, run: Run, from: LayoutNode): Run {
   const heat = heatOf(run, from);
   if (fits(heat)) return run;
@@ -130,8 +130,8 @@ export const heatSplit: RebalancerDefinition<Options> = {
   summary: 'Moves the hottest ranges off busy nodes, and splits those that are too hot to move as one.',
   source:
     'DynamoDB (Elhemali et al., USENIX ATC 2022), sections 4.3 and 4.4: storage nodes balanced by throughput, split for consumption',
-  complexity: 'O(busy nodes × partitions × (log partitions + nodes)) a plan',
-  weakness: 'One hot key stays as hot as it was, ranges are never merged again, and nobody looks at bytes.',
+  complexity: 'O(busy nodes × partitions × (log partitions + nodes)) per plan',
+  weakness: 'One hot key stays as hot as it was, ranges are never merged again, and bytes are ignored.',
   options,
   create: (_context, chosen) => new HeatSplit(chosen),
 };

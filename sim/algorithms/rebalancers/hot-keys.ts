@@ -29,7 +29,7 @@ function optionsOver(others: Others) {
       .number()
       .min(0)
       .default(10)
-      .describe('Reads a second below which no key is hot, however little else is asked for.'),
+      .describe('Reads per second below which no key is hot, however little else is asked for.'),
     keepMs: z.number().min(0).default(10_000).describe('How long a copy is kept at least once it serves.'),
   });
 }
@@ -37,7 +37,7 @@ function optionsOver(others: Others) {
 type Options = z.output<ReturnType<typeof optionsOver>>;
 
 /** A key counts as this much hotter when its copies are to be removed, so that one near the limit keeps them. */
-const RELUCTANCE = 1.5;
+const HYSTERESIS = 1.5;
 
 class HotKeys implements Rebalancer {
   readonly #options: Options;
@@ -62,7 +62,7 @@ class HotKeys implements Rebalancer {
       const to = coolest(layout, partition);
       const [from] = replicas;
       if (to === undefined || from === undefined) continue;
-      // The next hot partition is not to choose the same node.
+      // Keeps the next hot partition from choosing the same node.
       to.heat += reads / (replicas.length + readers.length + 1);
       const why = `one key is read ${reads.toFixed(0)} times a second, from ${replicas.length + readers.length} nodes`;
       copies.push({ partition: number, from, to: to.id, cause: 'heat', asReader: true, why });
@@ -78,7 +78,7 @@ class HotKeys implements Rebalancer {
       const node = readers.at(-1);
       if (node === undefined || movedMs + this.#options.keepMs > view.nowMs) continue;
       const reads = topReadsOf(partition);
-      if (readers.length <= this.#readersFor(RELUCTANCE * reads, mean, replicas.length)) continue;
+      if (readers.length <= this.#readersFor(HYSTERESIS * reads, mean, replicas.length)) continue;
       const why = `its hottest key is read ${reads.toFixed(0)} times a second`;
       changes.push({ kind: 'retire', partition: number, node, why });
     }
@@ -107,7 +107,7 @@ function meanHeat(layout: Layout): number {
   return members.reduce((sum, { heat }) => sum + heat, 0) / members.length;
 }
 
-/** Of the nodes that may take one more copy of the partition, the one that serves least for its weight. */
+/** The eligible node with the least load per weight. */
 function coolest(layout: Layout, { replicas, readers = [], bytes }: RebalancePartition): LayoutNode | undefined {
   let found: LayoutNode | undefined;
   for (const node of layout.members()) {
@@ -134,7 +134,7 @@ export function hotKeysOver(others: Others): RebalancerDefinition<Options> {
     summary: 'Gives partitions with a hot key more copies to read from, and takes them back when it is cold.',
     source:
       'Space-Saving (Metwally et al., ICDT 2005) for the keys; copies by popularity as in Slicer (OSDI 2016) and “Scarlett” (EuroSys 2011)',
-    complexity: 'That of the other rebalancer, and O(partitions + hot partitions × nodes) a plan',
+    complexity: 'That of the other rebalancer, and O(partitions + hot partitions × nodes) per plan',
     weakness: 'Copies whole partitions for one key, and helps no writes: they go to all copies.',
     options,
     create(_context, chosen): Rebalancer {

@@ -16,7 +16,7 @@ const options = z.strictObject({
     .number()
     .min(0)
     .default(10)
-    .describe('Requests a second that it may be from the mean whatever share that is.'),
+    .describe('Requests per second that it may be from the mean whatever share that is.'),
   countThreshold: z
     .number()
     .gt(0)
@@ -28,7 +28,7 @@ const options = z.strictObject({
 
 type Options = z.output<typeof options>;
 
-/** A lease with less of its node's requests than this is not worth a change, nor a replica with less than this. */
+/** Minimum shares of a node's requests for which a lease, or a replica, is worth moving. */
 const LEAST_LEASE = 0.005;
 const LEAST_REPLICA = 0.02;
 
@@ -38,7 +38,7 @@ const DIFFERENCE = 2;
 /** How far the target of a move may end above its source, in multiples of the least difference. */
 const OVERSHOOT = 5;
 
-/** One look at the cluster: leases first, for they cost nothing, then replicas. */
+/** One planning round: leases first, since they cost nothing, then replicas. */
 class Round {
   readonly layout: Layout;
   readonly #options: Options;
@@ -68,7 +68,7 @@ class Round {
   #transferLease(partition: LayoutPartition, from: LayoutNode): boolean {
     const heirs = partition.owners.filter((to) => to !== from && to.accepts);
     const moving = (to: LayoutNode) => heatOf(partition) - (partition.heat[partition.owners.indexOf(to)] ?? 0);
-    const to = this.#heir(from, heirs, moving, LEAST_LEASE);
+    const to = this.#bestTarget(from, heirs, moving, LEAST_LEASE);
     if (to === undefined || !this.layout.mayPrefer(partition)) return false;
     const why = `${from.id} serves ${from.heat.toFixed(0)} requests a second, ${to.id} ${to.heat.toFixed(0)}`;
     this.layout.prefer(partition, to, why);
@@ -78,7 +78,7 @@ class Round {
   #moveReplica(partition: LayoutPartition, from: LayoutNode): void {
     const targets = this.layout.nodes.filter((to) => this.layout.allows({ partition, from, to }));
     const heat = heatOf(partition);
-    const to = this.#heir(from, targets, () => heat, LEAST_REPLICA);
+    const to = this.#bestTarget(from, targets, () => heat, LEAST_REPLICA);
     if (to === undefined || this.#lead(from, to) + OVERSHOOT * this.#options.leastDifferencePerS < 2 * heat) return;
     this.layout.plan(
       { partition, from, to },
@@ -88,12 +88,12 @@ class Round {
   }
 
   /**
-   * The coolest candidate, if it serves well less than `from` will have left, and `from` too much even among these alone.
+   * The coolest candidate, if it serves clearly less than `from` would keep, and `from` is overloaded even relative to the candidates.
    *
-   * @param moving - How much of what `from` serves would go there.
-   * @param least - As a share of all that it serves.
+   * @param moving - The load that would move.
+   * @param least - The minimum of `moving`, as a share of the load of `from`.
    */
-  #heir(
+  #bestTarget(
     from: LayoutNode,
     candidates: readonly LayoutNode[],
     moving: (to: LayoutNode) => number,
@@ -114,7 +114,7 @@ class Round {
     return share * this.#total;
   }
 
-  /** Whether it serves too much for its share of what these do, or all if none are named; with this many requests a second more. */
+  /** Whether the node, with `more` requests per second, is overloaded relative to `among` (all nodes by default). */
   #isOver(node: LayoutNode, more = 0, among?: readonly LayoutNode[]): boolean {
     const mean = among === undefined ? this.#mean(node) : (node.share * sumOf(among, 'heat')) / sumOf(among, 'share');
     return node.heat + more > mean + Math.max(this.#options.threshold * mean, this.#options.leastDifferencePerS);
@@ -132,7 +132,7 @@ function whyNone(view: RebalanceView, { threshold, leastDifferencePerS, countThr
   );
 }
 
-/** What the holder of the lease serves. */
+/** The leaseholder's load. */
 function heatOf({ heat }: LayoutPartition): number {
   return heat[0] ?? 0;
 }
@@ -169,7 +169,7 @@ export const leaseholders: RebalancerDefinition<Options> = {
   summary: 'Takes leases, then replicas, off nodes that serve more than the mean; evens out the number of replicas.',
   source:
     'CockroachDB: StoreRebalancer and bestStoreToMinimizeLoadDelta (pkg/kv/kvserver, 24.3), and the replicate queue’s range count',
-  complexity: 'O(nodes × partitions × (log partitions + nodes)) a plan',
+  complexity: 'O(nodes × partitions × (log partitions + nodes)) per plan',
   weakness:
     'A partition that is too hot for any node stays where it is; without a balancer that honours leases half of it is idle.',
   options,
@@ -185,7 +185,7 @@ export const leaseholders: RebalancerDefinition<Options> = {
 /** A node never has too many or too few replicas while it is within this many of its share. */
 const LEAST_MARGIN = 2;
 
-/** Whether a node may serve this many requests a second more. */
+/** Whether a node may serve this many requests per second more. */
 type MayServe = (node: LayoutNode, more: number) => boolean;
 
 /**

@@ -4,7 +4,6 @@ import { dataBesideShare, standstill } from './shared/standstill.ts';
 
 const options = z.strictObject({});
 
-/** Never moves anything. */
 export const none: RebalancerDefinition<unknown> = {
   name: 'none',
   summary: 'Never moves a partition: new nodes stay empty and draining ones stay full.',

@@ -75,7 +75,7 @@ function copied(partition: LayoutPartition, owners: readonly LayoutNode[]): numb
 }
 
 describe('the least bytes within limits', () => {
-  it('are what trying all placements finds, where all partitions are of one size', () => {
+  it('match an exhaustive search for partitions of equal size', () => {
     fc.assert(
       fc.property(pairs, counts, (owners, [least, most]) => {
         const layout = new Layout(view(nodes, owners, Array<number>(5).fill(7)), 0);
@@ -106,7 +106,7 @@ describe('the least bytes within limits', () => {
     );
   });
 
-  it('are no more than trying all placements finds for any sizes; whole replicas cost no more and miss by one at most', () => {
+  it('are a lower bound of an exhaustive search; rounding costs nothing and misses by at most one partition', () => {
     const sizes = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 5, maxLength: 5 });
     fc.assert(
       fc.property(pairs, sizes, fc.integer({ min: 0, max: 40 }), (owners, bytes, percent) => {
@@ -138,7 +138,7 @@ describe('the least bytes within limits', () => {
     );
   });
 
-  it('are what the rebalancer moves at most until it is done, and then all are within the limits, one partition aside', () => {
+  it('bound what the rebalancer moves to bring all nodes within one partition of the limits', () => {
     const sizes = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 5, maxLength: 5 });
     fc.assert(
       fc.property(

@@ -37,7 +37,7 @@ class Optimal implements Rebalancer {
     const steps = stepsTo(owners);
     const forGood = steps.filter(({ from }) => !from.belongs);
     for (const step of forGood) this.#take(layout, step);
-    // What holds nothing costs nothing to move, and is no part of the flow.
+    // Empty partitions cost nothing to move and are not part of the flow.
     evacuate(layout);
     const kept = layout.moves.length;
     this.#takeWithoutRising(
@@ -93,7 +93,7 @@ class Optimal implements Rebalancer {
   }
 }
 
-/** How far members are outside their limits, not counting what one partition can make. */
+/** Total distance of members from their limits, with a tolerance of one partition. */
 function miss(layout: Layout, limits: Limits): number {
   const largest = layout.partitions.reduce((most, { bytes }) => Math.max(most, bytes), 0);
   let missed = 0;
@@ -130,7 +130,7 @@ export const optimal: RebalancerDefinition<Options> = {
   name: 'optimal',
   summary: 'Moves the fewest bytes that bring every node within a tolerance of its fair share, zones kept.',
   source: 'min-cost flow (Ahuja, Magnanti, Orlin, 1993) with the rounding of Shmoys and Tardos (1993)',
-  complexity: 'O(moves × partitions × nodes × log) a plan, and memory for partitions × nodes',
+  complexity: 'O(moves × partitions × nodes × log) per plan, and memory for partitions × nodes',
   weakness: 'Slow: seconds for many thousands of partitions. Looks at one moment, so it is optimal only if that lasts.',
   options,
   create: (_context, chosen) => new Optimal(chosen),

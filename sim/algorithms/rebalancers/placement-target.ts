@@ -21,7 +21,7 @@ const options = z.strictObject({
 });
 
 /**
- * Moves each partition towards the owners that placement computes for the present members, one replica at a time.
+ * Moves each partition towards the owners that placement computes for the current members, one replica at a time.
  * Only replicas outside the target move, so as many bytes move as the placement's own disruption demands.
  */
 class PlacementTarget implements Rebalancer {
@@ -90,13 +90,12 @@ function causeOf(from: RebalanceNode | undefined, to: RebalanceNode | undefined)
   return to?.membership === 'joining' ? 'join' : 'load';
 }
 
-/** Moves partitions to where placement computes them. */
 export const placementTarget: RebalancerDefinition<z.output<typeof options>> = {
   name: 'placement-target',
   summary:
-    'Moves each partition, one replica at a time, to the owners that placement computes for the present members.',
+    'Moves each partition, one replica at a time, to the owners that placement computes for the current members.',
   source: 'Ceph: CRUSH with backfill (Weil et al., 2006); Cassandra and Dynamo move ranges to their ring owners alike',
-  complexity: 'O(partitions × replication²) a plan',
+  complexity: 'O(partitions × replication²) per plan',
   weakness: 'Knows no load: it is as even as the placement is, and hot partitions stay where they are.',
   options,
   create: (_context, { holdMs }) => new PlacementTarget(holdMs),

@@ -6,8 +6,8 @@ import { Layout, type LayoutNode, type LayoutPartition, zonesAfter } from './sha
 import { percent, standstill } from './shared/standstill.ts';
 
 const options = z.strictObject({
-  draws: z.int().min(1).default(2).describe('How many nodes are drawn; the more, the surer is the emptiest of all.'),
-  seed: z.int().min(0).default(0).describe('Other draws for another number.'),
+  draws: z.int().min(1).default(2).describe('Number of nodes drawn; more draws find the emptiest node more often.'),
+  seed: z.int().min(0).default(0).describe('Seed of the draws.'),
   holdMs,
 });
 
@@ -56,7 +56,7 @@ class PowerOfTwo implements Rebalancer {
     return drawn.reduce((first, next) => (first && next && isEmptier(next, first) ? next : first));
   }
 
-  /** The same for the same partition and nodes. */
+  /** Deterministic in partition and nodes. */
   #pick(nodes: readonly LayoutNode[], partition: number, draw: number): LayoutNode | undefined {
     return nodes[murmur3Word(partition, this.#options.draws * this.#options.seed + draw) % nodes.length];
   }
@@ -93,8 +93,8 @@ export const powerOfTwo: RebalancerDefinition<Options> = {
     'Moves nothing that holds data; what is new, or has to leave its node, goes to the emptier of two drawn ones.',
   source:
     'Apache Ozone: SCMContainerPlacementCapacity and SCMNodeMetric (August 2026); Mitzenmacher, "The power of two choices" (2001)',
-  complexity: 'O(new and leaving partitions × nodes) a plan',
-  weakness: 'Old data stays uneven for ever, and nodes that join get none of it.',
+  complexity: 'O(new and leaving partitions × nodes) per plan',
+  weakness: 'Old data stays uneven forever, and nodes that join get none of it.',
   options,
   create: (_context, chosen) => new PowerOfTwo(chosen),
 };

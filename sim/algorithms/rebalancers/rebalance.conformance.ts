@@ -9,20 +9,21 @@ import { type ClusterKind, frozen, roomy, settle, shapes, viewOf, zonesOf } from
 import { Layout } from './shared/layout.ts';
 import { relax } from './shared/relaxation.ts';
 
-/** What a rebalancer promises beyond the contract that all of them keep. */
+/**
+ * Optional properties for {@link rebalancerConformance} to test.
+ *
+ * @example `rebalancerConformance(mine, { evens: 'replicas', maximum: 'guarded' })`
+ */
 export interface RebalancerPromises extends ClusterKind {
   /** Options to run the suite with; undefined for the defaults. */
   readonly options?: unknown;
-  /**
-   * What keeps the fullest node from getting fuller: the algorithm with each of its moves, by default, or the leader, which
-   * refuses such moves (`rising-moves.ts`).
-   */
+  /** `kept` (default): no move makes the fullest node fuller. `guarded`: the algorithm relies on the leader to refuse such moves. */
   readonly maximum?: 'kept' | 'guarded';
   /** Whether it moves replicas off nodes that have to be emptied; true by default. */
   readonly drains?: boolean;
   /**
-   * What keeps a replica from returning to a node that it has left: the algorithm, by default, or the leader, which refuses that
-   * for a while (`hysteresisMs`). Algorithms that follow load, or undo their exceptions, may want it once others have moved.
+   * `never` (default): no replica returns to a node that it left. `guarded`: the algorithm relies on the leader's `hysteresisMs`, as
+   * those that follow load or undo exceptions may have to.
    */
   readonly returns?: 'never' | 'guarded';
 }
@@ -30,8 +31,9 @@ export interface RebalancerPromises extends ClusterKind {
 const runs = { seed: 1, numRuns: 15 };
 
 /**
- * States with vitest what every rebalancer keeps to, and what this one promises beyond it. Call it at the top level of a test file
- * of your own.
+ * Registers vitest tests of the rebalancer contract and of `promises`. Call it at the top level of a test file.
+ *
+ * @example `rebalancerConformance(mine)`
  */
 export function rebalancerConformance<Options>(
   given: CustomRebalancer<Options>,
@@ -59,7 +61,7 @@ export function rebalancerConformance<Options>(
       );
     });
 
-    it('leaves alone what is moving', () => {
+    it('skips partitions that are moving', () => {
       fc.assert(
         fc.property(changing, (shape) => {
           const view = viewOf(shape);
@@ -90,7 +92,7 @@ export function rebalancerConformance<Options>(
       );
     });
 
-    it('says of each member why nothing moves, and changes nothing by that', () => {
+    it('explains for each member why nothing moves, without side effects', () => {
       fc.assert(
         fc.property(still, (shape) => {
           const view = frozen(viewOf(shape));
@@ -193,7 +195,7 @@ export function rebalancerConformance<Options>(
       );
     });
 
-    it('says of who serves reads only what can be', () => {
+    it('makes only valid serving changes', () => {
       fc.assert(
         fc.property(changing, (shape) => {
           const view = viewOf(shape);
@@ -206,7 +208,7 @@ export function rebalancerConformance<Options>(
       );
     });
 
-    it('wants what moved lately for balance only after a hold', () => {
+    it('delays balance moves of recently moved partitions', () => {
       fc.assert(
         fc.property(changing, (shape) => {
           const view = viewOf(shape);

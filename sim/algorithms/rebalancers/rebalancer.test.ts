@@ -51,7 +51,7 @@ function carryOut(before: RebalanceView, moves: readonly PlannedMove[]): Rebalan
 }
 
 describe('placement-target', () => {
-  it('leaves alone what lies where it should', () => {
+  it('does not move correctly placed partitions', () => {
     const nodes = [...Array(8).keys()].map((index) => node(index));
     expect(createRebalancer('placement-target', undefined).plan(view(nodes, 8))).toEqual([]);
   });
@@ -103,7 +103,7 @@ describe('placement-target', () => {
     expect(causes.lastIndexOf('drain')).toBeLessThan(causes.indexOf('join'));
   });
 
-  it('wants a partition that moved lately only after the hold', () => {
+  it('delays a recently moved partition by the hold time', () => {
     const seen = view(
       [...Array(8).keys()].map((index) => node(index, index < 7 ? 'active' : 'joining')),
       7,
@@ -158,7 +158,7 @@ describe('the predicted balance', () => {
 });
 
 describe('the registry', () => {
-  it('names what is unknown, and what may have been meant', () => {
+  it('suggests the closest match for an unknown name', () => {
     expect(() => createRebalancer('placement-targets', undefined)).toThrow('did you mean "placement-target"?');
     expect(() => createRebalancer('placement-target', { hold: 1 })).toThrow('did you mean "holdMs"?');
     expect(() => createRebalancer('placement-target', { holdMs: -1 })).toThrow(
@@ -166,7 +166,7 @@ describe('the registry', () => {
     );
   });
 
-  it('refuses options that make no sense, and names them', () => {
+  it('refuses invalid options, and names them', () => {
     const refused: readonly (readonly [string, Record<string, number>, string])[] = [
       ['threshold', { thresholdPercent: 0 }, 'options.thresholdPercent: found 0, accepted: more than 0'],
       ['threshold', { thresholdPercent: Number.NaN }, 'options.thresholdPercent: found NaN'],

@@ -2,7 +2,11 @@ import type { NodeId } from '../../host.ts';
 import type { AlgorithmDefinition, Custom } from '../algorithm.ts';
 import type { Membership, MoveCause, ServingChange, Traffic } from '../cluster-map.ts';
 
-/** A data node as a rebalancer sees it. */
+/**
+ * A data node as a rebalancer sees it.
+ *
+ * @example `const fill = (node: RebalanceNode) => node.usedBytes / node.weight`
+ */
 export interface RebalanceNode {
   readonly id: NodeId;
   readonly zone: string;
@@ -18,7 +22,11 @@ export interface RebalanceNode {
   readonly capacityBytes: number;
 }
 
-/** A partition as a rebalancer sees it. */
+/**
+ * A partition as a rebalancer sees it.
+ *
+ * @example `const misplaced = ({ replicas, target }: RebalancePartition) => replicas.filter((id) => !target.includes(id))`
+ */
 export interface RebalancePartition {
   readonly number: number;
   /** Its replicas. Some balancers prefer the first one for reads. */
@@ -27,7 +35,7 @@ export interface RebalancePartition {
   readonly joining: readonly NodeId[];
   /** The replica that a joining node will replace; undefined if there is none. */
   readonly leaving?: NodeId | undefined;
-  /** The owners that the placement computes with the present members; empty if there are too few. */
+  /** The owners that the placement computes with the current members; empty if there are too few. */
   readonly target: readonly NodeId[];
   /** Declared size of its committed blocks. */
   readonly bytes: number;
@@ -41,7 +49,11 @@ export interface RebalancePartition {
   readonly traffic?: readonly Traffic[] | undefined;
 }
 
-/** The cluster at one moment. */
+/**
+ * The cluster at one moment.
+ *
+ * @example `const targets = (view: RebalanceView) => view.nodes.filter((node) => node.accepts)`
+ */
 export interface RebalanceView {
   /** On the clock of `movedMs`. */
   readonly nowMs: number;
@@ -51,7 +63,11 @@ export interface RebalanceView {
   readonly partitions: readonly RebalancePartition[];
 }
 
-/** One replica that should change hands. */
+/**
+ * The move of one replica.
+ *
+ * @example `const move: PlannedMove = { partition: 7, from: 'data-1', to: 'data-4', cause: 'load', why: 'data-1 is fullest' }`
+ */
 export interface PlannedMove {
   readonly partition: number;
   readonly from: NodeId;
@@ -63,11 +79,15 @@ export interface PlannedMove {
    * `to` is to serve reads beside the replicas, and `from` keeps its copy.
    */
   readonly asReader?: true | undefined;
-  /** For people, in the decision trace. */
+  /** The reason, shown in the decision trace. */
   readonly why: string;
 }
 
-/** Why a rebalancer moves nothing: the rule that forbids it or finds it needless, and how each node stands by that rule. */
+/**
+ * Explains an empty plan: the rule behind it, and a finding for each node.
+ *
+ * @example `const even: Standstill = { rule: 'all nodes are within 5 %', nodes: [{ node: 'data-1', why: '3 % over' }] }`
+ */
 export interface Standstill {
   /** One sentence, without a full stop. */
   readonly rule: string;
@@ -75,10 +95,12 @@ export interface Standstill {
 }
 
 /**
- * Plans which partitions should move. It is asked again and again while the membership does not change. Its moves are checked and
+ * Plans which partitions should move. It is asked repeatedly while the membership does not change. Its moves are checked and
  * started in the given order, as far as the limits on open transfers allow. So a plan lists everything that is left to do, the
  * most urgent first, with at most one move for each partition, and may be empty. It is a pure function of the view, without state
  * or random draws.
+ *
+ * @example `const idle: Rebalancer = { plan: () => [] }`
  */
 export interface Rebalancer {
   plan(view: RebalanceView): readonly PlannedMove[];
@@ -94,11 +116,15 @@ export interface Rebalancer {
   whyNone?(view: RebalanceView): Standstill | undefined;
 }
 
-/** A rebalancer as scenarios choose it: what it says of itself, its options, and how to build it. */
+/**
+ * A rebalancer as scenarios choose it: its description, its options, and how to build it.
+ *
+ * @example `const defaults = <Options>(rebalancer: RebalancerDefinition<Options>) => rebalancer.options.parse({})`
+ */
 export type RebalancerDefinition<Options> = AlgorithmDefinition<Options, undefined, Rebalancer>;
 
 /**
- * A rebalancer in a file of the user's own, which a scenario names by its path.
+ * A custom rebalancer. A scenario names it by the path of its file.
  *
  * @example
  * ```ts

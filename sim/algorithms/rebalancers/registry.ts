@@ -14,7 +14,6 @@ import { threshold } from './threshold.ts';
 import { watermarks } from './watermarks.ts';
 import { weightedMove } from './weighted-move.ts';
 
-/** Those that stand alone. */
 const plain: readonly RebalancerDefinition<unknown>[] = [
   placementTarget,
   greedyExceptions,
@@ -30,7 +29,6 @@ const plain: readonly RebalancerDefinition<unknown>[] = [
   none,
 ];
 
-/** The shipped rebalancers by name. */
 export const rebalancers: AlgorithmRegistry<undefined, Rebalancer> = registryOf<RebalancerDefinition<unknown>>([
   ...plain,
   hotKeysOver(registryOf(plain)),

@@ -119,7 +119,7 @@ export const threshold: RebalancerDefinition<Options> = {
   name: 'threshold',
   summary: "Moves data until each node's utilisation is within a threshold of the mean, rack by rack first.",
   source: 'HDFS: org.apache.hadoop.hdfs.server.balancer.Balancer, dfs.balancer.max-size-to-move',
-  complexity: 'O(nodes² × partitions) a plan',
+  complexity: 'O(nodes² × partitions) per plan',
   weakness:
     'The threshold is in points of capacity: a cluster that is nearly empty counts as balanced. Knows capacity, not weight.',
   options,

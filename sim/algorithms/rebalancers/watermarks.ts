@@ -15,12 +15,10 @@ const headroom = (fallbackGiB: number) =>
 
 const options = z
   .strictObject({
-    low: share(0.85).describe('Fullness beyond which a node is given nothing.'),
+    low: share(0.85).describe('Low watermark: a fuller node receives no partitions.'),
     high: share(0.9).describe('Fullness beyond which partitions are moved off a node.'),
-    lowHeadroomBytes: headroom(200).describe(
-      'So many free bytes are enough for the low one, however large the disk is.',
-    ),
-    highHeadroomBytes: headroom(150).describe('So many free bytes are enough for the high one.'),
+    lowHeadroomBytes: headroom(200).describe('Free bytes that satisfy the low watermark, however large the disk is.'),
+    highHeadroomBytes: headroom(150).describe('Free bytes that satisfy the high watermark.'),
     shardFactor: factor(0.45).describe('Weight of the number of replicas on a node.'),
     indexFactor: factor(0.55).describe('Weight of the number of replicas of one index on a node; there is one index.'),
     diskFactor: factor(2e-11).describe('Weight of each byte on a node.'),
@@ -28,7 +26,9 @@ const options = z
       .number()
       .min(1)
       .default(1)
-      .describe('Nodes are even whose weights differ by no more than so many times that of the largest partition.'),
+      .describe(
+        'Nodes count as balanced if their weights differ by at most this multiple of the largest partition’s weight.',
+      ),
     holdMs,
   })
   .refine(({ low, high }) => low <= high, { path: ['low'], message: 'at most high' })
@@ -39,7 +39,7 @@ const options = z
 
 type Options = z.output<typeof options>;
 
-/** Weights that are so close to the threshold count as at it, and at it as even. */
+/** Rounding tolerance at the threshold, where nodes count as balanced. */
 const rounding = 0.001;
 
 /** How heavy nodes and partitions are: in replicas, where bytes have no weight. */
@@ -193,7 +193,7 @@ export const watermarks: RebalancerDefinition<Options> = {
   name: 'watermarks',
   summary: 'Moves partitions off disks over a high watermark, to none over a low one, and evens out their number.',
   source: 'Elasticsearch: DiskThresholdDecider and BalancedShardsAllocator (8.17, without write load)',
-  complexity: 'O(moves × nodes × partitions) a plan',
+  complexity: 'O(moves × nodes × partitions) per plan',
   weakness: 'Every node counts alike: it knows no weights, and bytes hardly count below the watermarks.',
   options,
   create: (_context, chosen) => new Watermarks(chosen),

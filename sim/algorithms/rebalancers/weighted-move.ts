@@ -27,10 +27,10 @@ const options = z
       .number()
       .min(0)
       .default(10)
-      .describe('While nodes serve fewer requests a second than this on average, nothing is moved for them.'),
-    mergeAbove: z.int().min(0).default(50).describe('Slices a node beyond which cold neighbours are merged.'),
+      .describe('While nodes serve fewer requests per second than this on average, nothing is moved for them.'),
+    mergeAbove: z.int().min(0).default(50).describe('Slices per node beyond which cold neighbours are merged.'),
     mergeChurn: share(0.01).describe('Share of all replicas that merging may move.'),
-    splitBelow: z.int().min(1).default(150).describe('Slices a node up to which hot ones are split.'),
+    splitBelow: z.int().min(1).default(150).describe('Slices per node up to which hot ones are split.'),
     splitFactor: z.number().min(1).default(2).describe('A slice with so many times the mean load of slices is hot.'),
     holdMs,
   })
@@ -171,7 +171,7 @@ class Plan {
     return (this.#loadOn(node) + more) / (node.share * this.#total);
   }
 
-  /** Of a slice on one of its nodes, or on all of them. */
+  /** The load of a slice on one node, or on all its nodes. */
   #loadOf(slice: Run, node?: LayoutNode): number {
     if (this.#options.by === 'requests') return heatOf(slice, node);
     const size = ({ bytes, owners }: LayoutPartition) => bytes * (node === undefined ? owners.length : 1);
@@ -221,7 +221,7 @@ export const weightedMove: RebalancerDefinition<Options> = {
   summary:
     'Relieves the most loaded node by the moves with the most gain for their churn; merges cold slices, splits hot ones.',
   source: 'Slicer (Adya et al., OSDI 2016), section 4.4.1',
-  complexity: 'O(moves × partitions of a node × nodes) a plan',
+  complexity: 'O(moves × partitions of a node × nodes) per plan',
   weakness:
     'Sees only the most loaded node: if zones or sizes leave that one no move, the others stay as they are. It has no memory: small slices that went first may come back after a while, once a large one could follow.',
   options,

@@ -54,7 +54,7 @@ describe('a leaky bucket', () => {
   });
 
   // Twitter util, TokenBucketTest, "provisions reserves": 100 in three seconds, all taken at once; there 50 and 50 in one slice.
-  it('has its reserve again when those that took it are forgotten', () => {
+  it('regains its reserve when old retries expire', () => {
     const { bucket, clock } = bucketOf({ minPerS: 33, ratio: 0, ttlMs: 3_000 });
     expect(spendAll(bucket)).toBe(99);
     for (const ms of [1_000, 2_000, 2_900]) {
@@ -65,7 +65,7 @@ describe('a leaky bucket', () => {
     expect(spendAll(bucket)).toBe(99);
   });
 
-  it('forgets what was earned long ago', () => {
+  it('lets old deposits expire', () => {
     const { bucket, clock } = bucketOf({ minPerS: 0, ratio: 0.5, ttlMs: 3_000 });
     for (let i = 0; i < 100; i++) bucket.earn();
     expect(bucket.spend()).toBe(true);

@@ -4,18 +4,18 @@ import type { RetryBudget } from './retry-budget.ts';
 
 export const leakyBucketSchema = z.strictObject({
   kind: z.literal('leaky-bucket'),
-  ratio: z.number().min(0).max(1_000).default(0.2).describe('of a retry that each request earns'),
-  minPerS: z.int().min(0).default(10).describe('retries a second that nobody need earn'),
+  ratio: z.number().min(0).max(1_000).default(0.2).describe('retries earned per request'),
+  minPerS: z.int().min(0).default(10).describe('retries per second that are always allowed'),
   ttlMs: z
     .int()
     .min(1_000)
     .max(60_000)
     .default(10_000)
-    .describe('how long a request counts, and a retry; those that need not be earned may all be spent at once'),
+    .describe('time after which requests and retries expire; the minimum allowance for this time may be spent at once'),
 });
 type Settings = Omit<z.infer<typeof leakyBucketSchema>, 'kind'>;
 
-/** What a request puts in: prices are whole numbers. */
+/** Tokens per request, scaled so that all amounts are integers. */
 const DEPOSIT = 1_000;
 const SLICES = 10;
 
@@ -59,7 +59,7 @@ function priceOf({ ratio }: Settings): number {
   return ratio === 0 ? 1 : Math.floor(DEPOSIT / ratio);
 }
 
-/** Retries that are there from the start, and again when those that took them are forgotten. */
+/** The initial allowance, which is restored as retries expire. */
 function reserveOf({ minPerS, ttlMs }: Settings): number {
   return minPerS * Math.floor(ttlMs / 1_000);
 }

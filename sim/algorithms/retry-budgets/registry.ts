@@ -10,12 +10,12 @@ const KINDS = 'token-bucket, leaky-bucket or throttling';
 /**
  * The setting that chooses a caller's retry budget, by `kind`; without one it is a token bucket.
  *
- * @param ratio - Of a retry that each request earns in that by default.
+ * @param ratio - The token bucket's default for retries earned per request.
  */
 export function retryBudgetSchema(ratio: number) {
   const tokenBucket = z.strictObject({
     kind: z.literal('token-bucket').default('token-bucket'),
-    ratio: z.number().min(0).max(1).default(ratio).describe('of a retry that each request earns'),
+    ratio: z.number().min(0).max(1).default(ratio).describe('retries earned per request'),
     burst: z.number().min(0).default(10).describe('retries that may be saved up'),
   });
   const error = ({ code }: { readonly code: string }) => (code === 'invalid_union' ? KINDS : undefined);

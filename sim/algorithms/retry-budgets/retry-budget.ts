@@ -7,6 +7,6 @@ export interface RetryBudget {
    * at fault, or its caller gave up. Called before {@link spend}.
    */
   ended?(well: boolean): void;
-  /** May a retry be sent? It is taken out of the budget. */
+  /** Takes one retry from the budget; false if none is left. */
   spend(): boolean;
 }

@@ -8,7 +8,7 @@ export const throttlingSchema = z.strictObject({
     .number()
     .min(0.001)
     .default(0.1)
-    .describe('of a token that each success gives back; decimals after the third are dropped'),
+    .describe('tokens returned per success; decimals after the third are dropped'),
 });
 
 /**
@@ -25,7 +25,7 @@ export class RetryThrottling implements RetryBudget {
 
   constructor({ maxTokens, tokenRatio }: Omit<z.infer<typeof throttlingSchema>, 'kind'>) {
     this.#most = maxTokens * 1_000;
-    // A decimal like 1.005 is a little less than itself.
+    // The double nearest to 1.005 is slightly below it.
     this.#gain = Math.floor(tokenRatio * 1_000 + 1e-6);
     this.#tokens = this.#most;
   }

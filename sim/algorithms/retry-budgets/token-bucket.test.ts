@@ -22,7 +22,7 @@ describe('a token bucket', () => {
     );
   });
 
-  it('pays out what was earned: a quarter of the requests may be retried for ever', () => {
+  it('pays out what was earned: a quarter of the requests may be retried forever', () => {
     const budget = new TokenBucket(0.25, 0);
     let retries = 0;
     for (let i = 0; i < 400; i++) {

@@ -1,10 +1,9 @@
 import type { CrushBucket, CrushRule } from '../placements/crush/crush-map.ts';
-import { parseStep } from '../placements/crush/rule-text.ts';
+import { parseStep } from '../placements/crush/custom-rule.ts';
 
-/** What a decompiled crush map says of buckets and rules; its tunables are those of the `jewel` profile in all maps here. */
+/** Buckets and rules of a decompiled CRUSH map. All maps here use the `jewel` tunables. */
 export interface ParsedCrushMap {
   readonly root: CrushBucket;
-  /** By number. */
   readonly rules: readonly CrushRule[];
 }
 

@@ -13,7 +13,7 @@ export function meanTimeInSystem(
   const table = tableOf(new Array<number>(servers).fill(1));
   const balancer = balancerOf(name, options, table, { random: seededStream(seed) });
   const draws = seededStream(seed + 1_000);
-  /** When those at each server arrived, first come first. */
+  /** Arrival times of the requests in each queue. */
   const queues = table.map((): number[] => []);
   const ends = new Float64Array(servers).fill(Number.POSITIVE_INFINITY);
   let arrival = draws.exponential(1 / (load * servers));

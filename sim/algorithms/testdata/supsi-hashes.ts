@@ -6,7 +6,7 @@ import { md5 } from '../hashes/md5.ts';
 export interface SupsiHash {
   text(text: string): number;
   seeded(text: string, seed: number): number;
-  /** Of a number of 64 bits and one or two of 32. */
+  /** Hashes a 64-bit number with one or two 32-bit seeds. */
   numbers(value: number, ...seeds: number[]): number;
 }
 

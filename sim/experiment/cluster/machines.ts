@@ -2,7 +2,7 @@ import type { CpuSpec, DiskSpec, ServiceTime } from '../../simulator/spec.ts';
 import type { ClusterSpec } from '../scenario.ts';
 
 /**
- * Default hardware. A data node is one spindle behind a small server, so that queues form at hundreds of requests a second and a run
+ * Default hardware. A data node is one spindle behind a small server, so that queues form at hundreds of requests per second and a run
  * of a minute stays affordable; gateways and metadata are fast enough not to be the bottleneck.
  */
 

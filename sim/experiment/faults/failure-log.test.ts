@@ -44,7 +44,7 @@ describe('formats of failure logs', () => {
     expect(faults.length).toBeLessThan(200);
   });
 
-  it('google-machine-events: gone from REMOVE to the next ADD, or for good', () => {
+  it('google-machine-events: gone from REMOVE to the next ADD, or permanently', () => {
     const lines = [
       '0,5,0,p,0.5,0.2',
       '1000000,5,1,p,0.5,0.2',

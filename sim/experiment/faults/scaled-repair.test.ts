@@ -9,7 +9,7 @@ const HOUR = 3_600_000;
 /** An hour of the log in four seconds. */
 const TIME_SCALE = HOUR / 4_000;
 
-/** A machine is lost for good while a log is played, in a cluster that takes some hours to copy what it held. */
+/** A machine is lost permanently while a log is played, in a cluster that takes some hours to copy what it held. */
 async function lose(outages: ScenarioInput['outages'], metadata: Record<string, unknown> = {}) {
   const scenario = smallScenario({
     duration: '2s',

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
 
-it('reads back no faster than a store with short time-outs can answer', async () => {
+it('reads back no faster than a store with short timeouts can answer', async () => {
   const scenario = smallScenario({
     duration: '1s',
     cluster: {

@@ -2,19 +2,29 @@ import type { z } from 'zod';
 import type { Host, RandomStream } from '../../host.ts';
 import type { LayerHooks, RequestContext } from './request-context.ts';
 
-/** Passes a request on to the next layer. To be called at most once for a request, now or later, and not after an answer. */
+/**
+ * Passes a request on to the next layer. To be called at most once for a request, now or later, and not after an answer.
+ *
+ * @example `const passOn = (context: RequestContext, next: Next) => next(context)`
+ */
 export type Next = (context: RequestContext) => void;
 
 /**
  * One layer of the onion (as in Koa and Express): it may answer a request itself or pass it on, and sees the answer on its
  * way out. One instance a gateway.
+ *
+ * @example `const transparent: Middleware = { name: 'transparent', handle: (context, next) => next(context) }`
  */
 export interface Middleware extends LayerHooks {
   readonly name: string;
   handle(context: RequestContext, next: Next): void;
 }
 
-/** What a custom layer sees of its gateway: ports only, so it runs on any host. */
+/**
+ * What a custom layer sees of its gateway: ports only, so it runs on any host.
+ *
+ * @example `const now = ({ clock }: LayerContext) => clock.nowMs()`
+ */
 export interface LayerContext extends Pick<Host, 'id' | 'clock' | 'timers'> {
   readonly zone: string;
   readonly random: RandomStream;

@@ -19,7 +19,11 @@ export interface AnswerObserver {
   onAnswer(reply: GatewayReply): void;
 }
 
-/** One request on its way through the gateway: the middleware that it has passed, and the exchange that wants an answer. */
+/**
+ * One request on its way through the gateway: the middleware that it has passed, and the exchange that wants an answer.
+ *
+ * @example `const keyOf = (context: RequestContext) => context.request.key`
+ */
 export class RequestContext {
   readonly request: GatewayRequest;
   readonly exchange: Exchange;

@@ -4,6 +4,11 @@ import type { ByteRange, PatchBase } from './block.ts';
 
 /** What a client asks of a gateway, and what it is answered. */
 
+/**
+ * A client's request to a gateway.
+ *
+ * @example `const isRead = (request: GatewayRequest) => request.kind === 'gateway.get'`
+ */
 export type GatewayRequest =
   | {
       readonly kind: 'gateway.get';
@@ -28,6 +33,11 @@ export function isGatewayRequest(message: Message): message is GatewayRequest {
   return message.kind === 'gateway.get' || message.kind === 'gateway.put';
 }
 
+/**
+ * A gateway's answer to a client.
+ *
+ * @example `const wasRetried = (reply: GatewayReply) => reply.kind === 'gateway.data' && reply.attempts > 1`
+ */
 export type GatewayReply =
   | {
       readonly kind: 'gateway.data';
@@ -63,6 +73,8 @@ export function isGatewayReply(message: Message): message is GatewayReply {
  * `unavailable` (503: no backend), `overloaded` (503: shed, or over a limit), `timeout` (504), `bad-gateway`
  * (502: every replica that was tried failed), `absent` (404: no replica has the block), `no-space` (507),
  * `bad-request` (400).
+ *
+ * @example `const error: GatewayError = 'overloaded'`
  */
 export type GatewayError = (typeof GATEWAY_ERRORS)[number];
 export const GATEWAY_ERRORS = [

@@ -72,7 +72,7 @@ class Proposer implements LogObserver<string, number>, ProposalHandler<number>, 
   }
 }
 
-/** Writes the log anew with one bit flipped. */
+/** Writes the log again with one bit flipped. */
 class BitFlipper implements DiskHandler {
   readonly #host: Host;
   readonly #offset: number;

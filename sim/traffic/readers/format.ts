@@ -3,7 +3,11 @@ import type { TimeUnit } from '../../input/moments.ts';
 import { show } from '../fields.ts';
 import type { RecordedOperation } from '../request.ts';
 
-/** One request of a recorded trace, as its line has it. */
+/**
+ * One request of a recorded trace.
+ *
+ * @example `const request: TraceRecord = { timeMs: 1_500, op: 'get', key: '/index.html', sizeBytes: 4_096 }`
+ */
 export interface TraceRecord {
   /** In ms from any origin; the origin is the first record's after loading. */
   readonly timeMs: number;

@@ -8,7 +8,7 @@ import type { RandomStream } from '../../../host.ts';
  * distribution" (1991), has it.
  */
 export class AliasTable {
-  /** Of each column, the part that is its own. */
+  /** The probability of keeping each column instead of its alias. */
   readonly #own: Float64Array;
   readonly #alias: Int32Array;
 
@@ -27,7 +27,7 @@ export class AliasTable {
       const poor = small.pop();
       const rich = large.pop();
       if (poor === undefined || rich === undefined) {
-        // What is left differs from a whole column by rounding only.
+        // The remaining columns are full except for rounding.
         for (const position of [poor, rich, ...small, ...large]) if (position !== undefined) this.#own[position] = 1;
         return;
       }

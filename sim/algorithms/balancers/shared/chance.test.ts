@@ -65,8 +65,8 @@ describe('power of two', () => {
   });
 
   it('looks at every set of three alike', () => {
-    // The least loaded of a set tells which it was: ranks 0 < 1 < 2 < 3 < 4, and of C(5, 3) = 10 sets the
-    // least is rank 0 in 6, rank 1 in 3, rank 2 in 1.
+    // The least loaded of a set identifies it: ranks 0 < 1 < 2 < 3 < 4, and of C(5, 3) = 10 sets the least is rank 0 in 6, rank 1 in
+    // 3, rank 2 in 1.
     const table = bins(5);
     table.forEach((bin, index) => {
       bin.inFlight = index;

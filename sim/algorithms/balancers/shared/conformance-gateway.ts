@@ -3,7 +3,6 @@ import type { NodeId } from '../../../host.ts';
 import { hashKey } from '../../hashes/hash.ts';
 import type { AttemptOutcome, Backend, Balancer, BalancerContext, PickRequest } from '../balancer.ts';
 
-/** A backend of a table to be. */
 export interface Member {
   readonly id: NodeId;
   readonly weight: number;
@@ -18,22 +17,20 @@ interface Attempt {
   readonly load: Load;
 }
 
-/** The request for `key`. */
 export function requestFor(key: string): PickRequest {
   return { key, keyHash: hashKey(key) };
 }
 
 /**
- * The gateway's side of the contract, kept to the letter: a fresh frozen object a backend at every change of
- * table, requests in flight counted per id, one list of eligible backends used over and over. A balancer that
- * writes to a backend throws here, one that keeps the list picks wrongly.
+ * A strict gateway for tests: backends are frozen and replaced at each update, and the list of eligible ones is reused. A balancer
+ * that writes to a backend throws here, one that keeps the list picks wrongly.
  */
 export class ConformanceGateway {
   readonly #balancer: Balancer;
   readonly #loads = new Map<NodeId, Load>();
   readonly #eligible: Backend[] = [];
   readonly #attempts: Attempt[] = [];
-  /** Asked for their load; they answer when the next attempt ends. */
+  /** Probed backends answer when the next attempt ends. */
   readonly #probed: Backend[] = [];
   table: readonly Backend[] = [];
 
@@ -52,7 +49,6 @@ export class ConformanceGateway {
     this.update(members);
   }
 
-  /** Changes the table to these members, in this order. */
   update(members: readonly Member[]): void {
     this.table = Object.freeze(
       members.map(({ id, weight }, index) => {
@@ -86,7 +82,6 @@ export class ConformanceGateway {
     return picked;
   }
 
-  /** Picks and sends: the request stays in flight until it is finished. */
   send(places: readonly number[], key: string): Backend {
     this.#nowMs++;
     if (this.#nowMs >= this.#refreshMs) this.#refresh();

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { type BalancerPromises, balancerConformance } from '../balancer.conformance.ts';
 import { balancers } from '../registry.ts';
 
-/** What each shipped balancer promises; more than one entry where an option changes its course. */
+/** The properties of each shipped balancer, with several entries if options change its behaviour. */
 const promises: Record<string, readonly BalancerPromises[]> = {
   random: [
     { share: { of: 'weight', within: 0.1 } },
@@ -21,7 +21,7 @@ const promises: Record<string, readonly BalancerPromises[]> = {
   // A ring of 160 points is uneven by about 1 / √160, and where a key fails over to is more so.
   'ring-hash': [{ share: { of: 'weight', within: 0.35 }, agrees: true }],
   ketama: [{ share: { of: 'weight', within: 0.35 }, agrees: true }],
-  // Where keys fail over to hangs on 32,768 hashes and few tries.
+  // Failover targets depend on only 32,768 hashes and few tries.
   'nginx-hash': [{ share: { of: 'weight', within: 0.25 } }, { options: { maxTries: 0 } }],
   'nginx-hash-consistent': [{ share: { of: 'weight', within: 0.35 }, agrees: true }],
   'haproxy-map': [
@@ -77,7 +77,7 @@ const promises: Record<string, readonly BalancerPromises[]> = {
   c3: [{}, { options: { rateControl: false }, share: { of: 'equal', within: 0.1 } }],
 };
 
-it('what is promised is promised by balancers that exist', () => {
+it('every entry names an existing balancer', () => {
   expect([...balancers.keys()]).toEqual(expect.arrayContaining(Object.keys(promises)));
 });
 

@@ -30,7 +30,7 @@ describe('cubic rate control, by hand from the authors’ code', () => {
     expect(answer(rate, 280)).toBeGreaterThan(101);
   });
 
-  it('has ten tokens at most, and takes those that are lacking in advance', () => {
+  it('holds at most ten tokens, and can go into debt', () => {
     const rate = new CubicRate(0);
     for (let i = 0; i < 10; i++) {
       expect(rate.waitMs(5_000)).toBe(0);
@@ -43,7 +43,7 @@ describe('cubic rate control, by hand from the authors’ code', () => {
     expect(rate.waitMs(5_040)).toBe(0);
   });
 
-  it('holds nobody back who answers all, however seldom he is asked; the authors’ code does', () => {
+  it('never throttles a rarely used backend that answers everything, unlike the authors’ code', () => {
     const heldBack = (dropsAfterPause: boolean) => {
       const rate = new CubicRate(0, dropsAfterPause);
       let held = 0;

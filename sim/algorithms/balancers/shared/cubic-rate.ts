@@ -5,7 +5,7 @@ const MOST_TOKENS = 10;
 const FIRST_SEND_RATE = 1;
 const FIRST_RECEIVE_RATE = 100;
 const LEAST_SEND_RATE = 0.1;
-/** What is left of the rate after a decrease. */
+/** Multiplicative decrease. */
 const BETA = 0.2;
 /** Steepness of the cubic, per ms³. */
 const GAMMA = 0.000004;
@@ -15,12 +15,13 @@ const MOST_GROWTH = 10;
 const HYSTERESIS_MS = 4 * INTERVAL_MS;
 
 /**
- * How fast one gateway may send to one backend: tokens, at a rate that follows the rate of answers. Faster than they come,
- * and it falls at once; slower, and it grows along a cubic that is flat near the rate at which it fell last.
+ * Limits a gateway's send rate to one backend with tokens. If the rate exceeds the answer rate, it drops at once. Otherwise it grows
+ * along a cubic that is flat near the rate of the last drop.
  *
- * Source: C3 (NSDI ’15), constants and details as in the authors’ Cassandra, `RateController`. Its moving average
- * overshoots after a pause of more than 20 intervals; here the weight of the newest interval ends at 1. It also drops each answer that
- * follows an empty interval: where fewer than 50 come in a second, that takes every backend for one that does not answer. Here all count, unless `dropsAfterPause`.
+ * Source: C3 (NSDI ’15), constants and details as in the authors’ Cassandra, `RateController`. Its moving average overshoots after a
+ * pause of more than 20 intervals; here the weight of the newest interval ends at 1. It also drops each answer that follows an empty
+ * interval: where fewer than 50 come in a second, that takes every backend for one that does not answer. Here all count, unless
+ * `dropsAfterPause`.
  */
 export class CubicRate {
   readonly #dropsAfterPause: boolean;
@@ -36,14 +37,13 @@ export class CubicRate {
   /** Answers in the current interval. */
   #answers = 0;
 
-  /** @param dropsAfterPause - Whether an answer after an empty interval only ends what was before it, as in the authors' code. */
+  /** @param dropsAfterPause - Whether to ignore an answer that follows an empty interval, as the authors' code does. */
   constructor(nowMs: number, dropsAfterPause = false) {
     this.#dropsAfterPause = dropsAfterPause;
     this.#filledMs = nowMs;
     this.#interval = Math.floor(nowMs / INTERVAL_MS);
   }
 
-  /** Requests per 20 ms that may be sent. */
   get sendRate(): number {
     return this.#sendRate;
   }
@@ -54,13 +54,12 @@ export class CubicRate {
     return tokens >= 1 ? 0 : ((1 - tokens) * INTERVAL_MS) / this.#sendRate;
   }
 
-  /** A request is sent. One that ought to have waited takes its token in advance. */
+  /** Takes a token, going into debt if there is none. */
   spend(nowMs: number): void {
     this.#tokens = this.#tokensAt(nowMs) - 1;
     this.#filledMs = nowMs;
   }
 
-  /** A request was answered. */
   answered(nowMs: number): void {
     this.#receive(nowMs, 1);
     this.#adapt(nowMs);

@@ -30,7 +30,7 @@ export class Deadlines {
     this.#random = random;
   }
 
-  /** Takes over a new table; newcomers are due as if they had just had a turn. */
+  /** New backends are scheduled as if they had just had a turn. */
   update(backends: readonly Backend[], weightOf: (backend: Backend) => number): void {
     const isFirst = this.#table.size === 0;
     const origins = this.#table.update(backends);
@@ -44,7 +44,7 @@ export class Deadlines {
   /** Begins as if this many turns had passed: first the whole turns of each backend at once, then the remaining ones one by one. */
   #startAfter(turns: number, backends: readonly Backend[], weightOf: (backend: Backend) => number): void {
     const byPlace = [...backends].sort((a, b) => a.index - b.index);
-    // Without that little more, rounding parts deadlines that are the same for weights such as 25 and 75.
+    // Without the epsilon, rounding separates equal deadlines for weights such as 25 and 75.
     const weights = byPlace.map((backend) => weightOf(backend) + 1e-13);
     const total = weights.reduce((sum, weight) => sum + weight, 0);
     let left = turns;
@@ -88,7 +88,6 @@ export class Deadlines {
     return earliest;
   }
 
-  /** Sets when a backend is due again. */
   set({ index }: Backend, weight: number): void {
     this.#due[index] = this.#now + 1 / weight;
     this.#order[index] = ++this.#orders;

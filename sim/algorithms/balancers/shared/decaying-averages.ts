@@ -3,7 +3,7 @@ import type { Backend } from '../balancer.ts';
 import { carryOver, Table } from './table.ts';
 
 /**
- * A moving average a backend in which a sample's weight fades by e in each window of time, however unevenly samples come.
+ * One moving average per backend, in which a sample's weight fades by e in each window of time, however unevenly samples come.
  *
  * Source: A. Eckner, "Algorithms for unevenly spaced time series"; Finagle's `Ema` has the same formula.
  */
@@ -17,7 +17,7 @@ export class DecayingAverages {
     this.#windowMs = windowMs;
   }
 
-  /** Takes over a new table. Returns for each place the backend's place in the old one, or −1. */
+  /** Returns each backend's index in the old table, or −1. */
   update(backends: readonly Backend[], nowMs: number): Int32Array {
     const origins = this.#table.update(backends);
     this.#averages = carryOver(this.#averages, origins);
@@ -28,7 +28,7 @@ export class DecayingAverages {
     return origins;
   }
 
-  /** Place of a backend in the current table; undefined for one that has left. */
+  /** Index of a backend in the current table; undefined for one that has left. */
   indexOf(id: NodeId): number | undefined {
     return this.#table.indexOf(id);
   }
@@ -38,7 +38,7 @@ export class DecayingAverages {
     return this.#touchedMs[index] !== Number.NEGATIVE_INFINITY;
   }
 
-  /** As it was left by the last sample. */
+  /** The average as of the last sample. */
   at(index: number): number {
     return this.#averages[index] ?? 0;
   }
@@ -55,7 +55,7 @@ export class DecayingAverages {
     return average;
   }
 
-  /** What {@link observe} would return. */
+  /** Like {@link observe}, but without storing the result. */
   faded(index: number, sample: number, nowMs: number): number {
     const elapsedMs = Math.max(0, nowMs - (this.#touchedMs[index] ?? 0));
     const kept = Math.exp(-elapsedMs / this.#windowMs);

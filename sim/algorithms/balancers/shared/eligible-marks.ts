@@ -3,21 +3,19 @@ import type { Backend } from '../balancer.ts';
 /** Picks are counted in 32 bits: the marks of eligible backends stay in the fastest cache. */
 const MAX_PICKS = 0x7fffffff;
 
-/** Which places of the table the present pick may choose: to be set in O(eligible), and asked in O(1). */
+/** The set of eligible indices for the current pick. Setting it is O(eligible), a test O(1). */
 export class EligibleMarks {
   /** Number of the last pick in which the backend at each place was eligible. */
   #seen = new Int32Array(0);
   #picks = 0;
   #areAll = true;
 
-  /** The table has this many backends from now on. */
   resize(backends: number): void {
     if (this.#seen.length === backends) return;
     this.#seen = new Int32Array(backends);
     this.#picks = 0;
   }
 
-  /** Begins a pick among `eligible`. */
   mark(eligible: readonly Backend[]): void {
     this.#areAll = eligible.length === this.#seen.length;
     if (this.#areAll) return;

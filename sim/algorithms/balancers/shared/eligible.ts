@@ -17,12 +17,11 @@ export function isLessLoaded(a: Backend, b: Backend): boolean {
   return a.inFlight * b.weight < b.inFlight * a.weight;
 }
 
-/** Whether `a` and `b` have as many requests in flight in proportion to weight. */
 export function isEquallyLoaded(a: Backend, b: Backend): boolean {
   return a.inFlight * b.weight === b.inFlight * a.weight;
 }
 
-/** One of `eligible`, each as likely as its weight, by one draw. O(eligible). */
+/** Draws one of `eligible` by weight, in O(eligible). */
 export function drawByWeight(eligible: readonly Backend[], random: RandomStream): Backend {
   let picked = firstOf(eligible);
   let total = 0;
@@ -36,7 +35,6 @@ export function drawByWeight(eligible: readonly Backend[], random: RandomStream)
   return picked;
 }
 
-/** Whether all have one weight. */
 export function haveOneWeight(backends: readonly Backend[]): boolean {
   const weight = backends[0]?.weight;
   return backends.every((backend) => backend.weight === weight);

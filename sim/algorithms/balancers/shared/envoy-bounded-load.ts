@@ -1,9 +1,8 @@
 import { z } from 'zod';
+import { MersenneTwister } from '../../hashes/mersenne-twister.ts';
 import type { Word64 } from '../../hashes/word64.ts';
 import type { Backend } from '../balancer.ts';
-import { MersenneTwister } from './mersenne-twister.ts';
 
-/** The option of Envoy's hashing balancers that turns the bound on. */
 export function hashBalanceFactorOption() {
   return z
     .int()
@@ -20,7 +19,7 @@ export function hashBalanceFactorOption() {
  * eligible are tried in an order of their own, shuffled with the hash as seed, so that the overflow of one backend does not all
  * land on its neighbour. The first one that is not overloaded is picked, or the least overloaded of all.
  *
- * Hosts, loads and weights are those of the eligible: they are what Envoy calls the healthy hosts. Like Envoy's, the bound lets in one
+ * Hosts, loads and weights are those of the eligible backends: they are what Envoy calls the healthy hosts. Like Envoy's, the bound lets in one
  * request more than its paper, for a backend that is exactly full counts as not overloaded.
  *
  * Source: Envoy, `thread_aware_lb_impl.cc`; Mirrokni et al. (2016), and J. Chen et al., "Revisiting consistent hashing with

@@ -15,7 +15,7 @@ function walk(owners: readonly number[], start: number, step: 1 | -1, candidates
   return -1;
 }
 
-it('finds whom a walk around the circle meets first, whether few or many may be met', () => {
+it('finds the same backend as a walk around the circle, with few or many candidates', () => {
   const circle = fc.array(fc.nat(BACKENDS - 1), { minLength: 1, maxLength: 2_000 });
   const chosen = fc.uniqueArray(fc.nat(BACKENDS - 1), { minLength: 1, maxLength: 12 });
   fc.assert(

@@ -1,14 +1,13 @@
 import type { Backend } from '../balancer.ts';
 import { EligibleMarks } from './eligible-marks.ts';
 
-/** No position. */
 const NOWHERE = -1;
 
-/** Steps of a walk that take as long as to look for a position of one backend, by measurement. */
+/** Measured cost of one search, in steps of a walk. */
 const WALK_STEPS = 32;
 
 /**
- * The table of backends, laid out around a circle by hashes: as the points of a ring, or the slots of a look-up table.
+ * The table of backends, laid out around a circle by hashes: as the points of a ring, or the slots of a lookup table.
  *
  * A hash maps a key to a position of the *whole* table, so keys stay where they are whichever backends are eligible. The key then
  * goes to the next eligible backend around the circle. If many are eligible, a walk soon finds one. If only a few are, the search
@@ -18,21 +17,17 @@ export class HashedTable {
   #backends: readonly Backend[] = [];
   /** Ids and weights that the circle was laid out for. */
   #built: readonly (readonly [string, number])[] = [];
-  /** Places of the table, around the circle. */
+  /** Indices of the table, around the circle. */
   #owners: Int32Array = new Int32Array(0);
   /** Positions of the first backend in ascending order, then those of the second …; empty until the first search. */
   #positions = new Int32Array(0);
-  /** Where those of each backend start; one more for the end. */
+  /** Offset of each backend's positions, plus the end. */
   #starts = new Int32Array(1);
   readonly #eligible = new EligibleMarks();
   /** Overwritten from the start and never emptied, since that would allocate with each pick. */
   readonly #roomy: Backend[] = [];
 
-  /**
-   * Takes over a table.
-   *
-   * @param layOut - Gives the places of the table around the circle; called only if ids or weights are other than they were.
-   */
+  /** @param layOut - Returns the table indices around the circle. Called only if ids or weights have changed. */
   update(backends: readonly Backend[], layOut: (inOrder: readonly Backend[]) => Int32Array): void {
     this.#backends = [...backends].sort((a, b) => a.index - b.index);
     this.#eligible.resize(backends.length);
@@ -111,7 +106,7 @@ export class HashedTable {
     return nearest;
   }
 
-  /** Where in a part of the sorted positions those begin that are not before `position`: near its share of the circle. */
+  /** Finds the first sorted position not before `position`, starting from an interpolated guess. */
   #firstFrom(position: number, start: number, end: number): number {
     const positions = this.#positions;
     let at = start + Math.floor(((end - start) * position) / positions.length);

@@ -34,7 +34,7 @@ function pair(name: string, options: unknown) {
 }
 
 describe('ewma', () => {
-  it('prefers who was faster, until that has faded', () => {
+  it('prefers the faster backend until its lead has decayed', () => {
     const { clock, a, b, balancer, always } = pair('ewma', { decayMs: 100 });
     clock.ms = 10;
     balancer.onDone(a, 'ok', 20);
@@ -46,7 +46,7 @@ describe('ewma', () => {
     expect(always()).toEqual([0]);
   });
 
-  // As in ingress-nginx: what was never touched has faded wholly.
+  // As in ingress-nginx, an average without samples has fully decayed.
   it('takes the first answer in full, and mixes the next ones in by the time between them', () => {
     const { clock, a, b, balancer, always } = pair('ewma', { decayMs: 100 });
     clock.ms = 10;
@@ -59,7 +59,7 @@ describe('ewma', () => {
     expect(always()).toEqual([0]);
   });
 
-  it('knows no mean to start newcomers at before anybody has answered', () => {
+  it('has no mean for new backends before the first answer', () => {
     const table = tableOf([1, 1]);
     const [, second] = table;
     if (second === undefined) throw new Error('no table');
@@ -103,16 +103,16 @@ describe('ewma', () => {
     it.each([
       { tookMs: 200, faster: 'the other' },
       { tookMs: 217, faster: 'the newcomer' },
-    ])('sets a newcomer to the mean of those that stay, 0.7 s: against $tookMs ms $faster wins', (test) => {
+    ])('sets a new backend to the mean of those that stay, 0.7 s: against $tookMs ms $faster wins', (test) => {
       const { clock, table, balancer, answer } = measured();
       const [first, , third] = table;
       if (first === undefined || third === undefined) throw new Error('no table');
-      const newcomer = { ...first, id: 'new', index: 1 };
-      balancer.update([first, newcomer, third]);
+      const joiner = { ...first, id: 'new', index: 1 };
+      balancer.update([first, joiner, third]);
       // Ten seconds later 257.5 ms of that are left; the third has 1,200 e^−3 + 0.95 × the answer: 250 or 266 ms.
       answer(2, 30_000, test.tookMs);
       clock.ms = 30_000;
-      expect(new Set(picksOf(balancer, [newcomer, third], 40))).toEqual(new Set([test.tookMs === 200 ? 2 : 1]));
+      expect(new Set(picksOf(balancer, [joiner, third], 40))).toEqual(new Set([test.tookMs === 200 ? 2 : 1]));
     });
   });
 });
@@ -136,7 +136,7 @@ describe('peak ewma', () => {
     }
   });
 
-  it('measures a peak against what is left of the last one, once somebody has looked', () => {
+  it('compares a peak with the decayed average once that has been read', () => {
     // Finagle’s `get` observes 0: of 100 ms, 20 are left after 1.61 s. So 50 ms are a peak, and not 50 (1 − 0.2) + 100 × 0.2 = 60.
     const { clock, a, b, balancer, always } = pair('peak-ewma', { decayMs: 1_000 });
     balancer.onDone(a, 'ok', 100);
@@ -183,7 +183,7 @@ describe('peak ewma', () => {
     expect(counts.at(-1)).toBeLessThanOrEqual(test.most);
   });
 
-  it('sends a second request to nobody who has not answered the first', () => {
+  it('sends no second request to a backend that has not answered its first', () => {
     const { table, a, b, balancer } = pair('peak-ewma', {});
     balancer.onDone(a, 'ok', 5_000);
     b.inFlight = 1;

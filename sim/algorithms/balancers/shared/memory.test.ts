@@ -10,7 +10,7 @@ const REQUESTS = 10_000;
 /** A number in a `Map` takes more. */
 const BYTES_PER_REQUEST = 8;
 
-/** Sends requests for keys that never come again, while backends go for good and others come. */
+/** Sends requests for keys that never come again, while backends go permanently and others come. */
 function serve(balancer: Balancer, round: string): void {
   let table: readonly TestBackend[] = [];
   for (let i = 0; i < REQUESTS; i++) {
@@ -24,14 +24,14 @@ function serve(balancer: Balancer, round: string): void {
   }
 }
 
-it('no balancer keeps more the more requests it has seen: its memory goes by the backends', { timeout: 60_000 }, () => {
+it("a balancer's memory depends on its backends, not on the requests served", { timeout: 60_000 }, () => {
   setFlagsFromString('--expose-gc');
   const collect: () => void = runInNewContext('gc');
   const heapBytes = () => {
     collect();
     return process.memoryUsage().heapUsed;
   };
-  /** Code takes memory as it is compiled, now and then; what is kept of requests grows each time. */
+  /** Compilation takes memory only occasionally; a leak grows in every round. */
   const keep = (definitions: readonly BalancerDefinition<unknown>[]) => {
     let nowMs = 0;
     const context = { random: seededStream(1), nowMs: () => ++nowMs, probe: () => {} };
@@ -49,7 +49,7 @@ it('no balancer keeps more the more requests it has seen: its memory goes by the
     return true;
   };
   const all = [...balancers.values()];
-  // Looking into the heap takes long: only where all of them together keep something is each one asked.
+  // Measuring the heap is slow, so balancers are measured singly only if all together leak.
   const keepers = keep(all) ? all.filter((definition) => keep([definition])) : [];
   expect(keepers.map(({ name }) => name)).toEqual([]);
 });

@@ -1,6 +1,8 @@
-import type { AttemptOutcome, Backend, Balancer, LoadFeedback, PickRequest } from '../balancer.ts';
+import { z } from 'zod';
+import { type AlgorithmRegistry, createAlgorithm, registeredName } from '../../algorithm.ts';
+import type { AttemptOutcome, Backend, Balancer, BalancerContext, LoadFeedback, PickRequest } from '../balancer.ts';
 
-/** Leaves the choice to another balancer, among fewer backends than are eligible. The one inside knows the whole table. */
+/** Filters the eligible backends and delegates to an inner balancer, which knows the whole table. */
 export abstract class Narrowing implements Balancer {
   /** Exists if the inner balancer has it, since data nodes report their load only then. */
   readonly onFeedback?: (backend: Backend, feedback: LoadFeedback) => void;
@@ -37,4 +39,24 @@ export abstract class Narrowing implements Balancer {
     this.#kept.length = count;
     return this.#kept;
   }
+}
+
+export type InnerBalancers = AlgorithmRegistry<BalancerContext, Balancer>;
+
+export function withinOptions(inner: InnerBalancers, fallback: string) {
+  return {
+    within: registeredName('balancer', inner)
+      .default(fallback)
+      .describe('The balancer that chooses among the remaining backends.'),
+    withinOptions: z.record(z.string(), z.unknown()).default({}).describe('Its options.'),
+  };
+}
+
+/** Builds the balancer inside. @throws AlgorithmError for options that it refuses. */
+export function createWithin(
+  inner: InnerBalancers,
+  chosen: { readonly within: string; readonly withinOptions: Readonly<Record<string, unknown>> },
+  context: BalancerContext,
+): Balancer {
+  return createAlgorithm('balancer', inner, chosen.within, chosen.withinOptions, context);
 }

@@ -84,17 +84,17 @@ describe('smooth weighted round robin', () => {
 
   it('lowers the weight at a failure or a timeout, and lets it recover a unit a pick', () => {
     const table = tableOf([4, 4]);
-    const courses = (['failed', 'timeout', 'cancelled', 'ok'] as const).map((outcome) => {
+    const sequences = (['failed', 'timeout', 'cancelled', 'ok'] as const).map((outcome) => {
       const balancer = build('smooth-weighted-round-robin', {}, table);
       const [first] = table;
       if (first !== undefined) balancer.onDone(first, outcome, 1);
       return picks(balancer, table, 8);
     });
     // By hand: effective weights of a are 0, 1, 2, 3, 4, 4, …, those of b always 4.
-    expect(courses).toEqual(['bbababab', 'bbababab', 'abababab', 'abababab']);
+    expect(sequences).toEqual(['bbababab', 'bbababab', 'abababab', 'abababab']);
   });
 
-  it('forgives a failure a unit a pick from nothing on, also after the weight was lowered', () => {
+  it('restores the weight by one per pick from zero, also after it was lowered', () => {
     const table = tableOf([100, 2]);
     const balancer = build('smooth-weighted-round-robin', {}, table);
     const [first] = table;
@@ -116,7 +116,7 @@ describe('smooth weighted round robin', () => {
     expect(rest).toEqual(['server-0', 'server-2', 'server-0', 'server-0']);
   });
 
-  it('does not let a newcomer wait for the debts of those that left', () => {
+  it('does not charge a new backend the debts of removed ones', () => {
     const table = tableOf([100, 1, 1]);
     const balancer = build('smooth-weighted-round-robin', {}, table);
     expect(picks(balancer, table, 30)).not.toContain('b');

@@ -4,7 +4,7 @@ import { seededStream } from './seeded-stream.ts';
 
 const context = { random: seededStream(1), nowMs: () => 0 };
 
-describe('options that a balancer can do nothing with', () => {
+describe('invalid balancer options', () => {
   it.each([
     ['power-of-d', { d: 0 }, 'd: found 0, accepted: at least 1'],
     ['power-of-d', { d: 2.5 }, 'd: found 2.5, accepted: a whole number'],

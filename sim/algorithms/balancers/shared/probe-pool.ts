@@ -1,11 +1,9 @@
 import { carryOver } from './table.ts';
 
-/** Not in the pool. */
 const NONE = -1;
 
-/** A backend's answer to a probe. */
 interface Probe {
-  /** Of the backend, in the table. */
+  /** The backend's table index. */
   index: number;
   inFlight: number;
   latencyMs: number;
@@ -75,7 +73,7 @@ export class ProbePool {
     this.#placeOf[index] = this.#size;
   }
 
-  /** A request goes to this backend: its answer is out of date by one, and used once more. */
+  /** Counts a request against the backend's answer: one more in flight, one use fewer. */
   use(index: number): void {
     const place = this.#placeOf[index] ?? 0;
     const probe = place === 0 ? undefined : this.#probes[place - 1];

@@ -13,7 +13,7 @@ it('the page on algorithms shows the example that is tested here', () => {
   expect(page).toContain(`\`\`\`ts\n${example}\`\`\``);
 });
 
-it('the page on algorithms says of each what it is good for', () => {
+it('the page on algorithms has advice for each one', () => {
   const tables = page.slice(page.indexOf('## Which one for what'), page.indexOf('## What an algorithm may know'));
   const names = [balancers, placements, rebalancers].flatMap((family) => [...family.keys()]);
   expect(names.filter((name) => !tables.includes(`\`${name}\``))).toEqual([]);

@@ -3,7 +3,7 @@ import type { Backend, Balancer, PickRequest } from '../balancer.ts';
 import { firstOf } from './eligible.ts';
 import { HashedTable } from './hashed-table.ts';
 
-/** The ring of a table, made from that of the table before if there is one. */
+/** The ring of a table, made from that of the previous table if there is one. */
 type RingOf = (backends: readonly Backend[], before?: HashRing<Backend>) => HashRing<Backend>;
 
 /**

@@ -17,7 +17,7 @@ describe('mean time in the system of 100 servers', () => {
     expect(Math.abs(timeOf(name, options, load) / published - 1)).toBeLessThan(0.03);
   });
 
-  it('join-idle-queue: nobody waits while half are idle, and near load 1 it stands between one choice and all', () => {
+  it('join-idle-queue: no waiting at half load, and between one choice and all near load 1', () => {
     // Stolyar (2015): waiting vanishes below load 1/2 as servers get many.
     expect(Math.abs(timeOf('join-idle-queue', {}, 0.5) - 1)).toBeLessThan(0.01);
     const crowded = timeOf('join-idle-queue', {}, 0.95);
@@ -27,7 +27,7 @@ describe('mean time in the system of 100 servers', () => {
 });
 
 describe('power of d', () => {
-  it('knows all where there are no more than d', () => {
+  it('considers all backends if there are at most d', () => {
     const table = tableOf([1, 1, 1]);
     table.forEach((backend, place) => {
       backend.inFlight = 3 - place;
@@ -54,7 +54,7 @@ describe('join the shortest queue', () => {
 });
 
 describe('join the idle queue', () => {
-  it('picks who has been idle longest, then draws', () => {
+  it('picks the backend that has been idle longest, then at random', () => {
     const table = tableOf([1, 1, 1]);
     const balancer = balancerOf('join-idle-queue', {}, table);
     const send = () => {
@@ -71,11 +71,11 @@ describe('join the idle queue', () => {
     expect([send(), send(), send()]).toEqual([0, 1, 2]);
     for (const place of [2, 0, 1]) finish(place);
     expect([send(), send(), send()]).toEqual([2, 0, 1]);
-    // Nobody is idle: each is drawn at times.
+    // No backend is idle, so each is drawn at times.
     expect(new Set(Array.from({ length: 50 }, () => balancer.pick(table, REQUEST).index)).size).toBe(3);
   });
 
-  it('does not take for idle who still works for another gateway', () => {
+  it('does not count a backend as idle while it serves another gateway', () => {
     const table = tableOf([1, 1]);
     const [first, second] = table;
     if (first === undefined || second === undefined) throw new Error('no table');

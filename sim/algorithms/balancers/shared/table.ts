@@ -12,12 +12,12 @@ export class Table {
     return this.#indexById.size;
   }
 
-  /** Place in the current table; undefined for a backend that has left. */
+  /** Index in the current table; undefined for a backend that has left. */
   indexOf(id: NodeId): number | undefined {
     return this.#indexById.get(id);
   }
 
-  /** Takes over a new table and returns, for each of its places, the backend's place in the old one or −1. */
+  /** Returns each backend's index in the old table, or −1. */
   update(backends: readonly Backend[]): Int32Array {
     const origins = new Int32Array(backends.length);
     const indexById = new Map<NodeId, number>();

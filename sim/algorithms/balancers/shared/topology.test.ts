@@ -25,7 +25,7 @@ describe('zone shares', () => {
   const zones = ['a', 'b', 'c'];
   const gateways = repeated({ a: 4, b: 4, c: 2 });
 
-  it('keep what the own zone can take, and know the room of the others', () => {
+  it('keep local what the zone can take, and compute the residual capacity of the others', () => {
     expect(zoneShares(zones, [2, 4, 2], gateways, 'a', 6)).toEqual({ local: 6250, residual: [0, 1000, 500] });
     expect(zoneShares(zones, [2, 4, 2], gateways, 'b', 6).local).toBe(10_000);
     expect(zoneShares(zones, [2, 4, 2], gateways, 'c', 6).local).toBe(10_000);
@@ -36,12 +36,12 @@ describe('zone shares', () => {
     ['all gateways stand in one zone', { a: 4, b: 4, c: 3 }, ['a']],
     ['all data nodes stand in one zone', { a: 9 }, ['a', 'b']],
     [undefined, { a: 4, b: 4 }, ['a', 'b']],
-  ])('say why they are not looked at: %s', (why, counts, gatewayZones) => {
+  ])('explain why they are ignored: %s', (why, counts, gatewayZones) => {
     const seat = { zone: 'a', position: 0, zones: gatewayZones };
     expect(build('zone-aware', {}, tableOf(repeated(counts)), seat).offBecause).toBe(why);
   });
 
-  it('are not looked at in small or single-zone clusters, nor by a gateway that is nowhere', () => {
+  it('are ignored in small or single-zone clusters, and by a gateway in an unknown zone', () => {
     expect(zoneShares(zones, [2, 2, 1], gateways, 'a', 6).local).toBeUndefined();
     expect(zoneShares(['a'], [9], gateways, 'a', 6).local).toBeUndefined();
     expect(zoneShares(zones, [3, 3, 3], ['a', 'a'], 'a', 6).local).toBeUndefined();

@@ -2,9 +2,9 @@ import type { NodeId } from '../../../host.ts';
 import { Word64 } from '../../hashes/word64.ts';
 import { compareIds } from '../../placements/shared/hash-ring.ts';
 
-/** A ring of 64-bit points. Equal points stand in the order of their owners' ids. */
+/** A ring of 64-bit points. Equal points are in the order of their owners' ids. */
 export class WideRing {
-  /** Owner of the point at each position, as its place among the nodes; positions ascend around the circle. */
+  /** Owner of the point at each position, as its index among the nodes; positions ascend around the circle. */
   readonly owners: Int32Array;
   readonly #highs: Uint32Array;
   readonly #lows: Uint32Array;

@@ -1,8 +1,8 @@
 /** How a gateway spreads its requests over the zones of the backends. */
 export interface ZoneShares {
-  /** Of 10,000 requests, how many stay in the gateway's own zone; undefined where zones are not looked at. */
+  /** Requests per 10,000 that stay in the local zone; undefined if zones are ignored. */
   readonly local: number | undefined;
-  /** What each zone can take beyond what its own gateways send, in 1/10,000 of all; 0 for the own zone. */
+  /** Spare capacity of each zone beyond its local traffic, in 1/10,000 of the total; 0 for the local zone. */
   readonly residual: readonly number[];
 }
 
@@ -29,7 +29,7 @@ export function zoneShares(
   own: string,
   minClusterSize: number,
 ): ZoneShares {
-  if (blindBecause(zones, backends, gateways, own, minClusterSize) !== undefined) return blind;
+  if (whyZonesIgnored(zones, backends, gateways, own, minClusterSize) !== undefined) return blind;
   const total = sum(backends);
   const upstream = backends.map((count) => Math.floor((WHOLE * count) / total));
   const local = zones.map((zone) =>
@@ -42,8 +42,8 @@ export function zoneShares(
   return { local: wanted > 0 ? Math.floor((here * WHOLE) / wanted) : 0, residual };
 }
 
-/** Why zones are not looked at, of the same as {@link zoneShares}; undefined where they are. */
-export function blindBecause(
+/** Why zones are ignored, for the arguments of {@link zoneShares}; undefined if they are not. */
+export function whyZonesIgnored(
   zones: readonly string[],
   backends: readonly number[],
   gateways: readonly string[],

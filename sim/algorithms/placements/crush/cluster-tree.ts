@@ -8,20 +8,19 @@ import type { CrushBucket } from './crush-map.ts';
 /** Types of the tree's levels, from the devices up. */
 export const crushTypes = { device: 0, host: 1, rack: 2, zone: 3, root: 4 } as const;
 
-/** A cluster as CRUSH sees it. */
 export interface ClusterTree {
   readonly root: CrushBucket;
-  /** Place of each device in the list of nodes, by the device's number; those that are out have none. */
+  /** Index of each device in the list of nodes, by the device's number; those that are out have none. */
   readonly places: ReadonlyMap<number, number>;
   /** Devices that are out: they are in the tree, but hold nothing. */
   readonly out: number;
   /** Most members that a bucket of each type has. */
   readonly widest: { readonly root: number; readonly zone: number; readonly rack: number; readonly host: number };
-  /** All devices and where they stand, for the next tree. */
+  /** All devices with their locations, for the next tree. */
   readonly table: PlacementTable;
 }
 
-/** A device, and by their numbers the buckets that it stands in. */
+/** A device, with the ids of its buckets. */
 interface Device {
   readonly id: NodeId;
   readonly item: number;
@@ -42,7 +41,7 @@ const fixedOne = 0x10000;
  *
  * @param nodes - In the order of ids.
  * @param unitWeight - Weight that is 1.0 in the map.
- * @param before - The `table` of the tree before.
+ * @param before - The `table` of the previous tree.
  * @throws AlgorithmError for a weight that 16.16 fixed point can't hold.
  */
 export function clusterTree(nodes: readonly PlacementNode[], unitWeight: number, before?: PlacementTable): ClusterTree {

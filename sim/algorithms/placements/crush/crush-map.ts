@@ -16,7 +16,7 @@ export interface CrushBucket {
   readonly children: readonly (CrushBucket | undefined)[];
 }
 
-/** How a choice is repeated that fell on a taken item or one that is out. */
+/** Retry behaviour after a collision or a device that is out. */
 export interface CrushTunables {
   /** Tries again from the top, for each replica. */
   readonly chooseTotalTries: number;
@@ -24,7 +24,7 @@ export interface CrushTunables {
   readonly chooseLocalTries: number;
   /** Above 0, a bucket is then searched through in an order of its own, for as many tries more than it has members; 0 since `bobtail`. */
   readonly chooseLocalFallbackTries: number;
-  /** A leaf that can't be had sends the search back to the top at once, and isn't sought again and again in its bucket. */
+  /** If a leaf is rejected, retry from the top instead of within its bucket. */
   readonly chooseleafDescendOnce: boolean;
   /** Above 0, the search for a leaf starts with the replica's number shifted right by one less than this. */
   readonly chooseleafVaryR: number;
@@ -32,7 +32,7 @@ export interface CrushTunables {
   readonly chooseleafStable: boolean;
 }
 
-/** Ceph's `jewel` profile, today's own. */
+/** Ceph's current default profile. */
 const jewel: CrushTunables = {
   chooseTotalTries: 50,
   chooseLocalTries: 0,
@@ -69,13 +69,13 @@ export type CrushStep =
   | {
       /** `chooseleaf` goes on from each chosen bucket to one device below it. */
       readonly op: 'choose' | 'chooseleaf';
-      /** `indep` keeps each replica at its place and leaves a hole for one that can't be had; erasure codes need that. */
+      /** `indep` keeps each replica at its place and leaves a hole for one that is not found; erasure codes need that. */
       readonly mode: 'firstn' | 'indep';
       /** How many items below each taken bucket. 0 or less: that many fewer than the rule is asked for. */
       readonly count: number;
       readonly type: CrushType;
     }
-  /** Of a rule that goes down from the root again where it meets a device that is out; all its choices are of this kind. */
+  /** Multi-step retry: restarts from the root at a device that is out. It cannot be mixed with other choices. */
   | { readonly op: 'choosemsr'; readonly count: number; readonly type: CrushType }
   | { readonly op: CrushKnob; readonly value: number }
   | { readonly op: 'emit' };
@@ -91,7 +91,6 @@ export type CrushKnob =
   | 'set_msr_descents'
   | 'set_msr_collision_tries';
 
-/** What leads from the root to devices. */
 export type CrushRule = readonly CrushStep[];
 
 /** A hole in the result of an `indep` step. */

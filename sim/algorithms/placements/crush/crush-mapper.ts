@@ -12,7 +12,7 @@ import { Indep } from './indep.ts';
 import { MultiStepRetry } from './multi-step-retry.ts';
 
 /**
- * Runs rules over trees of straw2 buckets, bit by bit as `crushtool` does. Left out: the bucket types before straw2, and weight sets
+ * Runs rules over trees of straw2 buckets, bit-exact with `crushtool` does. Left out: the bucket types before straw2, and weight sets
  * (`choose_args`), by which Ceph's older balancer corrected imbalance.
  *
  * Source: Ceph, `crush_do_rule`; S. Weil et al., "CRUSH: controlled, scalable, decentralized placement of replicated data" (SC 2006).
@@ -114,7 +114,7 @@ export class CrushMapper {
   #reset(): void {
     const search = this.#search;
     const tunables = this.#tunables;
-    // Ceph counted the first try out once, and keeps to that.
+    // Ceph's tunable historically excludes the first try.
     search.tries = tunables.chooseTotalTries + 1;
     search.localTries = tunables.chooseLocalTries;
     search.fallbackTries = tunables.chooseLocalFallbackTries;
@@ -126,7 +126,7 @@ export class CrushMapper {
 
   #set(knob: CrushKnob, value: number): void {
     const search = this.#search;
-    // Of these two, 0 changes nothing.
+    // For these two, 0 keeps the current value.
     if (knob === 'set_choose_tries') search.tries = value || search.tries;
     else if (knob === 'set_chooseleaf_tries') this.#leafTries = value || this.#leafTries;
     else if (knob === 'set_choose_local_tries') search.localTries = value;
@@ -137,7 +137,7 @@ export class CrushMapper {
     else this.#retry.collisionTries = value;
   }
 
-  /** Goes from the items taken to what is chosen below each; returns how many are taken then. */
+  /** Replaces the working set with the items chosen below it; returns its new size. */
   #choose(
     mode: 'firstn' | 'indep',
     toLeaves: boolean,

@@ -114,7 +114,7 @@ describe('a node that leaves is out, as Ceph marks one that failed', () => {
   });
 });
 
-describe('a rule of the user’s own', () => {
+describe('a custom rule', () => {
   /** Three zones of two racks of two hosts. */
   const nodes = Array.from({ length: 12 }, (_, i): PlacementNode => {
     return { id: `data-${i}`, weight: 1, zone: `z${i % 3}`, rack: `r${i % 2}`, host: `h${i}` };
@@ -142,7 +142,7 @@ describe('a rule of the user’s own', () => {
     }
   });
 
-  it('has the built-in ones find whom it does not', () => {
+  it('falls back to the built-in rules for missing replicas', () => {
     const placement = createPlacement(
       'crush',
       { rule: ['take default', 'chooseleaf firstn 1 type zone', 'emit'] },

@@ -4,7 +4,7 @@ import { type Candidates, Spread } from '../shared/spread.ts';
 import { type ClusterTree, clusterTree, crushTypes } from './cluster-tree.ts';
 import { type CrushReweight, type CrushRule, type CrushStep, noItem, tunableProfiles } from './crush-map.ts';
 import { CrushMapper } from './crush-mapper.ts';
-import { ownRule, ruleOver } from './own-rule.ts';
+import { customRule, ruleOver } from './custom-rule.ts';
 
 const options = z.strictObject({
   unitWeight: z
@@ -16,22 +16,21 @@ const options = z.strictObject({
     .enum(['jewel', 'hammer', 'firefly', 'bobtail', 'argonaut'])
     .default('jewel')
     .describe(
-      'How a draw that fails is made again: a profile as of `ceph osd crush tunables`. A rule may set each of them for itself.',
+      'How a draw that fails is made again: a profile as in `ceph osd crush tunables`. A rule may set each of them for itself.',
     ),
   departed: z
     .enum(['out', 'removed'])
     .default('out')
     .describe(
-      'What becomes of a node that leaves: out, as Ceph marks one that failed, it keeps its weight in the map until it is back, and only its data moves; removed, as `ceph osd crush remove` does, all weights above it change, and about twice as much moves.',
+      'Handling of a node that leaves. out: it keeps its weight in the map, as a failed OSD does, and only its data moves. removed: as with `ceph osd crush remove`, all weights above it change, and about twice as much moves.',
     ),
-  rule: ownRule,
+  rule: customRule,
 });
 
-/** Options of the placement `crush`. */
 export type CrushOptions = z.infer<typeof options>;
 
 /** A rule and how many replicas it is asked for. */
-interface Inquiry {
+interface RuleQuery {
   readonly rule: CrushRule;
   readonly size: number;
 }
@@ -49,13 +48,13 @@ class CrushPlacement implements Placement, Candidates {
   readonly #reweight: CrushReweight | undefined;
   readonly #spread: Spread;
   readonly #own: CrushRule;
-  readonly #inquiries = new Map<number, readonly Inquiry[]>();
+  readonly #inquiries = new Map<number, readonly RuleQuery[]>();
   readonly #devices: Int32Array;
-  /** Number of the last look-up that met the node. */
+  /** Number of the last lookup that met the node. */
   readonly #met: Float64Array;
   #lookUp = 0;
   #partition = 0;
-  #current: readonly Inquiry[] = [];
+  #current: readonly RuleQuery[] = [];
   /** How many of them have been made. */
   #asked = 0;
   #found = 0;
@@ -104,14 +103,14 @@ class CrushPlacement implements Placement, Candidates {
     return -1;
   }
 
-  /** False if this look-up has met the node before. */
+  /** False if this lookup has met the node before. */
   #meet(place: number): boolean {
     if (this.#met[place] === this.#lookUp) return false;
     this.#met[place] = this.#lookUp;
     return true;
   }
 
-  #inquiriesFor(count: number): readonly Inquiry[] {
+  #inquiriesFor(count: number): readonly RuleQuery[] {
     const known = this.#inquiries.get(count);
     if (known !== undefined) return known;
     const builtIn = spreadRules(this.#tree, count).map((rule) => ({ rule, size: this.#devices.length }));
@@ -139,10 +138,10 @@ export const crush: PlacementDefinition<CrushOptions> = {
   summary:
     'Draws straws of hash and weight from the root over zones, racks and hosts to nodes, and again where two replicas collide.',
   source:
-    'S. Weil et al., "CRUSH" (SC 2006); Ceph’s straw2 and tunables, bit by bit as crushtool 16.2.15. Numbers of nodes and buckets are hashes of their names.',
-  complexity: 'Look-up O(replicas × (zones + racks of a zone + hosts of a rack + nodes of a host)); memory O(nodes).',
+    'S. Weil et al., "CRUSH" (SC 2006); Ceph’s straw2 and tunables, bit-exact with crushtool 16.2.15. Numbers of nodes and buckets are hashes of their names.',
+  complexity: 'Lookup O(replicas × (zones + racks of a zone + hosts of a rack + nodes of a host)); memory O(nodes).',
   weakness:
-    'As uneven as chance, which is why Ceph corrects it by upmaps; a join or a change of weight moves 2 to 3 times the least, for it changes all levels above; few zones of unlike weight get unlike shares.',
+    'As uneven as chance, which is why Ceph corrects it by upmaps; a join or a change of weight moves 2 to 3 times the least, because it changes all levels above; few zones of unlike weight get unlike shares.',
   disruption: 2.5,
   options,
   create: (nodes, chosen, before) => new CrushPlacement(nodes, chosen, before),

@@ -30,7 +30,7 @@ function mappingsOf({ map, rule, size, args }: Omit<Scenario, 'mappings' | 'perD
   });
 }
 
-/** Two that only the recorded movement tells of. */
+/** For these two, only the movement was recorded. */
 const unrecorded: readonly Omit<Scenario, 'mappings' | 'perDevice'>[] = [
   { name: 'rep_host x3 after remove osd.20', map: 'remove_osd20', rule: 1, size: 3, args: [] },
   { name: 'ec_host_indep x6, osd.5 out', map: 'base', rule: 3, size: 6, args: ['--weight', '5', '0'] },

@@ -2,9 +2,9 @@ import { type CrushBucket, type CrushReweight, type CrushType, noItem } from './
 import { rjenkins2, rjenkins3 } from './rjenkins.ts';
 import { straw2 } from './straw2.ts';
 
-/** What stays the same through all searches of one step of a rule. */
+/** Parameters shared by all searches of one rule step. */
 export interface CrushSearch {
-  /** The input: what is placed. */
+  /** CRUSH's input value. */
   x: number;
   tries: number;
   leafTries: number;

@@ -5,8 +5,8 @@ import { type CrushSearch, Descent, isAmong, isOut } from './descent.ts';
 const undecided = 0x7ffffffe;
 
 /**
- * Chooses `places` distinct items below one bucket, each for its place alone: one that can't be had leaves a hole, and no other
- * moves for it. All places are tried once before any is tried again. That is what erasure codes need, where place i holds piece i.
+ * Chooses `places` distinct items below one bucket, each for its place alone: one that is not found leaves a hole, and no other moves
+ * for it. All places are tried once before any is tried again. That is what erasure codes need, where place i holds piece i.
  *
  * Source: Ceph, `crush_choose_indep`.
  */

@@ -20,7 +20,7 @@ export class MultiStepRetry {
   /** `msr_descents` and `msr_collision_tries`, as the rule sets them. */
   descents = 0;
   collisionTries = 0;
-  /** Of the block that the rule is in. */
+  /** The steps of the current block. */
   readonly #steps: RetriedStep[] = [];
   /** Replicas that the blocks before had room for. */
   #placed = 0;
@@ -34,7 +34,6 @@ export class MultiStepRetry {
     this.#search = search;
   }
 
-  /** Begins a rule. */
   reset(): void {
     this.descents = 100;
     this.collisionTries = 100;
@@ -73,7 +72,7 @@ export class MultiStepRetry {
     return this.#written;
   }
 
-  /** Fills what is open of the places `from` up to `to` by the step at `depth` and those below it; returns how many it filled. */
+  /** Fills the open positions `from` up to `to` by the step at `depth` and those below it; returns how many it filled. */
   #fill(bucket: CrushBucket, capacity: number, from: number, to: number, depth: number, descent: number): number {
     const { count, type } = this.#steps[depth] ?? { count: 1, type: 0 };
     const length = capacity / (count || this.#size);
@@ -133,7 +132,7 @@ export class MultiStepRetry {
     return true;
   }
 
-  /** Gives up what the domain took last. */
+  /** Releases the domain's last item. */
   #forget(depth: number, start: number, end: number): void {
     const held = this.#used[depth]?.subarray(start, end);
     const open = held?.indexOf(noItem) ?? -1;

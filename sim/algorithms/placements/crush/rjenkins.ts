@@ -7,7 +7,7 @@
 
 const seed = 1315423911;
 
-/** What the last mix left in its three places; a tuple would be an object a mix. */
+/** The results of the last mix. Returning a tuple would allocate. */
 let first = 0;
 let second = 0;
 let third = 0;
@@ -30,7 +30,6 @@ function mix(x: number, y: number, z: number): void {
   third = c;
 }
 
-/** Unsigned 32 bits of two numbers. */
 export function rjenkins2(a: number, b: number): number {
   mix(a, b, seed ^ a ^ b);
   const mixedA = first;
@@ -40,7 +39,6 @@ export function rjenkins2(a: number, b: number): number {
   return third >>> 0;
 }
 
-/** Unsigned 32 bits of three numbers. */
 export function rjenkins3(a: number, b: number, c: number): number {
   mix(a, b, seed ^ a ^ b ^ c);
   const mixedA = first;

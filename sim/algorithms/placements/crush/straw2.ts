@@ -3,7 +3,7 @@ import { lowLogs, reciprocalsAndHighLogs } from './log-tables.ts';
 import { rjenkins3 } from './rjenkins.ts';
 
 /**
- * Place of the item that draws the longest straw for input `x` and replica `r`: the logarithm of a hash divided by its weight, so
+ * Index of the item that draws the longest straw for input `x` and replica `r`: the logarithm of a hash divided by its weight, so
  * that an item whose weight changes takes from others or gives to them, and nothing moves between those. The first wins a tie;
  * a bucket whose weights are all 0 gives its first item.
  *

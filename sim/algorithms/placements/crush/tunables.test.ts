@@ -22,7 +22,7 @@ describe.each(names)('tunables of the %s profile', (profile) => {
   });
 });
 
-it('the placement goes by the profile that it is told, and a rule’s own settings go before that', () => {
+it('the placement uses the given profile, and settings in a rule override it', () => {
   const nodes = Array.from({ length: 24 }, (_, i): PlacementNode => {
     return { id: `data-${i}`, weight: 1, zone: `z${i % 4}`, rack: `r${i % 3}`, host: `h${i}` };
   });

@@ -21,7 +21,7 @@ const ids = Array.from({ length: 20 }, (_, i) => `data-${i + 1}`);
 const bucketsOf = ({ nodes, places }: BucketOwners) => [...places].map((place) => nodes[place]?.id);
 
 describe('assignment', () => {
-  it('are kept by those who stay; who joins takes the one that was vacated last, or a new one', () => {
+  it('stay with their nodes; a joining node takes the last vacated one, or a new one', () => {
     const change = (before: BucketOwners, ...now: string[]) => assignBuckets(nodesOf(now), bucketTable(before));
     const first = assignBuckets(nodesOf(['c', 'a', 'b', 'd']));
     expect(bucketsOf(first)).toEqual(['a', 'b', 'c', 'd']);
@@ -67,7 +67,7 @@ describe('membership', () => {
   const without = (...gone: string[]) => ids.filter((id) => !gone.includes(id));
 
   it.each(['jump', 'jump-back', 'binomial', 'power', 'flip'])(
-    '%s moves the least as the last of 20 goes, and what the last held besides as another does',
+    '%s moves the minimum when the last of 20 leaves, and the data of the last too when another leaves',
     (name) => {
       const [all, without20, shrunk] = followed(name, {}, ids, without('data-20'), without('data-20', 'data-3'));
       expect(moved(all, without20)).toBe(heldBy('data-20', all));
@@ -81,7 +81,7 @@ describe('membership', () => {
     ['anchor', {}],
     ['dx', {}],
     ['memento', {}],
-  ])('%s moves the least whoever of 20 goes and comes, in whatever order', (name, options) => {
+  ])('%s moves the minimum for any order of joins and leaves among 20', (name, options) => {
     const gone = ['data-3', 'data-20', 'data-9', 'data-1'];
     const leaves = gone.map((_, at) => without(...gone.slice(0, at + 1)));
     const joins = ['x', 'data-3', 'y', 'z', 'data-1'];

@@ -17,21 +17,21 @@ export interface BucketOwners {
  * Nodes keep their buckets for as long as they stay. One that joins gets the bucket that was vacated last, or a new one at the end
  * where none is vacant: the order that AnchorHash and MementoHash build on.
  *
- * @param before - What `bucketTable` made of the assignment until now; without it the nodes have their buckets in the order of their names.
+ * @param before - The previous `bucketTable`; without it the nodes have their buckets in the order of their names.
  */
 export function assignBuckets(members: readonly PlacementNode[], before?: PlacementTable): BucketOwners {
   const nodes = byName(members);
-  const newcomers = new Map<NodeId, number>(nodes.map(({ id }, place) => [id, place]));
+  const joiners = new Map<NodeId, number>(nodes.map(({ id }, place) => [id, place]));
   const [buckets = [], vacated = []] = before?.rows ?? [];
   const vacant = [...vacated];
   const places = buckets.map((old, bucket) => {
     const id = before?.nodes[old] ?? '';
-    const place = newcomers.get(id) ?? -1;
-    newcomers.delete(id);
+    const place = joiners.get(id) ?? -1;
+    joiners.delete(id);
     if (old >= 0 && place < 0) vacant.push(bucket);
     return place;
   });
-  for (const place of newcomers.values()) places[vacant.pop() ?? places.length] = place;
+  for (const place of joiners.values()) places[vacant.pop() ?? places.length] = place;
   return { nodes, places: Int32Array.from(places), vacant };
 }
 
@@ -47,7 +47,7 @@ export function checkBucketLimit(algorithm: string, option: string, limit: numbe
   });
 }
 
-/** @param more - What else the next one must know. */
+/** @param more - Further state for the successor. */
 export function bucketTable({ nodes, places, vacant }: BucketOwners, ...more: readonly number[]): PlacementTable {
   return { nodes: nodes.map(({ id }) => id), rows: [[...places], [...vacant], more] };
 }
@@ -61,14 +61,14 @@ export function bucketTable({ nodes, places, vacant }: BucketOwners, ...more: re
 export function ranksOf(members: readonly PlacementNode[], before: readonly NodeId[] = []): PlacementNode[] {
   const named = byName(members);
   if (before.length === 0) return named;
-  const newcomers = new Map<NodeId, PlacementNode>(named.map((node) => [node.id, node]));
+  const joiners = new Map<NodeId, PlacementNode>(named.map((node) => [node.id, node]));
   const ranks = before.map((id) => {
-    const node = newcomers.get(id);
-    newcomers.delete(id);
+    const node = joiners.get(id);
+    joiners.delete(id);
     return node;
   });
   let gap = 0;
-  for (const node of newcomers.values()) {
+  for (const node of joiners.values()) {
     while (ranks[gap] !== undefined) gap++;
     ranks[gap] = node;
   }

@@ -20,7 +20,7 @@ function isDigit(unit: number): boolean {
 }
 
 /**
- * The nodes in the order of their names, numbers by value: `data-9` stands before `data-10`, so that a cluster which
+ * The nodes in the order of their names, numbers by value: `data-9` comes before `data-10`, so that a cluster which
  * numbers its nodes in the order of their joining has the newest last.
  */
 export function byName(nodes: readonly PlacementNode[]): PlacementNode[] {

@@ -16,14 +16,13 @@ export class CheapestFirst {
     this.#heap = new Int32Array(nodes);
   }
 
-  /** Takes up all nodes at their costs. */
   start(): void {
     this.#size = this.#heap.length;
     for (let place = 0; place < this.#size; place++) this.#heap[place] = place;
     for (let at = (this.#size >> 1) - 1; at >= 0; at--) this.#sink(at);
   }
 
-  /** Place of the cheapest node that has not been taken; −1 after the last. */
+  /** Index of the cheapest node that has not been taken; −1 after the last. */
   first(): number {
     return this.#size === 0 ? -1 : (this.#heap[0] ?? -1);
   }
@@ -33,7 +32,6 @@ export class CheapestFirst {
     if (this.#size > 0) this.#sink(0);
   }
 
-  /** Place of the cheapest node that has not been taken, which it takes; −1 after the last. */
   next(): number {
     const top = this.first();
     if (top < 0) return top;

@@ -38,7 +38,7 @@ const promises: Record<string, readonly PlacementPromises[]> = {
   'tiered-replication': [{ weights: 'equal', shareWithin: 0.5 }],
 };
 
-it('every shipped placement is put to the test', () => {
+it('every shipped placement is tested', () => {
   expect(Object.keys(promises)).toEqual([...placements.keys()]);
 });
 

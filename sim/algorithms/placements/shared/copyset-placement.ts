@@ -1,8 +1,25 @@
 import { murmur3, murmur3Word } from '../../hashes/hash.ts';
-import type { Placement, PlacementTable, ReplicaSet } from '../placement.ts';
-import type { Copysets } from './copyset.ts';
+import type { Placement, PlacementNode, PlacementTable, ReplicaSet } from '../placement.ts';
 import { PreferredFirst } from './preferred-first.ts';
 import { WeightedDraws } from './weighted-draws.ts';
+
+/** Nodes that hold partitions together. */
+export interface Copyset {
+  /** Stays the same while members are replaced. */
+  readonly number: number;
+  /** Indices in the list of nodes. */
+  readonly members: Int32Array;
+}
+
+/** The groups of nodes that hold partitions together; only the loss of a whole one loses data. */
+export interface Copysets {
+  /** In the order of ids. */
+  readonly nodes: readonly PlacementNode[];
+  /** No two of the same members. */
+  readonly sets: readonly Copyset[];
+  /** State for the successor: the count of sets ever made, then one row per set, starting with its number. */
+  toTable(): PlacementTable;
+}
 
 /** Keeps sets apart from nodes and partitions. */
 const setSeed = murmur3('copyset');
@@ -14,9 +31,9 @@ export class CopysetPlacement implements Placement {
   readonly #primaries: WeightedDraws;
   /** Numbers of the sets that each node is in. */
   readonly #setsOf: readonly Int32Array[];
-  /** For each set, of its score. */
+  /** Hash seed of each set's score. */
   readonly #setSeeds: Uint32Array;
-  /** For each node, of its rank in a set. */
+  /** Hash seed of each node's rank within a set. */
   readonly #nodeSeeds: Uint32Array;
   readonly #preferred: Int32Array;
 
@@ -46,7 +63,7 @@ export class CopysetPlacement implements Placement {
     return this.#picker.pick(partition, this.#preferred, count);
   }
 
-  /** Puts the primary first and the others of its set behind it, by hash: two sets that differ in one differ in no other's place. */
+  /** Orders the set by hash, primary first. Replacing one member does not reorder the others. */
   #rank(partition: number, primary: number, members: Int32Array | undefined): void {
     this.#preferred.fill(primary);
     let ranked = 1;
@@ -61,7 +78,7 @@ export class CopysetPlacement implements Placement {
     }
   }
 
-  /** Of the sets of a node, the one that scores highest for the partition. */
+  /** The node's set with the highest score for the partition. */
   #setFor(partition: number, primary: number): number {
     let best = -1;
     let bestScore = -1;
@@ -75,6 +92,6 @@ export class CopysetPlacement implements Placement {
   }
 
   table(): PlacementTable {
-    return this.#copysets.handOn();
+    return this.#copysets.toTable();
   }
 }

@@ -46,7 +46,7 @@ describe('directory table', () => {
   it('evolves through joins: each moves what the new node gets and nothing else', () => {
     let table = new DirectoryTable([0, 1, 2, 3, 4].map(node), partitions, replicas);
     for (let n = 5; n < 20; n++) {
-      const next = new DirectoryTable([...table.nodes, node(n)], partitions, replicas, table.handOn());
+      const next = new DirectoryTable([...table.nodes, node(n)], partitions, replicas, table.toTable());
       const got = loads(next)[n] ?? 0;
       expect(arrivals(table, next)).toBe(got);
       expect(Math.abs(got - (partitions * replicas) / (n + 1))).toBeLessThanOrEqual(1);
@@ -61,14 +61,14 @@ describe('directory table', () => {
       fc.property(allZones, allZones, (first, second) => {
         const [from, to] = [first, second].map((numbers) => [...numbers].sort((a, b) => a - b).map(node));
         const before = new DirectoryTable(from ?? [], partitions, replicas);
-        const after = new DirectoryTable(to ?? [], partitions, replicas, before.handOn());
+        const after = new DirectoryTable(to ?? [], partitions, replicas, before.toTable());
         for (const set of setsOf(after))
           expect(new Set([...set].map((id) => Number(id?.slice(5)) % 5)).size).toBe(replicas);
         const [old, now] = [before, after].map(
           (table) => new Map(table.nodes.map(({ id }, i) => [id, loads(table)[i] ?? 0])),
         );
         const least = [...(now ?? [])].reduce((sum, [id, load]) => sum + Math.max(0, load - (old?.get(id) ?? 0)), 0);
-        // A replica whose zone forbids it to go to the node that lacks goes elsewhere, and another from there in its stead.
+        // If zones forbid a direct move to the underfull node, it takes two moves.
         expect(arrivals(before, after)).toBeLessThanOrEqual(least * 2 + 5);
       }),
       { seed: 1, numRuns: 25 },

@@ -1,9 +1,8 @@
 import type { NodeId } from '../../../host.ts';
 import { murmur3, murmur3Word } from '../../hashes/hash.ts';
 import type { PlacementNode, PlacementTable } from '../placement.ts';
-import { Apart } from './apart.ts';
+import { Overlap } from './overlap.ts';
 
-/** Not assigned. */
 const unassigned = -1;
 
 /**
@@ -15,18 +14,18 @@ export class DirectoryTable {
   /** In the order of ids. */
   readonly nodes: readonly PlacementNode[];
   readonly rows: readonly Int32Array[];
-  readonly #apart: Apart;
+  readonly #overlap: Overlap;
   readonly #seeds: Uint32Array;
   /** Replicas on each node. */
   readonly #loads: Int32Array;
 
   /**
    * @param nodes - In the order of ids.
-   * @param kept - The table before. Replicas on nodes that have left go to other nodes.
+   * @param kept - The previous table. Replicas on nodes that have left go to other nodes.
    */
   constructor(nodes: readonly PlacementNode[], partitions: number, replicas: number, kept?: PlacementTable) {
     this.nodes = nodes;
-    this.#apart = new Apart(nodes);
+    this.#overlap = new Overlap(nodes);
     this.#seeds = Uint32Array.from(nodes, ({ id }) => murmur3(id));
     this.#loads = new Int32Array(nodes.length);
     const places = new Map<NodeId, number>(nodes.map(({ id }, place) => [id, place]));
@@ -43,8 +42,7 @@ export class DirectoryTable {
     this.#level();
   }
 
-  /** What the next table is to keep of this one. */
-  handOn(): PlacementTable {
+  toTable(): PlacementTable {
     return { nodes: this.nodes.map(({ id }) => id), rows: this.rows.map((row) => [...row]) };
   }
 
@@ -62,10 +60,10 @@ export class DirectoryTable {
   }
 
   #countIn(partition: number): void {
-    this.#apart.clear();
+    this.#overlap.clear();
     for (const row of this.rows) {
       const place = row[partition] ?? unassigned;
-      if (place !== unassigned) this.#apart.count(place);
+      if (place !== unassigned) this.#overlap.count(place);
     }
   }
 
@@ -90,7 +88,7 @@ export class DirectoryTable {
     let bestHash = 0;
     for (let place = 0; place < this.nodes.length; place++) {
       if (this.#holds(partition, place)) continue;
-      const cost = this.#apart.cost(place);
+      const cost = this.#overlap.cost(place);
       if (best !== unassigned && cost > bestCost) continue;
       const fullness = this.#fullness(place, 1);
       if (best !== unassigned && cost === bestCost && fullness > bestFullness) continue;
@@ -145,11 +143,11 @@ export class DirectoryTable {
       const partition = at % partitions;
       if (this.rows[Math.floor(at / partitions)]?.[partition] !== from) continue;
       this.#countIn(partition);
-      this.#apart.count(from, -1);
-      const cost = this.#apart.cost(from);
+      this.#overlap.count(from, -1);
+      const cost = this.#overlap.cost(from);
       for (let place = 0; place < this.nodes.length; place++) {
         const fullness = this.#fullness(place, 1);
-        if (fullness >= least || this.#apart.cost(place) > cost || this.#holds(partition, place)) continue;
+        if (fullness >= least || this.#overlap.cost(place) > cost || this.#holds(partition, place)) continue;
         chosen = at;
         taker = place;
         least = fullness;

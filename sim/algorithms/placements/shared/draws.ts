@@ -1,9 +1,7 @@
-/**
- * The hashes of one key as numbers below a bound: what algorithms that hash again and again take of a hash function.
- */
+/** A key's sequence of bounded hashes, for algorithms that rehash. */
 export interface Draws {
   /** The first one, 0 to `bound` − 1. */
   first(bound: number): number;
-  /** The one after, where the last one led to `bucket`, which is gone. */
+  /** The next one, after the previous one hit the removed `bucket`. */
   again(bucket: number, bound: number): number;
 }

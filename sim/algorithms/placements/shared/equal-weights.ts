@@ -2,19 +2,12 @@ import { z } from 'zod';
 import { AlgorithmError } from '../../algorithm.ts';
 import type { PlacementNode } from '../placement.ts';
 
-/** The option of placements that know no weights. */
 export const unequalWeights = z
   .enum(['refuse', 'ignore'])
   .default('refuse')
-  .describe(
-    'What to do where nodes differ in weight, which the algorithm does not know: refuse, or give all equal shares.',
-  );
+  .describe('The algorithm ignores weights. If nodes differ in weight: refuse, or give all equal shares.');
 
-/**
- * Refuses nodes of different weights.
- *
- * @throws AlgorithmError that names the first node whose weight is another than that of the first of all.
- */
+/** @throws AlgorithmError naming the first node with a different weight. */
 export function checkEqualWeights(
   algorithm: string,
   nodes: readonly PlacementNode[],

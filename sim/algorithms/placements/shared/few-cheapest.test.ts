@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { FewCheapest } from './few-cheapest.ts';
 
-it('gives nodes by cost, then by tie, then by place, however few it was told to look for', () => {
+it('orders nodes by cost, tie and index, however few were expected', () => {
   const pair = fc.record({ cost: fc.nat(6), tie: fc.nat(2) });
   fc.assert(
     fc.property(fc.array(pair, { minLength: 1, maxLength: 60 }), fc.integer({ min: 1, max: 12 }), (pairs, few) => {

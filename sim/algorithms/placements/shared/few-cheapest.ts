@@ -1,10 +1,10 @@
 import { CheapestFirst } from './cheapest-first.ts';
 import type { Candidates } from './spread.ts';
 
-/** What each of the nodes costs in the present look-up. */
+/** The cost of each node in the current lookup. */
 export interface NodeCosts {
   costOf(node: number): number;
-  /** Decides between nodes of one cost: the less, the sooner. Between equals, the lower place comes first. */
+  /** Breaks ties in cost, lowest first; the index breaks remaining ties. */
   tieOf(node: number): number;
   /** The first node from `from` on that may cost `limit` or less; the number of nodes if there is none. */
   nextWithin(limit: number, from: number): number;
@@ -15,7 +15,7 @@ export function fewFor(replicas: number): number {
   return replicas === 1 ? 1 : 4 * replicas;
 }
 
-/** With fewer nodes than this many times the few, it takes no longer to put all in order. */
+/** Below this multiple of `few` nodes, a full sort is as fast. */
 const worthwhile = 4;
 
 /**
@@ -38,14 +38,13 @@ export class FewCheapest implements Candidates {
     this.#costs = costs;
   }
 
-  /** Begins a look-up that will hardly ask for more than `few`. Nothing is done until it asks for the first. */
+  /** Starts a lazy lookup that is expected to need at most `few` nodes. */
   start(few: number): void {
     this.#wanted = few * worthwhile < this.#nodes ? few : 0;
     this.#found = 0;
     this.#given = 0;
   }
 
-  /** Place of the next node; −1 after the last. */
   next(): number {
     if (this.#given === 0 && this.#wanted > 0) this.#find();
     const given = this.#given++;

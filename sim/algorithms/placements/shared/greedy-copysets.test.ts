@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import recorded from '../../testdata/trepl.json' with { type: 'json' };
 import type { PlacementNode } from '../placement.ts';
-import type { Copysets } from './copyset.ts';
+import type { Copysets } from './copyset-placement.ts';
 import { GreedyCopysets } from './greedy-copysets.ts';
 import { PermutedCopysets } from './permuted-copysets.ts';
 
@@ -35,11 +35,11 @@ describe('greedy copysets', () => {
     expect(Math.min(...widths(new GreedyCopysets(nodes, 3, 1000)))).toBe(48);
   });
 
-  it('evolve: a join adds sets and changes none; a leave changes the sets of who left alone', () => {
+  it('evolve: a join only adds sets, and a leave changes only the sets of that node', () => {
     const before = new GreedyCopysets(cluster(30, 5), 3, 8);
-    const grown = new GreedyCopysets(cluster(31, 5), 3, 8, before.handOn());
+    const grown = new GreedyCopysets(cluster(31, 5), 3, 8, before.toTable());
     expect(namesOf(grown).slice(0, before.sets.length)).toEqual(namesOf(before));
-    const shrunk = new GreedyCopysets(cluster(30, 5, 1, 1), 3, 8, grown.handOn());
+    const shrunk = new GreedyCopysets(cluster(30, 5, 1, 1), 3, 8, grown.toTable());
     const kept = namesOf(grown).filter((name) => !name.startsWith('0,'));
     expect(kept.length).toBeGreaterThan(0);
     expect(namesOf(shrunk)).toEqual(expect.arrayContaining(kept));

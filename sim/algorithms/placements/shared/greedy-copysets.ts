@@ -1,6 +1,6 @@
 import type { NodeId } from '../../../host.ts';
 import type { PlacementNode, PlacementTable } from '../placement.ts';
-import type { Copyset, Copysets } from './copyset.ts';
+import type { Copyset, Copysets } from './copyset-placement.ts';
 import { domainsOf } from './domains.ts';
 
 /**
@@ -8,7 +8,7 @@ import { domainsOf } from './domains.ts';
  * fewest, until every node shares with enough. The members of a set are in distinct zones, racks and hosts, as far as there are
  * enough.
  *
- * Source: A. Cidon et al., "Tiered replication" (ATC 2015), algorithm 1; bit by bit as `trepl` (Chartbeat). That stops with an
+ * Source: A. Cidon et al., "Tiered replication" (ATC 2015), algorithm 1; bit-exact with `trepl` (Chartbeat). That stops with an
  * error if the scatter width cannot be reached; here it is as large as the zones allow.
  */
 export class GreedyCopysets implements Copysets {
@@ -21,7 +21,6 @@ export class GreedyCopysets implements Copysets {
   readonly #distinct: readonly number[];
   /** For each node, the nodes that it shares sets with. */
   readonly #companions: readonly Set<number>[];
-  /** How many those are. */
   readonly #widths: Int32Array;
   readonly #names = new Set<string>();
   /** How many sets were ever made. */
@@ -29,7 +28,7 @@ export class GreedyCopysets implements Copysets {
 
   /**
    * @param nodes - In the order of ids.
-   * @param kept - What `handOn` gave. In the sets of a node that left another takes its place; one that joined gets sets of its own.
+   * @param kept - The result of `toTable`. In the sets of a node that left another takes its place; one that joined gets sets of its own.
    */
   constructor(nodes: readonly PlacementNode[], size: number, scatterWidth: number, kept?: PlacementTable) {
     this.nodes = nodes;
@@ -46,18 +45,18 @@ export class GreedyCopysets implements Copysets {
     this.sets = sets;
   }
 
-  handOn(): PlacementTable {
+  toTable(): PlacementTable {
     const rows = this.sets.map(({ number, members }) => [number, ...members]);
     return { nodes: this.nodes.map(({ id }) => id), rows: [[this.#made], ...rows] };
   }
 
-  /** As wide as asked for, but no wider than there are others that a node may share a set with. */
+  /** The scatter width, capped by the number of possible companions. */
   #wanted(counts: readonly number[], scatterWidth: number): number[] {
-    const apart = this.#domains[counts.findIndex((count) => count >= this.#size)];
+    const overlap = this.#domains[counts.findIndex((count) => count >= this.#size)];
     const sizes = new Map<number, number>();
-    for (const domain of apart ?? []) sizes.set(domain, (sizes.get(domain) ?? 0) + 1);
+    for (const domain of overlap ?? []) sizes.set(domain, (sizes.get(domain) ?? 0) + 1);
     return this.nodes.map((_, place) => {
-      const near = apart === undefined ? 1 : (sizes.get(apart[place] ?? 0) ?? 1);
+      const near = overlap === undefined ? 1 : (sizes.get(overlap[place] ?? 0) ?? 1);
       return Math.min(scatterWidth, this.nodes.length - near);
     });
   }
@@ -117,7 +116,7 @@ export class GreedyCopysets implements Copysets {
     });
   }
 
-  /** Nothing if the set is not whole or there is one of the same members. */
+  /** Ignores an incomplete or duplicate set. */
   #enter(number: number, members: readonly number[]): Copyset[] {
     const name = nameOf(members);
     if (members.length < this.#size || this.#names.has(name)) return [];

@@ -45,7 +45,7 @@ describe('hash ring', () => {
     expect(ring(nodes).successor(hash)).toBe(position);
   });
 
-  it('is the same whether made anew or from any ring before, and asks those who stay for nothing', () => {
+  it('is the same whether built from scratch or incrementally, and reuses the points of remaining nodes', () => {
     // Few different points, so that many are equal.
     const member = fc.record({ id: fc.nat(12).map((n) => `node-${n}`), count: fc.nat(6) });
     const members = fc.uniqueArray(member, { selector: ({ id }) => id });

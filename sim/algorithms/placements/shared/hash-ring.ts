@@ -8,23 +8,21 @@ type PointsOf<Owner> = (node: Owner, count: number) => ArrayLike<number>;
 interface Member<Owner> {
   readonly node: Owner;
   readonly place: number;
-  /** Number of its points. */
   readonly count: number;
 }
 
 /**
  * A consistent hash ring: points on the circle of unsigned 32-bit numbers, each owned by one node. Equal
- * points stand in the order of their owners' ids, so the ring doesn't depend on the order of the nodes.
+ * points are in the order of their owners' ids, so the ring doesn't depend on the order of the nodes.
  *
  * Source: D. Karger et al., "Consistent hashing and random trees" (1997).
  */
 export class HashRing<Owner extends { readonly id: NodeId }> {
-  /** Number of points. */
   readonly size: number;
-  /** Owner of the point at each position, as its place in `nodes`; positions ascend around the circle. */
+  /** Owner of the point at each position, as its index in `nodes`; positions ascend around the circle. */
   readonly owners: Int32Array;
   readonly points: Uint32Array;
-  /** The circle in equal parts, one or two points in each: a look-up begins there. */
+  /** The circle in equal parts, one or two points in each: a lookup begins there. */
   readonly #bucketShift: number;
   /** Position of the first point at or after the start of each bucket. */
   readonly #bucketStarts: Int32Array;
@@ -65,7 +63,7 @@ export class HashRing<Owner extends { readonly id: NodeId }> {
     return position === this.size ? 0 : position;
   }
 
-  /** Those of a ring before that stay, among those of all other nodes. */
+  /** Merges the surviving points of the previous ring with those of new nodes. */
   #pointsAfter(before: HashRing<Owner>, pointsOf: PointsOf<Owner>): MarkedPoints {
     const others = new Map(this.#members.map((member) => [member.node.id, member]));
     const places = before.#members.map(({ node: { id }, count }) => {
@@ -80,7 +78,7 @@ export class HashRing<Owner extends { readonly id: NodeId }> {
   }
 }
 
-/** How many points stand before each bucket. */
+/** How many points come before each bucket. */
 function startsOfBuckets(points: Uint32Array, shift: number): Int32Array {
   const starts = new Int32Array((0xffffffff >>> shift) + 2);
   for (let i = 0; i < points.length; i++) {

@@ -1,4 +1,4 @@
-/** Points of a circle, unsigned, and whose they are: places in a list of nodes. */
+/** Unsigned points on a circle, with the indices of their owners. */
 export interface MarkedPoints {
   readonly points: Uint32Array;
   readonly owners: Int32Array;
@@ -10,7 +10,7 @@ export function markedPoints(count: number): MarkedPoints {
 
 const digitMask = 0x7ff;
 
-/** In ascending order, equals as they were: a radix sort, digit by digit of 11 bits. It writes over its input. */
+/** A stable radix sort with 11-bit digits. It overwrites its input. */
 export function sorted(marked: MarkedPoints): MarkedPoints {
   const spare = markedPoints(marked.points.length);
   sortByDigit(marked, 0, spare);

@@ -1,11 +1,10 @@
 import type { Placement, PlacementNode, ReplicaSet } from '../placement.ts';
 import { type Candidates, Spread } from './spread.ts';
 
-/** The nodes that an algorithm prefers for a partition, in order, without an end: a node may come again and again. */
+/** An endless sequence of a partition's preferred nodes, with repeats. */
 export interface OwnerStream {
-  /** Goes to the start of the stream of `partition`. */
   start(partition: number): void;
-  /** Place of the next node in the list of nodes. */
+  /** Index of the next node in the list of nodes. */
   next(): number;
 }
 
@@ -18,7 +17,7 @@ export class StreamPlacement implements Placement, Candidates {
   readonly #stream: OwnerStream;
   readonly #limit: number;
   readonly #spread: Spread;
-  /** Number of the last look-up that met the node. */
+  /** Number of the last lookup that met the node. */
   readonly #met: Float64Array;
   #lookUp = 0;
   #left = 0;

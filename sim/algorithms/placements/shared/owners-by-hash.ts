@@ -3,7 +3,7 @@ import type { Placement, PlacementNode } from '../placement.ts';
 import { type OwnerStream, StreamPlacement } from './owner-stream.ts';
 import { PartitionHashes } from './partition-hashes.ts';
 
-/** Which of the nodes, as a place in their list, a 64-bit hash belongs to. */
+/** Which of the nodes, as an index in their list, a 64-bit hash belongs to. */
 export type OwnerOf = (hash: Word64) => number;
 
 /** All but e^−8 of the nodes are met by then. */
@@ -30,11 +30,11 @@ class OwnersByHash implements OwnerStream {
 }
 
 /**
- * A placement by an algorithm that knows one owner of a hash: the replicas are the owners of the partition's first
- * hash, its second and so on. Ours: the papers have one owner a key.
+ * A placement by an algorithm that knows one owner of a hash: the replicas are the owners of the partition's first hash, its second
+ * and so on. This is an extension: the papers have one owner per key.
  *
- * The first replica is exactly the algorithm's. With more, a join or leave moves slightly more than the algorithm
- * does, for two hashes of one partition can change to the same node.
+ * The first replica is exactly the algorithm's. With more, a join or leave moves slightly more than the algorithm does, because two hashes
+ * of one partition can change to the same node.
  */
 export function placementByHash(nodes: readonly PlacementNode[], ownerOf: OwnerOf): Placement {
   return new StreamPlacement(nodes, new OwnersByHash(ownerOf), nodes.length * hashesPerNode);

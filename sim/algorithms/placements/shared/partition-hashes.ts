@@ -9,7 +9,6 @@ import { Word64 } from '../../hashes/word64.ts';
 export class PartitionHashes {
   readonly #state = new Word64();
 
-  /** Goes to the start of the sequence of `partition`. */
   start(partition: number): void {
     this.#state.set(partition, 0x9d39247e);
   }

@@ -10,7 +10,6 @@ function cluster(size: number, zones: number, from = 0): PlacementNode[] {
   });
 }
 
-/** Of `from` things, how many ways to choose `count`. */
 function choose(from: number, count: number): number {
   let ways = 1;
   for (let i = 0; i < count; i++) ways = (ways * (from - i)) / (i + 1);
@@ -42,7 +41,7 @@ describe('copysets', () => {
     expect(sets.length).toBeLessThanOrEqual(5 * 1667 + 5);
   });
 
-  it('stand in distinct zones, each node in at least one of each permutation', () => {
+  it('are in distinct zones, each node in at least one of each permutation', () => {
     const table = new PermutedCopysets(cluster(100, 7), 3, 5);
     for (const { members } of table.sets) {
       expect(new Set([...members].map((place) => table.nodes[place]?.zone)).size).toBe(3);
@@ -54,7 +53,7 @@ describe('copysets', () => {
     }
   });
 
-  // ATC 2013: the figures of the text and of its example, in papers.json under `copysets`; the text’s 0.15 % is often told as 0.1 %.
+  // ATC 2013: the figures of the text and of its example, in papers.json under `copysets`; the text’s 0.15 % is often quoted as 0.1 %.
   it.each([
     ['5,000 nodes, 1 % fail: 1,666 copysets', 1666, 5000, 50, 0.001567, 0.000001],
     ['5,000 nodes, 1 % fail: Facebook’s 275,000', 275_000, 5000, 50, 0.2281, 0.0001],
@@ -97,7 +96,7 @@ describe('copysets', () => {
     expect(lossChance((nodes * 8000) / 3, nodes, 50)).toBeGreaterThan(0.9999);
   });
 
-  it('evolve: a join adds sets and changes none; a leave changes the sets of who left alone', () => {
+  it('evolve: a join only adds sets, and a leave changes only the sets of that node', () => {
     const before = new PermutedCopysets(cluster(30, 5), 3, 5);
     const names = (table: PermutedCopysets) =>
       new Set(
@@ -108,10 +107,10 @@ describe('copysets', () => {
             .join(),
         ),
       );
-    const grown = new PermutedCopysets(cluster(31, 5), 3, 5, before.handOn());
+    const grown = new PermutedCopysets(cluster(31, 5), 3, 5, before.toTable());
     for (const set of names(before)) expect(names(grown)).toContain(set);
     expect(grown.sets.length - before.sets.length).toBe(5);
-    const shrunk = new PermutedCopysets(cluster(30, 5, 1), 3, 5, grown.handOn());
+    const shrunk = new PermutedCopysets(cluster(30, 5, 1), 3, 5, grown.toTable());
     for (const set of names(grown)) if (!set.includes('data-00000')) expect(names(shrunk)).toContain(set);
     for (const { members } of shrunk.sets) {
       expect(new Set([...members].map((place) => shrunk.nodes[place]?.zone)).size).toBe(3);

@@ -1,14 +1,14 @@
 import type { NodeId } from '../../../host.ts';
 import { murmur3, murmur3Word } from '../../hashes/hash.ts';
 import type { PlacementNode, PlacementTable } from '../placement.ts';
-import { Apart } from './apart.ts';
-import type { Copyset, Copysets } from './copyset.ts';
+import type { Copyset, Copysets } from './copyset-placement.ts';
+import { Overlap } from './overlap.ts';
 
 /** Copysets cut from permutations of all nodes. */
 export class PermutedCopysets implements Copysets {
   readonly nodes: readonly PlacementNode[];
   readonly sets: readonly Copyset[];
-  readonly #apart: Apart;
+  readonly #overlap: Overlap;
   readonly #seeds: Uint32Array;
   readonly #size: number;
   readonly #permutations: number;
@@ -16,18 +16,18 @@ export class PermutedCopysets implements Copysets {
   #made: number;
 
   /**
-   * Cuts permutations of the nodes into sets of `size`. A set that what is left of a permutation can't fill as far apart as the nodes allow
-   * borrows from those already cut off.
+   * Cuts permutations of the nodes into sets of `size`. If the rest of a permutation cannot fill a set with full spread, the set
+   * borrows nodes that are already used.
    *
    * Source: A. Cidon et al., "Copysets" (ATC 2013), section 4.
    *
    * @param nodes - In the order of ids.
-   * @param kept - What `handOn` gave. A node that left is replaced in each of its sets; one that joined gets as many new sets as there are
-   * permutations; all other sets stay.
+   * @param kept - The result of `toTable`. A node that left is replaced in each of its sets; one that joined gets as many new sets as there
+   * are permutations; all other sets stay.
    */
   constructor(nodes: readonly PlacementNode[], size: number, permutations: number, kept?: PlacementTable) {
     this.nodes = nodes;
-    this.#apart = new Apart(nodes);
+    this.#overlap = new Overlap(nodes);
     this.#seeds = Uint32Array.from(nodes, ({ id }) => murmur3(id));
     this.#size = Math.min(size, nodes.length);
     this.#permutations = permutations;
@@ -36,7 +36,7 @@ export class PermutedCopysets implements Copysets {
     this.sets = distinct(kept === undefined ? this.#cut() : this.#amend(kept.nodes, sets));
   }
 
-  handOn(): PlacementTable {
+  toTable(): PlacementTable {
     const rows = this.sets.map(({ number, members }) => [number, ...members]);
     return { nodes: this.nodes.map(({ id }) => id), rows: [[this.#made], ...rows] };
   }
@@ -80,11 +80,11 @@ export class PermutedCopysets implements Copysets {
   /** Fills a set with the nodes that keep it apart best, unused ones first, then in the given order, and marks all as used. */
   #filled(members: readonly number[], order: Int32Array, used: Uint8Array): Int32Array {
     const set = [...members];
-    this.#apart.clear();
-    for (const place of set) this.#apart.count(place);
+    this.#overlap.clear();
+    for (const place of set) this.#overlap.count(place);
     while (set.length < this.#size) {
       const place = this.#best(set, order, used);
-      this.#apart.count(place);
+      this.#overlap.count(place);
       set.push(place);
     }
     for (const place of set) used[place] = 1;
@@ -96,7 +96,7 @@ export class PermutedCopysets implements Copysets {
     let bestCost = 0;
     for (const place of order) {
       if (set.includes(place)) continue;
-      const cost = this.#apart.cost(place) * 2 + (used[place] ?? 0);
+      const cost = this.#overlap.cost(place) * 2 + (used[place] ?? 0);
       if (best >= 0 && cost >= bestCost) continue;
       best = place;
       bestCost = cost;
@@ -106,7 +106,7 @@ export class PermutedCopysets implements Copysets {
   }
 }
 
-/** Of sets that have the same members, the oldest. */
+/** Drops duplicate sets, keeping the oldest. */
 function distinct(sets: readonly Copyset[]): Copyset[] {
   const seen = new Set<string>();
   return sets.filter(({ members }) => {

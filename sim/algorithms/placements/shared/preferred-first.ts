@@ -7,7 +7,7 @@ import { WeightedDraws } from './weighted-draws.ts';
 export class PreferredFirst implements Candidates {
   readonly #spread: Spread;
   readonly #rest: WeightedDraws;
-  /** Number of the last look-up that met the node. */
+  /** Number of the last lookup that met the node. */
   readonly #met: Float64Array;
   #lookUp = 0;
   #preferred: ArrayLike<number> = [];

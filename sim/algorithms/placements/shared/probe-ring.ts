@@ -3,16 +3,16 @@ import type { Word64 } from '../../hashes/word64.ts';
 /** A node's one point on the circle of unsigned 64-bit numbers. */
 export interface ProbePoint {
   readonly point: Word64;
-  /** The node, as a place in a list. */
+  /** The node, as an index in a list. */
   readonly place: number;
 }
 
 /**
- * Multi-probe consistent hashing: each node has one point on the circle and each key several. A node is the nearer to
- * a key the shorter the way clockwise from the nearest of the key's points before it; the nearest node owns the key.
+ * Multi-probe consistent hashing: each node has one point on the circle and each key several. The node with the shortest clockwise
+ * distance from any of the key's points owns the key.
  *
- * Source: B. Appleton, M. O'Reilly, "Multi-probe consistent hashing" (2015). Points and ties are as of go-mpchash: a node at
- * the very point of a probe is a full circle away, and the first probe wins a tie.
+ * Source: B. Appleton, M. O'Reilly, "Multi-probe consistent hashing" (2015). Points and ties are as in go-mpchash: a node at the very
+ * point of a probe is a full circle away, and the first probe wins a tie.
  */
 export class ProbeRing {
   readonly #places: Int32Array;
@@ -21,7 +21,7 @@ export class ProbeRing {
   /** Position of the first point in each part of the circle, by its highest bits. */
   readonly #partStarts: Int32Array;
   readonly #partShift: number;
-  /** Of each probe, where it stands: the next point clockwise that the key has not gone to, and the way there. */
+  /** For each probe, the next unvisited point clockwise and its distance. */
   readonly #next: Int32Array;
   readonly #wayHigh: Uint32Array;
   readonly #wayLow: Uint32Array;
@@ -53,7 +53,7 @@ export class ProbeRing {
     this.#stand(index, this.#after(point.high >>> 0, point.low >>> 0));
   }
 
-  /** The node that is nearest to the key of those points that it has not gone to from the same probe; one may come again. */
+  /** The node of the nearest unvisited point over all probes. A node may repeat. */
   nearest(): number {
     let best = 0;
     for (let probe = 1; probe < this.#next.length; probe++) {

@@ -8,12 +8,10 @@ import { placementByHash } from './owners-by-hash.ts';
 
 const options = z.strictObject({ unequalWeights });
 
-/** Options of the placements that know buckets by their count alone. */
 export type RankedBucketOptions = z.infer<typeof options>;
 
-/** What all of them suffer from, for their `weakness`. */
 export const lastInFirstOut =
-  'Only the last bucket can go. As another node leaves, the last one takes its bucket, so that twice as much moves as must.';
+  'Only the last bucket can be removed. If another node leaves, the last one takes its bucket, which moves twice the minimum.';
 
 /**
  * A placement by a function from a hash and the number of buckets to a bucket, which knows no names: the buckets are

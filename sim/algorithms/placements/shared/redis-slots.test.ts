@@ -49,7 +49,7 @@ describe('Redis hash slots', () => {
     expect(counts(after, all)).toEqual([4096, 4096, 4096, 4096]);
     const moved = after.filter((owner, slot) => owner !== before[slot]);
     expect(new Set(moved)).toEqual(new Set(['m3']));
-    // First slots first.
+    // The lowest slots move first.
     expect(after.indexOf('m0')).toBe(before.lastIndexOf('m0') + 1 - 4096);
   });
 

@@ -60,11 +60,11 @@ export function rebalanceSlots(
 interface Balance {
   readonly id: NodeId;
   readonly place: number;
-  /** Slots over (above 0) or lacking (below 0). */
+  /** Surplus of slots; negative for a deficit. */
   balance: number;
 }
 
-/** Whole parts add up to less than there is; the rest goes to those that have nothing over, one each in turn. */
+/** Distributes the rounding remainder, one slot at a time, over the masters without a surplus. */
 function settleRounding(balances: readonly Balance[], surplus: number): void {
   let left = surplus;
   while (left > 0) {

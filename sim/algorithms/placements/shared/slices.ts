@@ -100,7 +100,7 @@ function assignGaps(gaps: readonly Gap[], lacking: readonly { id: NodeId; length
   return given;
 }
 
-/** In the order of the line, neighbours of one owner made one. */
+/** Sorts slices, and merges neighbours of the same owner. */
 function joined(slices: readonly Slice[]): readonly Slice[] {
   const whole: Slice[] = [];
   for (const slice of [...slices].sort((a, b) => a.start - b.start)) {

@@ -52,7 +52,7 @@ describe('spread', () => {
     });
   });
 
-  it('tells racks of one name in two zones apart', () => {
+  it('distinguishes racks of the same name in different zones', () => {
     expect(pick(['a/1/x', 'b/1/x'], 2)).toEqual({ nodes: ['0 a/1/x', '1 b/1/x'] });
   });
 

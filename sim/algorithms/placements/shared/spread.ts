@@ -4,11 +4,11 @@ import { TakenDomains } from './taken-domains.ts';
 
 /** Nodes of one partition in order of preference, most preferred first. */
 export interface Candidates {
-  /** Place in the list of nodes of the next most preferred one, each once; −1 after the last. */
+  /** Index in the list of nodes of the next most preferred one, each once; −1 after the last. */
   next(): number;
 }
 
-/** What a shared domain of each level costs; on the first level nothing is shared. */
+/** The `degraded` value of each level. */
 const degradations = [undefined, 'zone', 'rack', 'host'] as const;
 
 /**
@@ -22,7 +22,7 @@ export class Spread {
   readonly #nodes: readonly PlacementNode[];
   /** Created when a second replica is asked for: finding the domains takes longer than building many a placement. */
   #domains: TakenDomains | undefined;
-  /** The candidates of the present look-up. */
+  /** The candidates of the current lookup. */
   readonly #seen: Int32Array;
   #seenCount = 0;
 
@@ -38,7 +38,7 @@ export class Spread {
    */
   pick(candidates: Candidates, count: number): ReplicaSet {
     this.#check(count);
-    // One replica is apart from all others: the most preferred node is its.
+    // A single replica needs no spreading.
     if (count === 1) return { nodes: [this.#idOf(candidates.next())] };
     this.#domains ??= new TakenDomains(this.#nodes);
     const domains = this.#domains;
@@ -56,7 +56,7 @@ export class Spread {
   }
 
   /**
-   * The first `count` candidates as they come, however close together they stand: for rules that say that themselves.
+   * The first `count` candidates without spreading, for rules that define the spread themselves.
    *
    * @throws RangeError as `pick`.
    */

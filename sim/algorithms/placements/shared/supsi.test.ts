@@ -49,7 +49,6 @@ const recorded = vectors(
   }),
 );
 
-/** What a run of joins and leaves drives. */
 interface Buckets {
   add(): number;
   remove(bucket: number): void;

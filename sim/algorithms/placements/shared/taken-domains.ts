@@ -4,15 +4,15 @@ import { domainsOf } from './domains.ts';
 /** Zones, racks, hosts, and the nodes themselves. */
 const levels = 4;
 
-/** What fails together, level by level, and in which of it the present look-up has taken a node. */
+/** Tracks which failure domains of each level the current lookup has used. */
 export class TakenDomains {
   /** For each level, each node's domain as a dense number. */
   readonly #domains: readonly Int32Array[];
   /** For each level, the number of domains in each zone. */
   readonly #domainsInZone: readonly Int32Array[];
-  /** For each level, the number of the last look-up that took a node in the domain. */
+  /** For each level, the number of the last lookup that took a node in the domain. */
   readonly #lastUse: readonly Float64Array[];
-  /** For each level, the number of domains in each zone that this look-up took a node in. */
+  /** For each level, the number of domains in each zone that this lookup took a node in. */
   readonly #usedInZone: readonly Int32Array[];
   #lookUp = 0;
 
@@ -24,7 +24,6 @@ export class TakenDomains {
     this.#usedInZone = this.#domainsInZone.map((zonesOfLevel) => new Int32Array(zonesOfLevel.length));
   }
 
-  /** Begins a look-up, which has taken none. */
   clear(): void {
     this.#lookUp++;
     for (const used of this.#usedInZone) used.fill(0);

@@ -1,11 +1,10 @@
-/** Length of the circle of tokens. */
 const circle = 0x100000000;
 
-/** How much of a range a newcomer takes at most and at least. */
+/** Bounds on the share of a range that a new node takes. */
 const mostTaken = 0.9;
 const leastTaken = 1 - mostTaken;
 
-/** What lies between a token and the one before it. */
+/** The range from the previous token to this one. */
 interface Range {
   start: number;
   length: number;
@@ -18,7 +17,7 @@ interface Owner {
   readonly ranges: Range[];
 }
 
-/** A token and the place of the node that owns what lies before it. */
+/** A token, and the index of the node that owns the range before it. */
 export type OwnedToken = readonly [token: number, place: number];
 
 /**
@@ -45,20 +44,20 @@ export class TokenRing {
     this.#owners.push(...[...owners.values()].sort(byLength));
   }
 
-  /** The tokens of a newcomer, where others have at least as many. */
+  /** Allocates the tokens of a new node. Existing nodes must have at least as many. */
   join(place: number, count: number): number[] {
     const { givers, target } = this.#giversTo(count);
-    const newcomer: Owner = { place, length: 0, ranges: [] };
+    const joiner: Owner = { place, length: 0, ranges: [] };
     const tokens = givers.flatMap((giver, at) => {
       const cuts = Math.floor(count / givers.length) + (at < count % givers.length ? 1 : 0);
-      return relieve(giver, target, cuts, newcomer);
+      return relieve(giver, target, cuts, joiner);
     });
     this.#owners.splice(0, givers.length);
-    for (const owner of [...givers, newcomer]) this.#enter(owner);
+    for (const owner of [...givers, joiner]) this.#enter(owner);
     return tokens;
   }
 
-  /** The first ones, as far as they have more than all of them and the newcomer would have on average, and that average. */
+  /** The largest owners that exceed the mean of themselves and the new node, and that mean. */
   #giversTo(count: number): { readonly givers: readonly Owner[]; readonly target: number } {
     let target = 0;
     let sum = 0;
@@ -99,7 +98,7 @@ function give(owner: Owner, range: Range): void {
  * Cuts the largest ranges of a node that should own `target`, and gives away the first part of each. Returns the tokens at the
  * ends of those parts.
  */
-function relieve(giver: Owner, target: number, cuts: number, newcomer: Owner): number[] {
+function relieve(giver: Owner, target: number, cuts: number, joiner: Owner): number[] {
   giver.ranges.sort((a, b) => b.length - a.length || a.token - b.token);
   const largest = giver.ranges.slice(0, cuts);
   const among = largest.reduce((sum, { length }) => sum + length, 0);
@@ -108,7 +107,7 @@ function relieve(giver: Owner, target: number, cuts: number, newcomer: Owner): n
   return largest.map((range) => {
     const length = Math.floor(range.length * share);
     const token = (range.start + length) % circle;
-    give(newcomer, { start: range.start, length, token });
+    give(joiner, { start: range.start, length, token });
     giver.length -= length;
     range.length -= length;
     range.start = token;

@@ -77,7 +77,7 @@ function overweight(state: RingState, part: number, replicas: Iterable<number>):
   return ofMostOverweight(state, part, replicas, ({ wanted }) => wanted < 0);
 }
 
-/** Replicas on devices of a kind, those first that have most over. */
+/** Replicas on matching devices, the most overweight first. */
 function ofMostOverweight(
   { rows, devices }: RingState,
   part: number,

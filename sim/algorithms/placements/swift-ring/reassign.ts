@@ -1,4 +1,4 @@
-import type { PythonRandom } from './python-random.ts';
+import type { PythonRandom } from '../../hashes/mersenne-twister.ts';
 import { countTiers, type RingState } from './ring-state.ts';
 import type { Tier } from './tier-tree.ts';
 

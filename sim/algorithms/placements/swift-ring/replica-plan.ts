@@ -17,8 +17,8 @@ export interface ReplicaPlan {
 const rounding = 1e-10;
 
 /**
- * Weighs what weights ask for against what dispersion asks for. A device may be given up to `overload` (0.1 is 10 %) more than its weight's
- * share where that keeps replicas further apart.
+ * Trades off weight against dispersion. A device may be given up to `overload` (0.1 is 10 %) more than its weight's share where that
+ * keeps replicas further apart.
  *
  * Source: OpenStack Swift, `RingBuilder._build_replica_plan` and what it calls (d57c078e).
  *
@@ -96,7 +96,7 @@ function wantedReplicas(tree: TierTree, weighted: Float64Array, replicas: number
   return wanted;
 }
 
-/** Pours replicas into sibling tiers by weight, again and again over those that still have room, until all are placed. */
+/** Pours replicas into sibling tiers by weight, repeatedly over those that still have room, until all are placed. */
 function pour(siblings: readonly Tier[], replicanths: number, weighted: Float64Array, even: Float64Array): number[] {
   const placed = siblings.map(() => 0);
   const least = siblings.map(({ index }) => Math.floor(even[index] ?? 0));

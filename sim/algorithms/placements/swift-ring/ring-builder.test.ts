@@ -1,14 +1,55 @@
 import { describe, expect, it } from 'vitest';
-import recorded from '../../testdata/swift-ring.json' with { type: 'json' };
 import type { PlacementNode } from '../placement.ts';
 import { type Ring, type RingOptions, rebalance } from './ring-builder.ts';
-import { ringBalance, ringDispersion } from './ring-quality.ts';
+import { countTiers } from './ring-state.ts';
+
+/** Swift's balance value for a device of weight 0 that still holds replicas. */
+const drainingBalance = 999.99;
+
+/**
+ * How far the worst device is off its weight's share, in percent.
+ *
+ * Source: OpenStack Swift, `RingBuilder.get_balance`.
+ */
+function ringBalance({ state, options }: Ring): number {
+  const total = state.devices.reduce((sum, { node }) => sum + node.weight, 0);
+  const perWeight = (state.parts * options.replicas) / total;
+  return Math.max(
+    ...state.devices.map(({ node, parts }) => {
+      if (node.weight === 0) return parts === 0 ? 0 : drainingBalance;
+      return Math.abs((100 * parts) / (node.weight * perWeight) - 100);
+    }),
+  );
+}
+
+/**
+ * Replicas in places where an even spread would not have as many, in percent of all.
+ *
+ * Source: OpenStack Swift, `RingBuilder._build_dispersion_graph`.
+ */
+function ringDispersion({ state, options }: Ring): number {
+  const { tree, plan, parts } = state;
+  const counts = new Int32Array(tree.tiers.length);
+  let atRisk = 0;
+  for (let part = 0; part < parts; part++) {
+    countTiers(state, part, counts);
+    const byDepth = [0, 0, 0, 0, 0];
+    for (const { index, depth } of tree.tiers) {
+      if (depth > 0)
+        byDepth[depth] = (byDepth[depth] ?? 0) + Math.max(0, (counts[index] ?? 0) - (plan.dispersed[index] ?? 0));
+    }
+    atRisk += Math.max(...byDepth);
+  }
+  return (100 * atRisk) / (parts * options.replicas);
+}
+
+import recorded from '../../testdata/swift-ring.json' with { type: 'json' };
 
 function device(id: number, region: number, zone: number, ip: string, weight: number): PlacementNode {
   return { id: String(id).padStart(3, '0'), weight, zone: `${region}`, rack: `${zone}`, host: ip };
 }
 
-it.each(recorded.scenarios)('is Swift’s ring builder, bit by bit: $name', (scenario) => {
+it.each(recorded.scenarios)('is Swift’s ring builder, bit for bit: $name', (scenario) => {
   const { partPower, replicas, minPartHours, steps } = scenario;
   let ring: Ring | undefined;
   for (const { weights, overload, hours, seed, rows, changed, balance, dispersion } of steps) {
@@ -54,7 +95,7 @@ describe('Swift’s rebalance', () => {
     expect(second.state.rows.every((row) => row.every((place) => place >= 0))).toBe(true);
   });
 
-  it('takes from weights what dispersion needs, as far as overload goes', () => {
+  it('favours dispersion over weight, up to the overload', () => {
     // Two zones of one device each, one of two: 0.75 replicas for each device by weight, one for each zone if spread.
     const uneven = [device(0, 1, 0, 'a', 1), device(1, 2, 0, 'b', 1), device(2, 3, 0, 'c', 1), device(3, 3, 0, 'd', 1)];
     const farthest = (overload: number, shares: readonly number[]) => {

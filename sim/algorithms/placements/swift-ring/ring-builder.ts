@@ -1,13 +1,12 @@
 import type { NodeId } from '../../../host.ts';
+import { PythonRandom } from '../../hashes/mersenne-twister.ts';
 import type { PlacementNode } from '../placement.ts';
 import { gatherForBalance, gatherForDispersion } from './gather.ts';
-import { PythonRandom } from './python-random.ts';
 import { reassign } from './reassign.ts';
 import { type ReplicaPlan, replicaPlan } from './replica-plan.ts';
 import { addUnplaced, markMoved, type RingState, unassigned } from './ring-state.ts';
 import { type Tier, type TierTree, tierTree } from './tier-tree.ts';
 
-/** What a ring is built by. */
 export interface RingOptions {
   /** The ring has 2^partPower partitions. */
   readonly partPower: number;
@@ -20,7 +19,7 @@ export interface RingOptions {
   readonly seed: number;
 }
 
-/** A ring as a rebalance left it. Nothing in it changes any more. */
+/** The immutable result of a rebalance. */
 export interface Ring {
   readonly options: RingOptions;
   readonly state: RingState;
@@ -31,7 +30,7 @@ export interface Ring {
   readonly version: number;
 }
 
-/** What a rebalance needs of the ring before. */
+/** The state that a rebalance needs from the previous ring. */
 export interface RingBefore extends Pick<Ring, 'gatherStart' | 'version'> {
   readonly state: {
     readonly rows: readonly ArrayLike<number>[];
@@ -40,15 +39,15 @@ export interface RingBefore extends Pick<Ring, 'gatherStart' | 'version'> {
   };
 }
 
-/** Times that a rebalance takes replicas from devices that have too many, if the ones before did not do. */
+/** Maximum rounds of gathering from overweight devices. */
 const gathers = 3;
 
 /**
  * One rebalance. It takes replicas from devices that are gone, then those that must be further apart, then those of devices with
  * too many, and gives them to the devices that want most. No partition has two replicas moved within `minPartHours`, so a large
- * change takes several rebalances. The ring before is not changed.
+ * change takes several rebalances. The previous ring is not changed.
  *
- * Source: OpenStack Swift, `RingBuilder.rebalance`, bit by bit as 2.30.1 and d57c078e under CPython 3.11. Left out: replica
+ * Source: OpenStack Swift, `RingBuilder.rebalance`, bit-exact with 2.30.1 and d57c078e under CPython 3.11. Left out: replica
  * counts with a fraction.
  *
  * @param nodes - In a fixed order, at least `options.replicas` of them with a weight. One of weight 0 gives everything away, as
@@ -67,7 +66,7 @@ export function rebalance(nodes: readonly PlacementNode[], options: RingOptions,
     if (device !== undefined)
       device.wanted = device.node.weight > 0 ? wanted - device.parts : -parts * options.replicas;
   });
-  gatherHomeless(state, before);
+  gatherUnassigned(state, before);
   gatherForDispersion(state);
   let gatherStart = before?.gatherStart ?? 0;
   for (let gather = 0; gather < gathers; gather++) {
@@ -115,7 +114,7 @@ function stateFor(
 }
 
 /** Replicas that never had a device, then those whose device is gone: these count as moved now. */
-function gatherHomeless(state: RingState, before: RingBefore | undefined): void {
+function gatherUnassigned(state: RingState, before: RingBefore | undefined): void {
   const known = before?.state.rows.length ?? 0;
   const replicas = [...state.rows.keys()];
   for (const replica of [...replicas.slice(known), ...replicas.slice(0, known)]) {

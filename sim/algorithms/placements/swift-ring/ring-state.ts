@@ -2,7 +2,6 @@ import type { PlacementNode } from '../placement.ts';
 import type { ReplicaPlan } from './replica-plan.ts';
 import type { TierTree } from './tier-tree.ts';
 
-/** No device. */
 export const unassigned = -1;
 
 /** A device of the ring while it is rebalanced. */
@@ -16,11 +15,10 @@ export interface RingDevice {
   wanted: number;
 }
 
-/** What the steps of one rebalance share. */
 export interface RingState {
   /** Partitions, a power of two. */
   readonly parts: number;
-  /** `rows[r][p]`: the device of replica r of partition p, as a place in `devices`; Swift's `replica2part2dev`. */
+  /** `rows[r][p]`: the device of replica r of partition p, as an index in `devices`; Swift's `replica2part2dev`. */
   readonly rows: readonly Int32Array[];
   readonly devices: readonly RingDevice[];
   readonly tree: TierTree;
@@ -34,12 +32,10 @@ export interface RingState {
   readonly unplaced: Map<number, number[]>;
 }
 
-/** Whether another replica of the partition may move now. */
 export function canMove({ hours, moved, minPartHours }: RingState, part: number): boolean {
   return (hours[part] ?? 0) >= minPartHours && moved[part] === 0;
 }
 
-/** Notes that a replica of the partition moves now. */
 export function markMoved({ hours, moved }: RingState, part: number): void {
   hours[part] = 0;
   moved[part] = 1;
@@ -57,7 +53,6 @@ export function take(state: RingState, part: number, replica: number): void {
   markMoved(state, part);
 }
 
-/** Notes a replica without a device. */
 export function addUnplaced({ unplaced }: RingState, part: number, replica: number): void {
   const others = unplaced.get(part);
   if (others === undefined) unplaced.set(part, [replica]);

@@ -10,13 +10,13 @@ const options = z.strictObject({
     .min(0)
     .max(20)
     .default(12)
-    .describe('The ring has 2^partPower rows, best the store’s partitions; partition p has row p modulo that.'),
+    .describe('The ring has 2^partPower rows, ideally the store’s partitions; partition p has row p modulo that.'),
   replicas: z
     .int()
     .min(1)
     .max(16)
     .default(3)
-    .describe('Replicas that the ring names, best the store’s; any beyond them are drawn by hash and weight.'),
+    .describe('Replicas that the ring names, ideally the store’s; any beyond them are drawn by hash and weight.'),
   overload: z
     .number()
     .min(0)
@@ -36,7 +36,6 @@ const options = z.strictObject({
     .describe('Seed for breaking ties; each rebalance seeds Python’s random with the next number.'),
 });
 
-/** Options of the placement `swift-ring`. */
 export type SwiftRingOptions = z.infer<typeof options>;
 
 /**
@@ -89,11 +88,11 @@ export const swiftRing: PlacementDefinition<SwiftRingOptions> = {
   summary:
     'A table built by a plan of how many replicas each zone, rack, host and node should hold, and rebuilt with few moves.',
   source:
-    'OpenStack Swift’s ring builder, bit by bit as 2.30.1; its regions, zones, servers and devices are zones, racks, hosts and nodes here, by name. Each change of members counts as made after min_part_hours.',
+    'OpenStack Swift’s ring builder, bit-exact with 2.30.1; its regions, zones, servers and devices are zones, racks, hosts and nodes here, by name. Each change of members counts as made after min_part_hours.',
   complexity:
-    'Look-up O(replicas); memory O(2^partPower × replicas), build O(2^partPower × replicas × (zones + racks + hosts + nodes of one)).',
+    'Lookup O(replicas); memory O(2^partPower × replicas), build O(2^partPower × replicas × (zones + racks + hosts + nodes of one)).',
   weakness:
-    'The ring must be kept and agreed on. Built anew for other nodes it moves nearly everything; evolved it moves little, but each rebalance only one replica of a partition.',
+    'The ring must be kept and agreed on. Built from scratch for other nodes it moves nearly everything; evolved it moves little, but each rebalance only one replica of a partition.',
   disruption: 3,
   options,
   create: (nodes, chosen, before) => new SwiftRing(nodes, chosen, before),

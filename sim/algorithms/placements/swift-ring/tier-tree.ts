@@ -3,17 +3,16 @@ import type { PlacementNode } from '../placement.ts';
 
 /** A failure domain of Swift's ring: the cluster, a region, a zone, a server or a device. Here those are our zones, racks, hosts and nodes. */
 export interface Tier {
-  /** Place in `TierTree.tiers`. */
+  /** Index in `TierTree.tiers`. */
   readonly index: number;
   /** 0 for the cluster, 4 for a device. */
   readonly depth: number;
   /** In the order of names; without those whose devices all weigh nothing. */
   readonly children: readonly Tier[];
-  /** Places of the nodes below it that weigh something. */
+  /** Indices of the nodes below it that weigh something. */
   readonly devices: readonly number[];
 }
 
-/** The tiers of a cluster. */
 export interface TierTree {
   readonly cluster: Tier;
   readonly tiers: readonly Tier[];
@@ -28,7 +27,6 @@ const levels = [
   (node: PlacementNode) => node.id,
 ] as const;
 
-/** Sorts nodes into tiers. */
 export function tierTree(nodes: readonly PlacementNode[]): TierTree {
   const tiers: Tier[] = [];
   const paths: number[][] = nodes.map(() => []);

@@ -1,6 +1,6 @@
 import { type Member, ofLeaders, type Replica, type Resource } from './cluster.ts';
 
-/** What a goal may do: move a replica, have one lead that does not yet, or exchange two between their nodes. */
+/** An action of a goal: move a replica, transfer leadership, or swap two replicas. */
 export type Action =
   | { readonly kind: 'move'; readonly replica: Replica; readonly from: Member; readonly to: Member }
   /** `replica` leads until now, the one on `to` from now on. */
@@ -16,11 +16,11 @@ export type Action =
 
 /** A goal or a rule that may refuse the actions of later goals. */
 export interface Judge {
-  /** Whether the action leaves things as well as they are. */
+  /** Whether the action makes nothing worse. */
   accepts(action: Action): boolean;
 }
 
-/** How much of a resource an action takes from `from` to `to`, less what comes back. Of a leader all counts that it may hand over. */
+/** The net amount of a resource that an action moves from `from` to `to`. For a leader, all transferable load counts. */
 export function flowOf(action: Action, resource: Resource): number {
   const load = action.replica.load[resource];
   if (action.kind === 'swap') return load - action.other.load[resource];

@@ -1,6 +1,13 @@
 import { type Action, firstOf, type Judge } from './action.ts';
 import type { Cluster, Member, Partition, Replica } from './cluster.ts';
-import type { Goal } from './goal.ts';
+
+/** One of several prioritized goals. It can veto the actions of later ones. */
+export interface Goal extends Judge {
+  /** Brings the cluster closer to the goal, by actions that `attempts` lets through. */
+  optimise(attempts: Attempts): void;
+  /** Whether the action serves the goal while it is optimised. */
+  wants(action: Action): boolean;
+}
 
 /** Conditions on actions beside the goals. */
 export interface Rules extends Judge {
@@ -55,12 +62,12 @@ export class Attempts {
     const { partition, member: from } = leader;
     if (!leader.leads || !this.#cluster.mayHandOver(partition) || !this.#rules.mayHandOver(partition)) return undefined;
     for (const to of candidates) {
-      const heir = partition.on(to);
-      if (heir === undefined || heir === leader || !this.#mayReceive(leader, to)) continue;
+      const newLeader = partition.on(to);
+      if (newLeader === undefined || newLeader === leader || !this.#mayReceive(leader, to)) continue;
       const action: Action = { kind: 'lead', replica: leader, from, to };
       if (!this.#goal.wants(action) || !this.#isAccepted(action)) continue;
-      this.#cluster.lead(heir);
-      this.#onChanged(heir);
+      this.#cluster.lead(newLeader);
+      this.#onChanged(newLeader);
       return to;
     }
     return undefined;
@@ -74,7 +81,7 @@ export class Attempts {
     for (const other of others) {
       if (!this.#maySwap(replica, other) || other.partition.on(from) !== undefined) continue;
       const action: Action = { kind: 'swap', replica, other, from, to };
-      // What is too much or too little for the goal with this one is so with all after it.
+      // The candidates are sorted, so the goal would reject all later ones too.
       if (!this.#goal.wants(action)) return undefined;
       if (!isPossible(other, from) || !this.#rules.mayMove(other) || !this.#isAccepted(action)) continue;
       const isFirst = firstOf(action) === replica;

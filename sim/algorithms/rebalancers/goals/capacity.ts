@@ -1,7 +1,6 @@
 import { type Action, flowOf } from './action.ts';
-import type { Attempts } from './attempts.ts';
+import type { Attempts, Goal } from './attempts.ts';
 import { type Cluster, type Member, ofLeaders, type Replica, type Resource } from './cluster.ts';
-import type { Goal } from './goal.ts';
 import { ranked } from './transfers.ts';
 
 /**

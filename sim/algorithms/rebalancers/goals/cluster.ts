@@ -2,30 +2,29 @@ import type { Traffic } from '../../cluster-map.ts';
 import type { RebalanceView } from '../rebalancer.ts';
 import type { Layout, LayoutNode, LayoutPartition } from '../shared/layout.ts';
 
-/** What a replica takes of its node: `disk` in bytes, the others a second. `cpu` is counted in requests. */
+/** `disk` is in bytes, the others are rates per second. `cpu` is counted in requests. */
 export type Resource = 'disk' | 'cpu' | 'networkIn' | 'networkOut';
 export type Load = Readonly<Record<Resource, number>>;
 
-/** What a leader has of a load beyond its followers: it goes with the leadership. */
+/** Resources whose load moves with leadership. */
 export const ofLeaders: ReadonlySet<Resource> = new Set(['cpu', 'networkOut']);
 
-/** A node while goals are optimised. */
 export class Member {
   readonly node: LayoutNode;
-  /** Place in the order of ids. */
+  /** Index in the order of ids. */
   readonly order: number;
-  /** Disk in bytes; of the others nothing is known but that nodes differ as their weights do. */
+  /** Disk capacity is in bytes; the others are only known to be proportional to weight. */
   readonly capacity: Load;
   readonly load = { disk: 0, cpu: 0, networkIn: 0, networkOut: 0 };
   readonly replicas = new Set<Replica>();
-  /** Those of them that may leave it, in order; undefined if they must be determined again. */
+  /** Cache of its movable replicas, in order; undefined if stale. */
   movable: readonly Replica[] | undefined;
-  /** Replicas and leaders by topic; a topic stays in it that has left the node. */
+  /** Replicas and leaders by topic. Entries stay after a topic has left the node. */
   readonly topics = new Map<number, { replicas: number; leaders: number }>();
   leaders = 0;
-  /** What would be read from it if it led all of its partitions. */
+  /** Its outbound traffic if it led all its partitions. */
   potentialOut = 0;
-  /** What is written to partitions that it leads. */
+  /** Inbound traffic of the partitions that it leads. */
   ledIn = 0;
 
   constructor(node: LayoutNode, order: number) {
@@ -45,7 +44,6 @@ export class Member {
   }
 }
 
-/** A replica while goals are optimised. */
 export class Replica {
   readonly partition: Partition;
   /** Where it is before anything is moved. */
@@ -69,17 +67,16 @@ export class Replica {
     return this.partition.replicas.some((each) => each !== this && each.member.node.zone === node.zone);
   }
 
-  /** Whether the partition would stand in no fewer zones if this one went there. */
+  /** Whether the partition would are in no fewer zones if this one went there. */
   keepsZones(to: Member): boolean {
     return !this.sharesZone(to) || this.sharesZone(this.member);
   }
 }
 
-/** A partition while goals are optimised. */
 export class Partition {
   readonly layout: LayoutPartition;
   readonly topic: number;
-  /** Whether a former plan has moved it for balance only lately: as if that were still being carried out, it stays, or goes to a new node. */
+  /** A partition that recently moved for balance may move only to a new node. */
   readonly movedLately: boolean;
   /** Its place within the topic. */
   readonly place: number;
@@ -87,7 +84,7 @@ export class Partition {
   readonly replicas: Replica[] = [];
   /** The leader before any change. */
   firstLeader: Replica | undefined;
-  /** What is read of all its replicas together. */
+  /** Outbound traffic of all its replicas. */
   out = 0;
 
   constructor(layout: LayoutPartition, topicSize: number) {
@@ -104,10 +101,10 @@ export class Partition {
 
 /** The cluster as Cruise Control models it: replicas can be moved at will, and any number of times, before a plan is made of the outcome. */
 export class Cluster {
-  /** Those that belong, in the order of ids. */
+  /** Joining and active nodes, sorted by id. */
   readonly members: readonly Member[];
   readonly partitions: readonly Partition[];
-  /** While nodes are new, they alone are given anything. */
+  /** While there are new nodes, only they receive replicas. */
   readonly isFilling: boolean;
   /** Whether clients read from leaders: the first replicas serve more than twice as much as others do. */
   readonly hasLeaders: boolean;
@@ -153,12 +150,12 @@ export class Cluster {
     return this.total(of) / this.members.length;
   }
 
-  /** Whether it may be given replicas for having too few: as long as nodes are new, they alone. */
+  /** Whether it may receive replicas for being underfull. */
   mayFill({ node }: Member): boolean {
     return node.joining || !this.isFilling;
   }
 
-  /** What may leave the member, in the order in which goals try it that have no better one. */
+  /** The member's movable replicas, in the default order. */
   movable(member: Member): readonly Replica[] {
     const mayLeave = ({ partition: { layout, movedLately } }: Replica) =>
       layout.open && (!movedLately || (this.isFilling && !member.node.joining));
@@ -176,18 +173,18 @@ export class Cluster {
     this.#put(replica, 1);
   }
 
-  /** From now on `heir` serves what the leader of its partition did, and the other way round. */
-  lead(heir: Replica): void {
-    const { replicas } = heir.partition;
+  /** Makes `newLeader` the leader, swapping its load with the old leader's. */
+  lead(newLeader: Replica): void {
+    const { replicas } = newLeader.partition;
     const [leader] = replicas;
-    if (leader === undefined || leader === heir) return;
-    for (const each of [leader, heir]) this.#put(each, -1);
-    replicas[replicas.indexOf(heir)] = leader;
-    replicas[0] = heir;
+    if (leader === undefined || leader === newLeader) return;
+    for (const each of [leader, newLeader]) this.#put(each, -1);
+    replicas[replicas.indexOf(newLeader)] = leader;
+    replicas[0] = newLeader;
     const before = leader.load;
-    leader.load = { ...before, cpu: heir.load.cpu, networkOut: heir.load.networkOut };
-    heir.load = { ...heir.load, cpu: before.cpu, networkOut: before.networkOut };
-    for (const each of [leader, heir]) this.#put(each, 1);
+    leader.load = { ...before, cpu: newLeader.load.cpu, networkOut: newLeader.load.networkOut };
+    newLeader.load = { ...newLeader.load, cpu: before.cpu, networkOut: before.networkOut };
+    for (const each of [leader, newLeader]) this.#put(each, 1);
   }
 
   #put(replica: Replica, times: 1 | -1): void {

@@ -10,7 +10,7 @@ import { optimise } from './optimise.ts';
 
 type Recorded = (typeof recorded.cases)[number];
 
-/** Cruise Control moves what it likes, and carries all of it out. */
+/** Cruise Control has no constraints beyond its goals. */
 const freeHand: Rules = { mayMove: () => true, mayHandOver: () => true, accepts: () => true };
 
 const idOf = (node: number) => `node-${node}`;

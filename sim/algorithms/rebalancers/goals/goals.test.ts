@@ -3,7 +3,7 @@ import type { RebalanceNode, RebalanceView } from '../rebalancer.ts';
 import { createRebalancer } from '../registry.ts';
 import { settle } from '../shared/conformance-cluster.ts';
 
-/** By node: sizes and requests a second of its partitions, which have one replica each. */
+/** By node: sizes and requests per second of its partitions, which have one replica each. */
 type Held = Readonly<Record<string, readonly (readonly [bytes: number, requestsPerS: number])[]>>;
 
 function view(held: Held, capacityBytes: number): RebalanceView {

@@ -12,7 +12,7 @@ import { StoreRules } from './store-rules.ts';
 
 const names = Object.keys(goalsInOrder) as GoalName[];
 
-/** These even out bytes a second, which over a few seconds differ by more than the margin though the load is even. */
+/** These even out bytes per second, which over a few seconds differ by more than the margin though the load is even. */
 const needLongMeans: readonly GoalName[] = ['network-in-distribution', 'network-out-distribution', 'leader-network-in'];
 
 const options = z.strictObject({
@@ -25,12 +25,14 @@ const options = z.strictObject({
     .int()
     .min(0)
     .default(0)
-    .describe('So many neighbouring partitions are a topic, of which each node is to have some; 0: all are one topic.'),
+    .describe(
+      'Number of neighbouring partitions that form a topic, which is spread over the nodes; 0: all are one topic.',
+    ),
   leastPerS: z
     .number()
     .min(0)
     .default(10)
-    .describe('While nodes serve fewer requests a second than this on average, nothing is moved for them.'),
+    .describe('While nodes serve fewer requests per second than this on average, nothing is moved for them.'),
   holdMs,
 });
 
@@ -74,10 +76,10 @@ function planned(view: RebalanceView, chosen: Options): Layout {
  * - Cruise Control makes one plan and carries it out. Here plans are made all the time, so a partition that has moved for balance
  *   stays until it may move back, or goes to a new node. A plan changes each partition once, and makes neither the fullest nor
  *   the hottest node worse (`StoreRules`).
- * - Replicas that must leave a node for good are planned before any goal, as by all rebalancers here.
+ * - Replicas that must leave a node permanently are planned before any goal, as by all rebalancers here.
  * - A hard goal that cannot be met leaves its nodes as they are instead of failing the plan, since the leader checks capacity
  *   itself.
- * - There are no time-outs. The original gives up on a node after half a second, and on exchanges after a second, which clusters
+ * - There are no timeouts. The original gives up on a node after half a second, and on exchanges after a second, which clusters
  *   of hundreds of partitions never take.
  * - Where the original changes a node while it is in a sorted set, it may lose the node's place there and go on to fill the same
  *   one. This sorts again.
@@ -87,12 +89,13 @@ export const goals: RebalancerDefinition<Options> = {
   name: 'goals',
   summary: 'Meets goals in order of priority, hard ones first; none may undo what an earlier one has reached.',
   source: 'Cruise Control for Kafka (August 2026), `default.goals`',
-  complexity: 'O(goals × nodes² × replicas of a node) a plan; exchanges that fail cost as much again for each replica',
+  complexity:
+    'O(goals × nodes² × replicas of a node) per plan; exchanges that fail cost as much again for each replica',
   weakness:
     'Greedy: what comes first decides. Sixteen goals move much for little where some of them can’t be met, and one partition is too hot for any node.',
   options,
   create(_context, chosen): Rebalancer {
-    // Both are asked of the same view.
+    // `plan` and `serve` are called with the same view.
     const known = new WeakMap<RebalanceView, Layout>();
     const layoutOf = (view: RebalanceView) => {
       const layout = known.get(view) ?? planned(view, chosen);

@@ -1,6 +1,6 @@
+import type { Goal } from './attempts.ts';
 import { Capacity } from './capacity.ts';
 import type { Cluster } from './cluster.ts';
-import type { Goal } from './goal.ts';
 import { LeaderDistribution } from './leader-distribution.ts';
 import { LeaderInflow } from './leader-inflow.ts';
 import type { Limits } from './limits.ts';
@@ -12,15 +12,13 @@ import { TopicLeaders } from './topic-leaders.ts';
 import { UsageDistribution } from './usage-distribution.ts';
 import { ZonesApart } from './zones-apart.ts';
 
-/** A goal by name: what its moves even out, and how to set it up for a cluster. */
 interface Entry {
   readonly purpose: 'load' | 'heat';
-  /** It means nothing where clients read from all replicas alike. */
+  /** The goal applies only if clients read from leaders. */
   readonly ofLeaders?: true;
   create(cluster: Cluster, limits: Limits): Goal;
 }
 
-/** What a limit of 0 means. */
 const none = Number.POSITIVE_INFINITY;
 
 /** Cruise Control's default goals, in its order of priority (`AnalyzerConfig`, `default.goals`). */

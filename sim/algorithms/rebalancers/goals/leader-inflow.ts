@@ -1,13 +1,12 @@
 import type { Action } from './action.ts';
-import type { Attempts } from './attempts.ts';
+import type { Attempts, Goal } from './attempts.ts';
 import type { Cluster, Member } from './cluster.ts';
-import type { Goal } from './goal.ts';
 
 /**
  * No node leads partitions to which much more is written than to those of others. Only leadership is handed over.
  *
- * Source: `LeaderBytesInDistributionGoal`. As there, the mean knows no capacities, the margin is not applied, and leaders are tried in the
- * order of partitions, for the load that they were to be sorted by is asked for under a name that does not exist.
+ * Source: `LeaderBytesInDistributionGoal`. As there, the mean knows no capacities, the margin is not applied, and leaders are tried in
+ * the order of partitions, because the original looks up its sort key under a wrong name.
  */
 export class LeaderInflow implements Goal {
   readonly #cluster: Cluster;

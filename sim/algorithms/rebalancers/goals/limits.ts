@@ -5,7 +5,7 @@ const soft = (what: string, fallback = 1.1) =>
 const hard = (what: string) =>
   z.number().min(0).default(0).describe(`Hard: most ${what} a second for each unit of a node's weight; 0: no limit.`);
 
-/** How far the goals go, as options; the defaults are Cruise Control's. */
+/** The goals' thresholds, with Cruise Control's defaults. */
 export const limits = {
   minTopicLeaders: z.int().min(0).default(0).describe('Hard: least leaders of each topic on a node.'),
   maxReplicasPerNode: z.int().min(1).default(10_000).describe('Hard: most replicas on one node.'),
@@ -21,3 +21,20 @@ export const limits = {
 };
 
 export type Limits = { readonly [name in keyof typeof limits]: z.output<(typeof limits)[name]> };
+
+/**
+ * A plan aims at this share of the allowed distance from the mean, so that the next change does not trigger another plan at once.
+ */
+const margin = 0.9;
+
+/** Bounds around a mean of 1, for nodes that may differ from it by `factor`. */
+export function around(factor: number): readonly [lower: number, upper: number] {
+  const distance = (factor - 1) * margin;
+  return [Math.max(0, 1 - distance), 1 + distance];
+}
+
+/** Whole numbers around a mean. */
+export function countsAround(mean: number, factor: number): readonly [least: number, most: number] {
+  const [lower, upper] = around(factor);
+  return [Math.floor(mean * lower), Math.ceil(mean * upper)];
+}

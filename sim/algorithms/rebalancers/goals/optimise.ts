@@ -1,11 +1,11 @@
+import type { Goal } from './attempts.ts';
 import { Attempts, type Rules } from './attempts.ts';
 import type { Cluster, Replica } from './cluster.ts';
-import type { Goal } from './goal.ts';
 import { type GoalName, goalsInOrder } from './in-order.ts';
 import type { Limits } from './limits.ts';
 
-/** Which goals there are, in order of priority, and how far they go. */
-export interface Aims extends Limits {
+/** The goals in order of priority, with their thresholds. */
+export interface GoalSettings extends Limits {
   readonly goals: readonly GoalName[];
   readonly leastPerS: number;
 }
@@ -18,7 +18,7 @@ export interface Aims extends Limits {
  */
 export function optimise(
   cluster: Cluster,
-  aims: Aims,
+  aims: GoalSettings,
   rules: Readonly<Record<'load' | 'heat', Rules>>,
 ): ReadonlyMap<Replica, GoalName> {
   const isBusy = cluster.total(({ load }) => load.cpu) >= aims.leastPerS * cluster.members.length;

@@ -1,7 +1,6 @@
 import type { Action } from './action.ts';
-import type { Attempts } from './attempts.ts';
+import type { Attempts, Goal } from './attempts.ts';
 import type { Cluster, Member } from './cluster.ts';
-import type { Goal } from './goal.ts';
 
 /**
  * A node could serve all reads of what it holds, if it came to lead all of it.
@@ -12,7 +11,7 @@ export class PotentialOut implements Goal {
   readonly #cluster: Cluster;
   readonly #most: number;
 
-  /** @param most - Bytes a second of a node of weight 1. */
+  /** @param most - Bytes per second of a node of weight 1. */
   constructor(cluster: Cluster, most: number) {
     this.#cluster = cluster;
     this.#most = most;
@@ -52,7 +51,7 @@ export class PotentialOut implements Goal {
   }
 }
 
-/** What could be read of the replica that goes, less what could be of the one that comes back. */
+/** The net potential outbound traffic that the action moves. */
 function flowOf(action: Action): number {
   const { out } = action.replica.partition;
   return action.kind === 'swap' ? out - action.other.partition.out : out;

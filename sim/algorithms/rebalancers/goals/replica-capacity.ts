@@ -1,7 +1,6 @@
 import type { Action } from './action.ts';
-import type { Attempts } from './attempts.ts';
+import type { Attempts, Goal } from './attempts.ts';
 import type { Cluster } from './cluster.ts';
-import type { Goal } from './goal.ts';
 
 /**
  * No node has more replicas than it may.

@@ -10,7 +10,7 @@ export class StoreRules implements Rules {
   readonly #resource: Resource;
   readonly #highest: number;
 
-  /** @param resource - What no node may have more of than the one with most has now, each by its share. */
+  /** @param resource - The resource whose current maximum, relative to share, no node may exceed. */
   constructor(cluster: Cluster, resource: Resource) {
     this.#resource = resource;
     this.#highest = Math.max(...cluster.members.map((member) => this.#relative(member, 0)));

@@ -1,9 +1,8 @@
 import type { Action } from './action.ts';
-import type { Attempts } from './attempts.ts';
+import type { Attempts, Goal } from './attempts.ts';
 import type { Cluster, Member } from './cluster.ts';
 import { Counts } from './counts.ts';
-import type { Goal } from './goal.ts';
-import { countsAround } from './margin.ts';
+import { countsAround } from './limits.ts';
 
 /** Bounds on the permitted gap between a node's replicas of a topic and the mean. */
 const leastGap = 2;

@@ -1,7 +1,6 @@
 import type { Action } from './action.ts';
-import type { Attempts } from './attempts.ts';
+import type { Attempts, Goal } from './attempts.ts';
 import type { Cluster, Member, Replica } from './cluster.ts';
-import type { Goal } from './goal.ts';
 
 /**
  * Each node leads some partitions of every topic.
@@ -35,7 +34,7 @@ export class TopicLeaders implements Goal {
     return areAlike || (this.#maySpare(replica) && this.#maySpare(other));
   }
 
-  /** Has replicas on the node lead, then brings leaders there from those that have most. */
+  /** Promotes the node's own replicas first, then moves leaders from the nodes with the most. */
   #fill(member: Member, topic: number, attempts: Attempts): void {
     const leaders = (of: Member) => of.ofTopic(topic).leaders;
     const replicasOf = (of: Member) => this.#cluster.movable(of).filter(({ partition }) => partition.topic === topic);

@@ -1,14 +1,12 @@
 import type { Attempts } from './attempts.ts';
 import type { Cluster, Member, Replica } from './cluster.ts';
 
-/** How a goal compares nodes by what they should have neither too much nor too little of. */
+/** Compares nodes by the quantity that a goal balances. */
 export interface Scale {
   of(member: Member): number;
-  /** It may be given some. */
   hasRoom(member: Member): boolean;
-  /** It can spare some. */
   hasSpare(member: Member): boolean;
-  /** Of two with as much to spare the one with the higher id gives first; the other one if absent. */
+  /** On a tie, the node with the higher id gives first; by default the lower. */
   readonly lastGivesFirst?: true;
 }
 
@@ -39,7 +37,7 @@ export function give(
 }
 
 /**
- * Tries replicas of all that have some to spare on a node with too little, the fullest first; it gives until another one is fuller.
+ * Fills an underloaded node from the fullest node, until another one is fuller.
  *
  * @returns whether that was enough.
  */
@@ -92,7 +90,7 @@ export function exchange(
   }
 }
 
-/** What this plan has moved already goes first, for that costs no copy more; then what ranks lowest. */
+/** Replicas that this plan already moves come first, since they cost no extra copy; then by ascending rank. */
 export function ranked(replicas: readonly Replica[], rank: (replica: Replica) => number): Replica[] {
   const stays = ({ member, origin }: Replica) => (member === origin ? 1 : 0);
   return [...replicas].sort((a, b) => stays(a) - stays(b) || rank(a) - rank(b));

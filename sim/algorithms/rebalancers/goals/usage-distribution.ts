@@ -1,8 +1,7 @@
 import { type Action, flowOf } from './action.ts';
-import type { Attempts } from './attempts.ts';
+import type { Attempts, Goal } from './attempts.ts';
 import { type Cluster, type Member, ofLeaders, type Replica, type Resource } from './cluster.ts';
-import type { Goal } from './goal.ts';
-import { around } from './margin.ts';
+import { around } from './limits.ts';
 import { exchange, give, ranked, type Scale, take } from './transfers.ts';
 
 /**

@@ -1,6 +1,5 @@
-import type { Attempts } from './attempts.ts';
+import type { Attempts, Goal } from './attempts.ts';
 import type { Cluster } from './cluster.ts';
-import type { Goal } from './goal.ts';
 
 /**
  * The replicas of a partition must be in distinct zones. A replica that shares its zone moves to a zone without one.

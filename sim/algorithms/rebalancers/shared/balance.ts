@@ -3,15 +3,15 @@ import type { PlannedMove, RebalanceView } from '../rebalancer.ts';
 import { fairShares } from './fair-shares.ts';
 import { ownersOf } from './owners.ts';
 
-/** How evenly something lies: what nodes have in units of their fair share, over those that belong. */
+/** Evenness over the members, in units of their fair shares. */
 export interface Balance {
-  /** Of the fullest; 1 is perfect. */
+  /** The fullest member; 1 is perfect. */
   readonly max: number;
   /** Standard deviation. */
   readonly deviation: number;
 }
 
-/** What a plan would do to the balance once all of it is carried out. */
+/** The balance before and after a whole plan. */
 export interface Prediction {
   readonly before: Balance;
   readonly after: Balance;
@@ -30,7 +30,7 @@ export abstract class Distribution {
 
   abstract carryOut(move: PlannedMove): void;
 
-  /** What the node has in units of its fair share; 0 if it has none. */
+  /** The node's amount in units of its fair share; 0 if it has no share. */
   relative(node: NodeId): number {
     const share = this.#shares.get(node);
     if (share === undefined || share === 0 || this.#total === 0) return 0;

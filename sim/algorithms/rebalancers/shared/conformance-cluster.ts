@@ -8,11 +8,10 @@ import { risingMoves } from './rising-moves.ts';
 const never = Number.NEGATIVE_INFINITY;
 const rowNames = ['a', 'b', 'c', 'd'];
 
-/** What kind of clusters a rebalancer is tried on. */
 export interface ClusterKind {
-  /** What it evens out: bytes, the default, or replicas, and then all partitions are of one size here. */
+  /** The balanced quantity: bytes (default) or replicas. For replicas, all test partitions have equal size. */
   readonly evens?: 'bytes' | 'replicas';
-  /** Whether nodes may differ in weight, the default, or it takes all for alike. */
+  /** Whether nodes may differ in weight (default). */
   readonly weights?: 'any' | 'equal';
 }
 
@@ -24,7 +23,7 @@ export interface Shape {
   /** By partition, the row of the owner in each zone. */
   readonly owners: readonly (readonly number[])[];
   readonly bytes: readonly number[];
-  /** By partition, requests a second that each of its owners serves: few are hot. */
+  /** By partition, requests per second that each of its owners serves: few are hot. */
   readonly served: readonly (readonly number[])[];
 }
 
@@ -59,7 +58,6 @@ function nodesOf({ weights, memberships, down }: Shape): RebalanceNode[] {
   );
 }
 
-/** The cluster as a rebalancer sees it. */
 export function viewOf(shape: Shape): RebalanceView {
   const nodes = nodesOf(shape);
   const placement = createPlacement(
@@ -88,7 +86,7 @@ function withUsage(view: RebalanceView): RebalanceView {
   return { ...view, nodes: view.nodes.map((node) => ({ ...node, usedBytes: used(node.id) })) };
 }
 
-/** The same with room for everything on any node. */
+/** A copy with unlimited capacity. */
 export function roomy(view: RebalanceView): RebalanceView {
   return { ...view, nodes: view.nodes.map((node) => ({ ...node, capacityBytes: 10 * node.capacityBytes })) };
 }
@@ -104,7 +102,7 @@ function carryOut(view: RebalanceView, moves: readonly PlannedMove[]): Rebalance
   return withUsage({ ...view, partitions });
 }
 
-/** The reads are spread over one more. */
+/** Adds a reader, which takes its part of the reads. */
 function withReader(partition: RebalancePartition, to: string): RebalancePartition {
   const { traffic = [], readers = [] } = partition;
   const each = scaled(traffic, traffic.length / (traffic.length + 1));
@@ -133,7 +131,7 @@ function scaled(traffic: readonly Traffic[], part: number): Traffic[] {
   }));
 }
 
-/** Reads are spread over one less, or prefer another replica, which then serves what the first one did. */
+/** Applies serving changes, and redistributes the reads. */
 function serve(view: RebalanceView, changes: readonly ServingChange[]): RebalanceView {
   const partitions = view.partitions.map((partition) => {
     const change = changes.find((one) => one.partition === partition.number);
@@ -146,7 +144,6 @@ function serve(view: RebalanceView, changes: readonly ServingChange[]): Rebalanc
   return { ...view, partitions };
 }
 
-/** The same value, of which nothing can be changed any more. */
 export function frozen<T>(value: T): T {
   if (typeof value === 'object' && value !== null) {
     Object.freeze(value);
@@ -155,7 +152,6 @@ export function frozen<T>(value: T): T {
   return value;
 }
 
-/** In how many zones these nodes stand. */
 export function zonesOf(view: RebalanceView, ids: readonly string[]): number {
   return new Set(ids.map((id) => view.nodes.find((node) => node.id === id)?.zone)).size;
 }
@@ -176,7 +172,7 @@ export function settle(
       done.every((move) => move.partition !== partition),
     );
     if (done.length + serving.length === 0) return { last, moves };
-    if (round === 300) expect.fail(`plans on and on: ${JSON.stringify(done[0] ?? serving[0])}`);
+    if (round === 300) expect.fail(`never stops planning: ${JSON.stringify(done[0] ?? serving[0])}`);
     moves.push(...done);
     last = serve(carryOut(last, done), serving);
   }

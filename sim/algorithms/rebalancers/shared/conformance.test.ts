@@ -3,7 +3,7 @@ import { type RebalancerPromises, rebalancerConformance } from '../rebalance.con
 import { rebalancers } from '../registry.ts';
 
 const promises: Record<string, readonly RebalancerPromises[]> = {
-  // Where placement wants a partition may be fuller than where it is.
+  // The placement's target may be fuller than the current owner.
   'placement-target': [{ maximum: 'guarded' }],
   // A replica more or less is much for a light node and little for a heavy one, but counts alike.
   'greedy-exceptions': [
@@ -29,7 +29,7 @@ const promises: Record<string, readonly RebalancerPromises[]> = {
   'hot-keys': [{ maximum: 'guarded' }, { options: { over: 'threshold', share: 0.05 }, maximum: 'guarded' }],
 };
 
-it('every shipped rebalancer is put to the test', () => {
+it('every shipped rebalancer is tested', () => {
   expect(Object.keys(promises)).toEqual([...rebalancers.keys()]);
 });
 

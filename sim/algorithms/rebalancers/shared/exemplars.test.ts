@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { RebalanceNode, RebalanceView } from '../rebalancer.ts';
 import { createRebalancer } from '../registry.ts';
 
-/** What sets each algorithm apart, on clusters small enough to follow by hand. Disks hold 100 bytes. */
+/** Tests each algorithm's distinctive behaviour on tiny clusters. Disks hold 100 bytes. */
 
 function node(id: string, place: Partial<RebalanceNode> = {}): RebalanceNode {
   const fixed = { zone: 'z', rack: 'r', host: id, weight: 1, membership: 'active', accepts: true } as const;
@@ -81,7 +81,7 @@ describe('container-balancer', () => {
     expect(moves).toEqual(['3: fuller → lower', '2: full → low']);
   });
 
-  it('involves no more nodes at once than it may, and nobody where that is less than two', () => {
+  it('limits the nodes involved at once, and moves nothing if the limit is below two', () => {
     const held = { a: tens(6), b: tens(6), c: tens(2), d: tens(2) };
     const involved = (others: number) =>
       new Set(
@@ -92,7 +92,7 @@ describe('container-balancer', () => {
     expect([5, 6, 11, 16].map((others) => involved(others).size)).toEqual([0, 2, 3, 4]);
   });
 
-  it('counts what is already on its way', () => {
+  it('counts moves in flight', () => {
     const before = seen({ a: tens(7), b: tens(6), c: tens(1), d: tens(2) }, 6);
     const partitions = before.partitions.map((each) =>
       each.number === 0 ? { ...each, joining: ['c'], leaving: 'a' } : each,
@@ -130,7 +130,7 @@ describe('watermarks', () => {
     expect(() => plan('watermarks', seen, tight)).toThrow('at most high');
     const room = view(nodes, { full: [23, 23, 23, 23], some: [20, 20, 5, 5], most: [40, 20, 1, 1] });
     expect(plan('watermarks', room)).toEqual(['0: full → some']);
-    // What is below the low one may be taken over it, but not over the high one.
+    // A disk below the low watermark may be filled beyond it, but not beyond the high one.
     const close = view(nodes, { full: [23, 23, 23, 23], some: [30, 26, 5, 5], most: [40, 40, 2, 2] });
     expect(plan('watermarks', close)).toEqual(['0: full → some']);
   });

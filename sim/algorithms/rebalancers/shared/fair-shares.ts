@@ -4,7 +4,7 @@ import type { NodeId } from '../../../host.ts';
 export interface WeightedNode {
   readonly id: NodeId;
   readonly weight: number;
-  /** Replicas of a partition stand in distinct zones as far as there are enough; no zones matter where none is given. */
+  /** Replicas of a partition are in distinct zones if there are enough. Without it, zones are ignored. */
   readonly zone?: string;
 }
 

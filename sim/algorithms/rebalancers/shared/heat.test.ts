@@ -3,11 +3,11 @@ import type { NodeId } from '../../../host.ts';
 import type { RebalanceNode, RebalancePartition, RebalanceView } from '../rebalancer.ts';
 import { createRebalancer } from '../registry.ts';
 
-/** What sets those apart that go by load, on clusters small enough to follow by hand. */
+/** Tests the load-based rebalancers on tiny clusters. */
 
 type Served = Readonly<Record<NodeId, number>>;
 
-/** Nodes a to d, and e if it is named, each in a zone of its own. `partitions`: owners in order, with the requests a second that each serves. */
+/** Nodes a to d, and e if it is named, each in a zone of its own. `partitions`: owners in order, with the requests per second that each serves. */
 function view(partitions: readonly Served[], more: Partial<RebalancePartition> = {}): RebalanceView {
   const ids = partitions.some((served) => 'e' in served) ? ['a', 'b', 'c', 'd', 'e'] : ['a', 'b', 'c', 'd'];
   const nodes = ids.map((id): RebalanceNode => {
@@ -60,7 +60,7 @@ describe('leaseholders', () => {
     expect(ask('leaseholders', view([{ a: 60, b: 0 }, ...others]))).toEqual({ moves: ['1: a → d'], serving: [] });
   });
 
-  // CockroachDB's TestChooseLeaseToTransfer (24.3): stores a to e serve 1500, 1300, 1000, 900 and 500 requests a second.
+  // CockroachDB's TestChooseLeaseToTransfer (24.3): stores a to e serve 1500, 1300, 1000, 900 and 500 requests per second.
   it.each([
     { owners: 'a', served: 100, to: '' },
     { owners: 'ab', served: 100, to: '' },
@@ -81,7 +81,7 @@ describe('leaseholders', () => {
     { owners: 'ad', served: 6.5, to: '' },
     { owners: 'abcd', served: 1_500, to: '' },
     { owners: 'abcde', served: 1_500, to: '' },
-  ])('hands a lease with $served requests a second on $owners to "$to"', ({ owners, served, to }) => {
+  ])('hands a lease with $served requests per second on $owners to "$to"', ({ owners, served, to }) => {
     const [holder = '', ...others] = owners;
     const lease = { [holder]: served, ...Object.fromEntries(others.map((id) => [id, 0])) };
     const rest = { a: 1_500, b: 1_300, c: 1_000, d: 900, e: 500 };
@@ -97,7 +97,7 @@ describe('leaseholders', () => {
     { owners: 'abc', served: 5_000, threshold: 0.8, to: 'e' },
     { owners: 'abc', served: 5_000, threshold: 2, to: '' },
     { owners: 'd', served: 100, threshold: 0.01, to: '' },
-  ])('moves a range with $served requests a second from $owners to "$to" at a threshold of $threshold', (range) => {
+  ])('moves a range with $served requests per second from $owners to "$to" at a threshold of $threshold', (range) => {
     const { owners, served, threshold, to } = range;
     const [holder = '', ...others] = owners;
     const lease = { [holder]: served, ...Object.fromEntries(others.map((id) => [id, 0])) };
@@ -127,7 +127,7 @@ describe('leaseholders', () => {
 
 describe('goals', () => {
   it('have reads prefer other replicas before any of them moves', () => {
-    // The mean is 60: nobody may have more than 65.4, or less than 54.6.
+    // The mean is 60, so the bounds are 54.6 and 65.4.
     const served = [
       { a: 60, b: 0 },
       { a: 60, b: 0 },
@@ -154,7 +154,7 @@ describe('goals', () => {
 describe('heat-split', () => {
   it('splits a range that is too hot to move as one, where its heat halves', () => {
     const range = [{ a: 30 }, { a: 30 }, { a: 20 }, { a: 40 }];
-    // The mean is 45: nobody may have more than 54.
+    // The mean is 45, so the limit is 54.
     expect(ask('heat-split', view([...range, { b: 20 }, { c: 20 }, { d: 20 }])).moves).toEqual([
       '0: a → b',
       '2: a → c',
@@ -175,7 +175,7 @@ describe('weighted-move', () => {
     expect(ask('weighted-move', view(served), { churn: 0.3 }).moves).toEqual(['0: a → b', '1: a → b']);
   });
 
-  it('takes nothing back to where it may not go yet, but the next best', () => {
+  it('picks the next best target if a return is barred', () => {
     const seen = view([{ a: 50 }, { a: 45 }, { b: 10 }, { c: 35 }, { d: 40 }]);
     expect(ask('weighted-move', seen, { churn: 0.2 }).moves).toEqual(['1: a → b']);
     const partitions = seen.partitions.map((each) => (each.number === 1 ? { ...each, barredFrom: 'b' } : each));
@@ -223,7 +223,7 @@ describe('hot-keys', () => {
 });
 
 describe('power-of-two', () => {
-  it('places anew what holds nothing yet, and moves nothing that does', () => {
+  it('re-places empty partitions, and moves no others', () => {
     const seen = view([{ a: 0 }, { a: 0 }, { a: 0 }]);
     expect(ask('power-of-two', seen).moves).toEqual([]);
     const [first, ...rest] = seen.partitions;
@@ -239,7 +239,7 @@ describe('power-of-two', () => {
     // Two draws from three, with replacement, find d for 5 partitions of 9; the deviation is 9.
     expect(moves.every((move) => move.endsWith('d'))).toBe(true);
     expect(Math.abs(moves.length - (300 * 5) / 9)).toBeLessThan(30);
-    // This many draws miss nobody.
+    // This many draws reach every node.
     expect(ask('power-of-two', { ...seen, partitions }, { draws: 64 }).moves).toHaveLength(300);
   });
 });

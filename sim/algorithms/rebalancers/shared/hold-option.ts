@@ -1,6 +1,5 @@
 import { z } from 'zod';
 
-/** The option that every rebalancer has. */
 export const holdMs = z
   .number()
   .min(0)

@@ -4,7 +4,6 @@ import type { PlannedMove, RebalanceNode, RebalanceView } from '../rebalancer.ts
 import { fairShares } from './fair-shares.ts';
 import { ownersOf } from './owners.ts';
 
-/** A node while a plan is made: what it would hold if everything open and planned so far were done. */
 export interface LayoutNode {
   readonly id: NodeId;
   readonly zone: string;
@@ -21,27 +20,26 @@ export interface LayoutNode {
   /** Declared bytes of its partitions; while all are empty, each counts 1. */
   bytes: number;
   replicas: number;
-  /** Requests a second that it serves. */
+  /** Requests per second that it serves. */
   heat: number;
 }
 
-/** A partition while a plan is made. */
 export interface LayoutPartition {
   readonly number: number;
   /** Declared bytes of one replica; 1 while all partitions are empty. */
   readonly bytes: number;
   readonly movedMs: number;
-  /** Where it must not go back to yet for the sake of balance. */
+  /** The node to which it must not return for balance yet. */
   readonly barredFrom: NodeId | undefined;
   readonly target: readonly NodeId[];
   readonly owners: LayoutNode[];
-  /** Requests a second that each of the owners serves. */
+  /** Requests per second that each of the owners serves. */
   readonly heat: number[];
   /** Whether it may be moved in this plan: nothing is under way in it, and it is not in the plan yet. */
   open: boolean;
 }
 
-/** A replica that might change hands. */
+/** A candidate move. */
 export interface Step {
   readonly partition: LayoutPartition;
   readonly from: LayoutNode;
@@ -53,7 +51,7 @@ export interface Step {
  * made while an earlier one is carried out does not plan the same moves again.
  */
 export class Layout {
-  /** In the order of the view; behind them those that own replicas and are no longer in it. */
+  /** In the order of the view, followed by owners that the view no longer lists. */
   readonly nodes: readonly LayoutNode[];
   readonly partitions: readonly LayoutPartition[];
   readonly moves: PlannedMove[] = [];
@@ -89,12 +87,12 @@ export class Layout {
     this.nodes = [...nodes.values()];
   }
 
-  /** Those that belong, in the order of the view. */
+  /** Joining and active nodes, in the order of the view. */
   members(): LayoutNode[] {
     return this.nodes.filter((node) => node.belongs);
   }
 
-  /** What may leave the node in this plan, in the order of numbers. */
+  /** The node's movable partitions, by number. */
   openOn(node: LayoutNode): LayoutPartition[] {
     return this.partitions.filter(({ open, owners }) => open && owners.includes(node));
   }
@@ -109,12 +107,12 @@ export class Layout {
     return this.#fits(step);
   }
 
-  /** Whether reads may prefer another of its replicas: that is done at once, so not where it moved only lately. */
+  /** Whether the preferred replica may change. That takes effect at once, so it is refused during the hold time. */
   mayPrefer({ open, movedMs }: LayoutPartition): boolean {
     return open && movedMs + this.#holdMs <= this.#nowMs;
   }
 
-  /** Has reads prefer `to`, an owner: it will serve what the first one did, and the other way round. */
+  /** Makes the owner `to` the preferred replica, swapping its load with the previous one's. */
   prefer(partition: LayoutPartition, to: LayoutNode, why: string): void {
     const { owners, heat } = partition;
     const at = owners.indexOf(to);
@@ -129,7 +127,7 @@ export class Layout {
     this.transfers.push({ kind: 'prefer', partition: partition.number, node: to.id, why });
   }
 
-  /** Takes the step into the plan. `purpose`: what it evens out, if it has to leave no node and fills no new one. */
+  /** Adds the step to the plan. `purpose` is its cause, unless it empties a leaving node or fills a new one. */
   plan(step: Step, why: string, purpose: 'load' | 'heat' = 'load'): void {
     const { partition, from, to } = step;
     const at = partition.owners.indexOf(from);
@@ -150,12 +148,10 @@ export class Layout {
   }
 }
 
-/** In how many zones the partition stands. */
 export function zonesNow({ owners }: LayoutPartition): number {
   return new Set(owners.map(({ zone }) => zone)).size;
 }
 
-/** In how many zones it would stand after the step. */
 export function zonesAfter({ partition, from, to }: Step): number {
   return new Set(partition.owners.map((owner) => (owner === from ? to.zone : owner.zone))).size;
 }

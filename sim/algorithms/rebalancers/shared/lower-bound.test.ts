@@ -69,7 +69,7 @@ describe('the least bytes that must move', () => {
     expect(leastMoveBytes({ before: equal(4), after: others, ...bytes })).toBeCloseTo(1_200, 9);
   });
 
-  it('are the same there and back', () => {
+  it('are symmetric', () => {
     const nodes = fc.uniqueArray(
       fc.record({ id: fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f'), weight: fc.integer({ min: 1, max: 9 }) }),
       {

@@ -85,7 +85,7 @@ describe('min-cost flow', () => {
     );
   });
 
-  it('takes back what passes at first where that is cheaper', () => {
+  it('reverses initial flow if that is cheaper', () => {
     const flow = new MinCostFlow(4);
     // 0 → 1 → 3 is in use and 2 is free; what comes new to 1 pushes it aside.
     const first = flow.addArc(0, 1, 0, 0, 1);

@@ -1,4 +1,4 @@
-/** What passes from a vertex to another: see `MinCostFlow.addArc`. */
+/** The index of an arc: see `MinCostFlow.addArc`. */
 export type Arc = number;
 
 const epsilon = 1e-6;
@@ -23,11 +23,11 @@ export class MinCostFlow {
   readonly #distance: Float64Array;
   readonly #reachedBy: Int32Array;
   readonly #settled: Uint8Array;
-  /** Vertices that the present search has reached; of all others the distance is infinite. */
+  /** Vertices that the current search has reached; of all others the distance is infinite. */
   readonly #reached: number[] = [];
   readonly #heap: VertexHeap;
 
-  /** @param vertices - They are numbered from 0. It is fastest where the last are nearest to the wants. */
+  /** @param vertices - Numbered from 0. The search is fastest if the last ones are nearest to the deficits. */
   constructor(vertices: number) {
     this.#out = Array.from({ length: vertices }, () => []);
     this.#surplus = new Float64Array(vertices);
@@ -39,9 +39,9 @@ export class MinCostFlow {
   }
 
   /**
-   * @param capacity - How much may pass in addition to what passes at first.
-   * @param cost - Of each unit; not negative, and 0 where something may be taken back.
-   * @param revocable - How much of what passes at first may be taken back.
+   * @param capacity - Capacity beyond the initial flow.
+   * @param cost - Per unit; not negative, and 0 if `revocable` is used.
+   * @param revocable - How much of the initial flow may be reversed.
    */
   addArc(from: number, to: number, capacity: number, cost: number, revocable = 0): Arc {
     const arc = this.#head.length;
@@ -53,18 +53,18 @@ export class MinCostFlow {
     return arc;
   }
 
-  /** Gives the vertex more than it had; a negative amount is a want. */
+  /** A negative amount is a deficit. */
   addSurplus(vertex: number, amount: number): void {
     this.#surplus[vertex] = (this.#surplus[vertex] ?? 0) + amount;
   }
 
-  /** How much more passes than at first, if the arc had `capacity` to spare then. */
+  /** The flow added to an arc that was created with `capacity`. */
   added(arc: Arc, capacity: number): number {
     return capacity - (this.#residual[arc] ?? 0);
   }
 
   /**
-   * Routes surpluses to wants as cheaply as possible.
+   * Routes surpluses to deficits as cheaply as possible.
    *
    * @returns what could not be routed.
    */
@@ -72,7 +72,7 @@ export class MinCostFlow {
     let left = 0;
     for (let vertex = 0; vertex < this.#out.length; vertex++) {
       while ((this.#surplus[vertex] ?? 0) > epsilon) {
-        const end = this.#nearestWant(vertex);
+        const end = this.#nearestDeficit(vertex);
         if (end === -1) {
           left += this.#surplus[vertex] ?? 0;
           break;
@@ -83,8 +83,8 @@ export class MinCostFlow {
     return left;
   }
 
-  /** Finds the cheapest path to a vertex that wants something; -1 if there is none. */
-  #nearestWant(source: number): number {
+  /** Finds the cheapest path to a vertex with a deficit; -1 if there is none. */
+  #nearestDeficit(source: number): number {
     this.#forget();
     this.#reach(source, -1, 0);
     for (let vertex = this.#heap.pop(); vertex !== -1; vertex = this.#heap.pop()) {
@@ -126,10 +126,7 @@ export class MinCostFlow {
     }
   }
 
-  /**
-   * Only differences of potentials count. What was not settled is at least as far as the last that was: instead of lifting it by
-   * that distance, what was settled is lowered.
-   */
+  /** Only differences of potentials matter, so settled vertices are lowered instead of raising all others. */
   #shiftPotentials(last: number): void {
     for (const vertex of this.#reached) {
       if (this.#settled[vertex] !== 1) continue;

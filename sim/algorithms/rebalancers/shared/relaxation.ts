@@ -8,17 +8,17 @@ export interface Limits {
   upper(node: LayoutNode): number;
 }
 
-/** So much of one replica of a partition on a node: more than 0, at most 1. */
+/** A fraction in (0, 1] of one replica on a node. */
 export interface Piece {
   readonly partition: LayoutPartition;
   readonly node: LayoutNode;
   readonly fraction: number;
 }
 
-/** What each node holds after the cheapest change, if replicas could be cut into pieces. */
+/** The optimal assignment if replicas were divisible. */
 export interface Relaxation {
   readonly pieces: readonly Piece[];
-  /** What the change copies: no plan that reaches the limits copies less. */
+  /** A lower bound on the bytes that any plan copies to reach the limits. */
   readonly movedBytes: number;
   /** How far nodes remain outside the limits, summed up: 0 if the limits can be reached. */
   readonly missedBytes: number;
@@ -26,7 +26,6 @@ export interface Relaxation {
 
 /** Missing the limits by a byte costs more than any chain of moves. */
 const penalty = 1_000_000;
-/** More bytes than there are. */
 const huge = 1e15;
 /** Pieces this small are errors of rounding. */
 const tiny = 1e-9;
@@ -34,13 +33,13 @@ const tiny = 1e-9;
 interface Channel extends Omit<Piece, 'fraction'> {
   readonly arc: Arc;
   readonly capacity: number;
-  /** What passes before the change. */
+  /** The initial flow. */
   readonly first: number;
 }
 
 /**
  * The least bytes that must be copied so that every node is within its limits, if replicas could be cut into pieces. It is a flow
- * from partitions through zones to nodes that starts at the present distribution, so only changes cost. Each zone has as many
+ * from partitions through zones to nodes that starts at the current distribution, so only changes cost. Each zone has as many
  * replicas of a partition as an even spread gives it, each node at most one, and nodes that must be emptied none. Partitions that
  * are closed to moves count where they are.
  *

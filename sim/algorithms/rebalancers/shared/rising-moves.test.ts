@@ -29,15 +29,15 @@ function refused(seen: RebalanceView, plan: readonly PlannedMove[]): readonly nu
 describe('moves that raise the fullest node', () => {
   const even = view(['a', 'b', 'c', 'd', 'a', 'b', 'c', 'd'], []);
 
-  it('are all of a plan for balance that does so', () => {
+  it('are all moves of a balance plan that raises it', () => {
     expect(refused(even, [move(0, 'a', 'b', 'load'), move(2, 'c', 'd', 'load')])).toEqual([0, 2]);
   });
 
-  it('are none of a plan that does not as a whole', () => {
+  it('are none if the whole plan does not raise it', () => {
     expect(refused(even, [move(0, 'a', 'b', 'load'), move(1, 'b', 'a', 'load')])).toEqual([]);
   });
 
-  it('are of those that fill a new node the ones that overfill it', () => {
+  it('are, in a join, only those that overfill the new node', () => {
     const empty = view(['a', 'a', 'a', 'b', 'b', 'b', 'c', 'c', 'c'], []);
     const plan = [0, 1, 3, 4, 6].map((number) =>
       move(number, empty.partitions[number]?.replicas[0] ?? '', 'd', 'join'),
@@ -45,11 +45,11 @@ describe('moves that raise the fullest node', () => {
     expect(refused(empty, plan)).toEqual([4, 6]);
   });
 
-  it('are none that leave a node for good', () => {
+  it('never include evacuations', () => {
     expect(refused(even, [move(0, 'a', 'b', 'drain'), move(4, 'a', 'b', 'drain')])).toEqual([]);
   });
 
-  it('taken out of any plan for balance or a join leave one that raises nobody', () => {
+  it('leave a plan that raises no node above the fullest when removed', () => {
     const owners = fc.array(fc.constantFrom(...ids), { minLength: 8, maxLength: 8 });
     const bytes = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 8, maxLength: 8 });
     const goals = fc.array(fc.constantFrom(...ids), { minLength: 8, maxLength: 8 });

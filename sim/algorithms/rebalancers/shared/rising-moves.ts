@@ -4,10 +4,12 @@ import { Holdings, type Prediction, predictBalance, predictHeat } from './balanc
 const tolerance = 1e-9;
 
 /**
- * What of a plan must not be carried out because it would make worse what it is to even out, with the reason. Moves for heat fall
- * together if the hottest node would be hotter by them. The others fall if the fullest would be fuller: those for the sake of balance
- * have no other purpose, so then all of them; of those that fill a new node the ones that overfill it. What must leave a node goes
- * wherever it can.
+ * The moves of a plan that would worsen balance, each with the reason:
+ * - all heat moves, if the hottest node would get hotter;
+ * - all load moves, if the fullest node would get fuller;
+ * - join moves that overfill their new node.
+ *
+ * Evacuations are never refused.
  */
 export function risingMoves(view: RebalanceView, plan: readonly PlannedMove[]): ReadonlyMap<PlannedMove, string> {
   const forHeat = plan.filter(({ cause }) => cause === 'heat');

@@ -18,7 +18,7 @@ export function runsOf({ partitions }: Layout): Run[] {
   return runs;
 }
 
-/** Requests a second that `node` serves of the run; all of its owners together if none is named. */
+/** Requests per second that `node` serves of the run; all of its owners together if none is named. */
 export function heatOf(run: Run, node?: LayoutNode): number {
   let sum = 0;
   for (const { owners, heat } of run) {

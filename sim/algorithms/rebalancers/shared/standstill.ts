@@ -1,7 +1,6 @@
 import type { RebalanceView, Standstill } from '../rebalancer.ts';
 import { Layout, type LayoutNode } from './layout.ts';
 
-/** Everything that a rule says of one node; `layout` is that of the whole view. */
 type Finding = (node: LayoutNode, layout: Layout) => string;
 
 /** A verdict with a finding for each node that belongs, in the order of the view. */
@@ -21,12 +20,12 @@ export function replicasBesideShare(replicas: number, beyond: number): string {
   return `${count}, ${Math.abs(beyond).toFixed(1)} ${beyond > 0 ? 'more' : 'fewer'} than its share`;
 }
 
-/** What a node holds in units of its share of all bytes: `1.23 × its share of the data`. */
+/** Formats a node's data relative to its share: `1.23 × its share of the data`. */
 export function dataBesideShare(node: LayoutNode, { nodes }: Layout): string {
   return `${ofShare(node, nodes, 'bytes')} × its share of the data`;
 }
 
-/** What a node serves in units of its share of all requests, and in requests a second. */
+/** Formats a node's requests, relative to its share and per second. */
 export function requestsBesideShare(node: LayoutNode, { nodes }: Layout): string {
   return `${ofShare(node, nodes, 'heat')} × its share of the requests, ${node.heat.toFixed(0)} a second`;
 }

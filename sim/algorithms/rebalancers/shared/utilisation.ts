@@ -10,13 +10,13 @@ export function fullPercent({ bytes, capacityBytes }: LayoutNode, plusBytes = 0)
   return (100 * (bytes + plusBytes)) / capacityBytes;
 }
 
-/** The same of all nodes together. */
+/** The same percentage over all nodes. */
 export function meanPercent(nodes: readonly LayoutNode[]): number {
   const capacity = nodes.reduce((sum, node) => sum + node.capacityBytes, 0);
   return (100 * nodes.reduce((sum, node) => sum + node.bytes, 0)) / capacity;
 }
 
-/** How a node stands to the mean, for people. */
+/** Describes a node's distance from the mean. */
 export function fullBesideMean(node: LayoutNode, layout: Layout): string {
   if (node.capacityBytes === 0) return 'its capacity is not known yet';
   const beyond = fullPercent(node) - meanPercent(sized(layout));

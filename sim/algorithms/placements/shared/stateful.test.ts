@@ -25,7 +25,7 @@ function arrivals(before: Placement, after: Placement): number {
   return setsOf(after).reduce((sum, set, p) => sum + set.filter((id) => old[p]?.includes(id) === false).length, 0);
 }
 
-/** What follows from the placement before by way of a log. */
+/** The successor of a placement, after its table went through serialization. */
 function next(name: string, before: Placement, nodes: readonly PlacementNode[]): Placement {
   return createPlacement(name, options.get(name), nodes, JSON.parse(JSON.stringify(before.table?.())));
 }
@@ -45,7 +45,7 @@ const members = fc.uniqueArray(fc.nat(14), { minLength: 5, maxLength: 12 });
 const histories = fc.array(members, { minLength: 2, maxLength: 5 });
 const runs = { seed: 1, numRuns: 10 };
 
-it('Cassandra, buckets, CRUSH and tables remember, and nothing else does', () => {
+it('only Cassandra, bucket, CRUSH and table placements are stateful', () => {
   const buckets = ['jump', 'jump-back', 'binomial', 'power', 'flip', 'anchor', 'dx', 'memento'];
   expect(remembering).toEqual([
     'cassandra',
@@ -69,8 +69,8 @@ describe.each(remembering)('%s, following itself', (name) => {
         const ids = new Set(last.map((n) => node(n).id));
         const zones = Math.min(replicas, new Set(last.map((n) => n % 5)).size);
         const wrong = setsOf(placement).filter((set) => {
-          const apart = new Set(set.map((id) => Number(id.slice(5)) % 5)).size === zones;
-          return !apart || new Set(set).size !== replicas || !set.every((id) => ids.has(id));
+          const overlap = new Set(set.map((id) => Number(id.slice(5)) % 5)).size === zones;
+          return !overlap || new Set(set).size !== replicas || !set.every((id) => ids.has(id));
         });
         expect(wrong).toEqual([]);
         const turned = memberships.map((numbers) => [...numbers].reverse());
@@ -80,14 +80,14 @@ describe.each(remembering)('%s, following itself', (name) => {
     );
   });
 
-  it('leaves the placement before as it was', () => {
+  it('does not modify the previous placement', () => {
     const before = history(name, [[0, 1, 2, 3, 4, 5, 6, 7]]);
     const sets = setsOf(before);
     next(name, before, [1, 2, 3, 4, 9].map(node));
     expect(setsOf(before)).toEqual(sets);
   });
 
-  it('moves far less than a table built anew when one of 20 nodes comes and goes', () => {
+  it('moves far less than a table built from scratch when one of 20 nodes comes and goes', () => {
     const some = Array.from({ length: 19 }, (_, n) => n + 1);
     const before = history(name, [some]);
     const grown = history(name, [some, [...some, 0]]);
@@ -99,7 +99,7 @@ describe.each(remembering)('%s, following itself', (name) => {
     for (const each of moves) expect(each).toBeLessThan(0.15 * partitions * replicas);
   });
 
-  it('refuses nodes that make no sense', () => {
+  it('refuses invalid nodes', () => {
     const before = history(name, [[0, 1, 2, 3]]);
     expect(() => next(name, before, [])).toThrow('nodes: found 0, accepted: at least one');
     expect(() => next(name, before, [node(1), node(1)])).toThrow('each id once');

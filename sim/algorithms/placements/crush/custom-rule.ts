@@ -1,7 +1,47 @@
 import { z } from 'zod';
 import { crushTypes } from './cluster-tree.ts';
-import type { CrushBucket, CrushRule, CrushStep } from './crush-map.ts';
-import { type CrushNames, parseStep } from './rule-text.ts';
+import type { CrushBucket, CrushKnob, CrushRule, CrushStep, CrushType } from './crush-map.ts';
+
+interface CrushNames {
+  bucket(name: string): CrushBucket | undefined;
+  type(name: string): CrushType | undefined;
+}
+
+const choice = /^(choose|chooseleaf) (firstn|indep) (-?\d+) type (\S+)$/;
+const setting = /^(set_\w+) (\d+)$/;
+const knobs: ReadonlySet<string> = new Set<CrushKnob>([
+  'set_choose_tries',
+  'set_chooseleaf_tries',
+  'set_choose_local_tries',
+  'set_choose_local_fallback_tries',
+  'set_chooseleaf_vary_r',
+  'set_chooseleaf_stable',
+  'set_msr_descents',
+  'set_msr_collision_tries',
+]);
+const retriedChoice = /^choosemsr (\d+) type (\S+)$/;
+const take = /^take (\S+)$/;
+
+/** One step of a rule as `crushtool -d` writes it, without the word `step`; undefined if it can't be read or names what is not there. */
+export function parseStep(text: string, names: CrushNames): CrushStep | undefined {
+  const [, op, mode, number, typeName = ''] = choice.exec(text) ?? [];
+  const type = names.type(typeName);
+  if ((op === 'choose' || op === 'chooseleaf') && (mode === 'firstn' || mode === 'indep') && type !== undefined) {
+    return { op, mode, count: Number(number), type };
+  }
+  const [, retried, retriedType = ''] = retriedChoice.exec(text) ?? [];
+  const typeOfRetried = names.type(retriedType);
+  if (typeOfRetried !== undefined) return { op: 'choosemsr', count: Number(retried), type: typeOfRetried };
+  const [, knob = '', value] = setting.exec(text) ?? [];
+  if (isKnob(knob)) return { op: knob, value: Number(value) };
+  const bucket = names.bucket(take.exec(text)?.[1] ?? '');
+  if (bucket !== undefined) return { op: 'take', bucket };
+  return text === 'emit' ? { op: 'emit' } : undefined;
+}
+
+function isKnob(word: string): word is CrushKnob {
+  return knobs.has(word);
+}
 
 const steps =
   '"take default", "emit", a knob as in "set_choose_tries 100", or choose, chooseleaf or choosemsr as in "choose firstn 2 type rack" or "choosemsr 2 type rack", firstn or indep, by zone, rack, host or device';
@@ -9,8 +49,8 @@ const steps =
 const order =
   'parts that begin with take, go down from zones to racks, hosts and devices, choose devices or leaves at last, and end with emit; all by choosemsr or none';
 
-/** A rule of the user's own over zones, racks and hosts, step by step as `crushtool -d` writes it. */
-export const ownRule = z
+/** A custom rule over zones, racks and hosts, in the syntax of `crushtool -d`. */
+export const customRule = z
   .array(z.string().refine((text) => stepOver(undefined, text) !== undefined, { message: steps }))
   .refine((rule) => isWhole(ruleOver(undefined, rule)), { message: order })
   .default([])
@@ -41,7 +81,7 @@ const anyRoot: CrushBucket = {
 
 function stepOver(root: CrushBucket = anyRoot, text: string): CrushStep | undefined {
   const names: CrushNames = {
-    // So Ceph calls the root of a new map.
+    // Ceph's name for the root of a new map.
     bucket: (name) => (name === 'default' ? root : undefined),
     type: (name) => levels.get(name),
   };
@@ -52,7 +92,7 @@ function stepOver(root: CrushBucket = anyRoot, text: string): CrushStep | undefi
 function isWhole(rule: CrushRule): boolean {
   const isRetried = rule.some(({ op }) => op === 'choosemsr');
   if (isRetried && rule.some(({ op }) => op === 'choose' || op === 'chooseleaf')) return false;
-  /** Type of what is taken; undefined between two parts. */
+  /** Type of the working set; undefined between two parts. */
   let level: number | undefined;
   for (const step of rule) {
     if (step.op === 'take') level = crushTypes.root;

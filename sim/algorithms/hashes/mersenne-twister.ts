@@ -2,7 +2,7 @@ const SIZE = 624;
 const MIDDLE = 397;
 
 /**
- * MT19937, 32 bits, seeded by one number: C++'s `std::mt19937`. Only for where a reference draws from it; the randomness of a
+ * MT19937, 32 bits, seeded by one number: C++'s `std::mt19937`. Only for reproducing a reference implementation; the randomness of a
  * run comes from the host.
  *
  * Source: M. Matsumoto, T. Nishimura, "Mersenne Twister" (1998), with the initialisation of 2002.
@@ -22,14 +22,18 @@ export class MersenneTwister {
     this.#at = 0;
   }
 
-  /** Seeds it as Python's `random.seed` does for a whole number below 2^32: by an array of one word. */
-  seedByWord(word: number): void {
+  /** Seeds it as Python's `random.seed` does for an integer: `init_by_array` over the words of its absolute value. */
+  seedAsPython(seed: number): void {
+    const low = Math.abs(seed) % 0x100000000;
+    const high = Math.floor(Math.abs(seed) / 0x100000000);
+    const key = high === 0 ? [low] : [low, high];
     this.seed(19650218);
     const state = this.#state;
     let at = 1;
     for (let step = 0; step < SIZE; step++) {
       const before = state[at - 1] ?? 0;
-      state[at] = (((state[at] ?? 0) ^ Math.imul(before ^ (before >>> 30), 1664525)) + word) | 0;
+      const word = step % key.length;
+      state[at] = (((state[at] ?? 0) ^ Math.imul(before ^ (before >>> 30), 1664525)) + (key[word] ?? 0) + word) | 0;
       if (++at === SIZE) {
         state[0] = state[SIZE - 1] ?? 0;
         at = 1;
@@ -73,6 +77,24 @@ export class MersenneTwister {
     const width = Math.floor(0x100000000 / bound);
     for (;;) {
       const drawn = Math.floor(this.next() / width);
+      if (drawn < bound) return drawn;
+    }
+  }
+}
+
+/** The integers of CPython 3.11's `random` (`_randbelow`), from which Swift's ring builder draws. */
+export class PythonRandom {
+  readonly #twister = new MersenneTwister();
+
+  constructor(seed: number) {
+    this.#twister.seedAsPython(seed);
+  }
+
+  /** Uniform below `bound`, which is at most 2^31. */
+  below(bound: number): number {
+    const shift = Math.clz32(bound);
+    for (;;) {
+      const drawn = this.#twister.next() >>> shift;
       if (drawn < bound) return drawn;
     }
   }

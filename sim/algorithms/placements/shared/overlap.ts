@@ -2,11 +2,10 @@ import type { PlacementNode } from '../placement.ts';
 import { domainsOf } from './domains.ts';
 
 /**
- * How badly a further replica fits beside those that a partition has, by the rules of `Spread`, for tables that are filled one
- * replica at a time. First it counts whether the zone is new, or else the rack, or else the host; then how many replicas the zone
- * has.
+ * Scores the failure-domain overlap of a further replica, by the rules of `Spread`, for tables that are filled one replica at a time.
+ * First it counts whether the zone is new, or else the rack, or else the host; then how many replicas the zone has.
  */
-export class Apart {
+export class Overlap {
   readonly #zones: Int32Array;
   readonly #racks: Int32Array;
   readonly #hosts: Int32Array;
@@ -21,14 +20,13 @@ export class Apart {
     this.#onHost = new Int32Array(nodes.length);
   }
 
-  /** Begins with a partition that has no replicas. */
   clear(): void {
     this.#inZone.fill(0);
     this.#inRack.fill(0);
     this.#onHost.fill(0);
   }
 
-  /** Counts a replica on the node at `place` in; with −1, out again. */
+  /** Adds a replica on the node at `place`; −1 removes it. */
   count(place: number, by: 1 | -1 = 1): void {
     for (const [domains, counts] of [
       [this.#zones, this.#inZone],
@@ -40,7 +38,7 @@ export class Apart {
     }
   }
 
-  /** The less, the better apart from the replicas counted in: 0 stands for a zone of its own. */
+  /** Lower is better; 0 means a new zone. */
   cost(place: number): number {
     const inZone = this.#inZone[this.#zones[place] ?? 0] ?? 0;
     if (inZone === 0) return 0;
