@@ -15,7 +15,7 @@ import {
   writes,
 } from '../experiment/full-stack.bench.ts';
 import { didYouMean } from '../names.ts';
-import { type HoldFigures, hold, mm1, p2c } from '../simulator/kernel/kernel.bench.ts';
+import { againstCpp, type HoldFigures, hold, mm1, p2c } from '../simulator/kernel/kernel.bench.ts';
 import { type LargeLogFigures, largeLogs } from '../traffic/trace/read-trace.bench.ts';
 import { timeToVerdict } from './verdict.bench.ts';
 
@@ -98,11 +98,23 @@ const GROUPS: readonly BenchmarkGroup[] = [
     alone: false,
     run: timeToVerdict,
   },
+  cppGroup('mm1', 1),
+  cppGroup('p2c', 1_000),
   { name: 'mm1', about: 'M/M/1 at load 0.9, a million customers', alone: true, run: () => JSON.stringify(mm1()) },
   { name: 'p2c', about: 'two choices among 1,000 queues at load 0.9', alone: true, run: () => JSON.stringify(p2c()) },
 ];
 
 const BAD_USAGE = 2;
+
+function cppGroup(model: string, queues: number): BenchmarkGroup {
+  return {
+    name: `${model}-cpp`,
+    about: `${model} against a plain C++ kernel; needs a C++ compiler`,
+    alone: true,
+    nodeOptions: ['--max-semi-space-size=16'],
+    run: () => `${model}: ${againstCpp(queues).toFixed(2)} times the speed of C++`,
+  };
+}
 
 function scaleGroup(name: string, keys: number, requests: number): BenchmarkGroup {
   const marks = [1, ...[1, 2, 3, 4, 5].map((fifths) => (requests * fifths) / 5)];

@@ -264,12 +264,12 @@ export class SimulatedCall extends Work implements Exchange {
     const arriving = delivery.message ?? message;
     if (op === REQUEST_ARRIVES) this.request = arriving;
     else this.response = arriving;
-    this.kernel.schedule(delivery.delayMs, this, op, undefined);
+    this.kernel.post(delivery.delayMs, this, op);
   }
 
   /** Sends a notice of the transport itself. */
   private notify(from: SimulatedNode, to: SimulatedNode, op: number): void {
     const delivery = this.fabric.transmit(from, to, undefined, HEADER_BYTES);
-    if (delivery !== undefined) this.kernel.schedule(delivery.delayMs, this, op, undefined);
+    if (delivery !== undefined) this.kernel.post(delivery.delayMs, this, op);
   }
 }

@@ -162,6 +162,6 @@ export class Cpu {
     this.gauge.begin(nowMs);
     work.endMs = nowMs + durationMs;
     work.pausedMs = this.#gate.pausedMs(nowMs);
-    this.#kernel.schedule(durationMs, work, work.op, undefined);
+    this.#kernel.post(durationMs, work, work.op);
   }
 }

@@ -14,9 +14,9 @@ export function post(kernel: Kernel, fabric: Fabric, from: SimulatedNode, to: Si
   if (delivery === undefined) return;
   const { delayMs, copyDelayMs } = delivery;
   const arriving = delivery.message ?? message;
-  kernel.schedule(delayMs, new Packet(fabric, from, to, arriving, sizeBytes), ARRIVES, undefined);
+  kernel.post(delayMs, new Packet(fabric, from, to, arriving, sizeBytes), ARRIVES);
   if (copyDelayMs < 0) return;
-  kernel.schedule(copyDelayMs, new Packet(fabric, from, to, arriving, sizeBytes), ARRIVES, undefined);
+  kernel.post(copyDelayMs, new Packet(fabric, from, to, arriving, sizeBytes), ARRIVES);
 }
 
 /** A one-way message on its way and in the receiver's CPU queue. */

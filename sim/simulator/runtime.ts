@@ -59,7 +59,7 @@ export class Runtime implements EventHandler {
     if (op === STALL_BEGINS && node.state === 'up') {
       node.stalled = true;
       node.gate.close(this.#kernel.nowMs);
-      this.#kernel.schedule(this.#stalls?.length.sample(node.cpuStream) ?? 0, this, STALL_ENDS, undefined);
+      this.#kernel.post(this.#stalls?.length.sample(node.cpuStream) ?? 0, this, STALL_ENDS);
       return;
     }
     this.#planStall();
@@ -71,7 +71,7 @@ export class Runtime implements EventHandler {
 
   #planStall(): void {
     if (this.#stalls !== undefined)
-      this.#kernel.schedule(this.#node.cpuStream.exponential(this.#stalls.everyMs), this, STALL_BEGINS, undefined);
+      this.#kernel.post(this.#node.cpuStream.exponential(this.#stalls.everyMs), this, STALL_BEGINS);
   }
 }
 

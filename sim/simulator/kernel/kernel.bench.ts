@@ -1,3 +1,8 @@
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { median } from 'simple-statistics';
 import { Bench } from 'tinybench';
 import { HeapKernel } from './heap-kernel.ts';
 import { type EventHandler, Kernel } from './kernel.ts';
@@ -47,6 +52,25 @@ function timed(model: () => { run(): ModelResult }): ModelFigures {
   const wallSeconds = latencyMs(bench, 'model') / 1000;
   const { customers, events, meanResponse } = result;
   return { customers, events, wallSeconds, eventsPerSecond: events / wallSeconds, mean: meanResponse };
+}
+
+/** Speed as a multiple of plain-kernel.cpp's on the same model: the median of interleaved rounds, in processor time. Needs `c++`. */
+export function againstCpp(queues: number, rounds = 9): number {
+  const folder = mkdtempSync(join(tmpdir(), 'evenkeel-bench-'));
+  const program = join(folder, 'plain-kernel');
+  try {
+    execFileSync('c++', ['-O2', '-o', program, join(import.meta.dirname, 'plain-kernel.cpp')]);
+    const ratios = Array.from({ length: rounds + 1 }, () => {
+      const start = process.cpuUsage();
+      new (queues === 1 ? SharedQueue : TwoChoices)(new Kernel('yardstick'), CUSTOMERS, 0.9, queues).run();
+      const { user, system } = process.cpuUsage(start);
+      const seconds = Number.parseFloat(execFileSync(program, [`${queues}`, `${CUSTOMERS}`], { encoding: 'utf8' }));
+      return (1e6 * seconds) / (user + system);
+    });
+    return median(ratios.slice(1));
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
 }
 
 const SIZES = [1, 100, 10_000, 1_000_000];
@@ -140,11 +164,4 @@ function latencyMs(bench: Bench, task: string): number {
   const result = bench.getTask(task)?.result;
   if (result?.state !== 'completed') throw new Error(`benchmark ${task} did not complete`);
   return result.latency.mean;
-}
-
-function median(values: readonly number[]): number {
-  const sorted = [...values].sort((a, b) => a - b);
-  const middle = sorted.length >> 1;
-  const upper = sorted[middle] ?? Number.NaN;
-  return sorted.length % 2 === 1 ? upper : ((sorted[middle - 1] ?? Number.NaN) + upper) / 2;
 }

@@ -2,9 +2,9 @@ import { Digest } from './digest.ts';
 import type { DrawLog } from './draw-log.ts';
 import type { EventHandler, EventId } from './event.ts';
 import { EventQueue } from './event-queue.ts';
-import { EventRecords } from './event-records.ts';
+import { type EventRecord, EventRecords } from './event-records.ts';
 import { type RandomStream, SeededStream } from './random-stream.ts';
-import { TIMEOUT_QUEUES, TimeoutQueues } from './timeout-queues.ts';
+import { TimeoutQueues } from './timeout-queues.ts';
 
 export type { EventHandler, EventId } from './event.ts';
 export type { RandomStream } from './random-stream.ts';
@@ -26,7 +26,7 @@ export interface EventCensus {
   readonly pending: number;
 }
 
-const NONE = -1;
+const NEVER = Number.POSITIVE_INFINITY;
 /** Up to this many cancelled events are not worth a sweep. */
 const FEW_STALE = 64;
 
@@ -35,53 +35,51 @@ const FEW_STALE = 64;
  *
  * Events run in order of time; events of one time in the order in which they were scheduled. Times are
  * milliseconds, fractions allowed.
+ *
+ * This folder writes `private name`, not `#name`: it takes less bytecode, and V8 inlines by the size of bytecode.
  */
 export class Kernel {
   /** The time, in ms. Written by the kernel only. */
   nowMs = 0;
-  #fired = 0;
-  #scheduled = 0;
-  #cancelled = 0;
-  #untilMs = 0;
-  #running = false;
+  private fired = 0;
+  private scheduled = 0;
+  private cancelled = 0;
+  private untilMs = 0;
+  private running = false;
 
-  readonly #seed: string;
-  readonly #streams = new Map<string, SeededStream>();
-  #drawLog: DrawLog | undefined;
-  readonly #digest = new Digest();
+  private readonly seed: string;
+  private readonly streams = new Map<string, SeededStream>();
+  private drawLog: DrawLog | undefined;
+  private readonly digest = new Digest();
 
-  #observer: KernelObserver | undefined;
-  #tick = 0;
-  #nextTickMs = Number.POSITIVE_INFINITY;
+  private observer: KernelObserver | undefined;
+  private tick = 0;
+  private nextTickMs = Number.POSITIVE_INFINITY;
 
-  readonly #records = new EventRecords();
-  readonly #queue = new EventQueue(this.#records);
-  readonly #timeouts = new TimeoutQueues(this.#records, this.#queue);
-  /** Cancelled events whose slots are still in the queue. */
-  #stale = 0;
+  private readonly records = new EventRecords();
+  private readonly queue = new EventQueue();
+  private readonly timeouts = new TimeoutQueues(this.queue);
+  /** Cancelled events that are still in the queue. */
+  private stale = 0;
 
   constructor(seed: string) {
-    this.#seed = seed;
+    this.seed = seed;
   }
 
   /** Events that have run. */
   get eventCount(): number {
-    return this.#fired;
+    return this.fired;
   }
 
   /** Events scheduled that have neither run nor been cancelled. */
   get pendingCount(): number {
-    return this.#scheduled - this.#fired - this.#cancelled;
+    return this.scheduled - this.fired - this.cancelled;
   }
 
   /** Counts the pending events one by one, to check the counters: {@link pendingCount} is their difference. */
   census(): EventCensus {
-    const records = this.#records;
-    let pending = this.#timeouts.count();
-    for (const slot of this.#queue.slots()) {
-      if (slot >= TIMEOUT_QUEUES && records.handler(slot) !== undefined) pending++;
-    }
-    return { scheduled: this.#scheduled, fired: this.#fired, cancelled: this.#cancelled, pending };
+    const pending = this.timeouts.count() + this.queue.records().filter(({ handler }) => handler !== undefined).length;
+    return { scheduled: this.scheduled, fired: this.fired, cancelled: this.cancelled, pending };
   }
 
   /**
@@ -90,11 +88,16 @@ export class Kernel {
    * @throws RangeError if the delay is negative, NaN or infinite.
    */
   schedule(delayMs: number, handler: EventHandler, op: number, arg: unknown): EventId {
-    if (!(delayMs >= 0 && delayMs < Number.POSITIVE_INFINITY)) refuseDelay(delayMs);
-    const slot = this.#records.acquire(handler, op, arg);
-    this.#records.place(slot, this.nowMs + delayMs, this.#scheduled++);
-    this.#queue.push(slot);
-    return this.#records.id(slot);
+    if (!(delayMs >= 0 && delayMs < NEVER)) refuseDelay(delayMs);
+    const record = this.record(this.nowMs + delayMs, handler, op, arg);
+    this.queue.push(record);
+    return record.id;
+  }
+
+  /** Like {@link schedule}, for an event that is never cancelled. It saves making an id, which is too large for V8's small integers. */
+  post(delayMs: number, handler: EventHandler, op: number, arg?: unknown): void {
+    if (!(delayMs >= 0 && delayMs < NEVER)) refuseDelay(delayMs);
+    this.queue.push(this.record(this.nowMs + delayMs, handler, op, arg));
   }
 
   /**
@@ -103,12 +106,11 @@ export class Kernel {
    * @throws RangeError if the time has passed, is NaN or infinite.
    */
   scheduleAt(timeMs: number, handler: EventHandler, op: number, arg: unknown): EventId {
-    if (!(timeMs >= this.nowMs && timeMs < Number.POSITIVE_INFINITY)) refuseTime(timeMs, this.nowMs);
-    const slot = this.#records.acquire(handler, op, arg);
+    if (!(timeMs >= this.nowMs && timeMs < NEVER)) refuseTime(timeMs, this.nowMs);
     // A sum, because -0 is a time other than 0 to the fingerprint.
-    this.#records.place(slot, timeMs + 0, this.#scheduled++);
-    this.#queue.push(slot);
-    return this.#records.id(slot);
+    const record = this.record(timeMs + 0, handler, op, arg);
+    this.queue.push(record);
+    return record.id;
   }
 
   /**
@@ -116,48 +118,46 @@ export class Kernel {
    * cancelling cost O(1) as long as not more than 16 distinct delays are in use.
    */
   timeout(delayMs: number, handler: EventHandler, op: number, arg: unknown): EventId {
-    if (!(delayMs >= 0 && delayMs < Number.POSITIVE_INFINITY)) refuseDelay(delayMs);
-    const list = this.#timeouts.listFor(delayMs);
-    if (list === NONE) return this.schedule(delayMs, handler, op, arg);
-    const slot = this.#records.acquire(handler, op, arg);
-    this.#records.place(slot, this.nowMs + delayMs, this.#scheduled++);
-    this.#timeouts.append(list, slot);
-    return this.#records.id(slot);
+    if (!(delayMs >= 0 && delayMs < NEVER)) refuseDelay(delayMs);
+    const record = this.record(this.nowMs + delayMs, handler, op, arg);
+    this.timeouts.push(record, delayMs);
+    return record.id;
   }
 
   /** Takes an event back; false if it has run, was cancelled, or never was. Handler and argument are let go at once. */
   cancel(id: EventId): boolean {
-    const slot = this.#records.slotOf(id);
-    if (slot === NONE) return false;
-    this.#records.clear(slot);
-    this.#cancelled++;
-    if (this.#timeouts.remove(slot)) {
-      this.#records.release(slot);
-    } else if (++this.#stale > FEW_STALE && 2 * this.#stale > this.#queue.size) {
-      this.#sweep();
+    const record = this.records.find(id);
+    if (record === undefined) return false;
+    record.handler = undefined;
+    record.arg = undefined;
+    this.cancelled++;
+    if (this.timeouts.remove(record)) {
+      this.records.release(record);
+    } else if (++this.stale > FEW_STALE && 2 * this.stale > this.queue.size) {
+      this.sweep();
     }
     return true;
   }
 
   /** The random stream of that name, seeded by the kernel's seed and the name. */
   stream(name: string): RandomStream {
-    const known = this.#streams.get(name);
+    const known = this.streams.get(name);
     if (known !== undefined) return known;
-    const stream = new SeededStream(name, `${this.#seed}/${name}`);
-    stream.log = this.#drawLog;
-    this.#streams.set(name, stream);
+    const stream = new SeededStream(name, `${this.seed}/${name}`);
+    stream.log = this.drawLog;
+    this.streams.set(name, stream);
     return stream;
   }
 
   /** Writes every later draw of every stream into `log`; `undefined` ends it. */
   traceDraws(log: DrawLog | undefined): void {
-    this.#drawLog = log;
-    for (const stream of this.#streams.values()) stream.log = log;
+    this.drawLog = log;
+    for (const stream of this.streams.values()) stream.log = log;
   }
 
   /** Runs all events up to and including `untilMs`, then sets the time to it (if finite), unless stopped. */
   run(untilMs: number): void {
-    this.#loop(untilMs, undefined);
+    this.loop(untilMs, undefined);
   }
 
   /**
@@ -167,29 +167,29 @@ export class Kernel {
    */
   runUntil(condition: () => boolean, limitMs: number): boolean {
     if (condition()) return true;
-    return this.#loop(limitMs, condition);
+    return this.loop(limitMs, condition);
   }
 
   /** Ends {@link run} after the current event; the time stays that event's. */
   stop(): void {
-    this.#untilMs = Number.NEGATIVE_INFINITY;
+    this.untilMs = Number.NEGATIVE_INFINITY;
   }
 
   /** Calls `observer.onTick` between events; it takes part in neither the order of events nor the fingerprint. */
   observe(observer: KernelObserver | undefined): void {
-    this.#observer = observer;
-    this.#nextTickMs = Number.POSITIVE_INFINITY;
+    this.observer = observer;
+    this.nextTickMs = Number.POSITIVE_INFINITY;
     if (observer === undefined) return;
     if (!(observer.everyMs > 0 && observer.everyMs < Number.POSITIVE_INFINITY)) {
       throw new RangeError(`everyMs must be finite and above 0, found ${observer.everyMs}`);
     }
-    this.#tick = Math.ceil(this.nowMs / observer.everyMs);
-    this.#nextTickMs = this.#tick * observer.everyMs;
+    this.tick = Math.ceil(this.nowMs / observer.everyMs);
+    this.nextTickMs = this.tick * observer.everyMs;
   }
 
   /** Folds a value into the fingerprint. */
   mix(value: number): void {
-    this.#digest.number(value);
+    this.digest.number(value);
   }
 
   /**
@@ -197,81 +197,86 @@ export class Kernel {
    * every stream, counters. 16 hexadecimal digits, the same on any machine and Node version.
    */
   fingerprint(): string {
-    const digest = this.#digest.fork();
-    const names = [...this.#streams.keys()].sort();
-    for (const name of names) this.#streams.get(name)?.digestInto(digest);
-    for (const value of [this.nowMs, this.#scheduled, this.#fired, this.#cancelled]) digest.number(value);
+    const digest = this.digest.fork();
+    const names = [...this.streams.keys()].sort();
+    for (const name of names) this.streams.get(name)?.digestInto(digest);
+    for (const value of [this.nowMs, this.scheduled, this.fired, this.cancelled]) digest.number(value);
     return digest.hex();
   }
 
+  private record(timeMs: number, handler: EventHandler, op: number, arg: unknown): EventRecord {
+    if (op !== (op | 0)) refuseOp(op);
+    const record = this.records.acquire();
+    record.timeMs = timeMs;
+    record.sequence = this.scheduled++;
+    record.handler = handler;
+    record.op = op;
+    record.arg = arg;
+    return record;
+  }
+
   /** Takes cancelled events out of the queue, so that they never outnumber the others. */
-  #sweep(): void {
-    const records = this.#records;
-    this.#queue.sweep((slot) => {
-      const isStale = slot >= TIMEOUT_QUEUES && records.handler(slot) === undefined;
-      if (isStale) records.release(slot);
+  private sweep(): void {
+    this.queue.sweep((record) => {
+      const isStale = record.slot >= 0 && record.handler === undefined;
+      if (isStale) this.records.release(record);
       return isStale;
     });
-    this.#stale = 0;
+    this.stale = 0;
   }
 
   /** Returns true when the condition came to hold. */
-  #loop(untilMs: number, condition: (() => boolean) | undefined): boolean {
-    if (this.#running) throw new Error('run was called from within an event');
+  private loop(untilMs: number, condition: (() => boolean) | undefined): boolean {
+    if (this.running) throw new Error('run was called from within an event');
     if (Number.isNaN(untilMs)) throw new RangeError(`the end of a run must be a time in ms, found ${untilMs}`);
-    const queue = this.#queue;
-    const records = this.#records;
-    this.#untilMs = untilMs;
-    this.#running = true;
+    const queue = this.queue;
+    const records = this.records;
+    this.untilMs = untilMs;
+    this.running = true;
     try {
       for (;;) {
-        let slot = queue.popUntil(this.#untilMs);
-        if (slot === NONE) break;
-        if (slot < TIMEOUT_QUEUES) {
-          slot = this.#timeouts.expire(slot);
-          if (slot === NONE) continue;
-        }
-        const handler = records.handler(slot);
+        const first = queue.popUntil(this.untilMs);
+        if (first === undefined) break;
+        const record = first.slot < 0 ? this.timeouts.expire(first) : first;
+        if (record === undefined) continue;
+        const { timeMs, handler, op, arg } = record;
+        records.release(record);
         if (handler === undefined) {
-          records.release(slot);
-          this.#stale--;
+          this.stale--;
           continue;
         }
-        const timeMs = records.timeMs(slot);
-        if (timeMs >= this.#nextTickMs) this.#observeUntil(timeMs);
-        const op = records.op(slot);
-        const arg = records.arg(slot);
-        records.clear(slot);
-        records.release(slot);
+        record.handler = undefined;
+        record.arg = undefined;
+        if (timeMs >= this.nextTickMs) this.observeUntil(timeMs);
         this.nowMs = timeMs;
-        this.#fired++;
-        this.#digest.event(records.timeLow(slot), records.timeHigh(slot), op);
+        this.fired++;
+        this.digest.event(timeMs, op);
         handler.onEvent(op, arg);
         if (condition?.()) return true;
       }
-      if (this.#untilMs !== Number.NEGATIVE_INFINITY) {
+      if (this.untilMs !== Number.NEGATIVE_INFINITY) {
         if (untilMs < Number.POSITIVE_INFINITY) {
-          if (untilMs >= this.#nextTickMs) this.#observeUntil(untilMs);
+          if (untilMs >= this.nextTickMs) this.observeUntil(untilMs);
           if (untilMs > this.nowMs) this.nowMs = untilMs;
         }
       }
       return false;
     } finally {
-      this.#running = false;
+      this.running = false;
     }
   }
 
   /** Makes up for the ticks at or before `timeMs`. */
-  #observeUntil(timeMs: number): void {
-    const observer = this.#observer;
+  private observeUntil(timeMs: number): void {
+    const observer = this.observer;
     if (observer === undefined) return;
-    while (this.#nextTickMs <= timeMs && this.#observer === observer) {
-      this.nowMs = this.#nextTickMs;
-      this.#tick++;
-      this.#nextTickMs = this.#tick * observer.everyMs;
-      const changes = this.#scheduled + this.#cancelled;
+    while (this.nextTickMs <= timeMs && this.observer === observer) {
+      this.nowMs = this.nextTickMs;
+      this.tick++;
+      this.nextTickMs = this.tick * observer.everyMs;
+      const changes = this.scheduled + this.cancelled;
       observer.onTick(this.nowMs);
-      if (this.#scheduled + this.#cancelled !== changes) {
+      if (this.scheduled + this.cancelled !== changes) {
         throw new Error('an observer scheduled or cancelled an event; it may only read');
       }
     }
@@ -284,4 +289,8 @@ function refuseDelay(delayMs: number): never {
 
 function refuseTime(timeMs: number, nowMs: number): never {
   throw new RangeError(`timeMs must be a finite number of at least the current time ${nowMs}, found ${timeMs}`);
+}
+
+function refuseOp(op: number): never {
+  throw new RangeError(`op must be a 32-bit integer, found ${op}`);
 }

@@ -9,7 +9,7 @@ import type { EventHandler, RandomStream } from './kernel.ts';
 interface ModelKernel {
   readonly nowMs: number;
   readonly eventCount: number;
-  schedule(delayMs: number, handler: EventHandler, op: number, arg: unknown): unknown;
+  post(delayMs: number, handler: EventHandler, op: number, arg?: unknown): void;
   stream(name: string): RandomStream;
   run(untilMs: number): void;
 }
@@ -52,14 +52,14 @@ export class SharedQueue implements EventHandler {
 
   run(): ModelResult {
     const customers = this.#toArrive;
-    this.#kernel.schedule(this.#arrivals.exponential(this.#interarrivalMs), this, ARRIVAL, undefined);
+    this.#kernel.post(this.#arrivals.exponential(this.#interarrivalMs), this, ARRIVAL);
     this.#kernel.run(Number.POSITIVE_INFINITY);
     return { customers, events: this.#kernel.eventCount, meanResponse: this.#totalResponseMs / customers };
   }
 
   #arrive(): void {
     if (--this.#toArrive > 0) {
-      this.#kernel.schedule(this.#arrivals.exponential(this.#interarrivalMs), this, ARRIVAL, undefined);
+      this.#kernel.post(this.#arrivals.exponential(this.#interarrivalMs), this, ARRIVAL);
     }
     if (this.#idle > 0) {
       this.#idle--;
@@ -72,7 +72,7 @@ export class SharedQueue implements EventHandler {
   #serve(arrivedMs: number): void {
     const serviceMs = this.#services.exponential(1);
     this.#totalResponseMs += this.#kernel.nowMs + serviceMs - arrivedMs;
-    this.#kernel.schedule(serviceMs, this, DEPARTURE, undefined);
+    this.#kernel.post(serviceMs, this, DEPARTURE);
   }
 
   #depart(): void {
@@ -112,14 +112,14 @@ export class TwoChoices implements EventHandler {
 
   run(): ModelResult {
     const customers = this.#toArrive;
-    this.#kernel.schedule(this.#arrivals.exponential(this.#interarrivalMs), this, ARRIVAL, undefined);
+    this.#kernel.post(this.#arrivals.exponential(this.#interarrivalMs), this, ARRIVAL);
     this.#kernel.run(Number.POSITIVE_INFINITY);
     return { customers, events: this.#kernel.eventCount, meanResponse: this.#totalResponseMs / customers };
   }
 
   #arrive(): void {
     if (--this.#toArrive > 0) {
-      this.#kernel.schedule(this.#arrivals.exponential(this.#interarrivalMs), this, ARRIVAL, undefined);
+      this.#kernel.post(this.#arrivals.exponential(this.#interarrivalMs), this, ARRIVAL);
     }
     const count = this.#queues.length;
     const first = this.#choices.below(count);
@@ -129,12 +129,12 @@ export class TwoChoices implements EventHandler {
     if (a === undefined || b === undefined) return;
     const queue = b.length < a.length ? b : a;
     queue.push(this.#kernel.nowMs);
-    if (queue.length === 1) this.#kernel.schedule(this.#services.exponential(1), this, DEPARTURE, queue);
+    if (queue.length === 1) this.#kernel.post(this.#services.exponential(1), this, DEPARTURE, queue);
   }
 
   #depart(queue: TimeFifo): void {
     this.#totalResponseMs += this.#kernel.nowMs - queue.shift();
-    if (queue.length > 0) this.#kernel.schedule(this.#services.exponential(1), this, DEPARTURE, queue);
+    if (queue.length > 0) this.#kernel.post(this.#services.exponential(1), this, DEPARTURE, queue);
   }
 }
 

@@ -17,6 +17,8 @@ export interface RandomStream {
   readonly draws: number;
 }
 
+const { accept: EXPONENTIAL_ACCEPT, width: EXPONENTIAL_WIDTH } = EXPONENTIAL_TABLES;
+
 const TWO_TO_32 = 0x100000000;
 const TWO_TO_53 = 0x20000000000000;
 const TO_UNIT = 1 / TWO_TO_32;
@@ -41,48 +43,47 @@ export class SeededStream implements RandomStream {
   draws = 0;
   /** Gets every value while draws are traced. */
   log: DrawLog | undefined;
-  readonly #generator: seedrandom.StatefulPRNG<seedrandom.State.Tychei>;
-  readonly #int32: () => number;
+  private readonly generator: seedrandom.StatefulPRNG<seedrandom.State.Tychei>;
+  private readonly int32: () => number;
 
   constructor(name: string, seed: string) {
     this.name = name;
-    this.#generator = seedrandom.tychei(seed, { state: true });
-    this.#int32 = this.#generator.int32;
+    this.generator = seedrandom.tychei(seed, { state: true });
+    this.int32 = this.generator.int32;
   }
 
   next(): number {
-    const value = (this.#draw() >>> 0) * TO_UNIT;
+    const value = (this.draw() >>> 0) * TO_UNIT;
     if (this.log !== undefined) this.log.record(this.name, 'next', value);
     return value;
   }
 
   below(bound: number): number {
     const small = (bound | 0) === bound && bound > 0 && bound <= EXACT_PRODUCT;
-    const value = small ? this.#belowSmall(bound) : this.#belowLarge(bound);
+    const value = small ? this.belowSmall(bound) : this.belowLarge(bound);
     if (this.log !== undefined) this.log.record(this.name, 'below', value);
     return value;
   }
 
   exponential(mean: number): number {
-    const word = this.#draw();
+    const word = this.draw();
     const layer = word & 255;
     const position = word >>> 8;
+    const isInside = position < (EXPONENTIAL_ACCEPT[layer] ?? 0);
     const value =
-      position < (EXPONENTIAL_TABLES.accept[layer] ?? 0)
-        ? (position + 0.5) * (EXPONENTIAL_TABLES.width[layer] ?? 0)
-        : this.#exponentialEdge(layer, position);
-    if (this.log !== undefined) this.log.record(this.name, 'exponential', value * mean);
-    return value * mean;
+      mean * (isInside ? (position + 0.5) * (EXPONENTIAL_WIDTH[layer] ?? 0) : this.exponentialEdge(layer, position));
+    if (this.log !== undefined) this.log.record(this.name, 'exponential', value);
+    return value;
   }
 
   normal(): number {
-    const word = this.#draw();
+    const word = this.draw();
     const layer = word & 255;
     const position = word >>> 9;
     const size =
       position < (NORMAL_TABLES.accept[layer] ?? 0)
         ? (position + 0.5) * (NORMAL_TABLES.width[layer] ?? 0)
-        : this.#normalEdge(layer, position);
+        : this.normalEdge(layer, position);
     const value = (word & 256) === 0 ? size : -size;
     if (this.log !== undefined) this.log.record(this.name, 'normal', value);
     return value;
@@ -90,78 +91,78 @@ export class SeededStream implements RandomStream {
 
   /** Folds name, number of draws and state of the generator into `digest`. */
   digestInto(digest: Digest): void {
-    const { a, b, c, d } = this.#generator.state();
+    const { a, b, c, d } = this.generator.state();
     digest.text(this.name);
     digest.number(this.draws);
     for (const word of [a, b, c, d]) digest.word(word);
   }
 
-  #draw(): number {
+  private draw(): number {
     this.draws++;
-    return this.#int32();
+    return this.int32();
   }
 
   /** Multiply, keep the whole part, and reject the few fractions that would favour some results (Lemire, 2019). */
-  #belowSmall(bound: number): number {
-    const product = (this.#draw() >>> 0) * bound;
-    const whole = Math.floor(product * TO_UNIT);
+  private belowSmall(bound: number): number {
+    const product = (this.draw() >>> 0) * bound;
+    const whole = (product * TO_UNIT) | 0;
     const fraction = product - whole * TWO_TO_32;
-    return fraction >= bound ? whole : this.#belowRejecting(bound, whole, fraction);
+    return fraction >= bound ? whole : this.belowRejecting(bound, whole, fraction);
   }
 
-  #belowRejecting(bound: number, firstWhole: number, firstFraction: number): number {
+  private belowRejecting(bound: number, firstWhole: number, firstFraction: number): number {
     const unfair = TWO_TO_32 % bound;
     let whole = firstWhole;
     let fraction = firstFraction;
     while (fraction < unfair) {
-      const product = (this.#draw() >>> 0) * bound;
+      const product = (this.draw() >>> 0) * bound;
       whole = Math.floor(product * TO_UNIT);
       fraction = product - whole * TWO_TO_32;
     }
     return whole;
   }
 
-  #belowLarge(bound: number): number {
+  private belowLarge(bound: number): number {
     if (!Number.isInteger(bound) || bound < 1 || bound > TWO_TO_53) {
       throw new RangeError(`bound must be an integer from 1 to 2^53, found ${bound}`);
     }
     const fair = TWO_TO_53 - (TWO_TO_53 % bound);
     for (;;) {
-      const value = (this.#draw() >>> 11) * TWO_TO_32 + (this.#draw() >>> 0);
+      const value = (this.draw() >>> 11) * TWO_TO_32 + (this.draw() >>> 0);
       if (value < fair) return value % bound;
     }
   }
 
   /** Not under the curve for certain: the tail, or the wedge between a layer and the one above. */
-  #exponentialEdge(firstLayer: number, firstPosition: number): number {
+  private exponentialEdge(firstLayer: number, firstPosition: number): number {
     const { tail, width, accept, density } = EXPONENTIAL_TABLES;
     let layer = firstLayer;
     let position = firstPosition;
     for (;;) {
       // The exponential has no memory: beyond the start of the tail it is the same distribution again.
-      if (layer === 0) return tail - Math.log(this.#open());
+      if (layer === 0) return tail - Math.log(this.open());
       const x = (position + 0.5) * (width[layer] ?? 0);
       const low = density[layer] ?? 0;
       const high = density[layer - 1] ?? 0;
-      if (low + this.#open() * (high - low) < Math.exp(-x)) return x;
-      const word = this.#draw();
+      if (low + this.open() * (high - low) < Math.exp(-x)) return x;
+      const word = this.draw();
       layer = word & 255;
       position = word >>> 8;
       if (position < (accept[layer] ?? 0)) return (position + 0.5) * (width[layer] ?? 0);
     }
   }
 
-  #normalEdge(firstLayer: number, firstPosition: number): number {
+  private normalEdge(firstLayer: number, firstPosition: number): number {
     const { tail, width, accept, density } = NORMAL_TABLES;
     let layer = firstLayer;
     let position = firstPosition;
     for (;;) {
-      if (layer === 0) return tail + this.#normalTail(tail);
+      if (layer === 0) return tail + this.normalTail(tail);
       const x = (position + 0.5) * (width[layer] ?? 0);
       const low = density[layer] ?? 0;
       const high = density[layer - 1] ?? 0;
-      if (low + this.#open() * (high - low) < Math.exp(-0.5 * x * x)) return x;
-      const word = this.#draw();
+      if (low + this.open() * (high - low) < Math.exp(-0.5 * x * x)) return x;
+      const word = this.draw();
       layer = word & 255;
       position = word >>> 9;
       if (position < (accept[layer] ?? 0)) return (position + 0.5) * (width[layer] ?? 0);
@@ -169,16 +170,16 @@ export class SeededStream implements RandomStream {
   }
 
   /** How far beyond `tail` (Marsaglia, 1964). */
-  #normalTail(tail: number): number {
+  private normalTail(tail: number): number {
     for (;;) {
-      const x = -Math.log(this.#open()) / tail;
-      const y = -Math.log(this.#open());
+      const x = -Math.log(this.open()) / tail;
+      const y = -Math.log(this.open());
       if (y + y >= x * x) return x;
     }
   }
 
   /** Uniform in (0, 1). */
-  #open(): number {
-    return ((this.#draw() >>> 0) + 0.5) * TO_UNIT;
+  private open(): number {
+    return ((this.draw() >>> 0) + 0.5) * TO_UNIT;
   }
 }

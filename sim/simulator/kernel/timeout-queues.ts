@@ -1,123 +1,101 @@
 import type { EventQueue } from './event-queue.ts';
-import type { EventRecords } from './event-records.ts';
+import { EventRecord } from './event-records.ts';
+
+const MOST_DELAYS = 16;
 
 /**
  * Timers that are nearly always cancelled, kept out of the event queue.
  *
- * All timeouts of one delay expire in the order in which they were set, so each distinct delay has a
- * first-in first-out list, and setting and cancelling cost a few stores. In the event queue each list is
- * stood for by one proxy slot with the time and sequence of what was the head when the proxy was pushed.
- * When the proxy comes up and that head has since been cancelled, the proxy moves on to the present
- * head: about once per delay, not once per timeout.
+ * All timeouts of one delay expire in the order in which they were set, so each distinct delay has a first-in first-out list,
+ * and setting and cancelling cost a few stores. In the event queue each list has one proxy, with the time and sequence that its
+ * head had when the proxy was pushed. If that head is cancelled, the proxy moves on to the present head when it comes up: about
+ * once per delay, not once per timeout.
  */
 export class TimeoutQueues {
-  readonly #records: EventRecords;
-  readonly #queue: EventQueue;
-  readonly #delaysMs: number[] = [];
-  readonly #heads = new Int32Array(TIMEOUT_QUEUES).fill(NONE);
-  readonly #tails = new Int32Array(TIMEOUT_QUEUES).fill(NONE);
-  readonly #proxyPending = new Uint8Array(TIMEOUT_QUEUES);
-  /** By slot: the list it is in, and its predecessor there. The successor stands in the record. */
-  #listOf = new Int8Array(FIRST_CAPACITY).fill(NONE);
-  #previous = new Int32Array(FIRST_CAPACITY);
+  private readonly queue: EventQueue;
+  private readonly lists: TimeoutList[] = [];
 
-  constructor(records: EventRecords, queue: EventQueue) {
-    this.#records = records;
-    this.#queue = queue;
-    for (let list = 0; list < TIMEOUT_QUEUES; list++) records.acquire(undefined, 0, undefined);
+  constructor(queue: EventQueue) {
+    this.queue = queue;
   }
 
-  /** The list for a delay; -1 when too many delays are in use. */
-  listFor(delayMs: number): number {
-    const known = this.#delaysMs.indexOf(delayMs);
-    return known === NONE ? this.#open(delayMs) : known;
-  }
-
-  /** Appends a slot whose record has time and sequence. */
-  append(list: number, slot: number): void {
-    while (slot >= this.#listOf.length) this.#grow();
-    const tail = this.#tails[list] ?? NONE;
-    this.#records.setNext(slot, NONE);
-    this.#previous[slot] = tail;
-    this.#listOf[slot] = list;
-    this.#tails[list] = slot;
-    if (tail !== NONE) {
-      this.#records.setNext(tail, slot);
+  /** Adds a record that has its time and sequence. If too many delays are in use, it goes to the event queue. */
+  push(record: EventRecord, delayMs: number): void {
+    const list = this.lists.find((each) => each.delayMs === delayMs) ?? this.open(delayMs);
+    if (list === undefined) {
+      this.queue.push(record);
       return;
     }
-    this.#heads[list] = slot;
-    // A proxy still pending stands at an earlier time, and will move on by itself.
-    if (this.#proxyPending[list] === 0) this.#pushProxy(list, slot);
+    const { ring } = list;
+    const last = ring.previous ?? ring;
+    record.previous = last;
+    record.next = ring;
+    last.next = record;
+    ring.previous = record;
+    // A proxy that is still pending stands at an earlier time, and will move on by itself.
+    if (!list.isPending) this.pushProxy(list);
   }
 
-  /** Takes a slot out; false if it is in no list. */
-  remove(slot: number): boolean {
-    const list = this.#listOf[slot] ?? NONE;
-    if (list === NONE) return false;
-    this.#listOf[slot] = NONE;
-    const next = this.#records.next(slot);
-    const previous = this.#previous[slot] ?? NONE;
-    if (previous === NONE) this.#heads[list] = next;
-    else this.#records.setNext(previous, next);
-    if (next === NONE) this.#tails[list] = previous;
-    else this.#previous[next] = previous;
+  /** Takes a record out; false if it is in no list. */
+  remove(record: EventRecord): boolean {
+    const { previous, next } = record;
+    if (previous === undefined || next === undefined) return false;
+    previous.next = next;
+    next.previous = previous;
+    record.previous = undefined;
     return true;
   }
 
-  /** Timeouts that wait, counted one by one. */
+  /** Counts the waiting timeouts one by one. */
   count(): number {
     let waiting = 0;
-    for (let list = 0; list < TIMEOUT_QUEUES; list++) {
-      for (let slot = this.#heads[list] ?? NONE; slot !== NONE; slot = this.#records.next(slot)) waiting++;
-    }
+    for (const { ring } of this.lists) for (let record = ring.next; record !== ring; record = record?.next) waiting++;
     return waiting;
   }
 
-  /** A proxy has come up: takes out and returns the timeout that is due, or -1 if that was cancelled. */
-  expire(proxy: number): number {
-    this.#proxyPending[proxy] = 0;
-    const head = this.#heads[proxy] ?? NONE;
-    if (head === NONE) return NONE;
-    if (this.#records.sequence(head) !== this.#records.sequence(proxy)) {
-      this.#pushProxy(proxy, head);
-      return NONE;
-    }
-    this.remove(head);
-    const next = this.#heads[proxy] ?? NONE;
-    if (next !== NONE) this.#pushProxy(proxy, next);
-    return head;
+  /** A proxy has come up. Takes out and returns the timeout that is due, unless that was cancelled. */
+  expire(proxy: EventRecord): EventRecord | undefined {
+    const list = this.lists[~proxy.slot];
+    if (list === undefined) return undefined;
+    const due = list.head?.sequence === proxy.sequence ? list.head : undefined;
+    if (due !== undefined) this.remove(due);
+    this.pushProxy(list);
+    return due;
   }
 
-  #pushProxy(list: number, head: number): void {
-    this.#records.place(list, this.#records.timeMs(head), this.#records.sequence(head));
-    this.#proxyPending[list] = 1;
-    this.#queue.push(list);
-  }
-
-  #grow(): void {
-    const listOf = new Int8Array(2 * this.#listOf.length).fill(NONE);
-    listOf.set(this.#listOf);
-    this.#listOf = listOf;
-    const previous = new Int32Array(listOf.length);
-    previous.set(this.#previous);
-    this.#previous = previous;
+  private pushProxy(list: TimeoutList): void {
+    const { head, proxy } = list;
+    list.isPending = head !== undefined;
+    if (head === undefined) return;
+    proxy.timeMs = head.timeMs;
+    proxy.sequence = head.sequence;
+    this.queue.push(proxy);
   }
 
   /** Opens a list for a new delay, or turns an idle one over to it. */
-  #open(delayMs: number): number {
-    if (this.#delaysMs.length < TIMEOUT_QUEUES) return this.#delaysMs.push(delayMs) - 1;
-    for (let list = 0; list < TIMEOUT_QUEUES; list++) {
-      if (this.#heads[list] === NONE && this.#proxyPending[list] === 0) {
-        this.#delaysMs[list] = delayMs;
-        return list;
-      }
-    }
-    return NONE;
+  private open(delayMs: number): TimeoutList | undefined {
+    const lists = this.lists;
+    if (lists.length < MOST_DELAYS) lists.push(new TimeoutList(lists.length));
+    const list = lists.findLast(({ isPending }) => !isPending);
+    if (list !== undefined) list.delayMs = delayMs;
+    return list;
   }
 }
 
-const NONE = -1;
+class TimeoutList {
+  delayMs = 0;
+  /** Whether the proxy is in the event queue. */
+  isPending = false;
+  readonly proxy: EventRecord;
+  /** The sentinel of a circular list. */
+  readonly ring = new EventRecord(-1);
 
-const FIRST_CAPACITY = 256;
-/** How many distinct delays have lists. The first this many slots are the proxies, so it takes them before any event. */
-export const TIMEOUT_QUEUES = 16;
+  constructor(index: number) {
+    this.proxy = new EventRecord(~index);
+    this.ring.next = this.ring;
+  }
+
+  get head(): EventRecord | undefined {
+    return this.ring.next === this.ring ? undefined : this.ring.next;
+  }
+}
