@@ -8,4 +8,6 @@ export const FAILED_TRIALS: readonly (TrialKey & { readonly mended: string })[] 
   { seed: 31_002_317, mended: 'a reported loss of a large object’s second block was held against the store' },
   { seed: 52_000_682, mended: 'a disk stall outlasted its fault by ten seconds' },
   { seed: 77, mended: 'half of an exchange began while the hysteresis held the other half back' },
+  { seed: 62_000_005, focus: 'hung-leaders', mended: 'a slowed sync outlasted its fault by five seconds' },
+  { seed: 62_000_023, focus: 'hung-leaders', mended: 'the same' },
 ];

@@ -89,11 +89,11 @@ export const STRUCK_MEMBERS: FaultSource = {
 /** One sync of the leader takes seconds, so it learns late that it was deposed. */
 export const HUNG_LEADER: FaultSource = {
   kind: 'slow-disk',
-  draw: ({ draws, leftMs }) => ({
+  draw: ({ draws }) => ({
     kind: 'slow-disk',
     target: 'leader',
     factor: draws.whole(20_000, 40_000),
-    duration: draws.scaled(200, Math.max(200, leftMs >> 1)),
+    duration: draws.scaled(2_000, 7_000),
   }),
 };
 

@@ -3,6 +3,7 @@ import type { DiskOperation, DiskOverlay } from '../disk-operation.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { defineFault } from './fault.ts';
 import { layOver } from './lay-over.ts';
+import { OVERRUN_MS } from './slowdown.ts';
 
 /**
  * A volume with a limit on operations per second, as in clouds: operations beyond it wait. Appends are free: they go to a
@@ -17,11 +18,11 @@ export const iopsLimit = defineFault({
   duration: 'optional',
   params: { iops: z.number().positive().describe('operations a second') },
   describe: ({ target, params }) => `disk of ${target} at ${params.iops} operations/s`,
-  start: ({ world, targets, params }) =>
+  start: ({ world, targets, params, endMs }) =>
     layOver(
       targets,
       ({ disk }) => disk.overlays,
-      () => new SpacedOperations(world.kernel, 1_000 / params.iops),
+      () => new SpacedOperations(world.kernel, 1_000 / params.iops, endMs + OVERRUN_MS),
     ),
 });
 
@@ -34,11 +35,12 @@ export const diskBandwidthLimit = defineFault({
   duration: 'optional',
   params: { bytesPerS: z.number().positive().describe('of reads and appends together') },
   describe: ({ target, params }) => `disk of ${target} at ${Number((params.bytesPerS / 1e6).toPrecision(4))} MB/s`,
-  start: ({ targets, params }) =>
+  start: ({ world, targets, params, endMs }) =>
     layOver(
       targets,
       ({ disk }) => disk.overlays,
-      ({ spec }) => new SlowTransfers(spec.disk.bandwidthBytesPerS / params.bytesPerS),
+      ({ spec }) =>
+        new SlowTransfers(world.kernel, spec.disk.bandwidthBytesPerS / params.bytesPerS, endMs + OVERRUN_MS),
     ),
 });
 
@@ -46,9 +48,11 @@ class SpacedOperations implements DiskOverlay {
   touched = 0;
   readonly #kernel: Kernel;
   readonly #spacingMs: number;
+  readonly #latestMs: number;
   #nextMs = 0;
 
-  constructor(kernel: Kernel, spacingMs: number) {
+  constructor(kernel: Kernel, spacingMs: number, latestMs: number) {
+    this.#latestMs = latestMs;
     this.#kernel = kernel;
     this.#spacingMs = spacingMs;
   }
@@ -57,7 +61,7 @@ class SpacedOperations implements DiskOverlay {
     if (operation.kind === 'append') return;
     const { nowMs } = this.#kernel;
     const startMs = Math.max(nowMs, this.#nextMs);
-    this.#nextMs = startMs + this.#spacingMs;
+    this.#nextMs = Math.min(startMs + this.#spacingMs, this.#latestMs);
     if (startMs === nowMs) return;
     operation.accessMs += startMs - nowMs;
     this.touched++;
@@ -66,15 +70,24 @@ class SpacedOperations implements DiskOverlay {
 
 class SlowTransfers implements DiskOverlay {
   touched = 0;
+  readonly #kernel: Kernel;
   readonly #factor: number;
+  readonly #latestMs: number;
+  /** When the transfers slowed so far will have ended. */
+  #freeMs = 0;
 
-  constructor(factor: number) {
+  constructor(kernel: Kernel, factor: number, latestMs: number) {
+    this.#kernel = kernel;
+    this.#latestMs = latestMs;
     this.#factor = factor;
   }
 
   apply(operation: DiskOperation): void {
     if (this.#factor <= 1 || operation.transferMs === 0) return;
-    operation.transferMs *= this.#factor;
+    const { transferMs } = operation;
+    const startMs = Math.max(this.#kernel.nowMs, this.#freeMs);
+    operation.transferMs = Math.min(transferMs * this.#factor, Math.max(transferMs, this.#latestMs - startMs));
+    this.#freeMs = startMs + operation.transferMs;
     this.touched++;
   }
 }

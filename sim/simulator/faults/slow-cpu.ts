@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { CpuOverlay } from '../cpu.ts';
 import { defineFault } from './fault.ts';
 import { layOver } from './lay-over.ts';
+import { type Slowdown, slowdownUntil } from './slowdown.ts';
 
 /** All work that starts takes longer (throttling, a noisy neighbour). Of several such faults the worst counts, as for disks. */
 export const slowCpu = defineFault({
@@ -12,24 +13,24 @@ export const slowCpu = defineFault({
   duration: 'optional',
   params: { factor: z.number().gt(1).describe('times slower') },
   describe: ({ target, params }) => `slow CPU × ${params.factor} on ${target}`,
-  start: ({ targets, params }) =>
+  start: ({ world, targets, params, endMs }) =>
     layOver(
       targets,
       ({ cpu }) => cpu.overlays,
-      () => new SlowCpu(params.factor),
+      () => new SlowCpu(slowdownUntil(world.kernel, params.factor, endMs)),
     ),
 });
 
 class SlowCpu implements CpuOverlay {
   touched = 0;
-  readonly #factor: number;
+  readonly #slowdown: Slowdown;
 
-  constructor(factor: number) {
-    this.#factor = factor;
+  constructor(slowdown: Slowdown) {
+    this.#slowdown = slowdown;
   }
 
   stretch(serviceMs: number): number {
     this.touched++;
-    return serviceMs * this.#factor;
+    return serviceMs * this.#slowdown(serviceMs);
   }
 }

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { DiskOperation, DiskOverlay } from '../disk-operation.ts';
 import { defineFault } from './fault.ts';
 import { layOver } from './lay-over.ts';
+import { type Slowdown, slowdownUntil } from './slowdown.ts';
 
 /**
  * Every disk operation takes longer. Of several such faults the worst counts. Multiplied, they would make an operation outlast
@@ -15,28 +16,29 @@ export const slowDisk = defineFault({
   duration: 'optional',
   params: { factor: z.number().gt(1).describe('times slower') },
   describe: ({ target, params }) => `slow disk × ${params.factor} on ${target}`,
-  start: ({ targets, params }) =>
+  start: ({ world, targets, params, endMs }) =>
     layOver(
       targets,
       ({ disk }) => disk.overlays,
-      () => new SlowDisk(params.factor),
+      () => new SlowDisk(slowdownUntil(world.kernel, params.factor, endMs)),
     ),
 });
 
 class SlowDisk implements DiskOverlay {
   touched = 0;
-  readonly #factor: number;
+  readonly #slowdown: Slowdown;
 
-  constructor(factor: number) {
-    this.#factor = factor;
+  constructor(slowdown: Slowdown) {
+    this.#slowdown = slowdown;
   }
 
   apply(operation: DiskOperation): void {
     this.touched++;
-    if (operation.slowdown >= this.#factor) return;
-    const more = this.#factor / operation.slowdown;
+    const factor = this.#slowdown((operation.accessMs + operation.transferMs) / operation.slowdown);
+    if (operation.slowdown >= factor) return;
+    const more = factor / operation.slowdown;
     operation.accessMs *= more;
     operation.transferMs *= more;
-    operation.slowdown = this.#factor;
+    operation.slowdown = factor;
   }
 }
