@@ -259,6 +259,11 @@ export class SimulatedCall extends Work implements Exchange {
   }
 
   private travel(from: SimulatedNode, to: SimulatedNode, message: Message, sizeBytes: number, op: number): void {
+    if (this.fabric.overlays.active.length === 0) {
+      const delayMs = this.fabric.depart(from, to, sizeBytes);
+      if (delayMs !== undefined) this.kernel.post(delayMs, this, op);
+      return;
+    }
     const delivery = this.fabric.transmit(from, to, message, sizeBytes);
     if (delivery === undefined) return;
     const arriving = delivery.message ?? message;

@@ -97,6 +97,22 @@ export class Fabric {
     sizeBytes: number,
     oneWay = false,
   ): Readonly<Delivery> | undefined {
+    const delayMs = this.depart(from, to, sizeBytes);
+    if (delayMs === undefined) return undefined;
+    const delivery: Delivery = { from, to, message, oneWay, sizeBytes, delayMs, copyDelayMs: -1, dropped: undefined };
+    for (const overlay of this.overlays.active) {
+      overlay.apply(delivery);
+      if (delivery.dropped !== undefined) {
+        this.drop(delivery.dropped);
+        return undefined;
+      }
+    }
+    if (delivery.copyDelayMs >= 0) this.#countCopy(delivery);
+    return delivery;
+  }
+
+  /** All of {@link transmit} where there are no overlays. Returns the time until arrival, or undefined if the message is lost. */
+  depart(from: SimulatedNode, to: SimulatedNode, sizeBytes: number): number | undefined {
     const latency = this.#between(from.place, to.place);
     let delayMs = latency.sample(from.networkStream);
     this.#sent++;
@@ -112,17 +128,8 @@ export class Fabric {
         return undefined;
       }
     }
-    const delivery: Delivery = { from, to, message, oneWay, sizeBytes, delayMs, copyDelayMs: -1, dropped: undefined };
-    for (const overlay of this.overlays.active) {
-      overlay.apply(delivery);
-      if (delivery.dropped !== undefined) {
-        this.#dropped[delivery.dropped]++;
-        return undefined;
-      }
-    }
-    if (delivery.copyDelayMs >= 0) this.#countCopy(delivery);
     this.#inFlight++;
-    return delivery;
+    return delayMs;
   }
 
   /** A message has reached a process. */

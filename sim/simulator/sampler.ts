@@ -104,13 +104,14 @@ export class CpuCosts {
 
   /** Of a request or a one-way message. */
   ofRequest(kind: string): ServiceSampler | undefined {
+    if (this.#named.size === 0) return this.#default;
     const sampler = this.#named.get(kind);
     return sampler !== undefined || this.#named.has(kind) ? sampler : this.#default;
   }
 
   /** Of a reply: only those named cost anything. */
   ofReply(kind: string): ServiceSampler | undefined {
-    return this.#named.get(kind);
+    return this.#named.size === 0 ? undefined : this.#named.get(kind);
   }
 }
 
