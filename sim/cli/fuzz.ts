@@ -23,7 +23,7 @@ interface FuzzOptions {
   readonly trials: number;
   readonly seed: number;
   readonly jobs?: number;
-  readonly focus?: FocusName;
+  readonly focus?: readonly FocusName[];
   readonly failedBefore?: true;
   readonly timeLimit?: number;
   readonly trialLimit: number;
@@ -41,7 +41,11 @@ export function fuzzCommand(): Command {
     )
     .option('--trials <n>', 'trials to run', parseCount, 200)
     .option('--seed <n>', 'seed of the first trial; those after it have the next ones', parseWhole, 1)
-    .option('--focus <name>', `trials of one kind: ${Object.keys(FOCI).join(', ')}`, parseFocus)
+    .option(
+      '--focus <names>',
+      `as many trials of each of these kinds, or of all: ${Object.keys(FOCI).join(', ')}`,
+      parseFoci,
+    )
     .option('--failed-before', 'run the trials that once failed too')
     .option('--jobs <n>', 'worker threads at the most; one a core by default', parseCount)
     .option('--time-limit <time>', 'begin no trial after this time, such as 90s or 10m', parseTime)
@@ -79,7 +83,9 @@ export function fuzzCommand(): Command {
 }
 
 function trialsOf({ trials, seed, focus, failedBefore }: FuzzOptions): readonly TrialKey[] {
-  const drawn = Array.from({ length: trials }, (_, i) => ({ seed: seed + i, focus }));
+  const drawn = (focus ?? [undefined]).flatMap((each) =>
+    Array.from({ length: trials }, (_, i) => ({ seed: seed + i, focus: each })),
+  );
   return failedBefore ? [...FAILED_TRIALS, ...drawn] : drawn;
 }
 
@@ -116,13 +122,17 @@ function printFinding(root: string, { key, alike, failures, trial, runs, minimal
     `trial ${key.seed}, replay: ${searchCommand(key)}`,
     `shrunk in ${runs} runs (${how}) to ${faults.length} faults: ${placeOf(root, file)}`,
     `replay: ${replayCommand(root, file, trial)}`,
-    ...(alike.length === 0 ? [] : [`failed by the same check: ${alike.map(({ seed }) => seed).join(', ')}`]),
+    ...alike.map((other) => `failed by the same check: ${searchCommand(other)}`),
   ];
   for (const line of lines) process.stdout.write(`  ${line}\n`);
 }
 
 function searchCommand({ seed, focus }: TrialKey): string {
   return `${commandLine('fuzz', 'fuzz')} --seed ${seed} --trials 1${focus === undefined ? '' : ` --focus ${focus}`}`;
+}
+
+function parseFoci(text: string): FocusName[] {
+  return (text === 'all' ? Object.keys(FOCI) : text.split(',')).map((name) => parseFocus(name.trim()));
 }
 
 function parseFocus(text: string): FocusName {
