@@ -37,7 +37,6 @@ const HYSTERESIS_MS = 10_000;
 
 /** All checks of a run, and the state that several of them share. A new check is a field here, and a place in {@link inOrder}. */
 export class CheckSet {
-  /** What is stored, by the answers that clients got. */
   readonly stored: PartitionBytes;
   readonly model: KeyModel;
   readonly truth = new ReplicaTruth();

@@ -11,13 +11,12 @@ export interface Check {
   readonly kind: CheckResult['kind'];
   /** Gets every event, in order of time. */
   onEvent?(nodeId: NodeId, event: StoreEvent, nowMs: number): void;
-  /** The verdict so far. `originMs`: the moment of the checks' clock that is 0 on the scenario's. */
+  /** The verdict so far. `originMs` is the scenario's time 0 on the checks' clock. */
   result(originMs?: number): CheckResult;
 }
 
-/** Puts a time into a sentence, "12.345 s", on the scenario's clock: known only when a run has begun. */
+/** Formats a time as "12.345 s" on the scenario's clock, whose origin is known only once the run has begun. */
 export type At = (ms: number) => string;
-/** Description of a violation. */
 export type Sentence = string | ((at: At) => string);
 
 /** The event that violates a check, to be found again when the run is repeated. */
@@ -29,7 +28,6 @@ export interface Witness {
   readonly event: string;
 }
 
-/** A violation in full. */
 export interface Violation {
   readonly what: Sentence;
   readonly witness: Witness;
@@ -70,7 +68,7 @@ export class Tally {
   }
 
   /** `held`: the detail if there is no violation. A check that was never evaluated is not judged. */
-  result(held = '', notJudged = 'it was never put to the test', originMs = 0): CheckResult {
+  result(held = '', notJudged = 'it was never evaluated', originMs = 0): CheckResult {
     const { id, statement, kind } = this.#check;
     const base = { id, statement, kind, evaluated: this.#evaluated };
     const [first] = this.#named;
@@ -88,10 +86,10 @@ export class Tally {
   }
 }
 
-/** Factor by which a node's clock may run faster than true time: what the node has waited for is shorter by as much. */
+/** Maximum rate of a node's clock relative to true time. Its timeouts are shorter by this factor. */
 export const MAX_CLOCK_DRIFT = 1.1;
 
-/** Two instants nearer than this are one: times are differences of floats. */
+/** Tolerance for comparing times, which are differences of floats. */
 export const SAME_INSTANT_MS = 1e-6;
 
 /** A length of time in a sentence: "12.345 s". */

@@ -11,7 +11,7 @@ import type { SizesBy } from './redundancy/rebalance-progress.ts';
 import type { Restraint } from './redundancy/restraint.ts';
 import type { BlocksOn } from './redundancy/revival.ts';
 
-/** What the checks know of a run before it starts. Durations in virtual ms. */
+/** Configuration of the checks. Durations are in virtual ms. */
 export interface CheckerInput {
   /** W: replicas on which a write is durable before it is acknowledged. */
   readonly writeQuorum: number;
@@ -60,7 +60,7 @@ export interface CheckerInput {
   readonly trueMs?: (node: NodeId, localMs: number) => number;
 }
 
-/** What the harness knows after a run. */
+/** Facts that the harness supplies after a run. */
 export interface RunFacts {
   readonly nowMs: number;
   /** When the events end; by default at the end of the run. */
@@ -78,7 +78,7 @@ export interface RunFacts {
   readonly services: Services;
   /** Counters of the gateways' processes; none by default. */
   readonly gateways?: readonly GatewayCounts[];
-  /** What is left to do and to delete; by default unknown. */
+  /** Open work and remaining blocks; unknown by default. */
   readonly leftovers?: Leftovers;
   /** Minimum of bytes that the changes of membership had to move; null, the default, without such changes. */
   readonly leastBytes?: number | null;

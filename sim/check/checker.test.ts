@@ -66,7 +66,7 @@ describe('Checker', () => {
   });
 });
 
-describe('what only the harness knows', () => {
+describe('checks that need facts from the harness', () => {
   it('catches a disk that is more than full', () => {
     const full = stage({ diskOf: () => ({ usedBytes: 11, reservedBytes: 0, capacityBytes: 10 }) });
     full.checker.disk('a', 100);

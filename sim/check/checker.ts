@@ -11,7 +11,7 @@ import { OwnerHistory } from './owner-history.ts';
 import type { PartitionBytes } from './redundancy/partition-bytes.ts';
 
 /**
- * Watches a run and judges what held. It gets the same events as the recorder, and what only the simulator knows. It must get
+ * Watches a run and evaluates the checks. It gets the same events as the recorder, and what only the simulator knows. It must get
  * every event from the very first one, even before traffic begins, since data stored then is acknowledged, too.
  */
 export class Checker {
@@ -29,7 +29,6 @@ export class Checker {
     this.#checks = new CheckSet(input);
   }
 
-  /** What is stored, by the answers that clients got. */
   get stored(): PartitionBytes {
     return this.#checks.stored;
   }

@@ -7,9 +7,8 @@ import type { OwnerHistory } from './owner-history.ts';
 import { Reachability } from './reachability.ts';
 import { whyNotReplaced } from './redundancy/zone-losses.ts';
 
-/** What the checker observed during the run, for the checks at its end. */
+/** The checker's observations, for the checks at the end of the run. */
 export interface Observations {
-  /** The newest map. */
   readonly map: ClusterMap | undefined;
   /** Processes that are stopped at the end, and since when. */
   readonly down: ReadonlyMap<NodeId, number>;
@@ -20,7 +19,7 @@ export interface Observations {
   readonly collectedMs: number;
 }
 
-/** Ends each check, with what cannot be demanded of the store: data that is out of reach, or that waits for an operator. */
+/** Closes each check, excusing data that is unreachable or waits for an operator. */
 export function closeChecks(checks: CheckSet, input: CheckerInput, facts: RunFacts, observations: Observations): void {
   const { faults, nowMs, observedUntilMs = nowMs } = facts;
   const { map, down } = observations;

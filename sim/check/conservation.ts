@@ -16,7 +16,7 @@ export interface Balance {
 export class ConservationCheck implements Check {
   readonly id = 'I18';
   readonly statement =
-    'What goes in comes out, is dropped and counted, or is still inside: each counter that is named balances.';
+    'Every named counter balances: input equals output plus drops plus what is still in flight.';
   readonly kind = 'correctness';
   readonly #tally = new Tally(this);
   #held = '';

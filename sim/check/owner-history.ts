@@ -14,7 +14,6 @@ export class OwnerHistory {
   readonly #past = new Map<number, readonly Held[]>();
   #map: ClusterMap | undefined;
 
-  /** Takes a newer map. */
   onMap(map: ClusterMap, nowMs: number): void {
     for (const [partition, { replicas }] of (this.#map?.partitions ?? []).entries()) {
       const next = map.partitions[partition]?.replicas ?? [];

@@ -28,8 +28,8 @@ const HINDRANCES: ReadonlySet<string> = new Set([
 const READ_ONLY: ReadonlySet<string> = new Set(['full-disk', 'sync-failure']);
 
 /**
- * The nodes that take part when a run is over: those that run and are not cut off by a fault without an end. What only the others
- * hold is not lost, and what the store cannot do without them is not its fault.
+ * The nodes that take part when a run is over: those that run and are not cut off by a fault without an end. Data on the other nodes
+ * does not count as lost, and failures due to their absence are excused.
  */
 export class Reachability {
   /** Unreachable nodes, and since when. */

@@ -24,7 +24,7 @@ export interface TimeOptions {
 }
 
 const TO_MS: Readonly<Record<TimeUnit, (value: number) => number>> = {
-  // To the µs, for 1.001 × 1000 is not 1001.
+  // Rounds to µs, because 1.001 × 1000 is not exactly 1001.
   s: (value) => Math.round(value * 1e6) / 1e3,
   ms: (value) => value,
   µs: (value) => value / 1e3,

@@ -1,6 +1,6 @@
 import { InputError } from './input-error.ts';
 
-/** Most cells: whole, or with a point that can't stand before thousands. */
+/** Fast path: an integer, or a point that cannot be a thousands separator. */
 const PLAIN = /^-?(?:\d+(?:\.(?:\d\d?|\d{4,}))?|(?:0|\d{4,})\.\d+)$/;
 const NUMBER = /^([+-]?)([\d.,]*\d[.,]?)(e[+-]?\d+)?$/i;
 /** Separators of thousands that can't be a decimal mark. */
@@ -41,13 +41,13 @@ export function numbersLike(samples: Iterable<string>, separator = ','): (text: 
   };
 }
 
-/** Full-width digits, no-break spaces, the typographic minus and blanks between thousands made plain. */
+/** Normalizes full-width digits, no-break spaces, the typographic minus and blanks between thousands. */
 function tidy(text: string): string {
   const plain = text.normalize('NFKC').replace('−', '-').trim();
   return plain.replace(GROUPS, (_all, first: string, rest: string) => first + rest.replace(/\D/g, ''));
 }
 
-/** The mark before the fraction: one that stands once, behind all others. In 1.234.567 it would be the comma. */
+/** The decimal mark is the last mark, if it occurs only once. For 1.234.567 it must be the comma. */
 function decimalMark(digits: string): string | undefined {
   const last = Math.max(digits.lastIndexOf('.'), digits.lastIndexOf(','));
   const mark = digits[last];

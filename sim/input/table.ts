@@ -44,7 +44,7 @@ export interface Table<Column extends string> extends Omit<TableShape<Column>, '
 }
 
 export interface Row<Column extends string> {
-  /** Of the file, from 1. */
+  /** Line number in the file, from 1. */
   readonly line: number;
   /** '' where the cell is empty or the table lacks the column. */
   cell(column: Column): string;
@@ -55,7 +55,7 @@ const SEPARATORS = [',', ';', '\t', '|', '  ', ' '];
 const NO_ROW = /^[-+=|:\s]*$|^```/;
 /** Labels of sums in a spreadsheet. */
 const TOTAL = /^(?:grand |sub-?)?(?:totals?|sum|summe|gesamt):?$/i;
-/** No title of a column. */
+/** A number cannot be a column title. */
 const NUMBER = /^[-\d.,:+]+$/;
 /** Most lines that are searched for the header, or for the end of a quote. */
 const MOST_LINES = 100;
@@ -78,7 +78,7 @@ export function tableShapeOf<Column extends string>(
   return best?.shape;
 }
 
-/** A whole table at once, without its totals. @throws InputError with the number of the line that is none */
+/** A whole table at once, without its totals. @throws InputError with the number of a malformed line */
 export function tableOf<Column extends string>(
   text: string,
   aliases: Aliases<Column>,
@@ -100,7 +100,7 @@ export function tableOf<Column extends string>(
   return { ...shape, rows, samples: (column) => rows.flatMap(({ cell }) => cell(column) || []) };
 }
 
-/** Sums below the rows are no row. */
+/** Whether the row is a spreadsheet's total. */
 function isTotal(cells: readonly string[]): boolean {
   return cells.some((cell) => TOTAL.test(cell)) && cells.every((cell) => !/\p{L}/u.test(cell) || TOTAL.test(cell));
 }

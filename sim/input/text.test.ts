@@ -36,7 +36,7 @@ describe('a file that is no text', () => {
     [`${'x'.repeat(257)}ustar`, 'is a tar archive; unpack it: tar xf FILE'],
     ['PAR1', /^is a Parquet file; convert it: duckdb /],
     ['\xd4\xc3\xb2\xa1', /^is a packet capture; print its requests: tshark -r FILE/],
-  ])('%j is named with the command that makes text of it', (start, named) => {
+  ])('%j is identified, with the command that converts it to text', (start, named) => {
     expect(foreignFile(bytes(start))).toEqual(typeof named === 'string' ? named : expect.stringMatching(named));
   });
 

@@ -23,7 +23,7 @@ export function encodingOf(start: Buffer): Encoding {
   if (odd > many && even < odd / 10) return 'utf-16le';
   if (even > many && odd < even / 10) return 'utf-16be';
   try {
-    // As a stream, for the start may end in the middle of a character.
+    // Decodes as a stream, because the sample may end inside a character.
     new TextDecoder('utf-8', { fatal: true }).decode(start, { stream: true });
     return 'utf-8';
   } catch {

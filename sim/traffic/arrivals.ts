@@ -13,7 +13,7 @@ import { duration } from './units.ts';
 export interface Arrivals {
   /** Time from one request to the next, with mean 1; the first call returns the time from the start. */
   gap(stream: RandomStream): number;
-  /** A word for people: `Poisson`. */
+  /** A short label: `Poisson`. */
   describe(): string;
 }
 

@@ -33,7 +33,6 @@ export class KeySpace {
     this.#keptSizes = new Float64Array(kept).fill(-1);
   }
 
-  /** The key of a rank. */
   name(rank: number): string {
     const known = this.#names[rank];
     if (known) return known;

@@ -3,14 +3,14 @@ import { kindsOf } from './fields.ts';
 
 type KindSchema = z.ZodObject<{ readonly kind: z.ZodLiteral<string> }>;
 
-/** What a scenario writes of one kind, and what is built from it. */
+/** The schema and the builder of one kind. */
 interface Kind<Schema extends KindSchema, Context, Built> {
   readonly schema: Schema;
   build(spec: z.output<Schema>, context: Context): Built;
 }
 
 /**
- * Joins the kinds of one field of a scenario into one schema and one builder. The name of a kind stands only in its schema.
+ * Joins the kinds of one field of a scenario into one schema and one builder. The name of a kind appears only in its schema.
  *
  * Takes its type arguments in a call of their own, since TypeScript infers all or none of a call.
  */

@@ -45,6 +45,6 @@ export interface LoadPlan {
   readonly notes?: readonly string[];
   /** A fresh source. Draws from streams named `traffic:*`. */
   source(streams: Streams): TrafficSource;
-  /** One line for people: operations, rate, number of keys. */
+  /** A one-line summary: operations, rate, number of keys. */
   describe(): string;
 }

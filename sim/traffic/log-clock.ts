@@ -40,7 +40,7 @@ export async function msFromStart(setting: string, moment: number | string, reco
   const { path, startMs, durationMs, date } = recording;
   if (typeof moment === 'number') return Math.min(moment, durationMs);
   const refuse = (accepted: string) => new TrafficError(`${setting}: found '${moment}'; accepted: ${accepted}`);
-  if (date === undefined) throw refuse(`a time from the first request, such as '90m', for ${path} has no dates`);
+  if (date === undefined) throw refuse(`a time from the first request, such as '90m', since ${path} has no dates`);
   const zoneMs = await zoneOf(recording);
   const [, hour, minute, second = 0] = TIME_OF_DAY.exec(moment) ?? [];
   if (hour === undefined) {
@@ -50,7 +50,7 @@ export async function msFromStart(setting: string, moment: number | string, reco
   const midnightMs = Math.floor((startMs + zoneMs) / DAY_MS) * DAY_MS - zoneMs - startMs;
   const firstMs = midnightMs + ((Number(hour) * 60 + Number(minute)) * 60 + Number(second)) * 1_000;
   const [ms, again] = [firstMs, firstMs + DAY_MS, firstMs + 2 * DAY_MS].filter((at) => at >= 0 && at < durationMs);
-  if (again !== undefined) throw refuse(`one with its date, such as '${date} ${moment}', for ${path} has several days`);
+  if (again !== undefined) throw refuse(`one with its date, such as '${date} ${moment}', since ${path} has several days`);
   return ms ?? (firstMs < 0 ? 0 : durationMs);
 }
 

@@ -17,7 +17,7 @@ export const mixSchema = strict(operationWeights).refine(someWeight, noWeight);
 /** The same, with forms of requests that recorded traces do not distinguish. */
 export const shapedMixSchema = strict({
   ...operationWeights,
-  copy: weight.describe('of any key to any other'),
+  copy: weight.describe('a copy of a random key to another'),
   getRange: weight.describe('a get of some of the bytes'),
   putIfAbsent: weight,
   putIfMatch: weight.describe('a put over the version that the client knows'),

@@ -14,7 +14,6 @@ import { readTraceOnce } from './trace/trace-cache.ts';
 import { TracePlan } from './trace/trace-plan.ts';
 import { TrafficError } from './traffic-error.ts';
 
-/** What the traffic depends on besides its spec. */
 export interface TrafficContext {
   /** Folder to which the paths of traces and profiles are relative; by default the working directory. */
   readonly root?: string;

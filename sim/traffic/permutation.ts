@@ -23,7 +23,6 @@ export class Permutation {
     this.#roundKeys = [1, 2, 3, 4].map((round) => mix32(seed ^ Math.imul(round, 0x9e3779b9)));
   }
 
-  /** The image of `index`; both in [0, count). */
   at(index: number): number {
     let x = index;
     do x = this.#scramble(x);

@@ -22,7 +22,7 @@ export interface Redirect {
   readonly moveEveryMs: number;
 }
 
-/** What a phase does to the traffic. Phases that overlap multiply their factors. */
+/** The effect of a phase. Overlapping phases multiply their factors. */
 interface PhaseEffect {
   /** Sorted by time. 1 before the first knot; the last knot's factor after the last. */
   readonly factor: readonly FactorKnot[];

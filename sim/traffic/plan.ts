@@ -3,7 +3,6 @@ import type { LoadPlan, LoggedAnswers, Replay } from './load-plan.ts';
 import type { StoredObject } from './request.ts';
 import type { Streams, TrafficSource } from './source.ts';
 
-/** One load, about to be played. */
 export interface Load {
   /** '' if it is the only one. */
   readonly name: string;
@@ -96,7 +95,7 @@ export class TrafficPlan {
     });
   }
 
-  /** One line for people: operations, rate, number of keys. */
+  /** A one-line summary: operations, rate, number of keys. */
   describe(): string {
     return this.#loads
       .map(({ name, plan, herdMs }) => {

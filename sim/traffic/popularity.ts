@@ -13,7 +13,7 @@ export interface Popularity {
    * @param newest - The key that was added last, or `count - 1` before the first is added; only `latest` uses it.
    */
   rank(stream: RandomStream, newest: number): number;
-  /** A few words for people: `Zipf 0.99`. */
+  /** A short label: `Zipf 0.99`. */
   describe(): string;
 }
 

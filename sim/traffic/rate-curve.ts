@@ -36,7 +36,6 @@ export class RateCurve {
     this.total = sum;
   }
 
-  /** Starts to walk along the curve. */
   walk(): RateWalk {
     return new RateWalk(this.#pieces, this.#before, this.total);
   }

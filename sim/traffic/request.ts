@@ -23,19 +23,19 @@ export interface TrafficRequest {
 
 /** Range, condition and the like, which a plain request lacks. */
 export interface RequestDetail {
-  /** Of a get or put: the bytes that are read or written. */
+  /** The byte range of a get or put. */
   readonly range?: { readonly startBytes: number; readonly lengthBytes: number } | undefined;
-  /** Of a write: only if the key has no version, or only over the version that the client knows. */
+  /** A write's condition: the key is absent, or has the version that the client knows. */
   readonly condition?: 'if-absent' | 'if-match' | undefined;
-  /** Of a copy: the key whose newest version is copied; by default the written key itself. */
+  /** The source of a copy; by default the written key itself. */
   readonly from?: string | undefined;
-  /** Of a write: the client reads the key first, and writes when the read has returned. */
+  /** The client reads the key first, and writes when the read has returned. */
   readonly readFirst?: true | undefined;
   /** Of a put: the object is uploaded in parts. */
   readonly multipart?: true | undefined;
-  /** Of a list: only the next `limit` keys after `after`. */
+  /** A list returns only the next `limit` keys after `after`. */
   readonly next?: { readonly after: string; readonly limit: number } | undefined;
-  /** Of a list: keys are grouped up to it, and all pages are fetched, not only the first. */
+  /** A list groups keys up to the delimiter, and fetches all pages. */
   readonly delimiter?: string | undefined;
 }
 

@@ -5,14 +5,13 @@ import { mix32, mixPair, toUnit } from './hash.ts';
 import { kindsFor } from './kinds.ts';
 import { byteSize } from './units.ts';
 
-/** How large objects are. */
 export interface SizeModel {
   /**
    * Size in whole bytes, a pure function of its arguments: the object's 32-bit hash (uniform over all
    * objects) and its rank of popularity from 0.
    */
   sizeBytes(hash: number, rank: number): number;
-  /** A few words for people: `64 KB`. */
+  /** A short label: `64 KB`. */
   describe(): string;
 }
 

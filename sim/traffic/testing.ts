@@ -15,7 +15,6 @@ export function testStreams(seed: string): Streams {
   };
 }
 
-/** One stream for tests. */
 export function testStream(seed: string): RandomStream {
   const draw = seedrandom.alea(seed);
   return {

@@ -1,4 +1,4 @@
-/** Traffic that can't be played: a bad file, a bad line, a setting that makes no sense. The message is for people. */
+/** A bad trace file, line or traffic setting. The message is shown to the user. */
 export class TrafficError extends Error {
   override readonly name = 'TrafficError';
 }

@@ -26,7 +26,7 @@ interface Election {
 export class DisruptionCheck implements Check {
   readonly id = 'I5-disruption';
   readonly statement =
-    'No leader of metadata is deposed as long as neither it nor a majority with it was touched by a fault of late.';
+    'The metadata leader is not deposed unless a fault recently struck it or its majority.';
   readonly kind = 'liveness';
   readonly #tally = new Tally(this);
   readonly #elections: Election[] = [];
@@ -34,7 +34,6 @@ export class DisruptionCheck implements Check {
   #term = 0;
   #vacantMs: number | undefined;
 
-  /** The role of a member has changed. */
   onState(node: NodeId, role: 'follower' | 'pre-candidate' | 'candidate' | 'leader', nowMs: number): void {
     if (node === this.#leader && role !== 'leader') this.#vacantMs ??= nowMs;
   }

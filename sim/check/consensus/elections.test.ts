@@ -56,7 +56,7 @@ describe('I5 elections', () => {
     expect(said(forgotten.check)).toContain('and then for nobody');
   });
 
-  it('catches a leader that lacks what was committed', () => {
+  it('catches a leader that lacks a committed entry', () => {
     for (const last of [{ lastIndex: 8 }, { lastTerm: 0 }]) {
       const { check, state } = stage();
       state('m1', 3, 'm1', { role: 'leader', ...last }, { index: 9, term: 1 });

@@ -34,7 +34,6 @@ export class LeaseCheck implements Check {
     this.#trueMsOf = trueMs;
   }
 
-  /** A node's process started. */
   onStarted(node: NodeId, incarnation: number): void {
     this.#held.set(node, { untilLocalMs: Number.NEGATIVE_INFINITY, incarnation });
   }
@@ -57,7 +56,6 @@ export class LeaseCheck implements Check {
     if (term > this.#newestTerm) this.#newestTerm = term;
   }
 
-  /** A node acknowledged a write. */
   onWritten(node: NodeId, nowMs: number): void {
     const holding = this.#held.get(node);
     if (holding === undefined) return;

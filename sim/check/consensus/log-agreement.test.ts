@@ -56,7 +56,7 @@ describe('I4 log agreement', () => {
     expect(said(falling.check)).toBe('violated: 0.002 s: m1 applied entry 2 of term 3 after one of term 4');
   });
 
-  it('forgets nothing: a difference that is far behind the entries that are remembered is still found', () => {
+  it('finds a difference far behind the window of remembered entries', () => {
     const { check, apply, applyAll } = stage();
     applyAll('m1', 1, 70_000);
     applyAll('m2', 1, 99);

@@ -11,7 +11,7 @@ describe('I6 one content', () => {
     );
   });
 
-  it('takes a condition that did not hold for no write', () => {
+  it('does not count a failed condition as a write', () => {
     const { put, finish } = stage();
     put(100, 7, 11);
     put(200, 7, 0);

@@ -22,7 +22,6 @@ export class OneContentCheck implements Check {
   readonly #blockGenerations = new Float64Array(REMEMBERED);
   readonly #blockChecksums = new Float64Array(REMEMBERED);
 
-  /** A put was acknowledged. */
   onPut({ key, generation, checksum }: OperationEvent, node: NodeId, nowMs: number): void {
     // Without a checksum its condition may have failed: the generation is then that of another write.
     if (generation === 0 || checksum === 0) return;

@@ -22,7 +22,7 @@ describe('I7 one map', () => {
     expect(restarted.finish().get('I7')?.verdict).toBe('held');
   });
 
-  it('knows a process that installs something else than the map of its epoch', () => {
+  it('catches a process that installs a map other than that of its epoch', () => {
     const { checker, finish } = stage();
     checker.onEvent('m', { kind: 'epoch', map: mapOf(4, [['a', 'b']]), why: '' }, 0);
     const seen = (node: string, map: ReturnType<typeof mapOf>) =>

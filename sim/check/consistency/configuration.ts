@@ -1,5 +1,5 @@
 /**
- * A possible course of a history so far: the state of the object, and which open operations have already taken effect.
+ * A possible linearization of the history so far: the state of the object, and which open operations have already taken effect.
  * Operations are bits of a mask.
  */
 export interface Configuration<State> {

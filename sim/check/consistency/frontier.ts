@@ -1,7 +1,6 @@
 import { type Configuration, ConfigurationSet } from './configuration.ts';
 import type { SequentialModel } from './model.ts';
 
-/** Limits of a search. */
 export interface SearchLimits {
   /** Maximum number of configurations. */
   readonly configurations: number;
@@ -54,7 +53,7 @@ export class Frontier<State, Op> {
     this.#configurations = [{ state: start, stateKey: model.keyOf(start), taken: 0n, spent: 0n }];
   }
 
-  /** Number of possible courses. */
+  /** Number of possible configurations. */
   get size(): number {
     return this.#configurations.length;
   }
@@ -74,7 +73,6 @@ export class Frontier<State, Op> {
     return [...new Set(this.#configurations.map(({ state }) => this.#model.describeState(state)))];
   }
 
-  /** An operation was called that will return. */
   call(op: Op): OpenOperation<Op> {
     const operation = this.#enter(op);
     this.#open.add(operation);
@@ -94,9 +92,9 @@ export class Frontier<State, Op> {
   }
 
   /**
-   * An operation returned, so it has taken effect by now. `placed`: that is possible in at least one course, and only such courses
-   * are kept. `refused`: it is possible in none. `undecided`: the limits were reached first. In the last two cases nothing changes,
-   * and the caller can only continue with {@link restart}.
+   * An operation returned, so it has taken effect by now. `placed`: that is possible in at least one configuration, and only those are
+   * kept. `refused`: it is possible in none. `undecided`: the limits were reached first. In the last two cases nothing changes, and
+   * the caller can only continue with {@link restart}.
    */
   place(operation: OpenOperation<Op>): 'placed' | 'refused' | 'undecided' {
     let ways = this.#placeAtOnce(operation) ?? this.#search(operation, true);
@@ -123,7 +121,7 @@ export class Frontier<State, Op> {
     this.#configurations = [{ state, stateKey: this.#model.keyOf(state), taken: 0n, spent: 0n }];
   }
 
-  /** Needs no search if there is no choice: for a read that fits all courses as they are, or for a single open operation. */
+  /** Needs no search if there is no choice: for a read that fits all configurations, or for a single open operation. */
   #placeAtOnce({ op, bit, read }: OpenOperation<Op>): readonly Configuration<State>[] | undefined {
     const isAlone = this.#open.size === 1 && this.#doubts === 0;
     if (!read && !isAlone) return undefined;
@@ -143,8 +141,8 @@ export class Frontier<State, Op> {
   }
 
   /**
-   * The ways that are left when an operation has taken effect, searched from all ways up to now. `complete`: only those in
-   * which everything else that is under way can still take effect.
+   * The configurations that remain once an operation has taken effect. `complete` keeps only those in which all other open operations
+   * can still take effect.
    */
   #search(operation: OpenOperation<Op>, complete: boolean): readonly Configuration<State>[] | 'undecided' {
     const lastStep = this.#steps + this.#limits.steps;
@@ -192,8 +190,8 @@ export class Frontier<State, Op> {
   }
 
   /**
-   * Lets all open reads take effect that find what they saw: as they change nothing, no way is lost by it. Undefined if
-   * it must be `complete`, and another operation comes too late in it.
+   * Linearizes all open reads that match the state. Reads change nothing, so this loses no configuration. Undefined if `complete` is
+   * set and another operation would be too late.
    */
   #answerReads(from: Configuration<State>, complete: boolean): Configuration<State> | undefined {
     let { taken } = from;
@@ -219,7 +217,7 @@ export class Frontier<State, Op> {
     return least;
   }
 
-  /** An operation of unknown outcome that took effect in every way that is left is over. */
+  /** Drops operations of unknown outcome that have taken effect in every remaining configuration. */
   #forgetSpent(): void {
     if (this.#doubts === 0) return;
     const everywhere = this.#configurations.reduce((common, { spent }) => common & spent, -1n);
@@ -236,7 +234,7 @@ export class Frontier<State, Op> {
   }
 }
 
-/** A way in a search, and whether an operation of unknown outcome is the last that took effect in it. */
+/** A configuration in a search, and whether its last operation was of unknown outcome. */
 interface Step<State> {
   readonly way: Configuration<State>;
   readonly byDoubt: boolean;

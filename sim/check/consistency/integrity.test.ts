@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { stage } from '../../testdata/check-stage.ts';
 
 describe('I11 integrity', () => {
-  it('catches bytes that nobody wrote', () => {
+  it('catches bytes that were never written', () => {
     const known = stage();
     known.put(100, 1, 11);
     known.get(200, 1, 12);

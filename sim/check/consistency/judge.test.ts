@@ -28,7 +28,7 @@ describe('judge', () => {
     expect(verdictOn(writing, over(1, 2, read('1')), over(3, 4, read('nil')))).toBe('violated');
   });
 
-  it('refuses what came before: a stale read, and a read of the future', () => {
+  it('refuses a stale read, and a read of the future', () => {
     expect(verdictOn(over(0, 1, write('1')), over(2, 3, write('2')), over(4, 5, read('1')))).toBe('violated');
     expect(verdictOn(over(0, 1, read('1')), over(2, 3, write('1')))).toBe('violated');
   });
@@ -103,7 +103,7 @@ describe('judge', () => {
     expect(found.mostConfigurations).toBeLessThan(10);
   });
 
-  it('refuses a history whose times make no sense', () => {
+  it('refuses a history with invalid times', () => {
     expect(() => verdictOn(over(3, 2, read('1')))).toThrow('called at 3 and returned at 2');
     expect(() => verdictOn(over(Number.NaN, 2, read('1')))).toThrow('a finite call');
     expect(() => judge(registerModel, [], { configurations: 0, steps: 1 })).toThrow('limits.configurations is 0');

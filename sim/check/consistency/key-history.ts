@@ -18,7 +18,7 @@ const VERSIONS = 24;
 /** Writes of unknown outcome remembered of one key. */
 const UNKNOWNS = 24;
 
-/** What one key may hold and must hold, by the answers that clients got. */
+/** The possible and certain versions of one key, derived from the answers to clients. */
 export class KeyHistory {
   /** Cached by `WatchedKeys`: the key's watch, if linearizability is checked for it. */
   watch: KeyWatch | undefined = undefined;
@@ -42,7 +42,6 @@ export class KeyHistory {
   #unknownDeletes = 0;
   #forgottenPuts = false;
 
-  /** The newest version that is certain. */
   get newest(): KnownVersion | undefined {
     return this.#newest;
   }

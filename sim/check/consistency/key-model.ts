@@ -1,7 +1,6 @@
 import type { OperationEvent } from '../../record/operations.ts';
 import { KeyHistory } from './key-history.ts';
 
-/** Is notified of the keys that are followed. */
 export interface KeyListener {
   onKey(key: string): void;
   onDropped(key: string): void;
@@ -80,12 +79,10 @@ export class KeyModel {
     history.learn({ generation, checksum, deleted: false, sinceMs: nowMs, acknowledged: false });
   }
 
-  /** The history of a key, if there is one. */
   known(key: string): KeyHistory | undefined {
     return this.#histories.get(key);
   }
 
-  /** Whether a key is in the sample. */
   follows(key: string): boolean {
     return this.#below === 4294967296 || hashOf(key) < this.#below;
   }

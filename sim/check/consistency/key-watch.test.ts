@@ -207,7 +207,7 @@ describe('KeyWatch on unknown outcomes', () => {
     expect(findingsOf([...lines, [81, 85, MISSING], [86, 90, got(1)]]).violated).toHaveLength(1);
   });
 
-  it('does not condemn what an unreported write may explain, but generations that go back', () => {
+  it('tolerates results that an unreported write may explain, but not falling generations', () => {
     expect(
       findingsOf(
         [
@@ -248,7 +248,7 @@ describe('KeyWatch on unknown outcomes', () => {
 });
 
 describe('KeyWatch on reads that need not be reported', () => {
-  it('takes those of the newest version for plain, and no others', () => {
+  it('treats only reads of the newest version as plain', () => {
     const { watch, found } = stage();
     watch.report(put(3, 7), true, 0, 10);
     expect([watch.isPlain(3, 7), watch.isPlain(3, 0)]).toEqual([true, true]);
@@ -258,7 +258,7 @@ describe('KeyWatch on reads that need not be reported', () => {
     expect(found.fits).toBe(2);
   });
 
-  it('looks closely as long as a key that was missing may be the reason', () => {
+  it('runs the full search while a missing key may be the reason', () => {
     const { watch, found } = stage();
     watch.report(put(2), true, 30, 50);
     watch.report(MISSING, true, 55, 80);
@@ -300,7 +300,7 @@ describe('KeyWatch in bounded memory', () => {
     expect(found).toEqual({ fits: 1_000, notJudged: 2, violated: [] });
   });
 
-  it('takes back what a write explains that is reported very late', () => {
+  it('retracts a violation that a very late write explains', () => {
     const history = (lost: Line[]): Line[] => [
       [0, 10, put(1)],
       [30, 40, put(5)],
@@ -352,7 +352,7 @@ describe('KeyWatch on random histories', () => {
     );
   });
 
-  it('finds in pieces what is found in the whole', () => {
+  it('gives the same verdict incrementally as on the whole history', () => {
     let wrong = 0;
     fc.assert(
       fc.property(linearizableHistory(120), fc.nat(), fc.integer({ min: -3, max: 3 }), (reports, choice, shift) => {

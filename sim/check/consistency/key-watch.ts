@@ -2,7 +2,6 @@ import { SAME_INSTANT_MS, type Violation } from '../check.ts';
 import { Frontier, type OpenOperation, type SearchLimits } from './frontier.ts';
 import { type KeyState, NEVER_WRITTEN, type StoreOp, storeModel } from './store-model.ts';
 
-/** Receives the verdicts on a key's history. */
 export interface WatchListener {
   /** An operation fits. */
   fits(): void;
@@ -12,7 +11,6 @@ export interface WatchListener {
   notJudged(operations: number): void;
 }
 
-/** Limits per key. */
 export interface WatchLimits {
   /** Operations that took longer are not judged: the time of their call is already settled. */
   readonly longestMs: number;
@@ -39,7 +37,7 @@ interface Reported {
   readonly calledMs: number;
   readonly returnedMs: number;
   handle: OpenOperation<StoreOp> | undefined;
-  /** What was certain when it was called: no lower generation can be current; half a step above a generation means that it was deleted. */
+  /** The lowest generation that can be current at its call. A generation plus one half means that it was deleted. */
   floor: number;
   done: boolean;
 }
@@ -58,7 +56,7 @@ export class KeyWatch {
   #look = BATCH;
   /** Everything up to here is settled. */
   #settledMs: number;
-  /** What the operations that are over make certain, as in {@link Reported.floor}. */
+  /** The floor after all finished operations; see {@link Reported.floor}. */
   #floor = 0;
   /** There may have been writes that were not reported. */
   #incomplete = false;
@@ -93,7 +91,6 @@ export class KeyWatch {
   /** True when the key is no longer watched. */
   dropped = false;
 
-  /** Operations that are kept. */
   get kept(): number {
     return this.#reported.length;
   }
@@ -251,7 +248,7 @@ export class KeyWatch {
   }
 }
 
-/** What is certain after an operation: that generation, or half a step above one that was seen to be deleted. */
+/** The floor after an operation: its generation, plus one half if it saw a deletion. */
 function floorAfter({ op, floor }: Reported): number {
   if (op.kind === 'refused') return floor;
   if (op.kind === 'missing') return floor > 0 ? Math.floor(floor) + 0.5 : 0;

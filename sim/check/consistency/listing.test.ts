@@ -48,7 +48,7 @@ describe('I3 list snapshots', () => {
     list(600, [['a', 1]], { limit: 1, more: true });
     list(600, [['a', 1]], { delimiter: '/', prefixes: ['d/'] });
     list(600, ALL.slice(1), { prefix: 'd/' });
-    // What came since does not show in the pages that continue.
+    // Later writes do not show in continuation pages.
     write(700, { key: 'c', generation: 6 });
     list(800, ALL.slice(1), { after: 'a' });
     list(900, [['a', 1], ['c', 6], ...ALL.slice(1)], { revision: 6 });
@@ -64,7 +64,7 @@ describe('I3 list snapshots', () => {
     expect(verdict()).toContain('held');
   });
 
-  it('catches a key that is left out, and one that nobody wrote', () => {
+  it('catches an omitted key, and one that was never written', () => {
     const lacking = stage();
     lacking.list(600, [ALL[0], ALL[2]]);
     expect(lacking.verdict()).toBe('violated: 0.6 s: the list of "" of revision 5 lacks d/1, which was there');
@@ -119,7 +119,7 @@ describe('I3 list snapshots', () => {
     expect(verdict()).toContain('the list of "" after a shows revision 6, the page that it continues 5');
   });
 
-  it('takes a list from a key on for one of its own, however a page before it ended', () => {
+  it('treats a list with a start key as a new listing', () => {
     const { list, write, verdict } = stage();
     list(600, [['a', 1]], { limit: 1, more: true });
     write(700, { key: 'c', generation: 6 });

@@ -1,6 +1,6 @@
 /**
- * What an object does when operations take effect one at a time: the specification against which a concurrent history is checked.
- * An operation carries its outcome, so `step` also says whether that outcome was possible.
+ * The sequential specification against which a concurrent history is checked. An operation carries its outcome, so `step` also says
+ * whether that outcome was possible.
  *
  * States are immutable. A state may be symbolic and stand for several possible ones; a later read may narrow it.
  */
@@ -28,8 +28,6 @@ export interface SequentialModel<State, Op> {
    * orders; optional.
    */
   rankOf?(op: Op): number | undefined;
-  /** The operation with its outcome, in words. */
   describe(op: Op): string;
-  /** The state, in words. */
   describeState(state: State): string;
 }

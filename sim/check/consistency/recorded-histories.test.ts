@@ -29,7 +29,7 @@ describe.skipIf(!HISTORIES_ARE_THERE)(`recorded histories with published verdict
     expect(verdicts.includes('violated')).toBe(!linearizable);
   });
 
-  it('need little memory: few ways are kept at a time', () => {
+  it('need little memory: few configurations are kept at a time', () => {
     const all = judged.flatMap(({ found }) => found);
     expect(Math.max(...all.map(({ mostConfigurations }) => mostConfigurations))).toBeLessThan(50);
     expect(all.reduce((sum, { steps }) => sum + steps, 0)).toBeLessThan(50_000);

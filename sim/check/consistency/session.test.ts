@@ -29,7 +29,7 @@ describe('I2 sessions', () => {
     expect(verdict('I2')).toContain('a read of k gave generation 1 after generation 2 was certain at 0.15 s');
   });
 
-  it('catches a key that was missing though nobody deleted it, and waits for a delete that may explain it', () => {
+  it('catches a missing key that was not deleted, and waits for a delete that may explain it', () => {
     const missing = stage();
     missing.put(100, 1, 11);
     missing.get(200, 0, 0, { missing: true });

@@ -19,7 +19,7 @@ export type StoreOp =
   | { readonly kind: 'refused'; readonly onlyIf: number };
 
 /**
- * What a key may hold. Generations of a key only rise, also across deletions. If an operation of unknown outcome made the last
+ * The possible state of a key. Generations of a key only rise, also across deletions. If an operation of unknown outcome made the last
  * one, only a lower bound is known. A generation plus one half means that this generation was deleted.
  */
 export type KeyState =

@@ -4,7 +4,6 @@ import type { KeyHistory } from './key-history.ts';
 import { KeyWatch, type WatchListener } from './key-watch.ts';
 import type { KeyState } from './store-model.ts';
 
-/** Which keys are watched. */
 export interface KeyChoice {
   /** Number of keys that are sampled evenly by their hash. If there are fewer, all are watched. */
   readonly sampled: number;
@@ -30,7 +29,7 @@ export class WatchedKeys {
   readonly #listener: WatchListener;
   readonly #sample = new Map<string, KeyWatch>();
   readonly #hot = new Map<string, KeyWatch>();
-  /** Of keys without a history. */
+  /** Counts operations on keys without a history. */
   readonly #counts = new TopK(COUNTERS);
   /** Operations on unwatched keys. */
   #unwatched = 0;
@@ -51,7 +50,7 @@ export class WatchedKeys {
     return this.#sample.size + this.#hot.size;
   }
 
-  /** Counts an operation on a key. Returns its watch if the key is followed; `history` caches that, which saves a look-up per operation. */
+  /** Counts an operation on a key. Returns its watch if the key is followed; `history` caches that, which saves a lookup per operation. */
   of(key: string, nowMs: number, history?: KeyHistory): KeyWatch | undefined {
     if (history === undefined) {
       return this.#sample.get(key) ?? this.#hot.get(key) ?? this.#sampled(key) ?? this.#heated(key, nowMs);

@@ -3,13 +3,13 @@ import { operation, said } from '../../testdata/check-events.ts';
 import { CapacityCheck } from './capacity.ts';
 
 describe('I10 capacity', () => {
-  it('holds while what is used and what is promised fit together', () => {
+  it('holds while used and reserved space fit', () => {
     const check = new CapacityCheck();
     check.onDisk('a', { usedBytes: 100, reservedBytes: 150, capacityBytes: 250 }, 1_000);
     expect(said(check)).toBe('held: the fullest disk was 40 % full');
   });
 
-  it('catches room that is promised twice, before it is written', () => {
+  it('catches space that is reserved twice, before it is written', () => {
     const check = new CapacityCheck();
     check.onDisk('a', { usedBytes: 100, reservedBytes: 151, capacityBytes: 250 }, 1_000, 'copied');
     expect(said(check)).toBe(

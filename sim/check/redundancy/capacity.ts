@@ -3,7 +3,6 @@ import type { OperationEvent } from '../../record/operations.ts';
 import type { CheckResult } from '../../record/schema.ts';
 import { type Check, Tally } from '../check.ts';
 
-/** How full a disk is. */
 export interface DiskFill {
   readonly usedBytes: number;
   /** Reserved for incoming copies and for segments that are being rewritten, and not written yet. */
@@ -11,11 +10,11 @@ export interface DiskFill {
   readonly capacityBytes: number;
 }
 
-/** I10: no disk holds or has promised more than its capacity, and data can always be deleted from a full one. */
+/** I10: no disk holds or has reserved more than its capacity, and data can always be deleted from a full one. */
 export class CapacityCheck implements Check {
   readonly id = 'I10';
   readonly statement =
-    'No disk holds more bytes than its capacity, what is on its way to it included, and no delete is refused for lack of space.';
+    'No disk holds more bytes than its capacity, including reservations, and no delete is refused for lack of space.';
   readonly kind = 'correctness';
   readonly #tally = new Tally(this);
   #fullest = 0;

@@ -31,7 +31,7 @@ export interface NodeStock {
 export interface Leftovers {
   /** Undefined if no leader could be inspected. */
   readonly work: OpenWork | undefined;
-  /** Of the nodes that could be compared with the leader's state. */
+  /** Only nodes that could be compared with the leader's state. */
   readonly stocks: readonly NodeStock[];
 }
 
@@ -47,7 +47,7 @@ export interface LeftoversDue {
   readonly canBeReached: (node: NodeId) => boolean;
 }
 
-/** I8, of what is left over: repairs and moves come to an end, and blocks without an object are found and deleted. */
+/** I8, leftovers: repairs and moves come to an end, and blocks without an object are found and deleted. */
 export class LeftoversCheck implements Check {
   readonly id = 'I8-leftovers';
   readonly statement: string;

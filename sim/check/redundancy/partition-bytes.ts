@@ -17,12 +17,12 @@ export class PartitionBytes {
     this.#layout = layout;
   }
 
-  /** Of one replica of all partitions. */
+  /** Bytes of one replica of all partitions. */
   get total(): number {
     return this.#total;
   }
 
-  /** Of one replica of a partition. */
+  /** Bytes of one replica. */
   bytes(partition: number): number {
     return this.#bytes[partition] ?? 0;
   }
@@ -35,7 +35,7 @@ export class PartitionBytes {
     return this.#total === 0 ? 0 : this.#bytes.reduce((sum, bytes) => sum + bytes * bytes, 0) / this.#total;
   }
 
-  /** Of one replica, on average over the partitions that ever held anything. */
+  /** Mean bytes of one replica, over the partitions that ever held data. */
   get meanBytes(): number {
     const partitions = this.#bytes.reduce((count) => count + 1, 0);
     return partitions === 0 ? 0 : this.#total / partitions;

@@ -91,7 +91,7 @@ describe('I12 rebalance progress', () => {
     );
   });
 
-  it('expects nothing to lie on a node that was given up', () => {
+  it('expects no data on a replaced node', () => {
     const { check, move, verdict } = stage();
     const map = (epoch: number, owners: readonly string[]) => {
       const plain = mapOf(

@@ -57,7 +57,6 @@ export class RebalanceProgressCheck implements Check {
     this.#hysteresisMs = hysteresisMs;
   }
 
-  /** Number of open moves. */
   get open(): number {
     return this.#open.size;
   }

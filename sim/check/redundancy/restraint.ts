@@ -4,7 +4,7 @@ import type { CheckResult, FaultRecord } from '../../record/schema.ts';
 import { type Check, MAX_CLOCK_DRIFT, Tally, type Violation } from '../check.ts';
 import type { ZoneGuard } from './zone-losses.ts';
 
-/** How long a new leader judges no node, unless it has heard from enough of them by then. */
+/** How long a new leader judges no node, unless it has enough of their heartbeats by then. */
 export interface SafeMode {
   /** Share of the nodes that were up. */
   readonly share: number;

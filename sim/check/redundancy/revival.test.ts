@@ -3,7 +3,7 @@ import type { FaultRecord } from '../../record/schema.ts';
 import { said } from '../../testdata/check-events.ts';
 import { RevivalCheck } from './revival.ts';
 
-/** Node a holds `held`, has removed x, and starts anew at 9 s with `found` on its disk. */
+/** Node a holds `held`, has removed x, and starts again at 9 s with `found` on its disk. */
 function restart(
   found: readonly string[],
   meanwhile: (check: RevivalCheck) => void = () => {},

@@ -16,16 +16,15 @@ interface Revived {
 export type BlocksOn = (node: NodeId) => Iterable<string>;
 
 /**
- * I16, of blocks: a block that a data node has removed from its log is not there again after a restart. Clients need not notice,
- * since ids are never used twice, but the space is lost, and later code might refer to the block.
+ * I16, blocks: a block that a data node has removed from its log is not there again after a restart. Clients need not notice, since
+ * ids are never used twice, but the space is lost, and later code might refer to the block.
  */
 export class RevivalCheck implements Check {
   readonly id = 'I16-blocks';
-  readonly statement = 'A block that a data node has removed is not there again when the node starts anew.';
+  readonly statement = 'A block that a data node has removed does not reappear after a restart.';
   readonly kind = 'correctness';
   readonly #tally = new Tally(this);
   readonly #blocksOn: BlocksOn;
-  /** Removed blocks, by node. */
   readonly #removed = new Map<NodeId, Set<string>>();
   /** Nodes whose process has not read its log yet. */
   readonly #starting = new Set<NodeId>();

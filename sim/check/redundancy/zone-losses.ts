@@ -10,7 +10,7 @@ export interface ZoneGuard {
 }
 
 /**
- * Why metadata waits for an operator instead of replacing the nodes that are gone for good, or has no nodes for their replicas;
+ * Why metadata waits for an operator instead of replacing the nodes that are gone permanently, or has no nodes for their replicas;
  * undefined if it should replace them.
  */
 export function whyNotReplaced(

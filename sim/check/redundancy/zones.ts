@@ -2,11 +2,11 @@ import type { ClusterMap, MapNode } from '../../algorithms/cluster-map.ts';
 import type { CheckResult } from '../../record/schema.ts';
 import { type Check, Tally } from '../check.ts';
 
-/** I8, of zones: replicas are in distinct zones, since those in one zone fail together. */
+/** I8, zones: replicas are in distinct zones, since those in one zone fail together. */
 export class ZonesCheck implements Check {
   readonly id = 'I8-zones';
   readonly statement =
-    'Within the stated time after the last fault the replicas of every partition stand in distinct zones, as far as there are zones with nodes that can take them.';
+    'Within the stated time after the last fault the replicas of every partition are in distinct zones, as far as there are zones with nodes that can take them.';
   readonly kind = 'liveness';
   readonly #tally = new Tally(this);
   #notJudged = 'the run has not ended';

@@ -24,7 +24,6 @@ export interface ProfileLabel {
   readonly date?: string | undefined;
 }
 
-/** Fits a profile to a trace. */
 export function fitProfile(trace: Trace, label: ProfileLabel): Profile {
   const { counts, byRank } = tallyKeys(trace);
   const sortedCounts = byRank.map((key) => counts[key] ?? 0);

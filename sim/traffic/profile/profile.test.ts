@@ -15,7 +15,6 @@ const committed = [
   { name: 'mooncake-conversation', trace: 'mooncake-conversation/conversation_trace.jsonl.gz' },
 ] as const;
 
-/** For tests that go over a whole trace, on a machine that is busy. */
 const timeout = 60_000;
 
 const textOf = (name: string) => readFileSync(`scenarios/profiles/${name}.json`, 'utf8');

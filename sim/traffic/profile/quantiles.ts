@@ -6,8 +6,8 @@ export const probabilities: readonly number[] = [
 const steps = 2048;
 
 /**
- * A distribution of positive numbers in a few: its quantiles at `probabilities`, to three digits; a
- * single number if all are the same. Empty for no values.
+ * Summarizes positive numbers by their quantiles at `probabilities`, to three digits; a single number if all are the same. Empty for
+ * no values.
  */
 export function summarise(values: ArrayLike<number>): readonly number[] {
   const sorted = new Float64Array(values).sort();

@@ -64,13 +64,13 @@ export const profileSchema = strict({
     licence: z.string(),
     file: z.string(),
     format: z.string(),
-    /** Of the input file. */
+    /** SHA-256 of the input file. */
     sha256: z.string(),
     bytes: wholeFromOne,
     lines: wholeFromOne,
     /** Day of the first request, if the trace's clock has an origin. */
     date: z.string().optional(),
-    /** What wrote the profile. */
+    /** The program that wrote the profile. */
     tool: z.string(),
   }),
   requests: wholeFromOne,
@@ -91,7 +91,7 @@ export const profileSchema = strict({
   hottestBytes: z.array(wholeFromZero),
   /** By count, ascending. */
   classes: z.array(classSchema).min(1),
-  /** What the trace shows, so that a replay of the profile can be checked without the trace. */
+  /** Statistics of the trace, against which a replay of the profile can be checked. */
   check: strict({
     onceShare: fraction,
     top10Share: fraction,
@@ -109,11 +109,8 @@ export const profileSchema = strict({
     message: 'the last is not the number of requests; accepted: sums up to `requests`',
   });
 
-/** A fitted profile; see `profileSchema`. */
 export type Profile = z.output<typeof profileSchema>;
 
-/** The popularity curve of a profile. */
 export type PopularityCurve = Profile['popularity'];
 
-/** One class of keys of a profile. */
 export type ProfileClass = Profile['classes'][number];

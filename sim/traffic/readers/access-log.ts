@@ -31,7 +31,7 @@ interface AccessLog {
   readonly reader: (first: readonly string[], unit: TimeUnit | undefined) => LineReader;
 }
 
-/** What the durations of a cache's log cover. */
+/** Describes the durations in a cache's log. */
 export const WITH_CACHE = 'from the request to the last byte sent, of answers from the cache too';
 
 /** A log format with one HTTP request per line. */

@@ -62,7 +62,8 @@ export const k5Cloud = plainTable({
 const PER_MS: Readonly<Record<TimeUnit, number>> = { s: 1e-3, ms: 1, µs: 1e3, ns: 1e6 };
 
 /**
- * DiskSim's ASCII, whose times are ms with a fraction, and MQSim's, where they are whole ns. 0 is a write, where Tencent has it for a read.
+ * DiskSim's ASCII, whose times are ms with a fraction, and MQSim's, where they are whole ns. 0 is a write here, but a read in
+ * Tencent's format.
  */
 export const diskSim: TraceFormat = {
   ...diskSimIn('ns'),

@@ -150,7 +150,10 @@ const FIELDS = {
     if (text.startsWith('bytes=', from)) request.firstByte = Number.parseInt(text.slice(from + 6, to), 10) || 0;
     return to > from;
   }),
-  /** `12ms`, `latency=0.011s` or `0.012`, which are seconds: a duration with its unit, and perhaps its name. Of several it is the longest, which holds the others. */
+  /**
+   * `12ms`, `latency=0.011s` or `0.012`, which are seconds: a duration with its unit, and perhaps its name. If there are several, the
+   * longest counts, since it includes the others.
+   */
   longest: field('duration', 'such as 12ms', (request, text, from, to) => {
     const [, value, unit = 's'] = WITH_UNIT.exec(text.slice(from, to)) ?? [];
     if (value !== undefined) request.tookMs = Math.max(request.tookMs, Number(value) * (MS[unit] ?? 0));

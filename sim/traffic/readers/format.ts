@@ -43,7 +43,7 @@ export interface LineParser {
 /** A public format of recorded traffic. One file each, listed in `readers/registry.ts`. */
 export interface TraceFormat {
   readonly name: string;
-  /** A few words for people. */
+  /** A short label. */
   readonly title: string;
   /** Times are whole multiples of this; records of one time are spread over it. 0 if times are exact to a ms. */
   readonly gridMs: number;
@@ -51,7 +51,7 @@ export interface TraceFormat {
   readonly hasEpoch: boolean;
   /** Size in bytes of objects without a recorded size. */
   readonly unknownSizeBytes: number;
-  /** What the logged durations cover; by default all from the request to the last byte that was sent. */
+  /** Describes the logged durations; by default from the request to the last byte sent. */
   readonly durations?: string;
   /** Length of a record, of a binary format; absent where the file is lines of text. */
   readonly recordBytes?: number;
@@ -62,7 +62,7 @@ export interface TraceFormat {
   /** True if this line, or record, fits the format. Called with the first few of a file. */
   matches(line: string): boolean;
   parser(): LineParser;
-  /** Of a custom format: runs the parsing of a batch of lines under its guards. */
+  /** Only in custom formats: parses a batch of lines under the guards. */
   guard?(work: () => void): void;
   /**
    * The format, adapted to a file that begins with these lines: together they show more than each of them.

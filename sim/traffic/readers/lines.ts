@@ -16,7 +16,6 @@ const maxLineLength = 4 * 1024 * 1024;
 /** Larger chunks than the default are read in half the time. */
 const CHUNK_BYTES = 256 * 1024;
 
-/** What is known when the whole file has been read. */
 export interface FileDigest {
   readonly bytes: number;
   /** SHA-256 of the file as it lies on the disk, in hex. */
@@ -25,7 +24,6 @@ export interface FileDigest {
   readonly isOpen?: boolean;
 }
 
-/** Options for reading a file. */
 export interface LineOptions {
   /** Name of the file in messages. */
   readonly name?: string;

@@ -13,7 +13,7 @@ export class LoggedRequest {
   /** Bucket and object, as an object store logs them: no URL, nothing is encoded. */
   bucket = '';
   object = '';
-  /** What an object store calls the request: `REST.PUT.PART`, `CompleteMultipartUpload`. */
+  /** The object store's name for the call: `REST.PUT.PART`, `CompleteMultipartUpload`. */
   call = '';
   status = -1;
   /** The answer's bytes, and the request's: their bodies, or a little more where the log counts headers, too. */

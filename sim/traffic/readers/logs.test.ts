@@ -12,7 +12,7 @@ function read(...lines: readonly string[]) {
 
 const day = (time: string) => Date.parse(`2024-05-13T${time}Z`);
 
-/** A GET of 2,000 bytes as each server logs it. The key, the time and the bytes are what differs by its habits. */
+/** A GET of 2,000 bytes as each server logs it. Key, time and bytes vary by server. */
 const get = { op: 'get', missing: false, client: '192.0.2.7', key: '/pics/a b.png', sizeBytes: 2000 } as const;
 const stamp = '[13/May/2024:08:15:00 +0200]';
 const clf = `192.0.2.7 - - ${stamp} "GET /pics/a%20b.png HTTP/1.1" 200 2000`;
@@ -343,7 +343,7 @@ describe("a log in a server's custom format", () => {
     expect(asked(format, line)).toEqual([{ ...get, timeMs: day('06:15:00.250'), tookMs: 120 }]);
   });
 
-  it('must have a time and a request, and be so', () => {
+  it('must have a time and a request, and match the lines', () => {
     expect(() => asked('$remote_addr $status', '192.0.2.7 200')).toThrow(
       'accepted: a log format with a time and a request',
     );

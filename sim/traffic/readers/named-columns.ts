@@ -70,7 +70,7 @@ const ACCEPTED_WORDS = [...METHODS.keys()].join(', ');
 /** Methods that are not for objects. */
 const OTHER_METHODS = /^(?:OPTIONS|PATCH|CONNECT|TRACE|PROPFIND|PURGE|MKCOL)$/;
 
-/** What databases and spreadsheets write where there is no value. */
+/** Null markers of databases and spreadsheets. */
 const NOTHING = /^(?:|-|n\/?a|nan|null|none)$/i;
 
 /** Lines whose fields have names. */
@@ -195,7 +195,7 @@ class NamedReader implements LineReader {
     if (cell === undefined || time === rows.titles[rows.columns.time ?? 0]) return false;
     request.timeMs = this.#checked('time', () => this.#timeMs(time));
     for (const [column, field] of FIELDS) {
-      // A gap in a column makes 200.0 of 200 where Python writes it.
+      // Python writes 200 as 200.0 if the column has gaps.
       const text = column === 'status' ? cell(column).replace(/\.0$/, '') : cell(column);
       if (text !== '' && !field.take(request, text, 0, text.length))
         throw new BadField(this.#title(column), text, field.accepted);
@@ -234,7 +234,7 @@ class NamedReader implements LineReader {
       request.objectBytes = size;
       return;
     }
-    // Beside a status it is what was sent, which may be a range or an error; or what was put, and then not 0.
+    // With a status column, the size is the bytes sent (possibly a range or an error), or the nonzero size of a put.
     request.sentBytes = size;
     if (size > 0 && request.receivedBytes < 0) request.receivedBytes = size;
   }
@@ -305,7 +305,7 @@ class NamedReader implements LineReader {
     return this.#checked(column, () => read(text));
   }
 
-  /** Names the column of what is wrong with a cell. */
+  /** Adds the column's name to errors. */
   #checked<T>(column: Column, read: () => T): T {
     try {
       return read();
@@ -319,7 +319,7 @@ class NamedReader implements LineReader {
   }
 }
 
-/** Times that share so many ms are spread over them. */
+/** The resolution of the times, over which requests with equal times are spread. */
 function gridOf(ms: readonly number[], texts: readonly string[]): number {
   if (ms.some((time) => time % 1000 !== 0)) return 0;
   // A spreadsheet cuts the seconds off: 13.05.2024 08:15.

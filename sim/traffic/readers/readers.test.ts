@@ -240,6 +240,6 @@ describe('a malformed line', () => {
   });
 });
 
-it('every format has a name of its own', () => {
+it('every format has a unique name', () => {
   expect(new Set(traceFormats.map((format) => format.name)).size).toBe(traceFormats.length);
 });

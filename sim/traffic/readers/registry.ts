@@ -27,7 +27,6 @@ import { wikimedia, wikimedia2016 } from './wikimedia.ts';
 import { worldCup98 } from './world-cup-98.ts';
 import { wrappedFormat } from './wrapping.ts';
 
-/** All formats of recorded traffic that can be read. */
 export const traceFormats: readonly TraceFormat[] = [
   ...[commonLog, libCacheSimCsv, mooncake, twitter, ibmCos, msrCambridge, wikimedia, wikimedia2016, wikiBench],
   ...[

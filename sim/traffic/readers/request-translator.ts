@@ -3,7 +3,7 @@ import type { TraceRecord } from './format.ts';
 import type { LoggedRequest } from './logged-request.ts';
 import { decoded, NO_QUERY, type Query, readQuery } from './url.ts';
 
-/** What a request does: an operation on an object, a step of an upload in parts, or neither. */
+/** An operation on an object, a step of a multipart upload, or neither. */
 type Action = RecordedOperation | 'part' | 'complete' | 'abort' | 'none';
 
 type Writable<T> = { -readonly [Field in keyof T]: T[Field] };

@@ -4,7 +4,7 @@ export interface Query {
   readonly purpose: 'object' | 'part' | 'upload' | 'start' | 'listing' | 'detail';
   /** The parameters that belong to the object's name, with their question mark. */
   readonly name: string;
-  /** Of a listing: how the names begin. */
+  /** The prefix of a listing. */
   readonly prefix: string;
   readonly uploadId: string;
   readonly part: string;
@@ -21,16 +21,16 @@ const KINDS: readonly (readonly [Kind, RegExp])[] = [
   // Parameters of lists. A web site may use those of the second kind for other purposes, but not in a request for a bucket.
   ['listing', /^(?:list-type|delimiter|continuation-token|start-after)$/],
   ['of-bucket', /^(?:prefix|marker|max-keys|encoding-type)$/],
-  // What signs a request or shapes its answer is no part of an object's name.
+  // Signature and response parameters are not part of an object's name.
   ['signature', /^(?:x-(?:amz|goog|oss|cos|obs)-.*|response-.*|x-id|versionid|key-pair-id)$/],
   ['signature', /^(?:awsaccesskeyid|googleaccessid|ossaccesskeyid)$/],
   // Azure's names are short, so these count only beside a signature.
   ['signed', /^(?:signature|expires|sig|s[veprti]|ss|srt|spr|sip|sdd|sk[evt]|sks|skoid|sktid|saoid|suoid|scid)$/],
-  // What S3 keeps about buckets and objects: a word without a value. With one, CloudFront signs by a policy.
+  // S3 subresources have no value. `policy` with a value is a CloudFront signature.
   ['detail', /^(?:acl|attributes|tagging|retention|legal-hold|torrent|restore|select|delete|cors|encryption|policy)$/],
   ['detail', /^(?:lifecycle|location|logging|notification|object-lock|policystatus|replication|versioning|website)$/],
 ];
-/** The same of Azure: `comp=metadata`. */
+/** Azure's subresources, as in `comp=metadata`. */
 const AZURE_DETAIL = /^(?:metadata|properties|tags|lease|snapshot|acl|tier|undelete|expiry|seal)$/;
 const AZURE_STEP = /^(?:list|block|blocklist|appendblock|page|pagelist)$/;
 
@@ -96,7 +96,7 @@ export function readQuery(query: string, isBucket: boolean): Query {
   }
 }
 
-/** A text with the characters that its percent signs stand for. What is no valid encoding stays as it is. */
+/** Decodes percent escapes. Invalid ones stay as they are. */
 export function decoded(text: string): string {
   if (!text.includes('%')) return text;
   try {

@@ -61,7 +61,6 @@ export class TraceBuilder {
     this.#startMs = startMs;
   }
 
-  /** Requests that are kept so far. */
   get requests(): number {
     return this.#timeMs.length;
   }

@@ -1,7 +1,7 @@
 /** Maximum size. The address space is reserved, not allocated. */
 const MOST_BYTES = 4_294_967_296;
 
-/** What ES2024 calls a resizable ArrayBuffer. Arrays over the whole of it grow with it. */
+/** ES2024's resizable ArrayBuffer. Length-tracking arrays grow with it. */
 export interface GrowingBuffer extends ArrayBuffer {
   resize(bytes: number): void;
 }

@@ -7,7 +7,7 @@ const SORTED_BYTES = 38;
 /** Peak memory per request and per key while a trace is described or fitted, without the names of keys, which are allocated before. */
 const DESCRIBED_BYTES = 33;
 const DESCRIBED_KEY_BYTES = 50;
-/** To query the free memory costs as much as to read a hundred lines. */
+/** Querying free memory costs as much as reading a hundred lines. */
 const CHECKED_EVERY = 1 << 16;
 
 /** Memory that this process may still allocate, in bytes. A container's page cache does not count as used, as it would in `availableMemory`. */

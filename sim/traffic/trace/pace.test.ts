@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { trafficSchema } from '../schema.ts';
 import { TracePacing } from './pace.ts';
 
-/** Ten minutes at 2 requests a second, and at 20 in the seventh minute; each object has 1,000 bytes. */
+/** Ten minutes at 2 requests per second, and at 20 in the seventh minute; each object has 1,000 bytes. */
 const PER_S = Array.from({ length: 600 }, (_, second) => (second >= 360 && second < 420 ? 20 : 2));
 const PLAYED_MS = 20_000;
 

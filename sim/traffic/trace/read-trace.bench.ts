@@ -16,7 +16,7 @@ export interface LargeLogFigures {
   readonly readSeconds: number;
   readonly describeSeconds: number;
   readonly profileSeconds: number;
-  /** The most that the process took so far, the code itself among it. */
+  /** Peak memory of the process so far, including code. */
   readonly peakBytes: number;
 }
 

@@ -9,7 +9,6 @@ import { TrafficError } from '../traffic-error.ts';
 import { type ReadShare, readings } from './reading.ts';
 import type { TraceOrigin } from './trace.ts';
 
-/** How a trace file is read. */
 export interface ScanOptions {
   /** Name of the format, or a custom one; by default recognised by the first lines. */
   readonly format?: string | TraceFormat | undefined;
@@ -35,10 +34,9 @@ export function scanOptionsOf(
 
 const RECOGNISED_BY_NUMBERS = 'the format was recognised by numbers alone; --format names another';
 
-/** What is known of a trace's origin without looking at its requests. */
+/** The part of a trace's origin that does not depend on its requests. */
 export type FileOrigin = Omit<TraceOrigin, 'outOfOrder' | 'startMs' | 'date'>;
 
-/** What one pass over a file returns besides its requests. */
 export interface ScannedTrace {
   readonly format: TraceFormat;
   readonly origin: FileOrigin;

@@ -45,8 +45,8 @@ export interface Trace {
   readonly clientCount: number;
   /** Key names, in order of appearance. */
   readonly keys: Names;
-  /** Of each key: the first recorded size, else the format's or the reader's default. */
+  /** By key: the first recorded size, else the default. */
   readonly keySizeBytes: Float64Array;
-  /** Of each key: 1 if the trace reads it before it writes it. */
+  /** By key: 1 if the trace reads it before writing it. */
   readonly storedBefore: Uint8Array;
 }
