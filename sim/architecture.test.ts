@@ -97,6 +97,17 @@ describe('the architecture', () => {
     expect(strays).toEqual([]);
   });
 
+  it('only the command line imports the command line and the reports, and only tests import testdata', () => {
+    const isForbidden = (file: string, target: string) =>
+      target.includes('/testdata/')
+        ? !file.endsWith('.pages.ts')
+        : !/^(sim\/cli|reports)\//.test(file) && /^(sim\/cli|reports)\//.test(target);
+    const strays = product.flatMap(({ file, local }) =>
+      local.filter((target) => isForbidden(file, target)).map((target) => `${file} → ${target}`),
+    );
+    expect(strays).toEqual([]);
+  });
+
   it('scenarios import evenkeel, as those of its users do', () => {
     const strays = product
       .filter(({ file }) => within(file, 'scenarios'))
@@ -224,7 +235,7 @@ function withoutComments(text: string): string {
     .replace(/'(?:[^'\\\n]|\\.)*'|`(?:[^`\\]|\\.)*`/g, "''");
 }
 
-/** The two folders, or files, of one folder that an import connects. The top has none: `sim/cli` sees all that `reports` is made of. */
+/** The sibling folders or files that an import connects. Top-level folders are exempt: `sim/cli` imports `reports`, which imports `sim`. */
 function neighboursOf(file: string, target: string): readonly [string, string] {
   const [here, there] = [file.split('/'), target.split('/')];
   const fork = here.findIndex((part, i) => part !== there[i]);

@@ -21,7 +21,7 @@ describe('a folder', () => {
     expect((await readdir(join(folder, 'many', 'deep'))).sort()).toEqual(['1', '2', '3']);
   });
 
-  it('that cannot be made is an error, and no wait without end', async () => {
+  it('that cannot be made is an error, not a hang', async () => {
     await writeFile(join(folder, 'file'), '');
     await expect(makeFolder(join(folder, 'file', 'x'))).rejects.toThrow(/ENOTDIR|EEXIST/);
     await expect(makeFolder('/proc/nope/x')).rejects.toThrow(/'\/proc(\/nope)?'$/);

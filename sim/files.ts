@@ -17,10 +17,10 @@ process.on('exit', () => {
 });
 
 /**
- * Writes a file whole or not at all, with the folders above it: what it held before stays until all is written. An iterable's parts
- * are written one after the other, so that they need not be in memory together.
+ * Writes a file atomically, creating its parent folders. An iterable's parts are written one after the other, so that they need not be
+ * in memory together.
  *
- * @param options.sync - Whether it must outlast a power loss, for which the disk has to be waited for.
+ * @param options.sync - Whether it must survive a power loss.
  * @throws WriteError
  */
 export async function writeWhole(
@@ -40,7 +40,7 @@ export async function writeWhole(
       const handle = await open(part, 'w', earlier?.mode);
       try {
         await writeFile(handle, contents);
-        // Who may not give files away, or is on a file system without owners, writes them all the same.
+        // Keeping the owner is best effort: it needs privileges, and a file system with owners.
         if (earlier !== undefined) await handle.chown(earlier.uid, earlier.gid).catch(() => {});
         if (earlier !== undefined) await handle.chmod(earlier.mode).catch(() => {});
         if (sync) await handle.sync();
@@ -58,8 +58,7 @@ export async function writeWhole(
 }
 
 /**
- * Makes a folder and those above it. In place of `mkdir` with `recursive`, which tries for ever where the system says that there is
- * no such folder although the one above exists, as it does under /proc.
+ * Creates a folder and its parents. `mkdir` with `recursive` loops forever on ENOENT below an existing folder, as under /proc.
  *
  * @returns the outermost folder that had to be made; undefined if there was none.
  */

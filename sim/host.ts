@@ -28,8 +28,8 @@ export interface Body {
 }
 
 /**
- * What travels between nodes. Concrete messages are discriminated unions on `kind`
- * (`sim/store/messages/`). Plain data only: the live host writes it as JSON beside the body's bytes.
+ * A message between nodes. Concrete messages are discriminated unions on `kind` (`sim/store/messages/`). Plain data only: the live
+ * host writes it as JSON beside the body's bytes.
  */
 export interface Message {
   readonly kind: string;
@@ -47,7 +47,7 @@ export interface Clock {
   wallMs(): number;
 }
 
-/** Names a pending timer; 0 is never a timer's. */
+/** Identifies a pending timer; never 0. */
 export type TimerId = number;
 
 export interface TimerHandler {
@@ -95,7 +95,7 @@ export interface CallHandler {
   onCallFailed(tag: number, failure: CallFailure): void;
 }
 
-/** Names an open call; 0 is never a call's. */
+/** Identifies an open call; never 0. */
 export type CallId = number;
 
 /** The server's side of one call. */
@@ -159,9 +159,8 @@ export interface DiskHandler {
  */
 export interface Disk {
   /**
-   * Appends to `file`, creating it, and returns at once the offset where the bytes will stand. `chargedBytes`
-   * is the declared size that costs time and space. The handler is called when a later read would see it
-   * (not yet durable).
+   * Appends to `file`, creating it, and returns at once the offset of the bytes. `chargedBytes` is the declared size that costs time
+   * and space. The handler is called when a later read would see it (not yet durable).
    */
   append(file: string, bytes: Uint8Array, chargedBytes: number, handler: DiskHandler, tag: number): number;
   /** Reads `lengthBytes` at `offset` (`out-of-range` if it ends beyond the file); time is charged for `chargedBytes`. */
@@ -205,9 +204,9 @@ export interface Host {
   readonly network: Network;
   readonly disk: Disk;
   readonly trace: Trace;
-  /** Ends this process at once, as a crash of its own making (a failed sync, a broken invariant). Nothing of it runs after. */
+  /** Crashes this process at once, as after a failed sync or a broken invariant. None of its handlers runs afterwards. */
   abort(reason: string): void;
 }
 
-/** Starts a process on a host: builds the component, which then lives by its handlers. Called at every (re)start. */
+/** Starts a process on a host: builds the component, which is then driven by its handlers. Called at every (re)start. */
 export type Boot = (host: Host) => void;

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 
-/** Where evenkeel's own files lie. It runs from its sources (tests), from a program built in a checkout, or from an installed package. */
+/** Locates evenkeel's files. It runs from its sources (tests), from a program built in a checkout, or from an installed package. */
 
 /** Set by the build: the path from the program's folder to {@link HOME}. */
 declare const BUILT_HOME: string;

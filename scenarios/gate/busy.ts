@@ -3,7 +3,8 @@ import { defineScenario } from 'evenkeel';
 export default defineScenario({
   name: 'gate-busy',
   question: 'Do readers wait longer than before where disks are busy and only the choice of the replica helps?',
-  hypothesis: 'Disks are busy three quarters of the time, so a balancer that looks away for a few picks shows in p99.',
+  hypothesis:
+    'Disks are busy three quarters of the time, so a balancer that ignores load for a few picks shows in p99.',
   duration: '6s',
   warmup: '1s',
   cluster: { data: { count: 6 }, gateways: { count: 2 }, clients: { count: 2 }, partitions: 64 },

@@ -11,7 +11,7 @@ export default defineScenario({
     'All lookups reach metadata at once and overload it. Its answers arrive after callers have timed out, so they fill no cache. If callers wait long enough, each answer saves the next lookup.',
   incident: {
     story:
-      'In September 2018 a change emptied caches of metadata at Google Cloud Storage, and look-ups timed out under the load that the caches had kept away. In March 2019 the part that knows where data lies was overloaded, the failure cascaded, and service came back when traffic was reduced by hand.',
+      'In September 2018 a change emptied metadata caches at Google Cloud Storage, and lookups timed out under the load that the caches had absorbed. In March 2019 the service that locates data was overloaded, the failure cascaded, and service came back when operators reduced traffic.',
     source: 'Google Cloud, reports on Cloud Storage, 4 September 2018 and 12 March 2019',
     url: 'https://status.cloud.google.com/incident/storage/19002',
   },

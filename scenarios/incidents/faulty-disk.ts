@@ -10,7 +10,7 @@ export default defineScenario({
     'A repair that copies without verifying spreads corrupt bytes until no replica is good. A node that continues after a failed sync acknowledges data that never reached the disk. Nothing is lost if copies are verified and a failed sync ends the process.',
   incident: {
     story:
-      'One disk fault was enough to cost replicated stores data: of eight, most did not always use their intact copies, and some put the damaged one in their place. Nor did any of five databases cope with a failed fsync: what it should have written can be gone after a crash, though later ones succeed.',
+      'One disk fault was enough to lose data in replicated stores: of eight, most did not always use their intact copies, and some overwrote them with the damaged one. Nor did any of five databases cope with a failed fsync: what it should have written can be gone after a crash, though later ones succeed.',
     source:
       'Ganesan et al., Redundancy Does Not Imply Fault Tolerance, FAST 2017; Rebello et al., Can Applications Recover from fsync Failures?, USENIX ATC 2020',
     url: 'https://www.usenix.org/conference/fast17/technical-sessions/presentation/ganesan',

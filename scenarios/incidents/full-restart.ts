@@ -14,7 +14,7 @@ export default defineScenario({
     'Reads return with metadata, writes with the data nodes. A new leader that acts at once considers every node without a heartbeat lost, and re-replicates its data while it starts. A leader that waits until most nodes have reported copies nothing.',
   incident: {
     story:
-      'A command that was to remove a few servers removed many, and the systems that know where objects are and where there is room had to start from nothing, which they had not done for years. Gets were back after less than four hours, and puts half an hour later.',
+      'A command meant to remove a few servers removed many, and the index and placement subsystems needed a full restart, their first in years. Gets were back after less than four hours, and puts half an hour later.',
     source: 'Summary of the Amazon S3 Service Disruption in the Northern Virginia Region, 28 February 2017',
     url: 'https://aws.amazon.com/message/41926/',
   },

@@ -7,7 +7,7 @@ export default defineScenario({
     'One disk is 50 times slower, but heartbeats need no disk and arrive on time. A gateway that relies on heartbeats keeps sending that node its share. Comparing its latency with that of the others finds it.',
   incident: {
     story:
-      'Engineers of Azure found that the worst breakdowns of a cloud seldom come from components that stop, and mostly from those that limp. The failure detector finds such a component well, while the applications that depend on it do not.',
+      'Engineers of Azure found that the worst breakdowns of a cloud seldom come from components that stop, and mostly from those that degrade. The failure detector considers such a component healthy, while the applications that depend on it do not.',
     source: "Huang et al., Gray Failure: The Achilles' Heel of Cloud-Scale Systems, HotOS 2017",
     url: 'https://www.microsoft.com/en-us/research/publication/gray-failure-achilles-heel-cloud-scale-systems/',
   },

@@ -9,7 +9,7 @@ export default defineScenario({
   incident: {
     story:
       'Services built with go-zero register in etcd under a lease; when etcd had been down, or out of reach for longer than that, they did not come back to the registry. They ran on, but no caller found them until each was restarted by hand.',
-    source: 'go-zero, issue 1926 (2022) and its repair, 4960 (2025)',
+    source: 'go-zero, issue 1926 (2022) and its fix, 4960 (2025)',
     url: 'https://github.com/zeromicro/go-zero/issues/1926',
   },
   duration: '30s',

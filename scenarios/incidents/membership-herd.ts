@@ -1,8 +1,8 @@
 import { defineScenario } from 'evenkeel';
 
 /**
- * What a node's reports cost metadata, in ms of its one core: a registration, and each KiB of a heartbeat, which grows with the
- * partitions that the node holds. Scaled down: 24 data nodes with long reports stand for thousands.
+ * Metadata's CPU time in ms for a node's reports: a registration, and each KiB of a heartbeat, which grows with the partitions that
+ * the node holds. Scaled down: 24 data nodes with long reports stand for thousands.
  */
 const metadata = (registerMs: number, reportMsPerKiB: number) =>
   ({
@@ -20,7 +20,7 @@ export default defineScenario({
     'All nodes reconnect at once, time out and retry. Metadata works on abandoned requests, leases expire, and healthy nodes are repaired. If nodes wait longer, or report only what has changed, the herd is through in seconds.',
   incident: {
     story:
-      'After a short disruption of the network, storage servers asked all at once for their membership, whose data had grown so large that answers came later than they waited for. Those who got none took themselves out of service and asked again, so that metadata stayed overloaded until it was paused and given more capacity.',
+      'After a short disruption of the network, storage servers asked all at once for their membership, whose data had grown so large that the requests timed out. Servers without an answer took themselves out of service and asked again, so that metadata stayed overloaded until it was paused and given more capacity.',
     source: 'Amazon Web Services, Summary of the Amazon DynamoDB Service Disruption, 20 September 2015',
     url: 'https://aws.amazon.com/message/5467D2/',
   },

@@ -18,7 +18,7 @@ export default defineScenario({
     'Giving the zone up at once copies a third of all data onto disks that have no space for it. They fill up and refuse the writes of unaffected users. A service that treats the loss of a whole zone as a network fault waits, and copies almost nothing.',
   incident: {
     story:
-      'A wrong change of the network cut the nodes of one zone off from each other, and when it was taken back all of them looked for room for new mirrors at once. There soon was none, volumes hung, and the search itself kept the service down, beyond that zone too.',
+      'A faulty network change cut the nodes of one zone off from each other, and when it was rolled back all of them looked for room for new mirrors at once. There soon was none, volumes hung, and the search itself kept the service down, beyond that zone too.',
     source: 'Summary of the Amazon EC2 and Amazon RDS Service Disruption in the US East Region, 21 April 2011',
     url: 'https://aws.amazon.com/message/65648/',
   },

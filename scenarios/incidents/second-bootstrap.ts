@@ -7,8 +7,8 @@ export default defineScenario({
     'If every start bootstraps a cluster, there are two: the new one knows no object, and the logs can’t be reconciled when they meet. If bootstrap happens once and a restart resumes from disk, one election restores service.',
   incident: {
     story:
-      'Started with a flag to bootstrap, the masters of SeaweedFS discarded their Raft state at every start, not only the first. Those that restarted out of reach of the others founded a rival cluster, and when both met, masters stopped one after the other to protect the data.',
-    source: 'SeaweedFS, issue 10880 and its repair, 10883 (2026)',
+      'Started with a flag to bootstrap, the masters of SeaweedFS discarded their Raft state at every start, not only the first. Those that restarted out of reach of the others bootstrapped a rival cluster, and when both met, masters stopped one after the other to protect the data.',
+    source: 'SeaweedFS, issue 10880 and its fix, 10883 (2026)',
     url: 'https://github.com/seaweedfs/seaweedfs/issues/10880',
   },
   duration: '24s',

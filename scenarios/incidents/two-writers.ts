@@ -12,7 +12,7 @@ export default defineScenario({
     'A primary that commits alone keeps accepting writes, and so does the newly elected one: one generation gets two contents, and one side loses acknowledged writes. If a write needs a majority, the minority side refuses it.',
   incident: {
     story:
-      'A link between two sites was down for 43 seconds, and databases on the far side were made primaries, while the old ones went on taking writes that nobody else had. Neither side could be dropped nor merged by itself, and GitHub was impaired for a day.',
+      'A link between two sites was down for 43 seconds, and databases on the far side were made primaries, while the old ones went on taking writes that were not replicated. Neither side could be dropped nor merged by itself, and GitHub was impaired for a day.',
     source: 'October 21 post-incident analysis, GitHub, 2018',
     url: 'https://github.blog/2018-10-30-oct21-post-incident-analysis/',
   },

@@ -77,7 +77,7 @@ export class CheckSet {
     this.needlessCopies = new NeedlessCopiesCheck(
       this.stored,
       garbageMs,
-      input.placementPromises,
+      input.placementDisruption,
       input.followsPlacement,
     );
     this.restraint = new RestraintCheck(input.restraint);

@@ -16,9 +16,13 @@ describe('Tally', () => {
       event: 'get',
     });
     tally.fail('b broke', { timeMs: 6_000, event: 'put' });
-    const said = tally.result('', '', 5_000);
-    expect(said).toMatchObject({ verdict: 'violated', evaluated: 5, detail: '0.5 s: a broke since -1 s; b broke' });
-    expect(said.witness).toEqual({ timeMs: 500, node: 'a', key: 'k', event: 'get' });
+    const verdictLine = tally.result('', '', 5_000);
+    expect(verdictLine).toMatchObject({
+      verdict: 'violated',
+      evaluated: 5,
+      detail: '0.5 s: a broke since -1 s; b broke',
+    });
+    expect(verdictLine.witness).toEqual({ timeMs: 500, node: 'a', key: 'k', event: 'get' });
   });
 
   it('spells out three violations and counts the rest', () => {

@@ -55,7 +55,7 @@ export interface CheckerInput {
   /** How long a block without an object may stay: its grace, and the time to find it. Infinite by default. */
   readonly orphanWithinMs?: number;
   /** How much more than the minimum the placement moves by design when membership changes; nothing by default. */
-  readonly placementPromises?: Disruption;
+  readonly placementDisruption?: Disruption;
   /** True time at which a node's monotonic clock shows `localMs`; clocks run true by default. */
   readonly trueMs?: (node: NodeId, localMs: number) => number;
 }

@@ -15,8 +15,7 @@ export interface Balance {
 /** I18: the simulator neither loses nor invents messages, bytes and the like. */
 export class ConservationCheck implements Check {
   readonly id = 'I18';
-  readonly statement =
-    'Every named counter balances: input equals output plus drops plus what is still in flight.';
+  readonly statement = 'Every named counter balances: input equals output plus drops plus what is still in flight.';
   readonly kind = 'correctness';
   readonly #tally = new Tally(this);
   #held = '';

@@ -5,7 +5,6 @@ import { compare } from 'evenkeel/compare';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { evenkeel } from '../testdata/command-line.ts';
 
-/** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 240_000;
 
 let out = '';
@@ -35,7 +34,7 @@ it('gives a program what the command prints as JSON', { timeout: TIMEOUT_MS }, a
   expect([result.exitCode, result.complete]).toEqual([0, true]);
   expect(result.answer.sentence).toMatch(/\w/);
   expect(await readFile(result.report, 'utf8')).toContain('Does anything differ?');
-  // The scenario was kept beside the results, and the command line comes to the same.
+  // The scenario is saved beside the results, and gives the same result on the command line.
   const words = ['--seeds', '2', '--jobs', '1', '--no-cache', '--out', out, '--set', 'traffic.rate=80', '--json'];
   const { stdout } = await evenkeel('compare', join(out, 'two-turns.json'), ...words);
   const { exitCode, ...printed } = result;

@@ -20,20 +20,20 @@ export interface CompareOptions {
   readonly variants?: readonly string[];
   /** Other values for paths of the scenario: `{ 'traffic.rate': 500 }`. */
   readonly set?: Readonly<Record<string, unknown>>;
-  /** Worker threads at the most; one a core by default. */
+  /** Maximum number of worker threads; one per core by default. */
   readonly jobs?: number;
   /** Folder for records and reports. */
   readonly out?: string;
   /** Folder that keeps the records of trials, so that only what changed is run; false to run all. */
   readonly cache?: string | false;
-  /** Ends the comparison: it rejects, or is incomplete if some trials are whole. */
+  /** Aborts the comparison. It rejects, or returns an incomplete result if some trials have finished. */
   readonly signal?: AbortSignal;
   /** Called after each trial. */
   readonly onTrial?: (finished: number, planned: number) => void;
 }
 
 /**
- * What `evenkeel compare --json` prints, and the exit code that the command would have.
+ * The output of `evenkeel compare --json`, and the exit code that the command would have.
  *
  * @example `const headline = ({ answer }: CompareResult) => answer?.sentence`
  */

@@ -4,7 +4,7 @@ import { renderReport } from '../../reports/page/report.ts';
 import { syntheticComparison } from '../../reports/testdata/synthetic.ts';
 import { asVariants } from './as-variants.ts';
 
-it('sets one variant by two revisions side by side, and says on the page where they part', async () => {
+it('compares one variant at two revisions, and shows their first divergence', async () => {
   const here = syntheticComparison({ variants: ['p2c'], seeds: 2, buckets: 20 });
   const there = here.records.map((record) => (record.seed === 2 ? { ...record, fingerprint: 'another' } : record));
   const event = 'at 1.2 s, gateway-1: attempt (backend data-3, was data-2)';

@@ -1,12 +1,12 @@
 import type { Comparison, RunRecord } from '../record/schema.ts';
 import { recordFileName } from '../record/write.ts';
 
-/** What the code of the project as it lies there is called beside that of another revision. */
+/** The working tree's name in a comparison with another revision. */
 const HERE = 'here';
 
-/** One variant of a scenario, run on the same seeds by the code of here and of another revision. */
+/** One variant, run on the same seeds by the working tree and by another revision. */
 export interface TwoRevisions {
-  /** How the other one was asked for, such as `main`. */
+  /** The other revision as the user named it, such as `main`. */
   readonly revision: string;
   readonly here: { readonly comparison: Comparison; readonly records: readonly RunRecord[] };
   readonly there: readonly RunRecord[];
@@ -24,7 +24,7 @@ export function asVariants({ revision, here, there, revisions, command }: TwoRev
   const records = here.records.flatMap((own) => {
     const other = there.find(({ seed }) => seed === own.seed);
     if (other === undefined) throw new Error(`${revisions.base} left no record of seed ${own.seed}`);
-    // What the scenario expects, and the incident that it plays, did not go along.
+    // The other revision ran without the scenario's expectations and incident.
     const scenario = { ...other.scenario, incident: own.scenario.incident };
     const variant = { ...other.variant, name: baseline, expected: own.variant.expected };
     return [

@@ -28,7 +28,6 @@ interface BenchmarkGroup {
   readonly alone: boolean;
   /** Needs a process of its own, with these options of Node. */
   readonly nodeOptions?: readonly string[];
-  /** What to print. */
   run(): string | Promise<string>;
 }
 
@@ -39,14 +38,14 @@ const GROUPS: readonly BenchmarkGroup[] = [
   { name: 'hold', about: 'event queue against a binary heap of objects', alone: false, run: () => holdTable(hold()) },
   {
     name: 'picks',
-    about: 'what a balancer costs a pick, of three replicas and of all backends, against random; and what it allocates',
+    about: 'time and allocation of a balancer per pick, among three replicas and among all backends, against random',
     alone: false,
     nodeOptions: [...NURSERY, '--expose-gc'],
     run: async () => picksTable(await runBalancerBench(undefined, undefined, progressBySize())),
   },
   {
     name: 'placements',
-    about: 'what a placement costs a look-up of three replicas, against weighted-rendezvous',
+    about: 'time of a placement per lookup of three replicas, against weighted-rendezvous',
     alone: false,
     nodeOptions: ['--expose-gc'],
     run: async () => placementsTable(await runPlacementBench(25)),
@@ -68,7 +67,7 @@ const GROUPS: readonly BenchmarkGroup[] = [
   },
   {
     name: 'memory',
-    about: 'what stays in memory as requests go by, 12 data nodes',
+    about: 'retained memory over a long run, 12 data nodes',
     alone: false,
     nodeOptions: [...NURSERY, '--expose-gc'],
     run: async () => memoryTable(await memory(SMALL, [200_000, 400_000, 800_000])),
@@ -87,8 +86,7 @@ const GROUPS: readonly BenchmarkGroup[] = [
   scaleGroup('scale-full', 1_000_000, 10_000_000),
   {
     name: 'traces',
-    about:
-      'web logs of a day: reading them, what trace describe and trace profile add, in seconds of the processor, and the most memory taken',
+    about: 'processor time and peak memory to read, describe and profile a day of web logs',
     alone: false,
     run: async () => tracesTable(await largeLogs()),
   },
@@ -146,7 +144,7 @@ function holdTable(figures: readonly HoldFigures[]): string {
   return table.toString();
 }
 
-/** Says on the terminal when the last balancer of a size is through: the table comes minutes later. */
+/** Reports progress after each table size, since the result takes minutes. */
 function progressBySize(): (row: BalancerBenchRow) => void {
   const startMs = performance.now();
   let measured = 0;
@@ -205,7 +203,7 @@ function rivalsTable(rows: readonly RivalBenchRow[]): string {
   return table.toString();
 }
 
-/** Differences of the heap are rough: less than nothing is nothing that could be seen. */
+/** Heap differences are noisy, so a negative one counts as none. */
 function kilobytes(bytes: number | undefined): string {
   return bytes === undefined ? '' : (Math.max(0, bytes) / 1e3).toFixed(0);
 }

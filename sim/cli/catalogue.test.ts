@@ -13,7 +13,7 @@ describe('the catalogue', () => {
   const lines = text.split('\n');
   const joined = text.replaceAll(/\s+/g, ' ');
 
-  it('has every algorithm and policy, with all that it says of itself', () => {
+  it('describes every algorithm and policy', () => {
     for (const family of [balancers, placements, rebalancers]) {
       for (const { name, summary, source, complexity, weakness } of family.values()) {
         expect(lines).toContain(name);

@@ -13,8 +13,7 @@ const LABEL_WIDTH = 12;
 const MARGIN = '  ';
 
 /**
- * Every algorithm that a scenario can choose, and every policy that it can turn on: what it does, whom it follows, what it costs, where it does
- * badly, and its options with their defaults.
+ * Every algorithm that a scenario can choose, and every policy that it can turn on: summary, source, complexity, weakness and options.
  *
  * @param width - Columns of a line.
  */
@@ -35,7 +34,7 @@ export function catalogue(width = DEFAULT_WIDTH): string {
   return [...chapters, chapter(title, policies, settings, width)].join('\n');
 }
 
-/** All names at a glance, then each with what it says of itself. */
+/** Lists all names, then describes each. */
 function chapter<Member extends AlgorithmInfo>(
   title: string,
   members: readonly Member[],
@@ -47,7 +46,7 @@ function chapter<Member extends AlgorithmInfo>(
   return `${title}\n${'='.repeat(title.length)}\n${names}\n${entries.join('\n')}`;
 }
 
-/** Undefined label: the text stands at the margin. */
+/** Without a label, the text starts at the margin. */
 type Line = readonly [label: string | undefined, text: string];
 
 function entry(

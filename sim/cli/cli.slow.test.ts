@@ -9,13 +9,13 @@ import { evenkeel, evenkeelProcess, shell } from '../testdata/command-line.ts';
 import { planSession } from './session.ts';
 
 const SCENARIO = 'sim/testdata/two-variants.ts';
-/** Sound enough to be recognised as common log format … */
+/** Valid common log format. */
 const LOG = Array.from(
   { length: 40 },
   (_, i) =>
     `host-${i % 5} - - [01/Aug/1995:00:00:${String(i % 60).padStart(2, '0')} -0400] "GET /page-${i % 7} HTTP/1.0" 200 ${500 + i}`,
 );
-/** … with an hour that no day has. */
+/** One line has an impossible hour. */
 const BROKEN = LOG.with(30, 'host-1 - - [01/Aug/1995:99:00:30 -0400] "GET /page-1 HTTP/1.0" 200 530');
 
 /** Vega numbers the clips of its drawings from the start of the process. */
@@ -35,7 +35,7 @@ const fault = (fields: object) => [
   `faults=${JSON.stringify([{ kind: 'crash', target: 'data-1', at: '1s', ...fields }])}`,
 ];
 
-/** Arguments after `run SCENARIO`, and what is said of them. `FOLDER` stands for the test's own. */
+/** Arguments after `run SCENARIO`, and the expected error. `FOLDER` is replaced by the test's folder. */
 const MISTAKES: readonly (readonly [what: string, words: readonly string[], complaint: RegExp])[] = [
   [
     'an unknown variant',
@@ -164,7 +164,7 @@ describe('a mistake', () => {
     [['--against', 'no-such-branch'], /--against: found 'no-such-branch'; accepted: a branch, tag or commit/],
     [['--against', 'HEAD', '--variants', 'chance,choices'], /--variants: found chance, choices; accepted .*: one/],
     [['--against', 'HEAD', '--trace', 'x.log'], /'--against <revision>' cannot be used with option '--trace/],
-  ])('in what revisions are to be compared, %j: exit code 2, nothing written', async (words, complaint) => {
+  ])('in the revisions to compare, %j: exit code 2, nothing written', async (words, complaint) => {
     const out = join(folder, 'never');
     const { code, stdout, stderr } = await evenkeel('compare', SCENARIO, ...words, '--out', out);
     expect(stderr).toMatch(complaint);
@@ -238,12 +238,12 @@ describe('list and help', () => {
       expect(stdout).toContain(word);
   });
 
-  it('end without a word when nobody reads on', async () => {
+  it('exit silently when the pipe is closed', async () => {
     const { stderr } = await shell('node sim/cli/start.mjs list algorithms | true');
     expect(stderr).toBe('');
   }, 120_000);
 
-  it.each(['list', 'run', 'compare', 'report', 'export', 'gate', 'trace'])('%s --help ends well', async (command) => {
+  it.each(['list', 'run', 'compare', 'report', 'export', 'gate', 'trace'])('%s --help succeeds', async (command) => {
     const { code, stdout } = await evenkeel(command, '--help');
     expect(code).toBe(0);
     expect(stdout).toContain(`Usage: evenkeel ${command}`);
@@ -251,7 +251,7 @@ describe('list and help', () => {
 });
 
 describe('trace describe', () => {
-  it('tells what is in a trace, for people and as JSON', async () => {
+  it('describes a trace, as text and as JSON', async () => {
     const { code, stdout } = await evenkeel('trace', 'describe', join(folder, 'broken.log'), '--max-bad-lines', '1');
     expect(code).toBe(0);
     for (const line of [
@@ -299,7 +299,7 @@ describe('trace profile', () => {
 });
 
 describe('a run', () => {
-  it('says below the latencies what they leave out where users wait for answers', async () => {
+  it('notes coordinated omission below the latencies of a closed loop', async () => {
     const arrivals = { kind: 'closed-loop', users: 5, thinkTime: '50ms' };
     const traffic = JSON.stringify({ arrivals, keys: { count: 50 } });
     const words = ['--variants', 'choices', '--set', `traffic=${traffic}`, '--out', join(folder, 'closed')];
@@ -308,7 +308,7 @@ describe('a run', () => {
     expect(stdout).toMatch(/┘\nClosed loop: users wait for each answer[^┌]*coordinated/);
   }, 60_000);
 
-  it('prints JSON, keeps its records, and is done again by the command that each record holds', async () => {
+  it('prints JSON, keeps its records, and is reproduced by the command in each record', async () => {
     const set = "question=Isn't it?";
     const words = ['--variants', 'choices', '--set', set, '--out', join(folder, 'run'), '--json'];
     const { code, stdout, stderr } = await evenkeel('run', SCENARIO, ...words);
@@ -341,7 +341,7 @@ describe('a run', () => {
     expect(JSON.parse(await readFile(trace, 'utf8'))).toHaveProperty('traceEvents');
   }, 120_000);
 
-  it('that does not come to what is expected of it ends with 5, and says so', async () => {
+  it('that misses its expectation exits with 5, and says so', async () => {
     const expected = 'variants.choices.expect={"runState":"stable","figures":{"availability":{"max":0.5}}}';
     const words = ['--variants', 'choices', '--set', expected, '--out', join(folder, 'unmet'), '--quiet'];
     const { code, stdout } = await evenkeel('run', SCENARIO, ...words);
@@ -370,7 +370,7 @@ describe('a run', () => {
     expect((await readdir(out)).filter((name) => name.startsWith('.'))).toEqual([]);
   }, 120_000);
 
-  it('warns that one seed names no winner where one runs, whatever the scenario says', async () => {
+  it('warns if only one seed runs, whatever the scenario says', async () => {
     const warned = async (set: string, ...seeds: number[]) => {
       const options = { set: [set], seeds, out: '', cache: false } as const;
       const { warnings } = await planSession(process.cwd(), SCENARIO, options);

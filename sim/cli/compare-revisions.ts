@@ -15,7 +15,7 @@ import type { RunOptions } from './options.ts';
 import { type PlannedSession, runTrials, type SessionResult, writeReports } from './session.ts';
 
 /**
- * Runs one variant of a scenario by the code of here and of another revision, and writes one report with both as its variants.
+ * Runs one variant of a scenario with the working tree and with another revision, and writes one report with both as its variants.
  *
  * @returns undefined if it was interrupted
  * @throws UserError if there is no such revision, it can't run the scenario, or more than one variant was asked for
@@ -56,7 +56,7 @@ export async function compareRevisions(
   });
 }
 
-/** The one that was asked for, or the scenario's baseline: two revisions of several variants would be two comparisons in one. */
+/** The requested variant, or the scenario's baseline. Several variants at two revisions would be two comparisons in one. */
 function variantOf({ loaded, variants }: PlannedSession, options: RunOptions): string {
   const { baseline, name } = loaded.scenario;
   const [first = ''] = variants;
@@ -83,7 +83,7 @@ async function recordsThere(
     if (!(error instanceof RecordError)) throw error;
     const [first = ''] = error.message.replaceAll(`${folder}/`, '').split('\n');
     throw new UserError(
-      `--against: ${tree.commit} writes other records than the code of here, so one page can't show both; accepted: a later revision (${first})`,
+      `--against: ${tree.commit} writes another record format than the working tree, so one page can't show both; accepted: a later revision (${first})`,
     );
   }
 }

@@ -16,7 +16,7 @@ interface ExportOptions {
   readonly seed?: string;
 }
 
-/** `evenkeel export <folder>`: what a report is made of, for other tools. */
+/** `evenkeel export <folder>`: the data of a report, for other tools. */
 export function exportCommand(): Command {
   return new Command('export')
     .description('write every table of a finished comparison as CSV or JSON, or one run as a trace for Perfetto')
@@ -44,7 +44,7 @@ export function exportCommand(): Command {
     });
 }
 
-/** @throws UserError where a variant or seed is named that there is none of. */
+/** @throws UserError for an unknown variant or seed. */
 function choose(records: readonly RunRecord[], { variant, seed }: ExportOptions): RunRecord[] {
   const ofVariant = records.filter((record) => variant === undefined || record.variant.name === variant);
   if (ofVariant.length === 0)

@@ -11,11 +11,11 @@ export const REGRESSED = 1;
 /** Exit code for bad usage or input. */
 export const BAD_INPUT = 2;
 
-/** Exit codes of a run whose checks found the store wrong, or right but not in time. */
+/** Exit codes for violated correctness and liveness checks. */
 export const CORRECTNESS_VIOLATED = 3;
 export const LIVENESS_VIOLATED = 4;
 
-/** Exit code of a run whose variants did not come to what its scenario expects of them. */
+/** Exit code for an unmet expectation. */
 const EXPECTATION_UNMET = 5;
 
 /** Exit code for violated checks, correctness first; 0 where there are none. */
@@ -24,20 +24,20 @@ export function exitCodeOf(violated: readonly Pick<CheckResult, 'kind'>[]): numb
   return violated.length > 0 ? LIVENESS_VIOLATED : 0;
 }
 
-/** Exit code for whatever is wrong with runs: what they violated, then what was expected of them and did not come true. */
+/** Exit code for a set of runs: violations first, then unmet expectations. */
 export function exitCodeOfRuns(records: readonly RunRecord[]): number {
   const code = exitCodeOf(records.flatMap(({ checks }) => checks.filter(isViolated)));
   return code === 0 && records.some((record) => unmetBy(record).length > 0) ? EXPECTATION_UNMET : code;
 }
 
-/** Of several runs the worst decides: what is wrong with answers, then with their time, then what was expected. */
+/** The worse of two exit codes: correctness, then liveness, then expectations. */
 export function worseOf(code: number, earlier: number | string | null | undefined): number {
   return typeof earlier === 'number' && earlier >= CORRECTNESS_VIOLATED ? Math.min(code, earlier) : code;
 }
 
 /**
- * Prints why a command failed and gives its exit code. A mistake of the user's is one line without a stack; an interrupt is
- * none; anything else is a defect of evenkeel and keeps its stack.
+ * Prints why a command failed, and returns its exit code. User errors and interrupts get no stack trace; anything else is a defect of
+ * evenkeel and keeps it.
  */
 export function reportFailure(error: unknown): number {
   if (isMistake(error) || error instanceof BaselineError) {

@@ -8,7 +8,7 @@ const folder = mkdtemp(join(tmpdir(), 'evenkeel-cli-fuzz-'));
 afterAll(async () => rm(await folder, { recursive: true, force: true }));
 
 describe('evenkeel fuzz', () => {
-  it('runs trials and says what they came to; nothing is written where nothing failed', async () => {
+  it('runs trials and prints a summary; writes nothing if none failed', async () => {
     const { code, stdout, stderr } = await evenkeel(
       'fuzz',
       '--trials',
@@ -41,7 +41,7 @@ describe('evenkeel fuzz', () => {
 });
 
 describe('evenkeel mutants', () => {
-  it('refuses a mutant that there is not, and says which is meant', async () => {
+  it('refuses an unknown mutant, and suggests the closest', async () => {
     const { code, stderr } = await evenkeel('mutants', '--only', 'raft-vote-twice');
     expect(stderr).toMatch(/--only: found 'raft-vote-twice'; accepted: .*, did you mean 'raft-votes-twice'\?/);
     expect(code).toBe(2);

@@ -15,9 +15,9 @@ import { type Finding, type SearchResult, search } from '../search/search.ts';
 import type { Counts } from '../search/tallies.ts';
 import { parseDuration } from '../traffic/units.ts';
 import { exitCodeOf } from './failure.ts';
-import { fuzzProgress } from './fuzz-progress.ts';
 import { interruptedCode, interruptible } from './interrupt.ts';
 import { parseCount, parseWhole } from './options.ts';
+import { fuzzProgress } from './progress.ts';
 
 interface FuzzOptions {
   readonly trials: number;
@@ -36,9 +36,7 @@ interface FuzzOptions {
 /** `evenkeel fuzz`: small clusters, traffic and faults drawn at random; what fails is shrunk and written as a scenario. */
 export function fuzzCommand(): Command {
   return new Command('fuzz')
-    .description(
-      'search for faults under which the store breaks a promise; failures are shrunk and written as scenarios',
-    )
+    .description('search for faults under which the store fails a check; failures are shrunk and written as scenarios')
     .option('--trials <n>', 'trials to run', parseCount, 200)
     .option('--seed <n>', 'seed of the first trial; those after it have the next ones', parseWhole, 1)
     .option(
@@ -46,11 +44,11 @@ export function fuzzCommand(): Command {
       `as many trials of each of these kinds, or of all: ${Object.keys(FOCI).join(', ')}`,
       parseFoci,
     )
-    .option('--failed-before', 'run the trials that once failed too')
-    .option('--jobs <n>', 'worker threads at the most; one a core by default', parseCount)
+    .option('--failed-before', 'also run the trials that failed in the past')
+    .option('--jobs <n>', 'maximum number of worker threads; one per core by default', parseCount)
     .option('--time-limit <time>', 'begin no trial after this time, such as 90s or 10m', parseTime)
-    .option('--trial-limit <time>', 'a trial that takes longer is taken to hang', parseTime, 60_000)
-    .option('--shrink-runs <n>', 'trials that shrinking one failure may take; 0: none', parseWhole, 200)
+    .option('--trial-limit <time>', 'a trial that takes longer counts as hung', parseTime, 60_000)
+    .option('--shrink-runs <n>', 'maximum trials for shrinking one failure; 0: no shrinking', parseWhole, 200)
     .option('--out <dir>', 'folder for the scenarios of failures', FOUND)
     .option('--keep-going', 'go on after the first failure')
     .option('--quiet', 'print nothing but the result and errors')

@@ -20,7 +20,7 @@ export function initCommand(): Command {
     });
 }
 
-/** Gives what it did, and the next commands. */
+/** Returns a summary and the next commands. */
 export async function init(root: string): Promise<string> {
   if (isCheckout(root))
     throw new UserError("init: found evenkeel's own checkout; accepted: a project that has evenkeel installed");
@@ -49,7 +49,7 @@ Compare the balancer with known ones, test it, and make its figures the baseline
 `;
 }
 
-/** Gives the lines that it added. */
+/** Returns the added lines. */
 async function ignore(file: string): Promise<readonly string[]> {
   const text = existsSync(file) ? await readFile(file, 'utf8') : '';
   const bare = (line: string) => line.trim().replace(/^\/|\/$/g, '');

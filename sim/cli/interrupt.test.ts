@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
-/** What a process prints that sends itself a signal, and its exit code. */
+/** The output and exit code of a process that signals itself. */
 function signalled(signal: string, program: string): Promise<[code: unknown, stdout: string]> {
   const text = `import(${JSON.stringify(join(import.meta.dirname, 'interrupt.ts'))}).then(async ({ exitOnSignals, interruptedCode, interruptible }) => {
     exitOnSignals();
@@ -23,7 +23,7 @@ it.each([
   ['SIGINT', 130],
   ['SIGTERM', 143],
 ])(
-  '%s ends work in order, or at once where none waits for it or it comes again, with %i',
+  '%s stops work gracefully, or at once if nothing handles it or it is repeated, with %i',
   async (signal, code) => {
     const orderly = `await interruptible((interrupt) => new Promise((resolve) => {
       interrupt.addEventListener('abort', resolve);

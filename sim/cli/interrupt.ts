@@ -5,12 +5,12 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 /** The signal that came last. */
 let received: (typeof SIGNALS)[number] = 'SIGINT';
 
-/** Exit code of what a signal ended, as shells have it: 130 after Ctrl-C, 143 after SIGTERM. */
+/** The shell's convention: 130 after Ctrl-C, 143 after SIGTERM. */
 export function interruptedCode(): number {
   return 128 + constants.signals[received];
 }
 
-/** Does work that Ctrl-C or SIGTERM asks to end in order, with what is finished kept. A second one ends it at once. */
+/** Runs work that Ctrl-C or SIGTERM stops gracefully, keeping finished results. A second signal exits at once. */
 export async function interruptible<T>(work: (interrupt: AbortSignal) => Promise<T>): Promise<T> {
   const interrupt = new AbortController();
   const onSignal = (signal: typeof received) => {
@@ -25,7 +25,7 @@ export async function interruptible<T>(work: (interrupt: AbortSignal) => Promise
   }
 }
 
-/** Has a signal that no work waits for end the process by `exit`, at which temporary files are removed. */
+/** Turns unhandled signals into `exit`, so that temporary files are removed. */
 export function exitOnSignals(): void {
   for (const signal of SIGNALS)
     process.on(signal, () => {

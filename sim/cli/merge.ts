@@ -6,11 +6,11 @@ import { exitCodeOfRuns } from './failure.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles } from './result-files.ts';
 import { writeReports } from './session.ts';
 
-/** `evenkeel merge <folder…>`: what the shards of a comparison left, as if one machine had run it all. */
+/** `evenkeel merge <folder…>`: combines the shards of a comparison. */
 export function mergeCommand(): Command {
   return withResultFiles(new Command('merge'))
     .description('put the shards of a comparison together: the result is that of one run')
-    .argument('<folder...>', 'what compare --shard wrote, of all shards')
+    .argument('<folder...>', 'the output folders of all runs of compare --shard')
     .option('--out <dir>', 'folder for records and reports; one of the same scenario there is replaced', 'reports/out')
     .option('--json', 'print the result as JSON')
     .action(async (folders: readonly string[], options: ResultFiles & { out: string; json?: true }) => {

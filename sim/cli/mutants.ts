@@ -32,11 +32,11 @@ const LEDGER = 'reports/out/mutants.json';
 export function mutantsCommand(): Command {
   return new Command('mutants')
     .description('prove the checks: search stores with one known defect each until a check finds it')
-    .option('--only <ids>', 'some mutants, with commas between them')
-    .option('--trials <n>', 'trials for each at the most', parseCount, 200)
+    .option('--only <ids>', 'only these mutants, comma-separated')
+    .option('--trials <n>', 'maximum trials per mutant', parseCount, 200)
     .option('--seed <n>', 'seed of the first trial', parseWhole, 1)
-    .option('--time-limit <time>', 'for each, such as 90s', parseTime, 600_000)
-    .option('--shrink-runs <n>', 'trials that shrinking what found a mutant may take; 0: none', parseWhole, 0)
+    .option('--time-limit <time>', 'time limit per mutant, such as 90s', parseTime, 600_000)
+    .option('--shrink-runs <n>', 'maximum trials for shrinking a finding; 0: no shrinking', parseWhole, 0)
     .option('--fresh', 'forget what earlier runs have found')
     .addOption(new Option('--write', `put the results into ${README}; they are about all mutants`).conflicts('only'))
     .action(async ({ only, trials, seed, timeLimit, shrinkRuns, fresh, write }: MutantOptions) => {
@@ -92,7 +92,6 @@ function printTable(rows: readonly Row[], trials: number): void {
   process.stdout.write(`${table.toString()}\n`);
 }
 
-/** All, or those that are named. */
 function chosen(only: string | undefined): readonly Mutant[] {
   if (only === undefined) return MUTANTS;
   const ids = MUTANTS.map(({ id }) => id);

@@ -23,14 +23,14 @@ function run(variant: string, requests: number, dataNodes = 2) {
 }
 
 describe('the work of each data node in the terminal', () => {
-  it('stands in one line a node, without those that never ran', () => {
+  it('has one line per node, without nodes that never ran', () => {
     const text = nodeLoads([run('plain', 1_200), run('other', 7)]);
     expect(text).toMatch(/data-0 +│ 0, 0 B, 0 % +│ 0, 0 B, 0 %/);
     expect(text).toMatch(/data-1 +│ 1\u202f200, 18 kB, 50 % +│ 7, 18 kB, 50 %/);
     expect(text).not.toContain('standby');
   });
 
-  it('is the least and the most where nodes are many', () => {
+  it('shows only minimum and maximum for many nodes', () => {
     const text = nodeLoads([run('plain', 1_200, 13)]);
     expect(text).toMatch(/plain +│ 0 \(data-0\) to 1\u202f200 \(data-1\) +│ 0 % \(data-0\) to 50 % \(data-1\)/);
   });

@@ -3,7 +3,7 @@ import { formatBytes, formatNumber, formatPercent } from '../../reports/compare/
 import { MOST_SIDE_BY_SIDE } from '../../reports/compare/scorecard.ts';
 import { NODE_STATES, type NodeRecord, type RunRecord } from '../record/schema.ts';
 
-/** More nodes or variants than these fill a screen: the least and the most of each variant stand for them. */
+/** With more nodes or variants, only the minimum and maximum of each variant are shown. */
 const MOST_NODES = 12;
 const MOST_VARIANTS = 3;
 /** Up to this many nodes, their requests are listed below that. */
@@ -21,8 +21,8 @@ interface NodeLoad extends NonNullable<NodeRecord['total']> {
 }
 
 /**
- * What each data node did on the first seed, after warm-up; a mean over seeds would hide that another node is ahead on each. Empty for records
- * without totals.
+ * The load of each data node on the first seed, after warm-up; a mean over seeds would hide that another node is ahead on each. Empty
+ * for records without totals.
  */
 export function nodeLoads(records: readonly RunRecord[]): string {
   const seed = records[0]?.seed;

@@ -39,7 +39,7 @@ describe('the options of a run', () => {
       .parse(words, { from: 'user' })
       .opts<RunOptions>();
 
-  it('have defaults that change nothing, and run only what is not known', () => {
+  it('default to the unchanged scenario, with the cache on', () => {
     expect(parse()).toEqual({ set: [], cache: '.evenkeel', out: 'reports/out' });
   });
 

@@ -7,12 +7,11 @@ import type { Shard } from '../record/shard.ts';
 import { traceMoment } from '../traffic/log-clock.ts';
 import { byteSize, TIME_UNITS, timeUnit } from '../traffic/units.ts';
 import { openOption } from './open-report.ts';
-import type { OwnFiles } from './own-files.ts';
 
 /** Options that every command which runs trials understands. */
 export interface RunOptions
   extends TraceOptions,
-    OwnFiles,
+    FileOptions,
     Readonly<Partial<Record<(typeof listNames)[number], string>>> {
   readonly seeds?: readonly number[] | 'auto';
   /** The trials must be known beforehand, as for a baseline: `auto` then means the default number of seeds. */
@@ -20,9 +19,9 @@ export interface RunOptions
   readonly variants?: readonly string[];
   readonly set: readonly string[];
   readonly trace?: string;
-  /** Variant that the cluster behind the trace is taken to run. */
+  /** The variant that the traced cluster is assumed to run. */
   readonly current?: string;
-  /** How fast that, or the scenario's own traffic, is played; see the fields of these names in `sim/traffic/schema.ts`. */
+  /** The replay speed; see the fields of these names in `sim/traffic/schema.ts`. */
   readonly timeScale?: number;
   readonly rate?: number;
   readonly jobs?: number;
@@ -43,7 +42,7 @@ const MAX_SEEDS = 1_000;
 export function withScenarioOptions(command: Command): Command {
   for (const list of listNames) {
     const others = listNames.filter((other) => other !== list);
-    const about = `in place of the variants one for each of these ${list}: all, names, and paths of your own, by commas`;
+    const about = `replace the variants with these ${list}: all, names, or paths of custom ones, comma-separated`;
     command.addOption(new Option(`--${list} <list>`, about).conflicts(others));
   }
   return withTraceOptions(withCacheOptions(command))
@@ -52,9 +51,9 @@ export function withScenarioOptions(command: Command): Command {
       'a number of seeds (10: seeds 1 to 10), a list (1,2,7; a single seed is "7,"), or auto: as many as the answer needs',
       parseSeeds,
     )
-    .option('--variants <names>', 'only these variants, by commas', parseNames)
+    .option('--variants <names>', 'only these variants, comma-separated', parseNames)
     .addOption(
-      new Option('--set <path=value>', 'another value for any path of the scenario; may be given again')
+      new Option('--set <path=value>', 'override any path of the scenario; may be repeated')
         .argParser(collect)
         .default([], 'none'),
     )
@@ -68,7 +67,7 @@ export function withScenarioOptions(command: Command): Command {
     )
     .option('--cluster <file>', 'run on this cluster: what `ceph osd df tree -f json` prints, or a table')
     .option('--machine <file>', 'simulate this hardware: what `calibrate` writes')
-    .option('--jobs <n>', 'worker threads at the most; one a core by default', parseCount);
+    .option('--jobs <n>', 'maximum number of worker threads; one per core by default', parseCount);
 }
 
 /** Adds {@link RunOptions} to a command. */
@@ -76,7 +75,7 @@ export function withRunOptions(command: Command, out: string): Command {
   return withScenarioOptions(command)
     .option(
       '--current <variant>',
-      'the one that runs in your cluster: its simulated times are set beside those in the log (default: the baseline)',
+      'the variant that your cluster runs; its simulated times are compared with those in the log (default: the baseline)',
     )
     .addOption(
       new Option('--time-scale <factor>', '60 plays an hour in a minute; by default what suits the cluster')
@@ -114,13 +113,13 @@ export function withTraceOptions(command: Command): Command {
     .option('--max-bad-lines <n>', 'malformed lines that are skipped before the trace is refused', parseWhole)
     .option(
       '--time-unit <unit>',
-      `of times that don't show theirs, as 0, 1, 2 do not: ${TIME_UNITS.join(', ')}`,
+      `unit of times that do not count from 1970: ${TIME_UNITS.join(', ')}`,
       parsed(timeUnit),
     )
     .option('--unknown-size <size>', "size of objects whose size no line gives, such as '64kb'", parsed(byteSize));
 }
 
-/** Adds the choice of where trials are remembered, or whether. */
+/** Adds `--cache` and `--no-cache`. */
 export function withCacheOptions(command: Command): Command {
   return command
     .option('--cache <dir>', 'folder that keeps the records of trials, so that only what changed is run', '.evenkeel')
@@ -152,7 +151,7 @@ export function parseSeeds(text: string): readonly number[] | 'auto' {
   return seeds;
 }
 
-/** Names by commas, each once. */
+/** Parses comma-separated names, dropping duplicates. */
 export function parseNames(text: string): readonly string[] {
   const names = text
     .split(',')
@@ -174,7 +173,6 @@ function parseMoment(text: string): number | string {
   return data;
 }
 
-/** A whole number from 1. */
 export function parseCount(text: string): number {
   const count = Number(text);
   if (!/^\d+$/.test(text) || !Number.isSafeInteger(count) || count < 1)
@@ -182,7 +180,6 @@ export function parseCount(text: string): number {
   return count;
 }
 
-/** A whole number from 0. */
 export function parseWhole(text: string): number {
   const count = Number(text);
   if (!/^\d+$/.test(text) || !Number.isSafeInteger(count))
@@ -201,4 +198,27 @@ function parsed<T>(field: z.ZodType<T>): (text: string) => T {
     if (data !== undefined) return data;
     throw new InvalidArgumentError((error?.issues ?? []).map(({ message }) => message).join('; '));
   };
+}
+
+/** Options that replace a part of the scenario with a file. */
+interface FileOptions {
+  /** A cluster description, as for `cluster.import`. */
+  readonly cluster?: string;
+  readonly failures?: string;
+  /** The output of `evenkeel calibrate`. */
+  readonly machine?: string;
+}
+
+/** The equivalent `--set` texts. Explicit `--set` options follow them and take precedence. */
+export function fileSettings({ cluster, failures, machine }: FileOptions): readonly string[] {
+  const settings: [path: string, value: unknown][] = [];
+  if (machine !== undefined) settings.push(['machine', machine]);
+  if (cluster !== undefined) settings.push(['cluster.import', cluster]);
+  if (failures !== undefined)
+    settings.push(
+      ['question', 'Which variant comes through these outages best?'],
+      ['hypothesis', 'None: the outages are not those of the scenario, but of a log.'],
+      ['faults', [{ kind: 'failure-log', file: failures, timeScale: 'fit' }]],
+    );
+  return settings.map(([path, value]) => `${path}=${JSON.stringify(value)}`);
 }

@@ -1,6 +1,7 @@
 import { Presets, SingleBar } from 'cli-progress';
 import type { TrialReport } from '../experiment/sweep/trial-report.ts';
 import type { SweepProgress } from '../experiment/sweep.ts';
+import type { SearchProgress } from '../search/search.ts';
 import { type ReadShare, readings } from '../traffic/trace/reading.ts';
 
 /** Shows a sweep as it runs: a bar on a terminal, a line every tenth of the way elsewhere, nothing if quiet. To stderr, so that stdout is the result alone. */
@@ -14,10 +15,7 @@ class BarProgress implements SweepProgress {
 
   constructor(label: string) {
     const format = `${label} {bar} {value}/{total} trials · {last} · {duration_formatted}`;
-    this.#bar = new SingleBar(
-      { format, hideCursor: true, clearOnComplete: true, stream: process.stderr },
-      Presets.shades_classic,
-    );
+    this.#bar = createBar(format);
   }
 
   onStart(trials: number): void {
@@ -74,10 +72,7 @@ const SHOWN_AFTER_MS = 500;
 export function showReadings(): void {
   if (!process.stderr.isTTY) return;
   const format = 'reading the trace {bar} {percentage} % · {eta_formatted} left';
-  const bar = new SingleBar(
-    { format, hideCursor: true, clearOnComplete: true, stream: process.stderr },
-    Presets.shades_classic,
-  );
+  const bar = createBar(format);
   let startMs: number | undefined;
   readings.subscribe((message) => {
     const share = message as ReadShare;
@@ -90,4 +85,48 @@ export function showReadings(): void {
     if (!bar.isActive && share < 1 && performance.now() - startMs > SHOWN_AFTER_MS) bar.start(100, 0);
     bar.update(Math.floor(100 * share));
   });
+}
+
+/** Shows a search as it runs: a bar on a terminal, a line every tenth of the way elsewhere, nothing if quiet. To stderr. */
+export function fuzzProgress(quiet: boolean): SearchProgress {
+  if (quiet) return { onStart: () => {}, onTrial: () => {}, onShrink: () => {}, onEnd: () => {} };
+  return process.stderr.isTTY ? fuzzBar() : fuzzLines();
+}
+
+function fuzzBar(): SearchProgress {
+  const bar = createBar('fuzz {bar} {value}/{total} trials · {failed} failed · {doing} · {duration_formatted}');
+  let failed = 0;
+  return {
+    onStart: (trials) => bar.start(trials, 0, { failed, doing: 'starting' }),
+    onTrial: (seed, { failures }, done) => {
+      if (failures.length > 0) failed += 1;
+      bar.update(done, { failed, doing: `seed ${seed}` });
+    },
+    onShrink: (seed, { check }) => bar.update({ failed, doing: `shrinking seed ${seed} (${check})` }),
+    onEnd: () => bar.stop(),
+  };
+}
+
+function fuzzLines(): SearchProgress {
+  let total = 0;
+  const say = (line: string) => process.stderr.write(`fuzz: ${line}\n`);
+  return {
+    onStart: (trials) => {
+      total = trials;
+      say(`${trials} trials`);
+    },
+    onTrial: (seed, { failures }, done) => {
+      for (const { check, detail } of failures) say(`seed ${seed} VIOLATED ${check}: ${detail}`);
+      if (done % Math.max(1, Math.floor(total / 10)) === 0) say(`${done}/${total}`);
+    },
+    onShrink: (seed, { check }) => say(`shrinking seed ${seed} (${check})`),
+    onEnd: () => {},
+  };
+}
+
+function createBar(format: string): SingleBar {
+  return new SingleBar(
+    { format, hideCursor: true, clearOnComplete: true, stream: process.stderr },
+    Presets.shades_classic,
+  );
 }

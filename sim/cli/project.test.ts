@@ -1,6 +1,8 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+// esbuild keeps the working directory at which it was first imported, and these tests delete theirs.
+import 'esbuild';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { writeWhole } from '../files.ts';
 import { evenkeel, shell } from '../testdata/command-line.ts';

@@ -27,9 +27,9 @@ export function scenariosCommand(): Command {
     .description(
       'run every scenario of the catalogue on a few seeds: question, verdict, whether it came out as expected',
     )
-    .option('--only <names>', 'only these scenarios, by commas', parseNames)
+    .option('--only <names>', 'only these scenarios, comma-separated', parseNames)
     .option('--seeds <n>', 'seeds of each', parseCount, 2)
-    .option('--jobs <n>', 'worker threads at the most; one a core by default', parseCount)
+    .option('--jobs <n>', 'maximum number of worker threads; one per core by default', parseCount)
     .option('--out <dir>', 'folder for records and reports', 'reports/out/scenarios')
     .option('--quiet', 'print nothing but the table and errors')
     .action((options: CatalogueOptions) => runCatalogue(process.cwd(), options));
@@ -37,9 +37,9 @@ export function scenariosCommand(): Command {
 
 async function runCatalogue(root: string, { only, seeds: count, ...options }: CatalogueOptions): Promise<void> {
   const known = await scenarioNames(root);
-  const stranger = only?.find((name) => !known.includes(name));
-  if (stranger !== undefined)
-    throw new UserError(`--only: found '${stranger}'; accepted: ${known.join(', ')}${didYouMean(stranger, known)}`);
+  const unknown = only?.find((name) => !known.includes(name));
+  if (unknown !== undefined)
+    throw new UserError(`--only: found '${unknown}'; accepted: ${known.join(', ')}${didYouMean(unknown, known)}`);
   const wanted = { ...options, set: [], seeds: firstSeeds(count) };
   // All of them are checked before the first one runs.
   const sessions: PlannedSession[] = [];

@@ -21,16 +21,14 @@ import type { Comparison, RunRecord } from '../record/schema.ts';
 import { BAD_INPUT, exitCodeOfRuns, worseOf } from './failure.ts';
 import { interruptedCode, interruptible } from './interrupt.ts';
 import type { RunOptions } from './options.ts';
-import { settingsFor } from './own-files.ts';
+import { fileSettings } from './options.ts';
 import { progressOf } from './progress.ts';
 import { loadWithTraffic } from './traffic.ts';
 
-/** A sweep that ended, with its records. */
 export interface SessionTrials extends SweepResult {
   readonly records: readonly RunRecord[];
 }
 
-/** A sweep that ended, with its records and its page. */
 export interface SessionResult extends SessionTrials {
   readonly report: string;
 }
@@ -42,7 +40,7 @@ export interface PlannedSession extends Pick<SweepPlan, 'nextRound'> {
   readonly variants: readonly string[];
   readonly seeds: readonly number[];
   readonly warnings: readonly Warning[];
-  /** Variant that the cluster behind a recorded log is taken to run. */
+  /** The variant that the traced cluster is assumed to run. */
   readonly current: string;
   readonly replay?: Comparison['replay'];
 }
@@ -71,7 +69,7 @@ export async function planSession(
   }
   for (const name of variants) {
     const variant = resolveVariant(loaded, name);
-    // A user's own algorithm is run by workers only, which can be ended if it hangs.
+    // Custom algorithms run only on workers, which can be terminated if they hang.
     if (!hasCustomAlgorithms(variant.scenario))
       await placed(`${loaded.file}, variant ${name}`, () => checkTrial(root, variant));
   }
@@ -93,8 +91,8 @@ export async function planSession(
 /** The scenario with all that the command line changes in it. */
 export function loadSession(root: string, reference: string, options: RunOptions): Promise<LoadedScenario> {
   const lists = listNames.flatMap((list) => (options[list] === undefined ? [] : [`${list}=${options[list]}`]));
-  // What is set otherwise may be about the variants that a list makes.
-  const sets = [...lists, ...settingsFor(options), ...options.set];
+  // `--set` comes last, since it may refer to variants that a list creates.
+  const sets = [...lists, ...fileSettings(options), ...options.set];
   return loadWithTraffic(root, reference, sets, options);
 }
 
@@ -133,7 +131,7 @@ export async function runTrials(
   const isSilent = options.quiet === true || options.json === true;
   if (!isSilent && session.replay !== undefined)
     process.stderr.write(`${session.loaded.scenario.name}: ${describeReplay(session.replay)}\n`);
-  // As JSON, they stand in the result.
+  // With `--json`, warnings are part of the result.
   for (const { path, message } of options.json === true ? [] : session.warnings)
     process.stderr.write(`${pc.yellow('warning')} ${session.loaded.file}: ${path}: ${message}\n`);
   for (const text of isSilent ? [] : (session.loaded.scenario.outages?.played ?? []))
@@ -186,7 +184,7 @@ export async function sweepSession(
   return { ...result, records: (await readComparison(result.folder, known)).records };
 }
 
-/** The baseline, unless it is an algorithm that its author still compares with others. */
+/** The baseline, unless that is a custom algorithm under test. */
 function inUse(loaded: LoadedScenario, variants: readonly string[]): string {
   const { baseline } = loaded.scenario;
   const [first = ''] = variants;

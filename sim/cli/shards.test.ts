@@ -5,7 +5,6 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { evenkeel } from '../testdata/command-line.ts';
 import { TINY, VIOLATED, writeSuite } from '../testdata/gate-suites.ts';
 
-/** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 240_000;
 
 let folder = '';
@@ -18,7 +17,7 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 const out = (name: string) => ['--out', join(folder, name), '--cache', join(folder, 'cache')];
 
 describe('several machines', { timeout: TIMEOUT_MS }, () => {
-  it("come to the gate's result by the manual's workflow", async () => {
+  it('give the same gate result with the workflow in the manual', async () => {
     const manual = await readFile('reports/gate/README.md', 'utf8');
     const steps = [...manual.matchAll(/^ {6}- run: npm run gate -- (.*)$/gm)].map(([, words = '']) => words);
     const machines = /shard: \[(.*)\]/.exec(manual)?.[1]?.split(', ') ?? [];
@@ -55,7 +54,7 @@ describe('several machines', { timeout: TIMEOUT_MS }, () => {
     }
   });
 
-  it('compare as one does', async () => {
+  it('give the same comparison as one machine', async () => {
     const compare = (...words: string[]) =>
       evenkeel('compare', join(folder, 'suite/tiny.ts'), '--quiet', '--jobs', '1', ...words);
     const alone = await compare(...out('whole'));
@@ -70,7 +69,7 @@ describe('several machines', { timeout: TIMEOUT_MS }, () => {
     expect(await evenkeel('merge', ...parts, '--out', join(folder, 'whole'))).toEqual(alone);
   });
 
-  it.each(['5/4', '0/4', '1', '1/0', 'a/b', '1/4/4'])('refuse to be number %s', async (shard) => {
+  it.each(['5/4', '0/4', '1', '1/0', 'a/b', '1/4/4'])('refuse the shard %s', async (shard) => {
     const { code, stderr } = await evenkeel('compare', 'web-day', '--shard', shard);
     expect(stderr).toContain(`found '${shard}'; accepted: 1/4 to 4/4 for four parts`);
     expect(code).toBe(2);

@@ -5,7 +5,6 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { shell } from '../testdata/command-line.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
-/** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 240_000;
 
 let copy = '';

@@ -10,7 +10,6 @@ import { openOption, openReport } from './open-report.ts';
 import { shown } from './place.ts';
 import { wrapped } from './tables.ts';
 
-/** What the commands share that end in a {@link Study}. */
 export interface StudyOptions {
   readonly out: string;
   readonly json?: true;
@@ -44,8 +43,8 @@ export function repeatCommand(command: Command): string {
 /**
  * Writes `report.html` and `result.json` of a study, and prints it.
  *
- * @param name - Of its folder within `--out`.
- * @param figures - What the JSON holds beside sentence, notes and command.
+ * @param name - The name of its folder within `--out`.
+ * @param figures - Fields of the JSON beside sentence, notes and command.
  */
 export async function presentStudy(
   root: string,

@@ -63,12 +63,12 @@ function chart({ rate: { binMs, requests }, durationMs }: TraceDescription): str
   return `${title}\n${plot(series, { height: CHART_HEIGHT, min: 0, format })}`;
 }
 
-/** Every digit: of counts people compare the last one. */
+/** Counts are printed in full. */
 function whole(count: number): string {
   return formatNumber(count, 16);
 }
 
-/** A text from a trace may hold anything, even what commands a terminal. */
+/** Text from a trace may contain terminal control characters. */
 function plain(text: string): string {
   return text.replace(/\p{C}/gu, '\ufffd');
 }

@@ -22,7 +22,7 @@ interface ProfileCommandOptions extends TraceOptions {
   readonly out?: string;
 }
 
-/** `evenkeel trace …`: what can be done with a recorded trace beside replaying it. */
+/** `evenkeel trace …`: commands that analyse a recorded trace. */
 export function traceCommand(): Command {
   return new Command('trace')
     .description('work with recorded traces')

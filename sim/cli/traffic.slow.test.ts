@@ -11,7 +11,7 @@ import { planSession } from './session.ts';
 /** Two seconds on six data nodes, with a crash at 0.5 s. */
 const SCENARIO = 'sim/testdata/two-variants.ts';
 
-/** Ten minutes from 10:00 of the log's clock on: 3 requests a second, and 60 in the fourth minute. */
+/** Ten minutes from 10:00 of the log's clock on: 3 requests per second, and 60 in the fourth minute. */
 const LOG = Array.from({ length: 600 }, (_, second) => {
   const stamp = `10:${String(Math.floor(second / 60)).padStart(2, '0')}:${String(second % 60).padStart(2, '0')}`;
   const line = (i: number) =>
@@ -64,7 +64,7 @@ describe('a log in place of the traffic', () => {
     await expect(planTrace({ set: ['traffic.maxBadLine=1'] })).rejects.toThrow(/did you mean 'maxBadLines'/);
   });
 
-  it('of a few lines is played again and again, with a warning', async () => {
+  it('of a few lines is played repeatedly, with a warning', async () => {
     const { replay, warnings } = await planTrace({ trace: join(folder, 'few.log') });
     expect(replay?.times).toBeGreaterThan(5);
     expect(warnings.map(({ message }) => message)).toEqual([

@@ -6,12 +6,12 @@ import { type TraceSpec, type TrafficSpec, traceFields, trafficSchema } from '..
 import type { Pace } from '../traffic/trace/pace.ts';
 import type { RunOptions } from './options.ts';
 
-/** Options that some traffic has too which is no recorded trace. */
-const ofAnyTraffic = ['--rate', '--time-scale'];
+/** Options that also apply to traffic other than a recorded trace. */
+const PACE_OPTIONS = ['--rate', '--time-scale'];
 
 /**
- * Loads a scenario with the traffic that the command line asks for. How a trace of `--trace` is played is decided here and stands in the
- * settings: worker threads, and the command that repeats the run, play the same.
+ * Loads a scenario with the traffic that the command line asks for. The pace of `--trace` is chosen here and stored in the settings,
+ * so that workers and the repeat command use the same.
  *
  * @param sets - As `--set` takes them.
  * @throws UserError or TrafficError on the first mistake
@@ -23,13 +23,13 @@ export async function loadWithTraffic(
   options: RunOptions,
 ): Promise<LoadedScenario> {
   // Options are named as the fields of traffic that they set.
-  const wishes = Object.entries(options).filter(([name]) => traceFields.includes(name));
-  const wanted = wishes.map(([name, value]) => setting(`traffic.${name}`, value));
+  const overrides = Object.entries(options).filter(([name]) => traceFields.includes(name));
+  const wanted = overrides.map(([name, value]) => setting(`traffic.${name}`, value));
   if (wanted.length === 0) return loadScenario(root, reference, sets);
   if (options.trace === undefined) {
     const { name, traffic } = (await loadScenario(root, reference, sets)).scenario;
-    const flags = wishes.map(([field]) => `--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`);
-    const stray = 'trace' in traffic ? undefined : flags.find((flag) => !ofAnyTraffic.includes(flag));
+    const flags = overrides.map(([field]) => `--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`);
+    const stray = 'trace' in traffic ? undefined : flags.find((flag) => !PACE_OPTIONS.includes(flag));
     if (stray !== undefined)
       throw new UserError(`${stray}: ${name} plays no recorded trace; accepted: with --trace FILE`);
     return loadScenario(root, reference, [...sets, ...unpaced(traffic, options), ...wanted]);
@@ -46,13 +46,13 @@ export async function loadWithTraffic(
   return loadScenario(root, reference, [...others, setting('traffic', withoutDefaults(played))]);
 }
 
-/** What the command line says of the pace takes the place of what the scenario does. */
+/** A pace on the command line replaces the scenario's. */
 function unpaced(traffic: TrafficSpec, { rate, timeScale }: RunOptions): readonly string[] {
   if (!('trace' in traffic) || (rate ?? timeScale) === undefined) return [];
   return [setting('traffic', { ...traffic, rate: undefined, timeScale: undefined })];
 }
 
-/** What of a scenario's own traffic holds for a trace in its place too. The pace of a profile was made for that profile. */
+/** The fields of the scenario's traffic that carry over to a trace. A profile's pace does not. */
 function keptOf(traffic: TrafficSpec, chosen: readonly string[]): object {
   if ('loads' in traffic) return {};
   const { clients, duration, hottestKeyFactor } = traffic;

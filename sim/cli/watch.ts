@@ -29,7 +29,7 @@ export function watch(root: string): Promise<void> {
       run.on('message', (file) => added.push(files.add(resolve(root, String(file)))));
       process.exitCode = await exitCodeOf(run, interrupt);
       await Promise.all(added);
-      // No change of a file can mend a scenario that was not even found.
+      // No edit can fix a scenario that was not found.
       if (added.length === 0) return;
       if (interrupt.aborted) break;
       if (process.exitCode === 0) words = words.filter((word) => word !== '--open');

@@ -1,8 +1,8 @@
-/** Sources of algorithms of a user's own, for tests that write them to files far from this project. */
+/** Source texts of custom algorithms, for tests that write them outside the project. */
 
 const about = "summary: 'x', source: 'a test', complexity: 'O(1)', weakness: 'all'";
 
-/** A balancer that picks the first one, unless told otherwise by JavaScript that sees `eligible`, `context` and `count` of picks so far. */
+/** A balancer that picks the first backend. `pick` may override that, using `eligible`, `context` and the `count` of picks. */
 export function balancerSource(name: string, pick: string): string {
   return `let total = 0;
 export default {
@@ -19,7 +19,7 @@ export default {
 `;
 }
 
-/** Owners by the number of the partition, in the order of the nodes; told otherwise by JavaScript that sees `nodes` and `partition`. */
+/** A modulo placement. `replicas` may override that, using `nodes` and `partition`. */
 export function placementSource(name: string, replicas: string): string {
   return `export const own = {
   name: '${name}', ${about},
@@ -33,7 +33,7 @@ export function placementSource(name: string, replicas: string): string {
 `;
 }
 
-/** A rebalancer that wants nothing, unless told otherwise by JavaScript that sees `view`. */
+/** A rebalancer that plans nothing. `plan` may override that, using `view`. */
 export function rebalancerSource(name: string, plan: string): string {
   return `export const own = {
   name: '${name}', ${about},

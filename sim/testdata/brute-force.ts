@@ -1,4 +1,4 @@
-import type { RecordedOperation } from '../check/consistency/judge.ts';
+import type { RecordedOperation } from './history-judge.ts';
 import type { SequentialModel } from '../check/consistency/model.ts';
 
 /** Tries all orders, with no cache and no trick: the definition of linearizability, for histories of a few operations. */

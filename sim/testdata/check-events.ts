@@ -3,12 +3,12 @@ import type { Check } from '../check/check.ts';
 import type { OperationEvent } from '../record/operations.ts';
 
 /** A verdict in one line. */
-export function said(check: Pick<Check, 'result'>): string {
+export function verdictLine(check: Pick<Check, 'result'>): string {
   const { verdict, detail } = check.result();
   return `${verdict}: ${detail}`;
 }
 
-/** An operation that took 10 ms: a get that found nothing but for what is changed. */
+/** A get of a missing key that took 10 ms, with these changes. */
 export function operation(change: Partial<OperationEvent>): OperationEvent {
   return {
     ...{ kind: 'operation', op: 'get', key: 'k', status: 'ok', missing: false, startedMs: 0, latencyMs: 10 },

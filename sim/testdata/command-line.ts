@@ -4,7 +4,6 @@ import { vi } from 'vitest';
 import { reportFailure } from '../cli/failure.ts';
 import { program } from '../cli/program.ts';
 
-/** What a command left on a terminal. */
 export interface Ended {
   readonly code: number;
   readonly stdout: string;
@@ -81,7 +80,7 @@ function ended(
 
 const plain = (text: string) => stripVTControlCharacters(text);
 
-/** Trials are run, whatever earlier tests left in the project's cache; unless the test names one of its own. */
+/** Adds `--no-cache`, unless the test names its own cache. */
 function uncached([command = '', ...words]: readonly string[]): readonly string[] {
   const isAsked = !['run', 'compare', 'gate'].includes(command) || words.includes('--cache');
   return [command, ...(isAsked ? [] : ['--no-cache']), ...words];

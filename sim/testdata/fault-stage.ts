@@ -1,6 +1,6 @@
 import type { DiskResult, Host, Message, TraceEvent } from '../host.ts';
 import { Kernel } from '../simulator/kernel/kernel.ts';
-import { instantNetwork, smallNode } from '../simulator/testing.ts';
+import { instantNetwork, smallNode } from './simulator.ts';
 import { World } from '../simulator/world.ts';
 import type { FaultSpec } from '../simulator/faults/fault.ts';
 import { FaultInjector } from '../simulator/faults/injector.ts';
@@ -8,7 +8,7 @@ import { FaultRegistry, WORLD_FAULTS } from '../simulator/faults/registry.ts';
 
 const registry = new FaultRegistry(WORLD_FAULTS);
 
-/** Nodes that listen, a fault, and what is heard of it. */
+/** A world with listening nodes and one fault, which records its events. */
 export function stage(fault: FaultSpec, ids: readonly string[] = ['data-1', 'peer-1']) {
   const kernel = new Kernel('new-faults');
   const events: TraceEvent[] = [];
@@ -77,7 +77,6 @@ export class DiskScript {
   }
 }
 
-/** What a read gave. */
 export function bytesOf(result: DiskResult): number[] {
   return result.ok ? [...(result.bytes ?? [])] : [];
 }

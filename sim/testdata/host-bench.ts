@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import type { Boot, NodeId, TraceEvent } from '../host.ts';
 import { Probe, type ProbeOptions } from './probe.ts';
 
-/** What the suite needs of a world in which it can start nodes. */
+/** The interface through which the conformance suite starts nodes. */
 export interface HostHarness {
   /** Boots a new node. Resolves once it can be reached, if `serves`. */
   start(id: NodeId, boot: Boot, serves: boolean): Promise<void>;
@@ -12,7 +12,6 @@ export interface HostHarness {
   restart(id: NodeId): Promise<void>;
   /** Lets time pass until `done` holds; false if it does not within `limitMs`. */
   until(done: () => boolean, limitMs: number): Promise<boolean>;
-  /** What has been traced on that node. */
   traced(id: NodeId): readonly TraceEvent[];
   close(): Promise<void>;
 }

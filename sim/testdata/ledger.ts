@@ -13,10 +13,7 @@ interface KeyAccount {
   doubtfulDelete: boolean;
 }
 
-/**
- * What the clients were told of each key against what is read back, written down as plainly as can be and on purpose apart
- * from `sim/check`: the test of a store should not rest on one oracle.
- */
+/** Compares the answers to clients with the read-back. It is deliberately simple and independent of `sim/check`, as a second oracle. */
 export class Ledger implements TrialWatcher {
   readonly #accounts = new Map<string, KeyAccount>();
   readonly #complaints: string[] = [];
@@ -26,7 +23,7 @@ export class Ledger implements TrialWatcher {
     return [...this.#accounts.values()].filter(({ newest }) => newest > 0).length;
   }
 
-  /** One line for each acknowledged write that is missing, each answer that nobody wrote. */
+  /** One line for each lost write, and each answer that was never written. */
   complaints(): readonly string[] {
     return this.#complaints;
   }

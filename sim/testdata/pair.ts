@@ -3,7 +3,7 @@ import type { CallFailure, Exchange, Host, Message } from '../host.ts';
 import { Kernel } from '../simulator/kernel/kernel.ts';
 import type { LinkOverlay, MessageCounts } from '../simulator/fabric.ts';
 import type { NetworkSpec, NodeSpec } from '../simulator/spec.ts';
-import { smallNetwork, smallNode } from '../simulator/testing.ts';
+import { smallNetwork, smallNode } from './simulator.ts';
 import { World } from '../simulator/world.ts';
 
 export function expectConserved({ sent, delivered, inFlight, dropped }: MessageCounts): void {

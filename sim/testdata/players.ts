@@ -11,7 +11,7 @@ interface Run {
   readonly op: number;
 }
 
-/** What to do at one event: schedule some, cancel some. Delays repeat often, so that ties are common. */
+/** The action at one event: schedule some, cancel some. Delays repeat often, so that ties are common. */
 interface Step {
   readonly delays: readonly number[];
   readonly timeouts: readonly number[];
@@ -144,7 +144,7 @@ export class Restless implements EventHandler {
   }
 }
 
-/** Keeps what it is told, with the time. */
+/** Records events with their times. */
 export class Recorder implements EventHandler {
   readonly runs: Run[] = [];
   readonly args: unknown[] = [];

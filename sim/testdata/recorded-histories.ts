@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { RecordedOperation } from '../check/consistency/judge.ts';
+import type { RecordedOperation } from './history-judge.ts';
 import type { SequentialModel } from '../check/consistency/model.ts';
 
 /** Histories with published verdicts, from the test data of Porcupine (A. Athalye, MIT licence). Not in the repository. */

@@ -9,7 +9,7 @@ interface Answer {
   readonly status: number | undefined;
   readonly headers: IncomingHttpHeaders;
   readonly text: string;
-  /** Of an error. */
+  /** The code of an error. */
   readonly code: string | undefined;
   /** The contents of the elements of this name. */
   all(element: string): string[];

@@ -1,6 +1,6 @@
 import type { CallFailure, Exchange, Host, Message } from '../host.ts';
 import { Kernel } from '../simulator/kernel/kernel.ts';
-import { smallNetwork, smallNode } from '../simulator/testing.ts';
+import { smallNetwork, smallNode } from './simulator.ts';
 import { World } from '../simulator/world.ts';
 import type { FaultSpec } from '../simulator/faults/fault.ts';
 import { FaultInjector, type FaultInjectorOptions } from '../simulator/faults/injector.ts';

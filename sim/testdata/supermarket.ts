@@ -82,7 +82,7 @@ class Supermarket implements EventHandler {
   readonly #warmupMs: number;
   readonly #customers: number;
   readonly #idle: Customer[] = [];
-  /** Of those that are measured. */
+  /** Counts only measured customers. */
   #arrived = 0;
   #measured = 0;
   #sumMs = 0;
@@ -115,8 +115,7 @@ class Supermarket implements EventHandler {
     const server = this.#balancer.pick(this.#servers, REQUEST);
     const station = this.#servers[server.index];
     if (station === undefined) throw new Error(`picked server ${server.id}, which there is not`);
-    // Measured are those who arrive in a fixed range, all of them: to stop at a number of departures would leave out those
-    // who wait longest.
+    // Customers are selected by arrival. Stopping at a number of departures would leave out the longest waits.
     const isMeasured = this.#kernel.nowMs >= this.#warmupMs && this.#arrived < this.#customers;
     if (isMeasured) this.#arrived += 1;
     customer.arrivedMs = isMeasured ? this.#kernel.nowMs : NOT_MEASURED;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { testStream } from '../testdata/traffic.ts';
 import { type Arrivals, arrivalKinds } from './arrivals.ts';
-import { testStream } from './testing.ts';
 
 /** Requests in each of `windows` windows of 100 ms, at 1 request per ms. */
 function counts(arrivals: Arrivals, windows: number, seed: string): Float64Array {

@@ -48,7 +48,7 @@ describe('a moment of a recorded trace', () => {
     const night = { durationMs: 20 * HOUR_MS };
     expect(await at('00:00:20', night)).toBe(14 * HOUR_MS);
     await expect(at('10:30', { durationMs: 30 * HOUR_MS })).rejects.toThrow(
-      /traffic\.from: found '10:30'; accepted: one with its date, such as '1995-08-01 10:30', for a\.log has several days/,
+      /traffic\.from: found '10:30'; accepted: one with its date, such as '1995-08-01 10:30', since a\.log has several days/,
     );
     expect(await at('1995-08-02 10:00:20', { durationMs: 30 * HOUR_MS })).toBe(24 * HOUR_MS);
   });
@@ -56,7 +56,7 @@ describe('a moment of a recorded trace', () => {
   it('is a time from the first request if the trace has no dates', async () => {
     const { date: _none, ...undated } = log;
     await expect(msFromStart('traffic.until', '10:15', { ...undated, root })).rejects.toThrow(
-      /traffic\.until: found '10:15'; accepted: a time from the first request, such as '90m', for a\.log has no dates/,
+      /traffic\.until: found '10:15'; accepted: a time from the first request, such as '90m', since a\.log has no dates/,
     );
   });
 

@@ -50,7 +50,8 @@ export async function msFromStart(setting: string, moment: number | string, reco
   const midnightMs = Math.floor((startMs + zoneMs) / DAY_MS) * DAY_MS - zoneMs - startMs;
   const firstMs = midnightMs + ((Number(hour) * 60 + Number(minute)) * 60 + Number(second)) * 1_000;
   const [ms, again] = [firstMs, firstMs + DAY_MS, firstMs + 2 * DAY_MS].filter((at) => at >= 0 && at < durationMs);
-  if (again !== undefined) throw refuse(`one with its date, such as '${date} ${moment}', since ${path} has several days`);
+  if (again !== undefined)
+    throw refuse(`one with its date, such as '${date} ${moment}', since ${path} has several days`);
   return ms ?? (firstMs < 0 ? 0 : durationMs);
 }
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { testStream } from '../testdata/traffic.ts';
 import { popularityKinds } from './popularity.ts';
-import { testStream } from './testing.ts';
 
 const COUNT = 1_000;
 const SAMPLES = 40_000;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { drain, testStream, testStreams } from '../testdata/traffic.ts';
 import { GeneratedPlan } from './generated.ts';
 import { Mix } from './mix.ts';
 import type { TrafficRequest } from './request.ts';
 import { generatedSchema } from './schema.ts';
 import { shapeNames, shapes } from './shapes.ts';
-import { drain, testStream, testStreams } from './testing.ts';
 
 const everything = {
   ...{ get: 1, put: 1, head: 1, delete: 1, list: 1, copy: 1, getRange: 1, putRange: 1, putIfAbsent: 1, putIfMatch: 1 },

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { testStream } from './testing.ts';
+import { testStream } from '../testdata/traffic.ts';
 import { ZipfPopularity } from './zipf.ts';
 
 /** Shares of the ranks, by the definition. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../record/schema.ts';
-import { said } from '../../testdata/check-events.ts';
+import { verdictLine } from '../../testdata/check-events.ts';
 import { DisruptionCheck } from './disruption.ts';
 
 const MEMBERS = ['m1', 'm2', 'm3'];
@@ -15,7 +15,7 @@ function deposed(...faults: FaultRecord[]): string {
   check.onElection(1, 'm1', 1_000);
   check.onElection(2, 'm2', 20_000);
   check.close(MEMBERS, faults);
-  return said(check);
+  return verdictLine(check);
 }
 
 describe('I5 disruption', () => {
@@ -44,7 +44,7 @@ describe('I5 disruption', () => {
       check.onState('m1', 'pre-candidate', 15_000);
       check.onElection(2, 'm1', 20_000);
       check.close(MEMBERS, [fault('crash', ['m2', 'm3'], 5_000, 6_000)]);
-      return said(check);
+      return verdictLine(check);
     };
     expect(judged(10_999)).toBe('held: 1 changes of leaders');
     expect(judged(11_001)).toContain('violated: 20 s: m1 deposed m1');
@@ -55,6 +55,6 @@ describe('I5 disruption', () => {
     check.onElection(3, 'm1', 1_000);
     check.onElection(2, 'm2', 2_000);
     check.close(MEMBERS, []);
-    expect(said(check)).toBe('not-judged: no leader was deposed');
+    expect(verdictLine(check)).toBe('not-judged: no leader was deposed');
   });
 });

@@ -25,8 +25,7 @@ interface Election {
  */
 export class DisruptionCheck implements Check {
   readonly id = 'I5-disruption';
-  readonly statement =
-    'The metadata leader is not deposed unless a fault recently struck it or its majority.';
+  readonly statement = 'The metadata leader is not deposed unless a fault recently struck it or its majority.';
   readonly kind = 'liveness';
   readonly #tally = new Tally(this);
   readonly #elections: Election[] = [];

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { said } from '../../testdata/check-events.ts';
+import { verdictLine } from '../../testdata/check-events.ts';
 import { ElectionsCheck, type RaftState } from './elections.ts';
 
 function stage() {
@@ -31,36 +31,36 @@ describe('I5 elections', () => {
     state('m2', 2, 'm2', { role: 'leader' }, { index: 9, term: 1 });
     state('m1', 2, 'm2');
     state('m1', 0, '', { member: 'm1.2' });
-    expect(said(check)).toContain('held');
+    expect(verdictLine(check)).toContain('held');
   });
 
   it('catches two leaders of a term', () => {
     const { check, state } = stage();
     state('m1', 3, 'm1', { role: 'leader' });
     state('m2', 3, 'm2', { role: 'leader' });
-    expect(said(check)).toBe('violated: 1 s: m2 leads term 3, and so did m1');
+    expect(verdictLine(check)).toBe('violated: 1 s: m2 leads term 3, and so did m1');
   });
 
   it('catches terms that go back, and votes that change', () => {
     const back = stage();
     back.state('m1', 3, '');
     back.state('m1', 2, '');
-    expect(said(back.check)).toBe('violated: 1 s: m1 went back from term 3 to 2');
+    expect(verdictLine(back.check)).toBe('violated: 1 s: m1 went back from term 3 to 2');
     const twice = stage();
     twice.state('m1', 3, 'm1');
     twice.state('m1', 3, 'm2');
-    expect(said(twice.check)).toBe('violated: 1 s: m1 voted for m1 in term 3, and then for m2');
+    expect(verdictLine(twice.check)).toBe('violated: 1 s: m1 voted for m1 in term 3, and then for m2');
     const forgotten = stage();
     forgotten.state('m1', 3, 'm1');
     forgotten.state('m1', 3, '');
-    expect(said(forgotten.check)).toContain('and then for nobody');
+    expect(verdictLine(forgotten.check)).toContain('and then for nobody');
   });
 
   it('catches a leader that lacks a committed entry', () => {
     for (const last of [{ lastIndex: 8 }, { lastTerm: 0 }]) {
       const { check, state } = stage();
       state('m1', 3, 'm1', { role: 'leader', ...last }, { index: 9, term: 1 });
-      expect(said(check)).toMatch(
+      expect(verdictLine(check)).toMatch(
         /violated: 1 s: m1 leads term 3 with a log up to .*; entry 9 of term 1 was committed/,
       );
     }
@@ -77,10 +77,10 @@ describe('I5 elections', () => {
     // Two that an earlier leader had begun one after the other, and that are committed only now.
     change(14, 20, 4, 'm3', 3);
     change(18, 20, 4, 'm3', 3);
-    expect(said(check)).toContain('held');
+    expect(verdictLine(check)).toContain('held');
     change(12, 13, 3);
     change(13, 13, 3);
-    expect(said(check)).toBe(
+    expect(verdictLine(check)).toBe(
       'violated: 1 s: m1 began the change of members at entry 13 while the one before it was open',
     );
   });

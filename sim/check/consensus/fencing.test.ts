@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { said } from '../../testdata/check-events.ts';
+import { verdictLine } from '../../testdata/check-events.ts';
 import { type BlockAccepted, FencingCheck } from './fencing.ts';
 import { OneContentCheck } from './one-content.ts';
 
@@ -17,14 +17,14 @@ describe('I6 fencing', () => {
     check.onBlock(block({ writerEpoch: 4, partition: 2 }), 'a', 4);
     check.onDestroyed('a');
     check.onBlock(block({ writerEpoch: 4 }), 'a', 5);
-    expect(said(check)).toBe('held: 5 writes to replicas');
+    expect(verdictLine(check)).toBe('held: 5 writes to replicas');
   });
 
   it('catches a write under an older epoch after a newer one', () => {
     const check = new FencingCheck();
     check.onBlock(block({ writerEpoch: 6 }), 'a', 1);
     check.onBlock(block({ id: 'y', writerEpoch: 5 }), 'a', 2);
-    expect(said(check)).toBe(
+    expect(verdictLine(check)).toBe(
       'violated: 0.002 s: a accepted block y of partition 3 under epoch 5 after one under epoch 6',
     );
   });
@@ -32,7 +32,9 @@ describe('I6 fencing', () => {
   it('catches a write under an epoch that the replica has not received', () => {
     const check = new FencingCheck();
     check.onBlock(block({ writerEpoch: 7 }), 'a', 1);
-    expect(said(check)).toBe('violated: 0.001 s: a accepted block x under epoch 7, though it knew no newer one than 6');
+    expect(verdictLine(check)).toBe(
+      'violated: 0.001 s: a accepted block x under epoch 7, though it knew no newer one than 6',
+    );
   });
 });
 
@@ -42,7 +44,7 @@ describe('I6 contents of blocks', () => {
     check.onBlock(block({}), 'a', 1);
     check.onBlock(block({}), 'b', 2);
     check.onBlock(block({ generation: 2, checksum: 12 }), 'b', 3);
-    expect(said(check)).toBe('held: 3 writes');
+    expect(verdictLine(check)).toBe('held: 3 writes');
     check.onBlock(block({ generation: 2, checksum: 13 }), 'a', 4);
     expect(check.result()).toMatchObject({
       verdict: 'violated',

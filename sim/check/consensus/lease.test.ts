@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { said } from '../../testdata/check-events.ts';
+import { verdictLine } from '../../testdata/check-events.ts';
 import { LeaseCheck } from './lease.ts';
 
 function stage() {
@@ -21,13 +21,13 @@ describe('I13 leases', () => {
     check.onLease('a', 9_000);
     check.onEnded('a');
     revoke(5_000);
-    expect(said(check)).toBe('held: 3 leases revoked');
+    expect(verdictLine(check)).toBe('held: 3 leases revoked');
   });
 
   it('catches one that is revoked while its holder serves by it', () => {
     const { check, revoke } = stage();
     revoke(3_999);
-    expect(said(check)).toBe('violated: 3.999 s: metadata-1 revoked the lease of a, which holds it until 4 s');
+    expect(verdictLine(check)).toBe('violated: 3.999 s: metadata-1 revoked the lease of a, which holds it until 4 s');
   });
 
   it('lets the lease of an earlier process be revoked', () => {
@@ -35,16 +35,16 @@ describe('I13 leases', () => {
     check.onStarted('a', 2);
     check.onLease('a', 9_000);
     revoke(5_000, 2, 1);
-    expect(said(check)).toContain('held');
+    expect(verdictLine(check)).toContain('held');
     revoke(5_000, 2, 2);
-    expect(said(check)).toContain('violated');
+    expect(verdictLine(check)).toContain('violated');
   });
 
   it('catches a deposed leader', () => {
     const { check, revoke } = stage();
     check.onApplied(3);
     revoke(5_000, 2);
-    expect(said(check)).toBe(
+    expect(verdictLine(check)).toBe(
       'violated: 5 s: metadata-1, leader of term 2, revoked the lease of a when term 3 had begun',
     );
   });
@@ -56,20 +56,20 @@ describe('I13 leases', () => {
     check.onLease('a', 4_000);
     lateMs = 2;
     check.onWritten('a', 4_001);
-    expect(said(check)).not.toContain('violated');
+    expect(verdictLine(check)).not.toContain('violated');
     check.onRevoked({ kind: 'lease-revoked', node: 'a', incarnation: 1, term: 0 }, 'metadata-1', 4_001);
-    expect(said(check)).toContain('4.001 s: metadata-1 revoked the lease of a, which holds it until 4.002 s');
+    expect(verdictLine(check)).toContain('4.001 s: metadata-1 revoked the lease of a, which holds it until 4.002 s');
   });
 
   it('catches a write that is acknowledged without a lease', () => {
     const { check } = stage();
     check.onWritten('a', 4_000);
-    expect(said(check)).not.toContain('violated');
+    expect(verdictLine(check)).not.toContain('violated');
     check.onWritten('a', 4_001);
-    expect(said(check)).toBe('violated: 4.001 s: a acknowledged a write; its lease had run out at 4 s');
+    expect(verdictLine(check)).toBe('violated: 4.001 s: a acknowledged a write; its lease had run out at 4 s');
     const restarted = stage();
     restarted.check.onStarted('a', 2);
     restarted.check.onWritten('a', 100);
-    expect(said(restarted.check)).toContain('0.1 s: a acknowledged a write before it was given a lease');
+    expect(verdictLine(restarted.check)).toContain('0.1 s: a acknowledged a write before it was given a lease');
   });
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../record/schema.ts';
-import { said } from '../../testdata/check-events.ts';
+import { verdictLine } from '../../testdata/check-events.ts';
 import { WatchCheck } from './watch.ts';
 
 const cut: FaultRecord = { kind: 'isolate', line: '', targets: ['g'], startMs: 5_000, endMs: 30_000, effects: 1 };
@@ -11,7 +11,7 @@ function stage() {
   for (let epoch = 1; epoch <= 4; epoch++) check.onInstalled(epoch, 1_000 * epoch);
   const verdict = (faults: readonly FaultRecord[] = [], nowMs = 60_000) => {
     check.close(faults, nowMs);
-    return said(check);
+    return verdictLine(check);
   };
   return { check, verdict };
 }

@@ -5,16 +5,16 @@ import { ABC, crash, stage } from '../../testdata/check-stage.ts';
 describe('I1 durability', () => {
   it('catches an acknowledged version that is missing, unreadable, older, or other than what was written', () => {
     for (const [found, says] of [
-      [{ generation: 0, checksum: 0 }, 'k is missing, though acknowledged was generation 5'],
-      [undefined, "k can't be read, though acknowledged was generation 5"],
-      [{ generation: 4, checksum: 14 }, 'k is back at generation 4, though acknowledged was generation 5'],
+      [{ generation: 0, checksum: 0 }, 'k is missing; last acknowledged: generation 5'],
+      [undefined, "k can't be read; last acknowledged: generation 5"],
+      [{ generation: 4, checksum: 14 }, 'k is back at generation 4; last acknowledged: generation 5'],
       [
         { generation: 5, checksum: 99 },
-        'k, generation 5, has content that nobody wrote, though acknowledged was generation 5',
+        'k, generation 5, has content that was never written; last acknowledged: generation 5',
       ],
       [
         { generation: 6, checksum: 99 },
-        'k, generation 6, has content that nobody wrote, though acknowledged was generation 5',
+        'k, generation 6, has content that was never written; last acknowledged: generation 5',
       ],
     ] as const) {
       const { checker, put, verdict } = stage();
@@ -37,7 +37,7 @@ describe('I1 durability', () => {
     put(300, 4, 14, { key: 'c' });
     remove(400, 5, { key: 'c' });
     checker.verifyReadBack('c', { generation: 4, checksum: 14 });
-    expect(verdict('I1')).toBe('violated: c is back at generation 4, though acknowledged was deleted by generation 5');
+    expect(verdict('I1')).toBe('violated: c is back at generation 4; last acknowledged: deleted by generation 5');
   });
 
   it('excuses a loss only where W replicas were destroyed and the loss was reported', () => {
@@ -138,7 +138,7 @@ describe('I1 durability', () => {
       put(100, 1, 11);
       for (const id of stop) checker.nodeState(id, 'down', 300);
       checker.verifyReadBack('k', undefined, error);
-      expect(verdict('I1')).toBe(`violated: k can't be read (${error}), though acknowledged was generation 1`);
+      expect(verdict('I1')).toBe(`violated: k can't be read (${error}); last acknowledged: generation 1`);
     }
   });
 
@@ -146,8 +146,8 @@ describe('I1 durability', () => {
     const judged = (foundMs: number) => {
       const { checker, map, verdict } = stage({ orphanWithinMs: 10_000 });
       map(0, 1, [ABC, ABC]);
-      const said = { by: 'inventory', subject: 'partition 0 on a', chose: 'condemn', why: '', rejected: [] };
-      checker.onEvent('metadata-0', { kind: 'decision', ...said }, foundMs);
+      const verdictLine = { by: 'inventory', subject: 'partition 0 on a', chose: 'condemn', why: '', rejected: [] };
+      checker.onEvent('metadata-0', { kind: 'decision', ...verdictLine }, foundMs);
       const orphan = { id: 'orphan', partition: 1, ageMs: 50_000 };
       const work = { leader: 'metadata-0', repairs: 0, moves: 0, transfers: 0 };
       const stocks = [{ node: 'a', blocks: 1, unknown: [orphan], hasOrders: false }];

@@ -93,13 +93,13 @@ export class DurabilityCheck implements Check {
     if (found.generation === 0) {
       if (expected.deleted) this.#resurrection.onSeen(key, 0, expected, 'read-back', '', null);
       if (expected.deleted || history.mayBeDeleted || this.#excused(key)) this.#tally.pass();
-      else this.#tally.fail(`${key} is missing; expected ${wanted}`, readBackOf(key));
+      else this.#tally.fail(`${key} is missing; last acknowledged: ${wanted}`, readBackOf(key));
       return;
     }
     if (expected.deleted) this.#resurrection.onSeen(key, found.generation, expected, 'read-back', '', null);
     if (found.generation < expected.generation) {
       return this.#tally.fail(
-        `${key} is back at generation ${found.generation}; expected ${wanted}`,
+        `${key} is back at generation ${found.generation}; last acknowledged: ${wanted}`,
         readBackOf(key),
       );
     }
@@ -109,7 +109,7 @@ export class DurabilityCheck implements Check {
     if (right || unknown || found.checksum === 0) this.#tally.pass();
     else
       this.#tally.fail(
-        `${key}, generation ${found.generation}, has content that was never written; expected ${wanted}`,
+        `${key}, generation ${found.generation}, has content that was never written; last acknowledged: ${wanted}`,
         readBackOf(key),
       );
   }
@@ -132,7 +132,7 @@ export class DurabilityCheck implements Check {
         continue;
       }
       const reason = error === '' ? '' : ` (${error})`;
-      this.#tally.fail(`${key} can't be read${reason}; expected ${wanted}`, readBackOf(key));
+      this.#tally.fail(`${key} can't be read${reason}; last acknowledged: ${wanted}`, readBackOf(key));
     }
   }
 

@@ -97,12 +97,12 @@ export class Frontier<State, Op> {
    * the caller can only continue with {@link restart}.
    */
   place(operation: OpenOperation<Op>): 'placed' | 'refused' | 'undecided' {
-    let ways = this.#placeAtOnce(operation) ?? this.#search(operation, true);
-    if (ways === 'undecided') return ways;
+    let configs = this.#placeAtOnce(operation) ?? this.#search(operation, true);
+    if (configs === 'undecided') return configs;
     // The history is not linearizable, but another open operation may be the one that does not fit.
-    if (ways.length === 0) ways = this.#search(operation, false);
-    if (ways === 'undecided' || ways.length === 0) return 'refused';
-    this.#configurations = ways;
+    if (configs.length === 0) configs = this.#search(operation, false);
+    if (configs === 'undecided' || configs.length === 0) return 'refused';
+    this.#configurations = configs;
     this.#open.delete(operation);
     this.#freeSlots.push(operation.slot);
     this.#forgetSpent();
@@ -125,19 +125,19 @@ export class Frontier<State, Op> {
   #placeAtOnce({ op, bit, read }: OpenOperation<Op>): readonly Configuration<State>[] | undefined {
     const isAlone = this.#open.size === 1 && this.#doubts === 0;
     if (!read && !isAlone) return undefined;
-    const ways: Configuration<State>[] = [];
-    for (const way of this.#configurations) {
-      if ((way.taken & bit) !== 0n) {
-        ways.push({ ...way, taken: way.taken & ~bit });
+    const configs: Configuration<State>[] = [];
+    for (const config of this.#configurations) {
+      if ((config.taken & bit) !== 0n) {
+        configs.push({ ...config, taken: config.taken & ~bit });
         continue;
       }
-      const next = this.#step(way, op);
-      if (next?.stateKey === way.stateKey) ways.push(way);
+      const next = this.#step(config, op);
+      if (next?.stateKey === config.stateKey) configs.push(config);
       else if (!isAlone || this.#configurations.length > 1) return undefined;
       else if (next !== undefined)
-        ways.push({ state: next.state, stateKey: next.stateKey, taken: way.taken, spent: way.spent });
+        configs.push({ state: next.state, stateKey: next.stateKey, taken: config.taken, spent: config.spent });
     }
-    return ways;
+    return configs;
   }
 
   /**
@@ -149,13 +149,13 @@ export class Frontier<State, Op> {
     const visited = new ConfigurationSet<State>();
     const placed = new ConfigurationSet<State>();
     const work: Step<State>[] = [];
-    const reach = ({ way, byDoubt }: Step<State>) => {
-      const read = this.#answerReads(way, complete);
+    const reach = ({ config, byDoubt }: Step<State>) => {
+      const read = this.#answerReads(config, complete);
       if (read === undefined) return;
       if ((read.taken & operation.bit) !== 0n) placed.add({ ...read, taken: read.taken & ~operation.bit });
-      else if (visited.add(read)) work.push({ way: read, byDoubt: byDoubt && read === way });
+      else if (visited.add(read)) work.push({ config: read, byDoubt: byDoubt && read === config });
     };
-    for (const way of this.#configurations) reach({ way, byDoubt: false });
+    for (const config of this.#configurations) reach({ config, byDoubt: false });
     for (let from = work.pop(); from !== undefined; from = work.pop()) {
       for (const next of this.#successors(from, complete)) reach(next);
       if (this.#steps > lastStep || placed.size > this.#limits.configurations) return 'undecided';
@@ -170,22 +170,22 @@ export class Frontier<State, Op> {
   }
 
   /** The configurations that follow when one more operation takes effect. */
-  *#successors({ way, byDoubt }: Step<State>, complete: boolean): Generator<Step<State>> {
-    const { taken, spent, stateKey } = way;
+  *#successors({ config, byDoubt }: Step<State>, complete: boolean): Generator<Step<State>> {
+    const { taken, spent, stateKey } = config;
     const least = complete ? this.#leastRank(taken) : Number.POSITIVE_INFINITY;
     for (const { op, bit, rank } of this.#open) {
       if ((taken & bit) !== 0n || (rank > least && rank < Number.POSITIVE_INFINITY)) continue;
-      const next = this.#step(way, op);
+      const next = this.#step(config, op);
       if (next !== undefined)
-        yield { way: { state: next.state, stateKey: next.stateKey, taken: taken | bit, spent }, byDoubt: false };
+        yield { config: { state: next.state, stateKey: next.stateKey, taken: taken | bit, spent }, byDoubt: false };
     }
     for (const same of this.#doubtful.values()) {
       const doubt = same.find(({ bit }) => (spent & bit) === 0n);
       if (doubt === undefined || (byDoubt && this.#model.isOverwrite?.(doubt.op))) continue;
-      const next = this.#step(way, doubt.op);
+      const next = this.#step(config, doubt.op);
       // An operation without effect never helps.
       if (next === undefined || next.stateKey === stateKey) continue;
-      yield { way: { ...next, taken, spent: spent | doubt.bit }, byDoubt: true };
+      yield { config: { ...next, taken, spent: spent | doubt.bit }, byDoubt: true };
     }
   }
 
@@ -222,7 +222,7 @@ export class Frontier<State, Op> {
     if (this.#doubts === 0) return;
     const everywhere = this.#configurations.reduce((common, { spent }) => common & spent, -1n);
     if (everywhere === 0n) return;
-    this.#configurations = this.#configurations.map((way) => ({ ...way, spent: way.spent & ~everywhere }));
+    this.#configurations = this.#configurations.map((config) => ({ ...config, spent: config.spent & ~everywhere }));
     for (const [effect, same] of this.#doubtful) {
       const left = same.filter(({ bit }) => (everywhere & bit) === 0n);
       if (left.length === same.length) continue;
@@ -236,6 +236,6 @@ export class Frontier<State, Op> {
 
 /** A configuration in a search, and whether its last operation was of unknown outcome. */
 interface Step<State> {
-  readonly way: Configuration<State>;
+  readonly config: Configuration<State>;
   readonly byDoubt: boolean;
 }

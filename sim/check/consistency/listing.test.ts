@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { OperationEvent } from '../../record/operations.ts';
 import type { Listing } from '../../store/events.ts';
-import { operation, said } from '../../testdata/check-events.ts';
+import { operation, verdictLine } from '../../testdata/check-events.ts';
 import { KeyModel } from './key-model.ts';
 import { ListingCheck } from './listing.ts';
 import { ResurrectionCheck } from './resurrection.ts';
@@ -30,7 +30,7 @@ function stage() {
   };
   const verdict = (unfinished = 0) => {
     check.close(unfinished);
-    return said(check);
+    return verdictLine(check);
   };
   return { write, list, verdict, resurrection };
 }
@@ -94,7 +94,7 @@ describe('I3 list snapshots', () => {
     const { list, verdict, resurrection } = stage();
     list(600, [ALL[0], ['b', 2], ALL[1], ALL[2]]);
     expect(verdict()).toContain('of revision 5 has b with generation 2; 5 deleted it');
-    expect(said(resurrection)).toBe(
+    expect(verdictLine(resurrection)).toBe(
       'violated: 0.6 s: a list of b gave generation 2, which generation 5 had deleted at 0.5 s',
     );
   });

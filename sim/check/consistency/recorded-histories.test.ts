@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { explain, judge, judgeByKey, type Verdict } from '../../testdata/history-judge.ts';
 import {
   etcdHistory,
   HISTORIES_ARE_THERE,
@@ -8,7 +9,6 @@ import {
   textModel,
   verdicts,
 } from '../../testdata/recorded-histories.ts';
-import { explain, judge, judgeByKey, type Verdict } from './judge.ts';
 
 const WHY_NOT = HISTORIES_ARE_THERE ? '' : ' (skipped: ../shared/external/porcupine is not there)';
 

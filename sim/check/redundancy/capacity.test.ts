@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { operation, said } from '../../testdata/check-events.ts';
+import { operation, verdictLine } from '../../testdata/check-events.ts';
 import { CapacityCheck } from './capacity.ts';
 
 describe('I10 capacity', () => {
   it('holds while used and reserved space fit', () => {
     const check = new CapacityCheck();
     check.onDisk('a', { usedBytes: 100, reservedBytes: 150, capacityBytes: 250 }, 1_000);
-    expect(said(check)).toBe('held: the fullest disk was 40 % full');
+    expect(verdictLine(check)).toBe('held: the fullest disk was 40 % full');
   });
 
   it('catches space that is reserved twice, before it is written', () => {
     const check = new CapacityCheck();
     check.onDisk('a', { usedBytes: 100, reservedBytes: 151, capacityBytes: 250 }, 1_000, 'copied');
-    expect(said(check)).toBe(
+    expect(verdictLine(check)).toBe(
       'violated: 1 s: a holds 100 bytes and has promised room for 151 more; its capacity is 250',
     );
   });
@@ -21,8 +21,8 @@ describe('I10 capacity', () => {
     const check = new CapacityCheck();
     check.onDelete(operation({ op: 'delete', status: 'failed', error: 'timeout' }), 'client-1', 1_000);
     check.onDelete(operation({ op: 'delete', generation: 9 }), 'client-1', 1_000);
-    expect(said(check)).toContain('held');
+    expect(verdictLine(check)).toContain('held');
     check.onDelete(operation({ op: 'delete', status: 'failed', error: 'no-space' }), 'client-1', 1_000);
-    expect(said(check)).toBe('violated: 1 s: a delete of k was refused for lack of space (no-space)');
+    expect(verdictLine(check)).toBe('violated: 1 s: a delete of k was refused for lack of space (no-space)');
   });
 });

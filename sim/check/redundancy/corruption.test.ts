@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../record/schema.ts';
-import { said } from '../../testdata/check-events.ts';
+import { verdictLine } from '../../testdata/check-events.ts';
 import { CorruptionCheck } from './corruption.ts';
 
 /** A bit of a's disk is turned over at 1 s; it is to be found within 20 s. */
@@ -9,7 +9,7 @@ function stage(withinMs = 20_000) {
   check.onInjected('a', 'segment-1', 1_000);
   const verdict = (nowMs: number, running = true, faults: readonly FaultRecord[] = []) => {
     check.close(() => running, nowMs, faults);
-    return said(check);
+    return verdictLine(check);
   };
   return { check, verdict };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { said } from '../../testdata/check-events.ts';
+import { verdictLine } from '../../testdata/check-events.ts';
 import { type Leftovers, LeftoversCheck, type LeftoversDue } from './leftovers.ts';
 
 const IDLE = { leader: 'm', repairs: 0, moves: 0, transfers: 0 };
@@ -15,7 +15,7 @@ function judge(left: Partial<Leftovers>, due: Partial<LeftoversDue> = {}, hasOrd
     { id: 'new', partition: 3, ageMs: 1_000 },
   ];
   check.close({ work: IDLE, stocks: [{ node: 'a', blocks: 10, unknown, hasOrders }], ...left }, { ...CALM, ...due });
-  return said(check);
+  return verdictLine(check);
 }
 
 describe('leftovers', () => {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { MoveCause } from '../../algorithms/cluster-map.ts';
 import type { Disruption } from '../../algorithms/placements/placement.ts';
 import type { FaultRecord } from '../../record/schema.ts';
-import { operation, said } from '../../testdata/check-events.ts';
+import { operation, verdictLine } from '../../testdata/check-events.ts';
 import { BlockLayout } from '../block-layout.ts';
 import { NeedlessCopiesCheck } from './needless-copies.ts';
 import { PartitionBytes } from './partition-bytes.ts';
@@ -52,7 +52,7 @@ function verdict(
     check.onEnded({ kind: 'move-ended', transferId, outcome, bytes: sizeBytes, blocks: 1, why: '' });
   }
   check.close(leastBytes, faults);
-  return said(check);
+  return verdictLine(check);
 }
 
 const moves = (loadBytes: number) =>

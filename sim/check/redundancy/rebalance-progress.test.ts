@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { MoveCause } from '../../algorithms/cluster-map.ts';
-import { mapOf, said } from '../../testdata/check-events.ts';
+import { mapOf, verdictLine } from '../../testdata/check-events.ts';
 import { RebalanceProgressCheck } from './rebalance-progress.ts';
 
 /** Four partitions of 100 bytes, one replica each; three of them on a. */
@@ -39,7 +39,7 @@ function stage() {
   };
   const verdict = () => {
     check.close();
-    return said(check);
+    return verdictLine(check);
   };
   map(0, 1, 'aaab');
   return { check, sizes, move, map, verdict };

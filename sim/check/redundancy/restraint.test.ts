@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { FaultRecord } from '../../record/schema.ts';
-import { mapOf, said } from '../../testdata/check-events.ts';
+import { mapOf, verdictLine } from '../../testdata/check-events.ts';
 import { RestraintCheck } from './restraint.ts';
 
 const IDS = ['a', 'b', 'c', 'd'];
@@ -28,7 +28,7 @@ function stage(down: readonly string[] = []) {
   check.onElection('metadata-1', 1_000);
   const verdict = (faults: readonly FaultRecord[] = []) => {
     check.close(faults);
-    return said(check);
+    return verdictLine(check);
   };
   return { check, verdict };
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { FaultRecord } from '../../record/schema.ts';
-import { said } from '../../testdata/check-events.ts';
+import { verdictLine } from '../../testdata/check-events.ts';
 import { RevivalCheck } from './revival.ts';
 
 /** Node a holds `held`, has removed x, and starts again at 9 s with `found` on its disk. */
@@ -21,7 +21,7 @@ function restart(
   check.onStarted('a');
   check.onServing('a', 9_000);
   check.close(faults);
-  return said(check);
+  return verdictLine(check);
 }
 
 describe('I16 blocks', () => {
@@ -41,7 +41,7 @@ describe('I16 blocks', () => {
     check.onRemoved('a', 'x');
     blocks.push('x');
     check.onServing('a', 2_000);
-    expect(said(check)).toContain('not-judged');
+    expect(verdictLine(check)).toContain('not-judged');
   });
 
   it('allows blocks that were stored again, even if only just before the crash', () => {

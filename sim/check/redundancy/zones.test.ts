@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { mapOf, said } from '../../testdata/check-events.ts';
+import { mapOf, verdictLine } from '../../testdata/check-events.ts';
 import { ZonesCheck } from './zones.ts';
 
 /** A partition on a and b, another one whose two replicas stand in the same zone. */
@@ -15,7 +15,7 @@ function verdict(canTake: (id: string) => boolean, early?: string): string {
   const crowded = { ...map, nodes: map.nodes.map((node) => (node.id === 'd' ? { ...node, zone: 'zone-c' } : node)) };
   const check = new ZonesCheck();
   check.close(crowded, ({ id }) => canTake(id), early, 1_000);
-  return said(check);
+  return verdictLine(check);
 }
 
 describe('I8 zones', () => {
@@ -35,6 +35,6 @@ describe('I8 zones', () => {
     );
     const check = new ZonesCheck();
     check.close(undefined, () => true, undefined, 0);
-    expect(said(check)).toBe('not-judged: there was no cluster map');
+    expect(verdictLine(check)).toBe('not-judged: there was no cluster map');
   });
 });

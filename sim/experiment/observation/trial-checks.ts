@@ -59,7 +59,7 @@ export function checkerInput(scenario: TrialScenario, running: Cluster): Checker
     staleWithinMs:
       ofClient.staleWithinMs.parse(settings.client['staleWithinMs'] ?? client.staleWithin) / slowestRate(faults),
     ...metadataLimits(settings.metadata),
-    placementPromises: placement,
+    placementDisruption: placement,
     foundWithinMs: findingTime(settings.dataNode, world),
     diskOf: (id) => diskOf(running, id),
     sizesBy: (leader) => running.metadataViews.get(leader)?.partitionBytes() ?? [],

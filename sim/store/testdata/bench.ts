@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import type { DiskHandler, DiskResult, Host, NodeId, TimerHandler, TraceEvent } from '../../host.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { LinkOverlay, Delivery } from '../../simulator/fabric.ts';
-import { smallNetwork, smallNode } from '../../simulator/testing.ts';
+import { smallNetwork, smallNode } from '../../testdata/simulator.ts';
 import { World } from '../../simulator/world.ts';
 import { raftFiles } from '../raft/log-files.ts';
 import type { LogFailure, LogObserver, ProposalHandler, ReadHandler, StateMachine } from '../raft/replicated-log.ts';

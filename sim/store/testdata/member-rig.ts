@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import type { CallFailure, CallHandler, Host, Message, NodeId, TraceEvent } from '../../host.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
-import { smallNetwork, smallNode } from '../../simulator/testing.ts';
+import { smallNetwork, smallNode } from '../../testdata/simulator.ts';
 import { World } from '../../simulator/world.ts';
 import type { MetadataReply, MetadataRequest } from '../messages/metadata.ts';
 import { MetadataChannel } from '../metadata/channel.ts';

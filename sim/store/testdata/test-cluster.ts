@@ -1,6 +1,6 @@
 import type { CallFailure, CallHandler, Host, Message, NodeId, Service, TraceEvent } from '../../host.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
-import { smallNetwork, smallNode } from '../../simulator/testing.ts';
+import { smallNetwork, smallNode } from '../../testdata/simulator.ts';
 import { World } from '../../simulator/world.ts';
 import type { MetadataReply, MetadataRequest } from '../messages/metadata.ts';
 import type { BlockRef } from '../model.ts';

@@ -1,6 +1,6 @@
 import type { Boot, NodeId } from '../../host.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
-import { smallNetwork, smallNode } from '../../simulator/testing.ts';
+import { smallNetwork, smallNode } from '../../testdata/simulator.ts';
 import { World } from '../../simulator/world.ts';
 import { StoreClient } from '../client/client.ts';
 import { clientConfigSchema } from '../client/config.ts';

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { drain, sharedData, testStreams } from '../../testdata/traffic.ts';
 import { operations } from '../request.ts';
 import { profileTrafficSchema } from '../schema.ts';
 import type { TrafficSource } from '../source.ts';
-import { drain, sharedData, testStreams } from '../testing.ts';
 import { lruHitRatio } from './lru.ts';
 import { loadProfile, parseProfile, profileFile, serializeProfile } from './profile-file.ts';
 import { ProfilePlan } from './profile-plan.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { sharedData } from '../../testdata/traffic.ts';
 import { lruHitRatio } from '../profile/lru.ts';
 import { operations } from '../request.ts';
-import { sharedData } from '../testing.ts';
 import { readTrace } from '../trace/read-trace.ts';
 import { arc, identities } from './arc.ts';
 import { azureBlob } from './azure-blob.ts';

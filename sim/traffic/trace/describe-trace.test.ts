@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { sharedData } from '../testing.ts';
+import { sharedData } from '../../testdata/traffic.ts';
 import { describeTrace } from './describe-trace.ts';
 import { readTrace } from './read-trace.ts';
 import { zipfExponent } from './zipf-exponent.ts';

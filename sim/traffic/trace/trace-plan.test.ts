@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { drain, testStreams } from '../../testdata/traffic.ts';
 import type { TraceSpec } from '../schema.ts';
-import { drain, testStreams } from '../testing.ts';
 import type { Trace } from './trace.ts';
 import { TracePlan } from './trace-plan.ts';
 

@@ -28,8 +28,8 @@ beforeAll(async () => {
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
-describe("the user's own outages and cluster", { timeout: 120_000 }, () => {
-  it('take the place of those of a scenario, and what is done with them is printed', async () => {
+describe('--failures and --cluster', { timeout: 120_000 }, () => {
+  it('replace those of the scenario, and the mapping is printed', async () => {
     const outages = join(folder, 'outages.csv');
     const cluster = join(folder, 'cluster.csv');
     const files = ['--failures', outages, '--cluster', cluster];

@@ -1,5 +1,5 @@
-import { Frontier, type OpenOperation, SEARCH_LIMITS, type SearchLimits } from './frontier.ts';
-import type { SequentialModel } from './model.ts';
+import { Frontier, type OpenOperation, SEARCH_LIMITS, type SearchLimits } from '../check/consistency/frontier.ts';
+import type { SequentialModel } from '../check/consistency/model.ts';
 
 /** An operation of a recorded history. Times are of any unit, as long as it is one. */
 export interface RecordedOperation<Op> {

@@ -1,4 +1,4 @@
-import type { DiskSpec, NetworkSpec, NodeSpec } from './spec.ts';
+import type { DiskSpec, NetworkSpec, NodeSpec } from '../simulator/spec.ts';
 
 /** A network for tests: 0.2 ms, exponential, in every direction. */
 export const smallNetwork: NetworkSpec = {
