@@ -78,7 +78,15 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
   ],
   [
     'sim/durability',
-    ['sim/host.ts', 'sim/algorithms', 'sim/simulator/kernel', 'sim/traffic/units.ts', 'sim/experiment'],
+    [
+      'sim/host.ts',
+      'sim/names.ts',
+      'sim/input',
+      'sim/algorithms',
+      'sim/simulator/kernel',
+      'sim/traffic/units.ts',
+      'sim/experiment',
+    ],
   ],
   ['reports', ['sim/files.ts', 'sim/installation.ts', 'sim/record/schema.ts', 'sim/record/histogram.ts']],
   ['scenarios', []],

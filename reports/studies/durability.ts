@@ -9,6 +9,8 @@ interface Row {
   readonly repairMs: number;
   readonly repairBytesPerS: number | null;
   readonly zones: number;
+  readonly ageYears: number | null;
+  readonly afr: number;
   readonly replicaSets: number;
   /** Null, like `low`, where only an upper bound is known. */
   readonly probability: number | null;
@@ -21,6 +23,8 @@ interface Log extends Numbers<'outages' | 'destructive' | 'machines' | 'periodMs
   readonly machinesFrom: keyof typeof MACHINES_FROM;
   readonly unit: string;
   readonly hasEnds: boolean;
+  readonly share: number;
+  readonly isShareAssumed: boolean;
   readonly byRule: readonly { readonly rule: string; readonly count: number }[];
   readonly bursts: readonly Numbers<'size' | 'count'>[];
   readonly closePairs: Numbers<'seen' | 'expected'> & { readonly isTooMany: boolean };
@@ -29,7 +33,8 @@ interface Log extends Numbers<'outages' | 'destructive' | 'machines' | 'periodMs
 interface Assumptions {
   readonly cluster: Numbers<'nodes' | 'hosts' | 'racks' | 'partitions'> & { readonly warnings: readonly string[] };
   readonly copying: Numbers<'bytes' | 'detectionMs'> | null;
-  readonly drives: { readonly perYear: number; readonly source: string | null };
+  readonly drives: { readonly perYear: number; readonly source: string | null } | null;
+  readonly survival: { readonly source: string; readonly shape: number; readonly hazard: Numbers<'middle'> } | null;
   readonly outages: {
     readonly kinds: readonly (Numbers<'perYear' | 'share'> & { readonly scope: string })[];
     readonly source: string | null;
@@ -63,7 +68,7 @@ export function durabilityStudy(
   replay: string,
 ): Study {
   const [base] = durability;
-  const { log, years } = assumptions;
+  const { log, survival, years } = assumptions;
   const rows = durability.map((row) => ({ ...row, name: nameOf(row, base) }));
   return {
     question: 'How likely is a loss of data within a year?',
@@ -80,10 +85,11 @@ export function durabilityStudy(
     },
     notes: [
       ...(log ? logNotes(log) : []),
+      ...(survival ? [ageNote(survival, durability)] : []),
       ...modelNotes(base, assumptions),
       ...refused.map((reason) => `Left out: ${reason}.`),
-      `The interval covers the sampling error of about ${whole(years)} simulated years a design (--years; fewer where failures are frequent, importance sampling where losses are rare)${log ? ' and the chance in the log’s counts' : ''}. It does not cover wrong assumptions: twice the failure rates give up to ${1 << base.replicas} times the risk.`,
-      'Not modelled: unreadable sectors, bad batches and ageing, repairs delayed by outages or lack of space, loss of metadata, software defects and operator errors. Each adds risk.',
+      `The interval covers the sampling error of about ${whole(years)} simulated years a design (--years; fewer where failures are frequent, importance sampling where losses are rare)${log ? ' and the chance in the log’s counts' : ''}${survival ? ' and the interval of the drives’ survival' : ''}. It does not cover wrong assumptions: twice the failure rates give up to ${1 << base.replicas} times the risk.`,
+      `Not modelled: unreadable sectors, bad batches,${survival ? '' : ' ageing (see --age),'} repairs delayed by outages or lack of space, loss of metadata, software defects and operator errors. Each adds risk.`,
       `To replay one loss in the real store: ${replay}`,
     ],
     command,
@@ -91,12 +97,12 @@ export function durabilityStudy(
 }
 
 function sentenceOf(base: Row, { cluster, log }: Assumptions): string {
-  const design = `${counted(cluster.nodes, 'node')} in ${counted(base.zones, 'zone')} with ${counted(base.replicas, 'replica')}, ${base.placement} and repair in ${formatMs(base.repairMs)}`;
+  const design = `${counted(cluster.nodes, 'node')} in ${counted(base.zones, 'zone')} with ${counted(base.replicas, 'replica')}, ${base.ageYears === null ? '' : `${ageOf(base.ageYears)}, `}${base.placement} and repair in ${formatMs(base.repairMs)}`;
   const answer = `A cluster of ${design} loses data within a year with a probability of ${estimateOf(base)}`;
   if (base.probability === null)
     return `${answer}; no outage in the log counts as destroying data, so this is an upper bound`;
   const premise = log
-    ? `if ${whole(log.destructive)} of the log’s ${counted(log.outages, 'outage')} destroyed data`
+    ? `if ${log.share < 1 ? `about ${formatNumber(log.share * log.destructive, 2)}` : whole(log.destructive)} of the log’s ${counted(log.outages, 'outage')} destroyed data`
     : 'if the assumed failure rates hold';
   const caveat = log?.closePairs.isTooMany
     ? '; the log’s failures cluster more than the model’s, so plan with the upper end'
@@ -106,7 +112,8 @@ function sentenceOf(base: Row, { cluster, log }: Assumptions): string {
 
 /** What a design changes. */
 function nameOf(row: Row, base: Row): string {
-  const traits = ({ replicas, placement, zones, repairBytesPerS, repairMs }: Row) => [
+  const traits = ({ replicas, placement, zones, repairBytesPerS, repairMs, ageYears }: Row) => [
+    ageOf(ageYears ?? 0),
     counted(replicas, 'replica'),
     placement,
     counted(zones, 'zone'),
@@ -120,6 +127,18 @@ function nameOf(row: Row, base: Row): string {
   );
 }
 
+function ageOf(years: number): string {
+  return years === 0 ? 'new drives' : `drives ${counted(years, 'year')} old`;
+}
+
+function ageNote({ source, shape, hazard }: NonNullable<Assumptions['survival']>, rows: readonly Row[]): string {
+  const rates = new Set(rows.map(({ afr, ageYears }) => `${formatPercent(afr, 3)} for ${ageOf(ageYears ?? 0)}`));
+  const beyond = rows.some(({ ageYears }) => (ageYears ?? 0) > 4)
+    ? ' The curve is extrapolated beyond five years.'
+    : '';
+  return `Each node is one drive on the survival curve of ${source} (--survival, --model): Weibull with shape ${formatNumber(shape)}, and ${formatPercent(Math.exp(-hazard.middle), 3)} left after five years. The annual failure rate is ${formatList([...rates])} (--age).${beyond}`;
+}
+
 function logNotes(log: Log): readonly string[] {
   const { bursts, closePairs } = log;
   const rules = log.byRule.map(({ rule, count }) => `${rule}: ${whole(count)}`).join(', ');
@@ -130,17 +149,24 @@ function logNotes(log: Log): readonly string[] {
   const within = `within ${formatMs(log.burstMs)}`;
   const burstCount = bursts.reduce((sum, { count }) => sum + count, 0);
   return [
-    ...(log.hasEnds
+    ...(log.hasEnds || log.share < 1
       ? []
-      : ['Warning: no outage in the log has an end. If the log just omits the returns, the risk is far too high.']),
+      : [
+          'Warning: no outage in the log has an end. If the log just omits the returns, the risk is far too high: say by --share how many outages destroy data.',
+        ]),
     `Of ${counted(log.outages, 'outage')} in the log, ${whole(log.destructive)} count as destroying all data of a ${log.unit} (--each), by their end, least duration or cause (--destroys; ${rules}). The others are ignored.`,
+    ...(log.share < 1
+      ? [
+          `Each of those destroys data only with a chance of ${formatPercent(log.share, 3)} (--share).${log.isShareAssumed ? ' The log omits the returns, so this is assumed: it is the share of removals that were final in Google’s cluster trace of 2011.' : ''}`,
+        ]
+      : []),
     `The log is taken to cover ${counted(log.machines, 'machine')} (--machines: ${MACHINES_FROM[log.machinesFrom]}), all in service for ${formatNumber(log.periodMs / DAY_MS, 4)} days (--period). ${rate}.`,
     burstCount === 0
       ? `The log has no burst of destructive outages ${within}. Bursts too rare to show in it are not in the interval.`
-      : `The log has ${counted(burstCount, 'burst')} of up to ${bursts.at(-1)?.size} destructive outages ${within}. Bursts strike machines at random, across racks and zones. Bursts too rare to show in the log are not in the interval.`,
+      : `The log has ${counted(burstCount, 'burst')} of up to ${bursts.at(-1)?.size} such outages ${within}. Bursts strike machines at random, across racks and zones. Bursts too rare to show in the log are not in the interval.`,
     ...(closePairs.isTooMany
       ? [
-          `Warning: the log has ${counted(closePairs.seen, 'pair')} of destructive outages within one repair time, and the model expects ${formatNumber(closePairs.expected)}. So the estimate is probably too low; the upper end of the interval counts such outages as simultaneous.`,
+          `Warning: the log has ${counted(closePairs.seen, 'pair')} of such outages within one repair time, and the model expects ${formatNumber(closePairs.expected)}. So the estimate is probably too low; the upper end of the interval counts them as simultaneous.`,
         ]
       : []),
   ];
@@ -155,7 +181,7 @@ function modelNotes(base: Row, { cluster, copying, drives, outages, log }: Assum
     ? `Repair begins after ${formatMs(copying.detectionMs)}; then all peers of a node copy its ${formatBytes(copying.bytes)} at ${formatBytes(base.repairBytesPerS ?? 0)}/s each`
     : `Repair takes ${formatMs(base.repairMs)} (--repair-time) with any placement, which favours those with few replica sets (see --repair-speed)`;
   return [
-    ...(drives.perYear > 0
+    ...(drives
       ? [
           `Each node is one drive with an annual failure rate of ${formatPercent(drives.perYear, 3)} (--afr${drives.source ? `; ${drives.source}` : ''}).`,
         ]

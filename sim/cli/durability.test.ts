@@ -50,6 +50,31 @@ describe('evenkeel durability', () => {
   });
 
   it.each([
+    ['osd.', { machines: 6, unit: 'node' }, null],
+    ['h', { machines: 3, unit: 'host' }, { perYear: expect.closeTo(0.0169, 4) }],
+  ])('counts the cluster’s disks or hosts behind a log of %s1', async (name, counted, drives) => {
+    const [cluster, failures] = [join(folder, 'disks.csv'), join(folder, 'named.csv')];
+    writeFileSync(cluster, 'host,weight\nh1,4\nh1,4\nh2,4\nh2,4\nh3,4\nh3,4\n');
+    writeFileSync(failures, `node,start,end\n${name}1,2024-01-01 10:00,\n${name}2,2024-09-01 10:00,\n`);
+    const { assumptions } = JSON.parse(
+      (
+        await durability(
+          `--cluster ${cluster} --failures ${failures} --replicas 2 --placements modulo --repair-time 1h`,
+        )
+      ).stdout,
+    );
+    expect(assumptions).toMatchObject({ log: { ...counted, machinesFrom: 'cluster' }, drives });
+  });
+
+  it('gives older drives the risk of their higher failure rate', async () => {
+    const [young, old] = JSON.parse((await durability(`${PAIR} --age 0,4y`)).stdout).durability;
+    expect(old.afr).toBeGreaterThan(1.3 * young.afr);
+    expect(failuresAt(old.probability)).toBeCloseTo(100 * old.afr, 1);
+  });
+
+  it.each([
+    ['--age 30', 'years from 0 to 10'],
+    ['--survival LOG', 'has no column model'],
     ['--afr 0.02', 'accepted: a percentage'],
     ['--afr 0% --outages none', 'nothing fails'],
     ['--outages rack:1', 'such as rack:0.01:100%'],

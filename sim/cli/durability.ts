@@ -24,7 +24,10 @@ interface Options extends DurabilityOptions, StudyOptions {
 
 /** Options that mean nothing without another one. */
 const NEEDS: readonly (readonly [keyof Options, keyof Options])[] = [
-  ...(['destroys', 'machines', 'period', 'only', 'each'] as const).map((option) => [option, 'failures'] as const),
+  ...(['destroys', 'share', 'machines', 'period', 'only', 'each'] as const).map(
+    (option) => [option, 'failures'] as const,
+  ),
+  ['model', 'survival'],
   ['class', 'cluster'],
   ['repairSpeed', 'nodeData'],
   ['nodeData', 'repairSpeed'],
@@ -73,6 +76,17 @@ export function durabilityCommand(): Command {
       "annual failure rate of a node (default: Backblaze's 1.69%, or the log's)",
       within(shareOf, 0, 10, 'a percentage up to 1000%, such as 2%'),
     )
+    .addOption(
+      new Option('--age <list>', "ages of the drives in years, such as 2,0,5: rates follow Backblaze's survival curve")
+        .argParser(
+          listOf(
+            within((text) => Number(/^([\d.]+) ?(y|years?)?$/.exec(text)?.[1]), 0, 10, 'years from 0 to 10, such as 3'),
+          ),
+        )
+        .conflicts('afr'),
+    )
+    .addOption(new Option('--survival <file>', 'fit the survival curve to this table of drive models').conflicts('afr'))
+    .option('--model <name>', 'only this model of the table')
     .option(
       '--outages <list>',
       'correlated outages as domain:per-year:hosts-destroyed, or none (default: rack:0.44:1%,zone:1:1%)',
@@ -83,6 +97,11 @@ export function durabilityCommand(): Command {
       '--destroys <list>',
       `outages that destroy data: all, no-end, a least duration, words in the cause (default: ${DESTROYS.join()})`,
       listOf(parseRule),
+    )
+    .option(
+      '--share <percent>',
+      'the chance that such an outage destroys data (default: 100%)',
+      within(shareOf, 1e-6, 1, 'a percentage above 0, such as 1%'),
     )
     .option('--machines <n>', 'machines behind the log, including those that never failed', parseCount)
     .option(
@@ -114,7 +133,7 @@ async function answer(options: Options, command: Command): Promise<void> {
     { years, seed },
     root,
     async (number, of) => {
-      if (!quiet) process.stderr.write(`durability: design ${number}/${of}\n`);
+      if (!quiet && !options.json) process.stderr.write(`durability: design ${number}/${of}\n`);
       // Signals are handled only when the event loop turns.
       await setImmediate();
     },

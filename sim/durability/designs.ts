@@ -31,6 +31,8 @@ export interface Design {
   readonly replicas: number;
   readonly placement: PlacementChoice;
   readonly repair: Repair;
+  /** Of all drives at the start of the year; null if they fail at one rate at any age. */
+  readonly ageYears: number | null;
 }
 
 /** The wait before copying begins, where the repair time follows from a speed. */

@@ -13,6 +13,7 @@ import { BURST_MS, cautiousFit, closePairs, logHazards } from './log-fit.ts';
 import { lossScenario } from './loss-scenario.ts';
 import { countDomains, type Model } from './model.ts';
 import type { Question } from './question.ts';
+import { failuresAtAge } from './survival.ts';
 
 interface Effort {
   readonly years: number;
@@ -35,7 +36,8 @@ export async function assessDurability(
   for (const [i, design] of alternatives.entries()) {
     await onDesign(i + 2, alternatives.length + 1);
     try {
-      const sets = design.repair === base.repair ? await replicaSets(design, root) : baseSets;
+      const hasBaseSets = design.repair !== base.repair || design.ageYears !== base.ageYears;
+      const sets = hasBaseSets ? baseSets : await replicaSets(design, root);
       others.push(assess(question, design, sets, effort).row);
     } catch (error) {
       // A placement that does not suit these nodes must not cost the answers for the others.
@@ -53,13 +55,22 @@ export async function assessDurability(
   };
 }
 
-function assess({ afr, outages, log }: Question, design: Design, sets: Model['sets'], { years, seed }: Effort) {
+function afrOf({ afr, survival }: Question, { ageYears }: Design, bound?: 'low' | 'high'): number {
+  return ageYears === null ? afr : failuresAtAge(survival, ageYears, bound);
+}
+
+function assess(question: Question, design: Design, sets: Model['sets'], { years, seed }: Effort) {
+  const { outages, log } = question;
   const { nodes } = design.hardware;
   const repairMs = repairMsOf(design.repair, sets);
   const modelAt = (bound?: 'low' | 'high'): Model => {
     const fit = log && bound === 'high' ? cautiousFit(log, repairMs) : log;
     const logged = log && fit ? logHazards(fit, log.unit, countDomains(nodes, log.unit), bound) : [];
-    const hazards = [...logged, independent('drive failure', 'node', afr), ...outageHazards(outages)];
+    const hazards = [
+      ...logged,
+      independent('drive failure', 'node', afrOf(question, design, bound)),
+      ...outageHazards(outages),
+    ];
     return { nodes, sets, repairMs, hazards };
   };
   const estimate = (model: Model) => estimateLoss(model, years, seed);
@@ -67,7 +78,9 @@ function assess({ afr, outages, log }: Question, design: Design, sets: Model['se
   const isBound = log?.destructive.length === 0;
   const model = modelAt(isBound ? 'high' : undefined);
   const middle = estimate(model);
-  const [least, most] = log && !isBound ? [estimate(modelAt('low')), estimate(modelAt('high'))] : [middle, middle];
+  const hasUncertainRates = log !== undefined || design.ageYears !== null;
+  const [least, most] =
+    hasUncertainRates && !isBound ? [estimate(modelAt('low')), estimate(modelAt('high'))] : [middle, middle];
   return {
     model,
     row: {
@@ -76,6 +89,8 @@ function assess({ afr, outages, log }: Question, design: Design, sets: Model['se
       repairMs,
       repairBytesPerS: 'bytesPerS' in design.repair ? design.repair.bytesPerS : null,
       zones: countDomains(nodes, 'zone'),
+      ageYears: design.ageYears,
+      afr: afrOf(question, design),
       replicaSets: sets.length,
       probability: isBound ? null : middle.probability,
       low: isBound ? null : Math.min(least.low, middle.low),
@@ -86,7 +101,10 @@ function assess({ afr, outages, log }: Question, design: Design, sets: Model['se
   };
 }
 
-function assumptionsOf({ base: { hardware, partitions, repair }, afr, outages, log }: Question, repairMs: number) {
+function assumptionsOf(
+  { base: { hardware, partitions, repair, ageYears }, afr, survival, outages, log }: Question,
+  repairMs: number,
+) {
   const { nodes, warnings } = hardware;
   return {
     cluster: {
@@ -97,7 +115,11 @@ function assumptionsOf({ base: { hardware, partitions, repair }, afr, outages, l
       warnings,
     },
     copying: 'bytes' in repair ? { bytes: repair.bytes, detectionMs: DETECTION_MS } : null,
-    drives: { perYear: afr, source: afr === DRIVE_FAILURES_A_YEAR ? DRIVE_SOURCE : null },
+    survival: ageYears === null ? null : survival,
+    drives:
+      ageYears !== null || afr === 0
+        ? null
+        : { perYear: afr, source: afr === DRIVE_FAILURES_A_YEAR ? DRIVE_SOURCE : null },
     outages: { kinds: outages, source: outages === PUBLISHED_OUTAGES ? OUTAGE_SOURCE : null },
     log: log
       ? { ...log, destructive: log.destructive.length, burstMs: BURST_MS, closePairs: closePairs(log, repairMs) }

@@ -2,7 +2,7 @@ import { mean, rootMeanSquare, sampleVariance, sumSimple } from 'simple-statisti
 import { SeededStream } from '../simulator/kernel/random-stream.ts';
 import { type Cause, causesOf } from './causes.ts';
 import type { Model } from './model.ts';
-import { poissonInterval } from './statistics.ts';
+import { poissonInterval, Z_95 } from './statistics.ts';
 import { Years } from './years.ts';
 
 /** The probability to lose data within a year, with the 95 % interval of the sampling error. */
@@ -30,7 +30,6 @@ const CROWDED = 100;
 const LEAST_YEARS = 100;
 /** A cause that would get less than this part of one year is bounded, not sampled. */
 const NEGLIGIBLE = 0.5;
-const Z_95 = 1.96;
 /** An outcome that n samples never showed may still have a chance of 3 / n. */
 const UNSEEN = 3;
 

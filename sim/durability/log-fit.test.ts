@@ -1,6 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import type { Failure } from '../experiment/faults/failure.ts';
+import { FAILURE_FORMATS } from '../experiment/faults/formats.ts';
 import { uniformHardware } from './designs.ts';
 import { cautiousFit, closePairs, fitLog, logHazards } from './log-fit.ts';
 import { DAY_MS, YEAR_MS } from './model.ts';
@@ -22,6 +23,27 @@ describe('the fit of a log', () => {
     expect(fitLog(log, { ...year, destroys: ['all'] }).perMachineYear).toBeCloseTo(0.1, 9);
   });
 
+  it('takes an open outage for as long as the log saw it last', () => {
+    const log = [outage('old', 0), outage('recent', 28), outage('boot', 30, 0.1)];
+    expect(fitLog(log, { destroys: ['7d'] }).destructive.map(({ node }) => node)).toEqual(['old']);
+  });
+
+  it('counts every removal in a Google log without returns, and takes few of them for final', () => {
+    const lines = [5, 6, 5, 5].map((machine, day) => `${day * DAY_MS * 1_000},${machine},1,p,1,1`);
+    const fit = fitLog(FAILURE_FORMATS['google-machine-events'](lines.join('\n')), year);
+    expect(fit).toMatchObject({ outages: 4, isShareAssumed: true });
+    expect(fit.perMachineYear).toBeCloseTo((4 / 50) * 0.01083, 6);
+  });
+
+  it('lets each outage of a burst destroy data by its own chance', () => {
+    const fit = fitLog([outage('a', 0), outage('b', 0), outage('c', 0)], { machines: 3, period: YEAR_MS, share: 0.1 });
+    const sources = logHazards(fit, 'host', 3).map(
+      (hazard) => new StrikeSource(hazard, uniformHardware(3, 1, 1).nodes),
+    );
+    const rates = [[0], [0, 1], [0, 1, 2]].map((nodes) => sumSimple(sources.map((source) => source.rateOf(nodes))));
+    expect(rates).toEqual([0.1, 0.01, 0.001].map((rate) => expect.closeTo(rate, 9)));
+  });
+
   it.each([10, 50, 200])('keeps the rate of a machine in a cluster of %i, bursts included', (count) => {
     const fit = fitLog(
       [outage('a', 0), outage('b', 9), outage('c', 9.001), outage('d', 9.002), outage('e', 9.1)],
@@ -34,13 +56,16 @@ describe('the fit of a log', () => {
     ).toBeCloseTo(0.1, 9);
   });
 
-  it('bounds a rate by the Poisson interval of its count', () => {
+  it.each([
+    [10, 4.795, 18.39],
+    [200, 173.24, 229.72],
+  ])('bounds a rate by the Poisson interval of its count, %i', (length, low, high) => {
     const fit = fitLog(
-      Array.from({ length: 10 }, (_, i) => outage(`m${i}`, i)),
+      Array.from({ length }, (_, i) => outage(`m${i % 50}`, i)),
       year,
     );
-    expect(logHazards(fit, 'host', 50, 'low')[0]?.severities[0]?.perYear).toBeCloseTo(4.795 / 50, 4);
-    expect(logHazards(fit, 'host', 50, 'high')[0]?.severities[0]?.perYear).toBeCloseTo(18.39 / 50, 4);
+    expect(logHazards(fit, 'host', 50, 'low')[0]?.severities[0]?.perYear).toBeCloseTo(low / 50, 3);
+    expect(logHazards(fit, 'host', 50, 'high')[0]?.severities[0]?.perYear).toBeCloseTo(high / 50, 3);
   });
 
   it.each([

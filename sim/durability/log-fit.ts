@@ -4,10 +4,17 @@ import { UserError } from '../experiment/user-error.ts';
 import { parseDuration } from '../traffic/units.ts';
 import { independent } from './hazards.ts';
 import { DAY_MS, type Hazard, YEAR_MS } from './model.ts';
-import { groupBy, poissonInterval } from './statistics.ts';
+import { binomialChance, groupBy, poissonInterval } from './statistics.ts';
 
 /** A log does not say which outages destroyed data. These rules are an assumption, which the answer states. */
 export const DESTROYS = ['no-end', '24h', 'disk', 'drive', 'ssd', 'hdd', 'nvme'];
+
+/** For Google's format without its ADD events: in Google's cluster trace of 2011, 97 of 8,957 removals were final. */
+const FINAL_REMOVALS = 97 / 8_957;
+
+/** Sizes of a burst with a smaller chance than this are left out. */
+const LEAST_CHANCE = 1e-15;
+const SMALL_SHARE = 0.1;
 
 /** Failures that begin within this time of the first are one burst. */
 export const BURST_MS = 600_000;
@@ -16,6 +23,8 @@ export const BURST_MS = 600_000;
 export interface LogOptions {
   /** Rules: `all`, `no-end`, a least duration, or words in the cause. */
   readonly destroys?: readonly string[];
+  /** The chance that an outage that matches a rule destroys data. */
+  readonly share?: number;
   readonly machines?: number | undefined;
   /** In ms. */
   readonly period?: number;
@@ -26,7 +35,10 @@ export interface LogFit {
   readonly machines: number;
   readonly periodMs: number;
   readonly hasEnds: boolean;
-  /** The outages that count as destroying data, in order of time. */
+  readonly share: number;
+  /** The share is Google's, because the log shows that machines return, but not which. */
+  readonly isShareAssumed: boolean;
+  /** The outages that count as destroying data by that chance, in order of time. */
   readonly destructive: readonly Failure[];
   /** How many of them each rule was the first to match. */
   readonly byRule: readonly { readonly rule: string; readonly count: number }[];
@@ -36,7 +48,14 @@ export interface LogFit {
 }
 
 /** @throws UserError if the options contradict the log, or it is too short to give a rate. */
-export function fitLog(failures: readonly Failure[], options: LogOptions): LogFit {
+export function fitLog(logged: readonly Failure[], options: LogOptions): LogFit {
+  const hasEnds = logged.some(({ endMs }) => endMs !== null);
+  const earlier = hasEnds
+    ? []
+    : logged.flatMap(({ earlierMs = [], ...last }) => earlierMs.map((startMs) => ({ ...last, startMs })));
+  const failures = [...logged, ...earlier];
+  const isShareAssumed = earlier.length > 0 && options.share === undefined;
+  const { share = isShareAssumed ? FINAL_REMOVALS : 1 } = options;
   const named = new Set(failures.map(({ node }) => node)).size;
   const starts = failures.map(({ startMs }) => startMs);
   const spanMs = max(starts) - min(starts);
@@ -49,26 +68,30 @@ export function fitLog(failures: readonly Failure[], options: LogOptions): LogFi
     throw new UserError(
       '--period: the log covers less than a day, which gives no rate; accepted: the time for which it was kept, such as 90d',
     );
-  const ruleOf = (failure: Failure) => destroys.find((rule) => matches(rule, failure));
+  const lastMs = max(failures.map(({ startMs, endMs }) => endMs ?? startMs));
+  const ruleOf = (failure: Failure) => destroys.find((rule) => matches(rule, failure, lastMs));
   const destructive = withoutRepeats(failures.filter((failure) => ruleOf(failure) !== undefined));
   const byRule = groupBy(destructive, ruleOf);
   return {
     outages: failures.length,
     machines,
     periodMs,
-    hasEnds: failures.some(({ endMs }) => endMs !== null),
+    hasEnds,
+    share,
+    isShareAssumed,
     destructive,
     byRule: destroys.map((rule) => ({ rule, count: byRule.get(rule)?.length ?? 0 })),
-    perMachineYear: (destructive.length * YEAR_MS) / (machines * periodMs),
+    perMachineYear: (share * destructive.length * YEAR_MS) / (machines * periodMs),
     ...burstsIn(destructive, BURST_MS),
   };
 }
 
-function matches(rule: string, { startMs, endMs, cause }: Failure): boolean {
+/** An outage without an end is known to have lasted until `lastMs`, the last time in the log. */
+function matches(rule: string, { startMs, endMs, cause }: Failure, lastMs: number): boolean {
   if (rule === 'all') return true;
   if (rule === 'no-end') return endMs === null;
   const leastMs = parseDuration(rule);
-  if (leastMs !== undefined) return endMs === null || endMs - startMs >= leastMs;
+  if (leastMs !== undefined) return (endMs ?? lastMs) - startMs >= leastMs;
   return wordsOf(cause).includes(wordsOf(rule));
 }
 
@@ -116,21 +139,38 @@ export function logHazards(
   units: number,
   bound?: 'low' | 'high',
 ): readonly Hazard[] {
-  const rateOf = (count: number) =>
-    ((bound === undefined ? count : poissonInterval(count)[bound]) * YEAR_MS) / (fit.machines * fit.periodMs);
+  const perCount = YEAR_MS / (fit.machines * fit.periodMs);
+  const atBound = (count: number) => (bound === undefined ? count : poissonInterval(count)[bound]);
+  // One rare size of burst may carry the whole risk, so each has its own interval. Thinned by a small share, similar sizes act alike.
+  const groups = fit.share > SMALL_SHARE ? fit.bursts.map((burst) => [burst]) : classesOf(fit.bursts);
+  const logged = [
+    { size: 1, count: atBound(fit.singles) },
+    ...groups.flatMap((group) => {
+      const total = sumSimple(group.map(({ count }) => count));
+      const factor = atBound(total) / total;
+      return group.map(({ size, count }) => ({ size, count: factor * count }));
+    }),
+  ];
+  // Each outage of a burst destroys data by its own chance, which leaves a smaller burst.
+  const [singles, ...destructive] = Array.from({ length: logged.at(-1)?.size ?? 1 }, (_, i) => ({
+    size: i + 1,
+    count: sumSimple(logged.map(({ size, count }) => count * binomialChance(i + 1, size, fit.share))),
+  }));
   const among = Math.max(units, fit.machines);
-  // Sizes 2 to 7, 8 to 31 and so on are hazards of their own, so that large bursts do not take the samples of small ones.
-  const classes = groupBy(fit.bursts, ({ size }) => Math.floor(Math.log2(2 * size) / 2));
-  const bursts = Array.from(
-    classes.values(),
+  const bursts = classesOf(destructive.filter(({ count }) => count > LEAST_CHANCE)).map(
     (group): Hazard => ({
       name: `burst of ${[...new Set([group[0]?.size, group.at(-1)?.size])].join(' to ')}`,
       scope: 'cluster',
       unit,
-      severities: group.map(({ size, count }) => ({ perYear: among * rateOf(count), size, among })),
+      severities: group.map(({ size, count }) => ({ perYear: among * count * perCount, size, among })),
     }),
   );
-  return [independent('single failure', unit, rateOf(fit.singles)), ...bursts];
+  return [independent('single failure', unit, (singles?.count ?? 0) * perCount), ...bursts];
+}
+
+/** Sizes 2 to 7, 8 to 31 and so on. Each class is a hazard, so that large bursts do not take the samples of small ones. */
+function classesOf(bursts: LogFit['bursts']): readonly LogFit['bursts'][] {
+  return [...groupBy(bursts, ({ size }) => Math.floor(Math.log2(2 * size) / 2)).values()];
 }
 
 /** The fit for an upper bound. If the log clusters more than the model, all failures within one repair time count as a burst. */

@@ -5,6 +5,7 @@ import { type Design, type Hardware, importedHardware, placementsIn, type Repair
 import { type DomainOutage, DRIVE_FAILURES_A_YEAR, PUBLISHED_OUTAGES } from './hazards.ts';
 import { fitLog, type LogFit, type LogOptions } from './log-fit.ts';
 import { countDomains, type Hazard } from './model.ts';
+import { BACKBLAZE_SURVIVAL, readSurvival, type Survival } from './survival.ts';
 
 /** The options of `evenkeel durability`, with times in ms and sizes in bytes. */
 export interface DurabilityOptions extends LogOptions {
@@ -20,6 +21,10 @@ export interface DurabilityOptions extends LogOptions {
   readonly repairSpeed?: readonly number[];
   readonly nodeData?: number;
   readonly afr?: number;
+  /** In years. */
+  readonly age?: readonly number[];
+  readonly survival?: string;
+  readonly model?: string;
   readonly outages?: readonly DomainOutage[];
   readonly failures?: string;
   readonly only?: string;
@@ -38,6 +43,8 @@ export interface Question {
   readonly alternatives: readonly Design[];
   /** Failures a year of each node, beside those of the log. */
   readonly afr: number;
+  /** Replaces `afr` for designs with an age. */
+  readonly survival: Survival;
   readonly outages: readonly DomainOutage[];
   readonly log: Log | undefined;
 }
@@ -67,7 +74,9 @@ export async function questionOf(options: DurabilityOptions, root: string): Prom
   const afr = options.afr ?? (logHasDrives ? 0 : DRIVE_FAILURES_A_YEAR);
   if (afr === 0 && outages.length === 0 && log === undefined)
     throw new UserError('--afr: found 0 % and no outages, so nothing fails; accepted: a rate above 0');
-  return { ...designsOf(hardwares, count, options, root), afr, outages, log };
+  const survival =
+    options.survival === undefined ? BACKBLAZE_SURVIVAL : await readSurvival(root, options.survival, options.model);
+  return { ...designsOf(hardwares, count, options, root), afr, survival, outages, log };
 }
 
 function logOf(all: readonly Failure[], imported: Hardware | undefined, options: DurabilityOptions): Log {
@@ -101,7 +110,8 @@ function designsOf(hardwares: readonly Hardware[], count: number, options: Durab
   if (!hardware || !replicas || !placement || !repair) throw new RangeError('a list of options is empty');
   const partitions =
     options.partitions ?? Math.min(MOST_PARTITIONS, 1 << Math.round(Math.log2(PARTITIONS_A_NODE * count)));
-  const base: Design = { hardware, partitions, replicas, placement, repair };
+  const ages = options.age ?? (options.survival === undefined ? [] : [2, 0, 4]);
+  const base: Design = { hardware, partitions, replicas, placement, repair, ageYears: ages[0] ?? null };
   const varied = <Key extends keyof Design>(key: Key, values: readonly Design[Key][]) =>
     values.slice(1).map((value): Design => ({ ...base, [key]: value }));
   return {
@@ -111,6 +121,7 @@ function designsOf(hardwares: readonly Hardware[], count: number, options: Durab
       ...varied('placement', placements),
       ...varied('repair', repairs),
       ...varied('hardware', hardwares),
+      ...varied('ageYears', ages),
     ],
   };
 }

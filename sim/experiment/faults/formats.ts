@@ -117,7 +117,7 @@ const REMOVE = '1';
 const UPDATE = '2';
 
 function googleMachineEvents(text: string): Failure[] {
-  const removedMs = new Map<string, number>();
+  const removed = new Map<string, Failure>();
   const failures: Failure[] = [];
   for (const { line, cell } of tableOf(text, GOOGLE, { order: GOOGLE_ORDER })?.rows ?? []) {
     const [time, node, event] = [cell('time'), cell('machine'), cell('event')];
@@ -125,13 +125,14 @@ function googleMachineEvents(text: string): Failure[] {
     if (![ADD, REMOVE, UPDATE].includes(event))
       throw new InputError(`event type: found '${event}'; accepted: 0, 1 or 2`, { line });
     const atMs = Number(time) / 1_000;
-    const startMs = removedMs.get(node);
-    if (event === REMOVE) removedMs.set(node, atMs);
-    if (event !== ADD || startMs === undefined) continue;
-    removedMs.delete(node);
-    failures.push({ node, startMs, endMs: atMs, cause: '' });
+    const open = removed.get(node);
+    const earlier = open && { earlierMs: [...(open.earlierMs ?? []), open.startMs] };
+    if (event === REMOVE) removed.set(node, { node, startMs: atMs, endMs: null, cause: '', ...earlier });
+    if (event !== ADD || open === undefined) continue;
+    removed.delete(node);
+    failures.push({ ...open, endMs: atMs });
   }
-  return [...failures, ...Array.from(removedMs, ([node, startMs]) => ({ node, startMs, endMs: null, cause: '' }))];
+  return [...failures, ...removed.values()];
 }
 
 function lasting(failure: Failure): Failure {
