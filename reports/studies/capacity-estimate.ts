@@ -44,7 +44,8 @@ export const SEED_COUNTS: readonly number[] = [4, 6, 10];
 /** An interval within this share of the mean is narrow enough. */
 const PRECISION = 0.1;
 
-export function capacityOf({ variant, limits }: Searched, sought: Sought): Capacity {
+/** @param sizes - The numbers of nodes that can be built, the largest first. An estimate of nodes is rounded up to one of them. */
+export function capacityOf({ variant, limits }: Searched, sought: Sought, sizes: readonly number[] = []): Capacity {
   const bySeed = limits.map(({ met, missed }) => {
     if (met === undefined) return null;
     return sought === 'nodes' || missed === undefined ? met.level : crossing(met, missed);
@@ -65,7 +66,7 @@ export function capacityOf({ variant, limits }: Searched, sought: Sought): Capac
   const round =
     sought === 'rate'
       ? (rate: number) => Number(rate.toPrecision(3))
-      : (nodes: number) => Math.max(1, Math.ceil(nodes));
+      : (nodes: number) => sizes.findLast((size) => size >= nodes) ?? Math.max(1, Math.ceil(nodes));
   return {
     ...known,
     estimate: { value: round(value), low: round(Math.max(0, Math.min(...ends))), high: round(Math.max(...ends)) },

@@ -12,6 +12,11 @@ import {
 import { type Capacity, type Growth, monthsUntil, type Probe, type Reading, type Sought } from './capacity-estimate.ts';
 import type { Study } from './study.ts';
 
+interface Row extends Capacity {
+  /** Requests in the busiest second of the load that is carried. All other rates are means over the run. */
+  readonly peakRate: number | null;
+}
+
 /** What `evenkeel capacity` found. */
 export interface CapacityResult {
   readonly scenario: string;
@@ -21,7 +26,7 @@ export interface CapacityResult {
   /** Such as `without faults`. */
   readonly condition: string;
   /** The best first. */
-  readonly capacities: readonly Capacity[];
+  readonly capacities: readonly Row[];
   /** The easiest level that was tried. */
   readonly easiest: number;
   /** The level at which evenly loaded data nodes are always busy: over the whole run, and in its busiest second. */
@@ -33,6 +38,7 @@ export interface CapacityResult {
 }
 
 const UNITS = { rate: 'requests/s', nodes: 'data nodes' };
+const TITLES = { rate: 'mean requests/s', nodes: 'data nodes' };
 
 /** As many lines as there are colours. */
 const MOST_LINES = 8;
@@ -51,9 +57,10 @@ export function capacityStudy(result: CapacityResult, command: string): Study {
     table: {
       head: [
         'variant',
-        UNITS[sought],
+        TITLES[sought],
         '95 % interval',
         'worst seed',
+        ...(sought === 'rate' ? ['at the peak'] : []),
         ...(growth ? ['full in, months'] : []),
         'limited by',
       ],
@@ -66,7 +73,8 @@ export function capacityStudy(result: CapacityResult, command: string): Study {
     },
     notes: [
       `Each figure is the mean of the limits of ${seeds} seeds, so about half of all runs miss the objectives there. Plan with the worst seed, and a reserve.`,
-      `By the utilization law, evenly loaded data nodes without caches saturate at ${level(saturation.mean)}, and in the busiest second at ${level(saturation.peak)}. Rates are the scenario's base rate: its peaks grow with it.`,
+      'Rates are means over the run, and the peak is its busiest second. The objectives hold over the whole run, not in each second. A short peak can queue, so do not take it for a rate that the cluster sustains.',
+      `By the utilization law, evenly loaded data nodes without caches saturate at ${level(saturation.mean)}. The peak saturates them at ${sought === 'rate' ? 'a mean of ' : ''}${level(saturation.peak)}.`,
       ...(growth ? ['Growth is of requests; the space on the disks is not forecast.'] : []),
       ...result.notes,
     ],
@@ -94,10 +102,11 @@ function sentenceOf({ sought, given, condition, capacities, easiest, curves, gro
     return `No variant keeps ${objectives} on every seed ${condition}, even at ${formatNumber(easiest)} ${UNITS[sought]}`;
   const { value, low, high } = leader.estimate;
   const found = `${formatNumber(value)} ${UNITS[sought]}${low === high ? '' : ` (${formatNumber(low)} to ${formatNumber(high)})`}`;
+  const peak = `${formatNumber(leader.peakRate ?? 0)} at the peak`;
   const answer =
     sought === 'rate'
-      ? `${given(leader.variant)} data nodes carry ${leader.isOpen ? 'at least ' : ''}${found}`
-      : `${formatNumber(given(leader.variant))} requests/s take ${found}`;
+      ? `${given(leader.variant)} data nodes carry ${leader.isOpen ? 'at least ' : ''}a mean of ${found}, which is ${peak},`
+      : `a mean of ${formatNumber(given(leader.variant))} requests/s, which is ${peak}, takes ${leader.isOpen ? 'at most ' : ''}${found}`;
   const close = others
     .filter(({ estimate }) => estimate !== null && estimate.high >= low && estimate.low <= high)
     .map(({ variant }) => shorten(variant));
@@ -114,23 +123,25 @@ function describeObjective({ label, bound, limit, unit }: Reading): string {
 
 function describeGrowth(capacity: number, growth: Growth): string {
   const months = monthsUntil(capacity, growth);
-  const today = `today's ${formatNumber(growth.fromRate)} requests/s`;
+  const today = `today's mean of ${formatNumber(growth.fromRate)} requests/s`;
   return months === 0
     ? `the cluster is full at ${today}`
     : `growing by ${formatPercent(growth.perMonth)} a month from ${today}, it is full in ${formatNumber(months, 2)} months`;
 }
 
 function rowOf(
-  { variant, estimate, bySeed, isOpen, limitedBy }: Capacity,
+  { variant, estimate, bySeed, isOpen, limitedBy, peakRate }: Row,
   { sought, growth, easiest }: CapacityResult,
 ): string[] {
   const cause = limitedBy.map(inSentence).join(', ') || 'the range searched';
+  const peak = sought === 'rate' ? [peakRate === null ? '' : formatNumber(peakRate)] : [];
   if (estimate === null)
     return [
       variant,
       'none',
       '',
       `${sought === 'rate' ? '<' : '>'} ${formatNumber(easiest)}`,
+      ...peak,
       ...(growth ? [''] : []),
       cause,
     ];
@@ -139,9 +150,10 @@ function rowOf(
   const months = growth && [value, low, high].map((rate) => formatNumber(monthsUntil(rate, growth), 2));
   return [
     variant,
-    `${isOpen && sought === 'rate' ? '≥ ' : ''}${formatNumber(value)}`,
+    `${isOpen ? { rate: '≥ ', nodes: '≤ ' }[sought] : ''}${formatNumber(value)}`,
     `${formatNumber(low)} to ${formatNumber(high)}`,
     formatNumber(Number(worst.toPrecision(3))),
+    ...peak,
     ...(months ? [`${months[0]} (${months[1]} to ${months[2]})`] : []),
     cause,
   ];
@@ -161,7 +173,7 @@ function curvesOf(
   const x = {
     field: 'level',
     type: 'quantitative',
-    title: UNITS[sought],
+    title: TITLES[sought],
     scale: { zero: true },
     axis: { tickCount: 6 },
   } as const;

@@ -1,10 +1,12 @@
 import type { CapacityResult } from '../../reports/studies/capacity.ts';
 import { demandOf } from '../experiment/demand.ts';
-import { type LoadedScenario, resolveVariant } from '../experiment/load.ts';
+import { type LoadedScenario, type ResolvedVariant, resolveVariant } from '../experiment/load.ts';
 import type { Scenario } from '../experiment/scenario.ts';
 import { trafficOf } from '../experiment/trial.ts';
 import { UserError } from '../experiment/user-error.ts';
 import { levelsBetween } from '../search/load-limit.ts';
+import { Kernel } from '../simulator/kernel/kernel.ts';
+import { sizesOf } from './capacity-sizes.ts';
 import type { RunOptions } from './options.ts';
 import { loadSession, type PlannedSession, planSession } from './session.ts';
 
@@ -16,7 +18,7 @@ export interface PlanOptions extends RunOptions {
 /** What a capacity search varies, and over which range. */
 export interface CapacityPlan extends Pick<CapacityResult, 'sought' | 'given' | 'condition' | 'saturation' | 'notes'> {
   readonly session: PlannedSession;
-  /** Requests per second of the scenario, or of the log as it was recorded. */
+  /** Mean requests per second of the scenario, or of the log as it was recorded. */
   readonly currentRate: number;
   /** The easiest first. */
   readonly levels: readonly number[];
@@ -37,8 +39,15 @@ export async function planCapacity(
   reference: string,
   { rate, ...asked }: PlanOptions,
 ): Promise<CapacityPlan> {
-  const { scenario: written } = await loadSession(root, reference, asked);
-  const { sets, condition, notes } = faultsOf(written, asked);
+  const hasFaults = asked.withFaults === true || asked.failures !== undefined || asked.set.some(isOfFaults);
+  // Faults that will be left out need not fit a shorter duration.
+  const { scenario: written } = await loadSession(root, reference, asked).catch((error: unknown) => {
+    if (hasFaults) throw error;
+    return loadSession(root, reference, { ...asked, set: [...asked.set, 'faults=[]'] }).catch(() =>
+      Promise.reject(error),
+    );
+  });
+  const { sets, condition, notes } = faultsOf(written, hasFaults, asked.lose);
   const options = { ...asked, set: [...asked.set, ...sets] };
   const session = await planSession(root, reference, options);
   const { scenario } = session.loaded;
@@ -63,28 +72,39 @@ export async function planCapacity(
   const rateless = loads.find(([, load]) => load.rate === undefined);
   if (rateless !== undefined)
     throw new UserError(`traffic.loads.${rateless[0]}: found no rate; accepted: a rate for each load`);
+  const expectedRate = (1_000 * traffic.expectedRequests) / traffic.durationMs;
   const baseRate =
     'loads' in scenario.traffic
       ? loads.reduce((sum, [, load]) => sum + (load.rate ?? 0), 0)
-      : (scenario.traffic.rate ?? (1_000 * traffic.expectedRequests) / traffic.durationMs);
+      : (scenario.traffic.rate ?? expectedRate);
+  // Phases multiply the rate that a scenario gives, so that one is not always the mean.
+  const meanRate = Math.abs(expectedRate / baseRate - 1) < 0.01 ? baseRate : expectedRate;
+  if (meanRate !== baseRate)
+    notes.push(`The mean rate of this traffic is ${(meanRate / baseRate).toFixed(2)} × the rate in its scenario file.`);
+  notes.push(...(session.loaded.warnings ?? []).map(({ message }) => `Warning: ${message}.`));
+  if (asked.cluster !== undefined && asked.machine === undefined)
+    notes.push(
+      "The cluster's file gives no speeds, so its disks are as fast as the scenario's; see --set cluster.data.disk.seek and --machine.",
+    );
+  const fixedRates = ratesIn(scenario.traffic, 'traffic').filter(({ path }) => path !== 'traffic.rate');
   const loadAt = (perS: number, ...more: string[]) => {
-    const scaled = loads.map(([name, load]) => `traffic.loads.${name}.rate=${((load.rate ?? 0) * perS) / baseRate}`);
+    const scaled = fixedRates.map(({ path, rate }) => `${path}=${(rate * perS) / meanRate}`);
     return loadSession(root, reference, {
       ...options,
       set: [...options.set, ...scaled, ...more],
-      ...(loads.length === 0 ? { rate: perS } : {}),
+      ...(loads.length === 0 ? { rate: perS * (baseRate / meanRate) } : {}),
     });
   };
   // All requests count: the beginning of a day is its night.
   const { mean, peak } = demandOf(variant.scenario, traffic, Number.POSITIVE_INFINITY);
   if (mean === 0) throw new UserError('traffic: found no gets or puts; accepted: traffic that loads the data nodes');
-  const { count, overrides } = scenario.cluster.data;
+  const { count } = scenario.cluster.data;
   const dataOf = (name: string) => resolveVariant(session.loaded, name).scenario.cluster.data;
   if (new Set(session.variants.map((name) => JSON.stringify(dataOf(name)))).size > 1)
     notes.push(`The variants have different data nodes; the saturation is that of ${session.variants[0]}.`);
-  const common = { session, condition, notes, currentRate: session.replay?.recordedPerS ?? baseRate };
+  const common = { session, condition, notes, currentRate: session.replay?.recordedPerS ?? meanRate };
   if (rate === undefined) {
-    const saturation = { mean: baseRate / mean, peak: baseRate / peak };
+    const saturation = { mean: meanRate / mean, peak: meanRate / peak };
     const least = Math.max(
       RANGE.leastRate * saturation.mean,
       Math.min(saturation.mean / 4, (1_000 * FEWEST_REQUESTS) / (scenario.duration - scenario.warmup)),
@@ -99,46 +119,56 @@ export async function planCapacity(
       scenarioAt: (level) => loadAt(level),
     };
   }
-  if (Object.keys(overrides).length >= count)
-    throw new UserError(
-      '--rate: found a cluster that describes each of its nodes; accepted: equal nodes in cluster.data, whose number can vary',
-    );
-  const saturation = { mean: (count * mean * rate) / baseRate, peak: (count * peak * rate) / baseRate };
+  const saturation = { mean: (count * mean * rate) / meanRate, peak: (count * peak * rate) / meanRate };
   if (saturation.mean > MOST_NODES)
     throw new UserError(
       `--rate: found ${rate}, which takes more than ${Math.floor(saturation.mean)} data nodes; accepted: a rate for up to ${MOST_NODES}`,
     );
-  const fewest = fewestNodes(scenario);
-  const levels = levelsBetween(
-    fewest,
-    Math.min(MOST_NODES, RANGE.mostNodes * Math.max(fewest, saturation.mean)),
-  ).toReversed();
+  const sizes = sizesOf(scenario, Math.min(MOST_NODES, RANGE.mostNodes * Math.max(count, saturation.mean)));
   return {
     ...common,
-    ...{ sought: 'nodes', given: () => rate, saturation, levels },
-    notes: [
-      ...notes,
-      'Only data nodes are added: gateways, metadata and the number of partitions stay as in the scenario.',
-    ],
-    scenarioAt: (level) => loadAt(rate, `cluster.data.count=${level}`),
+    ...{ sought: 'nodes', given: () => rate, saturation, levels: sizes.counts.toReversed() },
+    notes: [...notes, sizes.note],
+    scenarioAt: (level) => loadAt(rate, ...sizes.settingsFor(level)),
   };
 }
 
-/** Each replica and zone needs a node, and the nodes that the scenario names must exist. */
-function fewestNodes({ cluster, faults }: Scenario): number {
-  const named = [...JSON.stringify([faults, cluster.data.overrides]).matchAll(/"data-(\d+)"/g)].map(([, number]) =>
-    Number(number),
-  );
-  return Math.max(cluster.replication, cluster.zones.length * cluster.racksPerZone, ...named);
+/** The requests in the busiest second after the warm-up, as a mean over the seeds. */
+export async function peakRateOf(root: string, variant: ResolvedVariant, seeds: number): Promise<number> {
+  let sum = 0;
+  for (let seed = 1; seed <= seeds; seed++) {
+    const kernel = new Kernel(`peak/${seed}`);
+    const seconds = new Map<number, number>();
+    for (const { source } of (await trafficOf(root, variant, seed)).loads((purpose) => kernel.stream(purpose)))
+      for (let next = source.next(); next !== undefined; next = source.next()) {
+        const second = Math.floor((next.atMs - variant.scenario.warmup) / 1_000);
+        if (second >= 0) seconds.set(second, (seconds.get(second) ?? 0) + 1);
+      }
+    sum += Math.max(0, ...seconds.values());
+  }
+  return Number((sum / seeds).toPrecision(3));
+}
+
+/** Loads and phases may have rates of their own, which must grow alike for the traffic to keep its shape. */
+function ratesIn(value: unknown, path: string): readonly { readonly path: string; readonly rate: number }[] {
+  if (typeof value === 'number') return path.endsWith('.rate') ? [{ path, rate: value }] : [];
+  return typeof value === 'object'
+    ? Object.entries(value ?? {}).flatMap(([key, each]) => ratesIn(each, `${path}.${key}`))
+    : [];
+}
+
+function isOfFaults(path: string): boolean {
+  return /^faults\b/.test(path);
 }
 
 /** The scenario's faults stay only if they are asked for. What `--lose` names is down for the whole run. */
 function faultsOf(
   { faults, variants, cluster, warmup, duration }: Scenario,
-  { lose, withFaults, failures, set }: PlanOptions,
+  areWanted: boolean,
+  lose: string | undefined,
 ) {
-  const paths = [...set, ...Object.values(variants).flatMap((variant) => Object.keys(variant.set))];
-  const areKept = withFaults === true || failures !== undefined || paths.some((path) => /^faults\b/.test(path));
+  const haveOwn = Object.values(variants).some(({ set }) => Object.keys(set).some(isOfFaults));
+  const areKept = haveOwn || (areWanted && faults.length > 0);
   const sets = areKept ? [] : ['faults=[]'];
   const notes =
     areKept || faults.length === 0 ? [] : ["The scenario's faults were left out; --with-faults plays them."];

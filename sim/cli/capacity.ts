@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { type CapacityResult, capacityFigures, capacityStudy } from '../../reports/studies/capacity.ts';
 import { capacityOf, isPrecise, type Probe, ranked, SEED_COUNTS } from '../../reports/studies/capacity-estimate.ts';
+import { resolveVariant } from '../experiment/load.ts';
 import { StagedFolder } from '../experiment/sweep/staged-folder.ts';
 import { firstSeeds } from '../experiment/sweep/sweep-plan.ts';
 import { type RunTrials, withTrialRunner } from '../experiment/sweep/trial-runner.ts';
@@ -9,7 +10,7 @@ import { UserError } from '../experiment/user-error.ts';
 import { isViolated, type RunRecord } from '../record/schema.ts';
 import { type Bracket, findLimit } from '../search/load-limit.ts';
 import { type Objective, objectivesOf, parseObjectives, readingsOf } from './capacity-objectives.ts';
-import { type CapacityPlan, type PlanOptions, planCapacity } from './capacity-plan.ts';
+import { type CapacityPlan, type PlanOptions, peakRateOf, planCapacity } from './capacity-plan.ts';
 import { CORRECTNESS_VIOLATED } from './failure.ts';
 import { interruptible } from './interrupt.ts';
 import { parsePositive, withScenarioOptions } from './options.ts';
@@ -32,13 +33,17 @@ export function capacityCommand(): Command {
       "an objective beside the scenario's, such as getP99Ms=50; may be given again",
       parseObjectives,
     )
-    .option('--rate <n>', 'find the data nodes that so many requests per second take', parsePositive)
+    .option('--rate <n>', 'find the data nodes that this mean rate of requests per second takes', parsePositive)
     .addOption(
       new Option('--lose <target>', 'with these servers down, such as zone:a or rack:a/1').conflicts('failures'),
     )
     .option('--with-faults', "play the scenario's faults, too")
     .addOption(new Option('--growth <percent...>', 'say when the cluster is full, such as 5%/month').conflicts('rate'))
-    .option('--current-rate <n>', "requests per second today; by default the scenario's or the log's", parsePositive);
+    .option(
+      '--current-rate <n>',
+      "mean requests per second today; by default the scenario's or the log's",
+      parsePositive,
+    );
   return withStudyOptions(withScenarioOptions(command)).action(capacity);
 }
 
@@ -46,6 +51,8 @@ async function capacity(reference: string, options: CapacityOptions, command: Co
   const root = process.cwd();
   const { jobs, cache, seeds } = options;
   const perMonth = options.growth && monthlyGrowth(options.growth.join(' '));
+  if (options.currentRate !== undefined && perMonth === undefined)
+    throw new UserError('--current-rate: found no --growth; accepted: both together');
   if (seeds?.length === 1)
     throw new UserError('--seeds: found one, which gives no interval; accepted: 2 or more, or auto');
   const plan = await planCapacity(root, reference, options);
@@ -80,7 +87,7 @@ async function search(root: string, plan: CapacityPlan, run: RunTrials, options:
   }));
   const capacities = () =>
     ranked(
-      searches.map((each) => capacityOf(each, sought)),
+      searches.map((each) => capacityOf(each, sought, levels)),
       sought,
     );
   const note = (text: string) => options.quiet || options.json || process.stderr.write(`capacity: ${text}\n`);
@@ -117,7 +124,9 @@ async function search(root: string, plan: CapacityPlan, run: RunTrials, options:
       for (const level of BEFORE_THE_KNEE.map((share) => eased(limit.met?.level ?? 0, share)))
         if (level >= (levels[0] ?? 0)) await probe(level);
     limits.push(limit);
-    note(`${variant}, seed ${seed}: ${limit.met === undefined ? 'never met' : `met at ${sought} ${limit.met.level}`}`);
+    note(
+      `${variant}, seed ${seed}: ${limit.met === undefined ? 'never met' : `met at ${limit.met.level} ${sought === 'rate' ? 'requests/s' : 'data nodes'}`}`,
+    );
   };
 
   for (const seeds of rounds) {
@@ -131,8 +140,16 @@ async function search(root: string, plan: CapacityPlan, run: RunTrials, options:
   }
   if (violations.length > 0) process.exitCode = CORRECTNESS_VIOLATED;
   const scale = sought === 'rate' ? surviving : 1 / surviving;
+  const withPeaks = capacities().map(async (capacity) => {
+    const { variant, estimate, bySeed } = capacity;
+    const loaded = estimate && (await plan.scenarioAt(estimate.value));
+    return {
+      ...capacity,
+      peakRate: loaded && (await peakRateOf(root, resolveVariant(loaded, variant), bySeed.length)),
+    };
+  });
   return {
-    capacities: capacities(),
+    capacities: await Promise.all(withPeaks),
     saturation: { mean: saturation.mean * scale, peak: saturation.peak * scale },
     curves: searches.flatMap(({ variant, curve }) => curve.map((probe) => ({ variant, ...probe }))),
     notes: [...plan.notes, ...violations.sort().slice(0, 1)],

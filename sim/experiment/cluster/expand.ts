@@ -31,6 +31,8 @@ export async function withImportedCluster(
   if (!isRecord(raw) || !isRecord(raw['cluster']) || raw['cluster']['import'] === undefined)
     return { raw, warnings: [] };
   const { import: wanted, ...cluster } = raw['cluster'];
+  // `--set cluster.import=null` turns a scenario's import off.
+  if (wanted === null) return { raw: { ...raw, cluster }, warnings: [] };
   const where = `${place}: cluster.import`;
   const parsed = importSchema.safeParse(typeof wanted === 'string' ? { file: wanted } : wanted);
   if (!parsed.success) {
