@@ -18,5 +18,5 @@ export default defineScenario({
     'within-24s': {},
     'within-4s': { set: { 'faults.0.duration': '4s' } },
   },
-  answeredBy: ['availability', 'allP99Ms', 'unavailableSeconds'],
+  answeredBy: ['availability', 'allP99Ms'],
 });

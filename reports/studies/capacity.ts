@@ -111,7 +111,7 @@ function sentenceOf({ sought, given, condition, capacities, easiest, curves, gro
     .filter(({ estimate }) => estimate !== null && estimate.high >= low && estimate.low <= high)
     .map(({ variant }) => shorten(variant));
   return [
-    `With ${shorten(leader.variant)}, ${answer} ${condition}, with ${objectives}`,
+    `With ${shorten(leader.variant)}, ${answer} ${condition}, keeping ${objectives}`,
     ...(close.length === 0 ? [] : [`that interval overlaps with ${formatSome(close)}`]),
     ...(growth ? [describeGrowth(value, growth)] : []),
   ].join('; ');

@@ -82,6 +82,10 @@ export async function planCapacity(
   if (meanRate !== baseRate)
     notes.push(`The mean rate of this traffic is ${(meanRate / baseRate).toFixed(2)} × the rate in its scenario file.`);
   notes.push(...(session.loaded.warnings ?? []).map(({ message }) => `Warning: ${message}.`));
+  if (session.replay !== undefined)
+    notes.push(
+      'A higher rate plays a longer part of the log faster, which evens out its short bursts. The mean is that of the part played, by default the busiest.',
+    );
   if (asked.cluster !== undefined && asked.machine === undefined)
     notes.push(
       "The cluster's file gives no speeds, so its disks are as fast as the scenario's; see --set cluster.data.disk.seek and --machine.",

@@ -18,6 +18,10 @@ it('does not take a model without failures for immortal', () => {
   expect(() => fitSurvival(TABLE, 'x2')).toThrow('too few failures');
 });
 
+it('names a cell that is no number', () => {
+  expect(() => fitSurvival(TABLE.replace(',500,', ',many,'))).toThrow("failed: found 'many'");
+});
+
 it('ships the curve that Backblaze’s table gives', async (context) => {
   const { shape, hazard } = await readSurvival('.', sharedData(context, 'backblaze-survival/survival.csv'));
   expect(BACKBLAZE_SURVIVAL.shape).toBeCloseTo(shape, 3);

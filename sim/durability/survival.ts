@@ -72,10 +72,14 @@ function drivesIn(text: string) {
   );
   return table.rows.map(({ line, cell }) =>
     atLine(line, () => {
-      // R writes an unknown value as NA, or as nothing.
-      const number = (name: string) => (/^(NA)?$/.test(cell(name)) ? 0 : inField(name, () => parse(cell(name))));
+      const number = (name: string) => {
+        // R writes an unknown value as NA, or as nothing.
+        const value = /^(NA)?$/.test(cell(name)) ? 0 : inField(name, () => parse(cell(name)));
+        if (Number.isFinite(value) && value >= 0) return value;
+        throw new InputError(`${name}: found '${cell(name)}'; accepted: a number from 0`);
+      };
       const [lower, survival, upper] = [number('surv_5yr_lower'), number('surv_5yr'), number('surv_5yr_upper')];
-      if (lower < 0 || (lower > 0 && (lower > survival || survival > upper || upper > 1)))
+      if (lower > 0 && (lower > survival || survival > upper || upper > 1))
         throw new InputError(
           `found a survival of ${survival} (${lower} to ${upper}); accepted: shares from 0 to 1, the lower first`,
         );
