@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sharedData } from '../traffic/testing.ts';
+import { sharedData } from '../testdata/traffic.ts';
 import { BACKBLAZE_SURVIVAL, failuresAtAge, fitSurvival, readSurvival } from './survival.ts';
 
 /** The first model has the cumulative hazard 0.01 t², and 0.012 t² at the lower end of its survival. */
