@@ -39,6 +39,8 @@ async function build(folder) {
       rmSync(other, { recursive: true, force: true });
   const draft = `${folder}.${process.pid}`;
   await buildProgram(HOME, draft, { sourcemap: 'linked', sourcesContent: false });
+  // Its process would keep the memory of the build for as long as the command runs.
+  await (await import('esbuild')).stop();
   try {
     renameSync(draft, folder);
   } catch (error) {
