@@ -70,10 +70,10 @@ export class TimedDisk implements Disk {
     return {
       onDisk: (tag, result) => {
         const nowMs = performance.now();
-        // The wait for earlier changes of the file is not the operation's own time.
-        const tookMs = nowMs - Math.max(issuedMs, ofFile.endedMs);
-        if (kind !== undefined) this.#probe?.onDisk(kind, tookMs, sizeBytes);
         const turn: Changes = kind === 'read' ? { endedMs: 0, dueMs: 0, held: [] } : ofFile;
+        // A change waits for earlier changes of its file, which is not its own time.
+        const tookMs = nowMs - Math.max(issuedMs, turn.endedMs);
+        if (kind !== undefined) this.#probe?.onDisk(kind, tookMs, sizeBytes);
         turn.endedMs = nowMs;
         if (this.#slowdown === 1 && turn.held.length === 0) return handler.onDisk(tag, result);
         const slotMs = tookMs * this.#slowdown + Math.max(0, turn.dueMs - Math.max(issuedMs, this.#slots.freeMs));

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, open, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { DiskHandler, DiskResult } from '../host.ts';
 import { LiveDisk } from './disk.ts';
 import { Lifeline } from './lifeline.ts';
@@ -35,6 +35,28 @@ describe('the live disk', () => {
       await disk.close();
     },
   );
+
+  it('reads beside a sync that hangs, unless the bytes wait behind it', async () => {
+    const disk = new LiveDisk(directory, 1e9, new Lifeline());
+    const results = new Results();
+    const handle = await open(directory);
+    await handle.close();
+    let release = () => {};
+    const hanging = new Promise<void>((resolve) => (release = resolve));
+    const sync = vi.spyOn(Object.getPrototypeOf(handle), 'sync').mockReturnValue(hanging);
+    onTestFinished(() => sync.mockRestore());
+    disk.append('log', Uint8Array.of(1), 1, results, 1);
+    disk.sync('log', results, 2);
+    disk.append('log', Uint8Array.of(2), 1, results, 3);
+    disk.read('log', 0, 2, 2, results, 4);
+    disk.read('log', 0, 1, 1, results, 5);
+    await results.count(2);
+    expect(results.get(5)).toEqual({ ok: true, bytes: Uint8Array.of(1) });
+    release();
+    await results.count(5);
+    expect(results.get(4)).toEqual({ ok: true, bytes: Uint8Array.of(1, 2) });
+    await disk.close();
+  });
 
   it('carries out the changes of a file one after the other', async () => {
     const disk = new LiveDisk(directory, 1e9, new Lifeline());

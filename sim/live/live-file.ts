@@ -8,7 +8,7 @@ const { O_RDWR, O_CREAT } = constants;
 
 /**
  * One file and the operations under way on it. Changes run one after the other in the order in which they were
- * issued; a read runs after the changes issued before it, beside other reads.
+ * issued; a read waits only for changes of its own bytes, so that a slow sync does not hold it up.
  */
 export class LiveFile {
   /** With all operations issued so far carried out. */
@@ -23,6 +23,8 @@ export class LiveFile {
   /** True once the name is known to be durable. */
   #named = false;
   #lastChange: Promise<unknown> = Promise.resolve();
+  /** Changes of content that are under way, oldest first, with the first byte that each affects. */
+  readonly #rewrites: { readonly fromBytes: number; readonly done: Promise<unknown> }[] = [];
   #reads = new Set<Promise<unknown>>();
   #waitingAppends = 0;
   /** An append failed here: those issued behind it, at offsets that now don't exist, fail too. */
@@ -49,7 +51,7 @@ export class LiveFile {
     this.lengthBytes += copy.length;
     this.chargedBytes += chargedBytes;
     this.#waitingAppends++;
-    return this.#change(async () => {
+    return this.#rewrite(offset, async () => {
       try {
         if (this.#brokenAtBytes !== undefined) return failed('io-error');
         await writeFully(await this.#open(), copy, offset);
@@ -74,7 +76,8 @@ export class LiveFile {
 
   read(offset: number, lengthBytes: number): Promise<DiskResult> {
     if (offset + lengthBytes > this.lengthBytes) return Promise.resolve(failed('out-of-range'));
-    const read = this.#lastChange.then(() =>
+    const rewrite = this.#rewrites.findLast(({ fromBytes }) => fromBytes < offset + lengthBytes || fromBytes === 0);
+    const read = Promise.resolve(rewrite?.done).then(() =>
       attempt(async () => {
         const bytes = await readFully(await this.#open(), offset, lengthBytes);
         return bytes.length < lengthBytes ? failed('out-of-range') : { ok: true, bytes };
@@ -100,7 +103,7 @@ export class LiveFile {
     if (lengthBytes > this.lengthBytes) return Promise.resolve(failed('out-of-range'));
     if (this.lengthBytes > 0) this.chargedBytes = Math.round((this.chargedBytes * lengthBytes) / this.lengthBytes);
     this.lengthBytes = lengthBytes;
-    return this.#change(() =>
+    return this.#rewrite(lengthBytes, () =>
       attempt(async () => {
         const handle = await this.#open();
         await handle.truncate(lengthBytes);
@@ -115,7 +118,7 @@ export class LiveFile {
     this.exists = false;
     this.lengthBytes = 0;
     this.chargedBytes = 0;
-    return this.#change(() =>
+    return this.#rewrite(0, () =>
       attempt(async () => {
         if (!existed) return OK;
         // It may never have come to be: the file is made by its first operation.
@@ -132,6 +135,13 @@ export class LiveFile {
   /** Waits for the operations under way, then lets go of the file. */
   async close(): Promise<void> {
     await this.#change(() => this.#release());
+  }
+
+  #rewrite<T>(fromBytes: number, operate: () => Promise<T>): Promise<T> {
+    const done = this.#change(operate);
+    this.#rewrites.push({ fromBytes, done });
+    void done.then(() => this.#rewrites.shift());
+    return done;
   }
 
   /** Runs `operate` after all that was issued before it. It must not reject. */
