@@ -8,12 +8,13 @@ import { runTrial } from '../experiment/trial.ts';
 import { UserError } from '../experiment/user-error.ts';
 import type { LiveRecord } from './live-record.ts';
 import { type LiveSetup, runLiveTrial, shortWarmUp } from './live-trial.ts';
-import { type Corrections, type Measurement, machineModel } from './machine-model.ts';
+import { type Corrections, machineModel, type Run } from './machine-model.ts';
 import { describeMachine, disturbances } from './machine-use.ts';
+import type { ProbeScope } from './protocol.ts';
 
 export const CALIBRATION_MS = 20_000;
 const LEAD_IN_MS = 1_000;
-const FIT_STEPS = 5;
+const FIT_STEPS = 6;
 const FIT_WITHIN = 0.02;
 
 /** A light load, under which little queues. Sizes differ widely, to tell the time per byte from the time per message. */
@@ -45,47 +46,55 @@ export interface Calibration {
 }
 
 /**
- * Measures this machine inside a running store. Real hops overlap, since a receiver may begin before its sender is done, so two
- * factors are then fitted: they make the simulated medians of get and put match those of this run.
+ * Measures this machine inside a running store, in two runs: probes on messages slow the store down, so the second has none. Real
+ * hops overlap, since a receiver may begin before its sender is done, so factors are then fitted to the latencies of that run.
  */
 export async function calibrate(setup: LiveSetup, durationMs: number): Promise<Calibration> {
   const simulate = (variant: ResolvedVariant) => runTrial({ root: setup.root, variant, seed: 1, command: '' });
-  const variant = variantOn({}, durationMs);
-  const { record, batches, use } = await runLiveTrial(
-    { variant, simulated: await simulate(variant), probes: true },
-    setup,
-  );
-  const processes = record.nodes.map(({ id, role }): Measurement => {
-    const own = batches.filter(({ node }) => node === id);
-    const processorMs = sum(own.map((batch) => batch.processorMs));
-    return { role, processorMs, elapsedMs: durationMs, samples: own.flatMap(({ samples }) => samples) };
-  });
-  const live = mediansOf(record);
-  const disturbed = disturbances([use]);
+  const measure = async (probes: ProbeScope, elapsedMs: number, step: string) => {
+    const variant = variantOn({}, elapsedMs);
+    const onProgress = (text: string) => setup.onProgress(`${step}, ${text}`);
+    const result = await runLiveTrial(
+      { variant, simulated: await simulate(variant), probes },
+      { ...setup, onProgress },
+    );
+    const runOf = (id: string): Run => {
+      const own = result.batches.filter(({ node }) => node === id);
+      const processorMs = sum(own.map((batch) => batch.processorMs));
+      return { processorMs, elapsedMs, samples: own.flatMap(({ samples }) => samples) };
+    };
+    return { ...result, runOf };
+  };
+  const probed = await measure('all', durationMs / 2, 'run 1/2');
+  const { record, use, runOf } = await measure('waits', durationMs, 'run 2/2');
+  const processes = record.nodes.map(({ id, role }) => ({ role, probed: probed.runOf(id), plain: runOf(id) }));
+  const live = latenciesOf(record);
+  const disturbed = disturbances([probed.use, use]);
   const measured = { on: describeMachine(), disturbed: [...disturbed, ...shortWarmUp(setup.warmUpMs)] };
   setup.onProgress('fitting the model');
-  let corrections: Corrections = { messages: 1, sync: 1 };
+  let corrections: Corrections = { messages: 1, sync: 1, stalls: 1 };
   // A fit may correct the measurement, not replace it. Nor may it take the load of others for the store's own cost.
   const bounded = (factor: number) => Math.min(disturbed.length === 0 ? 3 : 1, Math.max(1 / 3, factor));
   for (let step = 0; step < FIT_STEPS; step++) {
-    const { get, put } = mediansOf(
+    const { get, put, tail } = latenciesOf(
       await simulate(variantOn(machineModel(processes, use.cores, corrections), durationMs)),
     );
-    const [ofGet, ofPut] = [live.get / get, live.put / put];
-    if (Math.max(Math.abs(ofGet - 1), Math.abs(ofPut - 1)) < FIT_WITHIN) break;
+    const [ofGet, ofPut, ofTail] = [live.get / get, live.put / put, live.tail / tail];
+    if ([ofGet, ofPut, ofTail].every((ratio) => Math.abs(ratio - 1) < FIT_WITHIN)) break;
     corrections = {
       messages: bounded(corrections.messages * ofGet),
       sync: bounded(corrections.sync * (ofPut / ofGet) * ofPut),
+      stalls: bounded(corrections.stalls * ofTail),
     };
   }
   return { machine: { measured, ...machineModel(processes, use.cores, corrections) }, corrections };
 }
 
 /** The machine file, with each distribution on one line. */
-export function machineText({ machine, corrections: { messages, sync } }: Calibration): string {
+export function machineText({ machine, corrections: { messages, sync, stalls } }: Calibration): string {
   const document = new Document(machine, { aliasDuplicateObjects: false });
   document.commentBefore = ` Written by evenkeel calibrate, for --machine. Times are in ms.
- Fitted factors, applied below: ${messages.toFixed(2)} on processor time (as speed) and latency, ${sync.toFixed(2)} on syncs.`;
+ Fitted factors, applied below: ${messages.toFixed(2)} on processor time (as speed) and latency, ${sync.toFixed(2)} on syncs, ${stalls.toFixed(2)} on stalls.`;
   visit(document, {
     Map(_, map) {
       map.flow = map.has('kind') || map.has('p0');
@@ -99,9 +108,9 @@ function variantOn(machine: MachineFile, durationMs: number): ResolvedVariant {
   return resolveVariant({ file: SCENARIO.name, raw, scenario: scenarioSchema.parse(raw), sets: [] }, 'plain');
 }
 
-function mediansOf({ figures }: LiveRecord): { readonly get: number; readonly put: number } {
-  const [get, put] = [figures['getP50Ms']?.value, figures['putP50Ms']?.value];
-  if (!get || !put)
+function latenciesOf({ figures }: LiveRecord): Record<'get' | 'put' | 'tail', number> {
+  const [get, put, tail] = ['getP50Ms', 'putP50Ms', 'getP99Ms'].map((id) => figures[id]?.value);
+  if (!get || !put || !tail)
     throw new UserError('calibrate: the store answered no requests; this machine is too busy or too slow');
-  return { get, put };
+  return { get, put, tail };
 }

@@ -32,7 +32,7 @@ class LiveNode implements Child<Command> {
     this.#start = start;
     this.#scenario = scenario;
     this.#parent = parent;
-    this.#probe = start.probes ? new Probe() : undefined;
+    this.#probe = start.probes && new Probe(start.probes);
   }
 
   async onCommand(command: Command): Promise<void> {

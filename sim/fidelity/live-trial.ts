@@ -16,7 +16,7 @@ import { type ClusterLog, LiveCluster } from './live-cluster.ts';
 import { liveFaults, playableSpecs, playFault, startsOf } from './live-faults.ts';
 import { type LiveRecord, liveRecord } from './live-record.ts';
 import { type MachineUse, watchMachine } from './machine-use.ts';
-import { machineMs, type ScenarioSource } from './protocol.ts';
+import { machineMs, type ProbeScope, type ScenarioSource } from './protocol.ts';
 
 /** Node needs about this long to compile the store's hot code. */
 export const WARM_UP_MS = 15_000;
@@ -42,7 +42,7 @@ export interface LiveTrial {
   readonly simulated: RunRecord;
   /** Needed where the scenario has custom parts. */
   readonly source?: ScenarioSource;
-  readonly probes?: true;
+  readonly probes?: ProbeScope;
 }
 
 export interface LiveResult {
@@ -93,7 +93,7 @@ export async function checkPlayable(variant: ResolvedVariant, { root, folder }: 
 
 /** Plays one variant with one seed on real processes, sockets and files, in real time. */
 export function runLiveTrial(trial: LiveTrial, setup: LiveSetup): Promise<LiveResult> {
-  const { variant, simulated, source, probes = false } = trial;
+  const { variant, simulated, source, probes } = trial;
   const nodes = layOut(variant.scenario.cluster);
   const scenario = source !== undefined && customParts(variant.scenario).length > 0 ? source : variant.scenario;
   return withDataFolder(setup.folder, async (folder) => {

@@ -16,28 +16,27 @@ const samples: Sample[] = [
 ].flat();
 const processes = (['data', 'gateway', 'metadata', 'client'] as const).map((role) => ({
   role,
-  samples,
-  processorMs: 150,
-  elapsedMs: 1_000,
+  probed: { samples, processorMs: 999, elapsedMs: 1_000 },
+  plain: { samples: samples.filter(({ of }) => of !== 'request'), processorMs: 300, elapsedMs: 2_000 },
 }));
 const always = (ms: number) => ({ ms: { p0: ms, p90: ms } });
 
 describe('the model of a machine', () => {
   it('recovers the costs behind the samples', () => {
-    expect(machineModel(processes, 2, { messages: 1, sync: 1 })).toMatchObject({
+    expect(machineModel(processes, 2, { messages: 1, sync: 1, stalls: 1 })).toMatchObject({
       hosts: { cores: 2, background: 0.5 },
       network: { latency: { local: always(0.25) } },
       data: {
-        cpu: { batched: 0.25, costs: { ask: { ...always(1), perKiBMs: 0.02 } }, stalls: { everyMs: 500 } },
+        cpu: { batched: 0.25, costs: { ask: { ...always(1), perKiBMs: 0.02 } }, stalls: { everyMs: 1_000 } },
         disk: { seek: always(2), sync: always(4), bandwidthPerS: 102e6 },
       },
     });
   });
 
   it('keeps the measured use of the cores when times are corrected', () => {
-    expect(machineModel(processes, 2, { messages: 0.5, sync: 2 })).toMatchObject({
+    expect(machineModel(processes, 2, { messages: 0.5, sync: 2, stalls: 2 })).toMatchObject({
       hosts: { background: 2 },
-      data: { cpu: { speed: 2 }, disk: { sync: always(8) } },
+      data: { cpu: { speed: 2, stalls: { length: { ms: { p50: 80 } } } }, disk: { sync: always(8) } },
     });
   });
 });

@@ -9,6 +9,13 @@ import type { Sample } from './protocol.ts';
 /** What one process measured. */
 export interface Measurement {
   readonly role: Role;
+  /** Of the run in which everything was timed. It gives the costs of messages and timers. */
+  readonly probed: Run;
+  /** Of the run without probes on messages. It gives disk times, stalls and the use of the cores. */
+  readonly plain: Run;
+}
+
+export interface Run {
   readonly samples: readonly Sample[];
   readonly processorMs: number;
   readonly elapsedMs: number;
@@ -19,6 +26,8 @@ export interface Corrections {
   /** On processor time and latency. */
   readonly messages: number;
   readonly sync: number;
+  /** On their length. It stands for pauses that no probe sees, such as waiting for a core while Node compiles. */
+  readonly stalls: number;
 }
 
 const PERCENTILES = [0, 10, 25, 50, 75, 90, 95, 98, 99, 99.5, 99.9];
@@ -31,9 +40,9 @@ const MOST_BYTES_PER_S = 1e10;
 
 /** Turns the samples of a calibration into the simulator's terms. */
 export function machineModel(processes: readonly Measurement[], cores: number, corrections: Corrections): MachineFile {
-  const all = processes.flatMap(({ samples }) => outsideStalls(samples));
-  const workMs = sum(only(all, 'request', 'reply', 'send', 'timer').map(({ ms }) => ms)) * corrections.messages;
-  const usedMs = sum(processes.map(({ processorMs }) => processorMs));
+  const all = processes.flatMap(({ probed }) => outsideStalls(probed.samples));
+  const workingCores = sum(processes.map(({ probed }) => workMsIn(probed) / probed.elapsedMs)) * corrections.messages;
+  const usedCores = sum(processes.map(({ plain }) => plain.processorMs / plain.elapsedMs));
   // A hop is timed from before its send, which is charged as processor time.
   const sendMs = median(unbatched(only(all, 'send')).map(({ ms }) => ms));
   const hops = unbatched(only(all, 'hop')).map(({ ms }) => Math.max(0, ms - sendMs) * corrections.messages);
@@ -43,10 +52,10 @@ export function machineModel(processes: readonly Measurement[], cores: number, c
     ...cpuOf(of(role), corrections),
   });
   // Disk times keep their stalls: a live slow disk can't tell the two apart, and multiplies both.
-  const samplesOf = (role: Role) => of(role).flatMap(({ samples }) => samples);
+  const samplesOf = (role: Role) => of(role).flatMap(({ plain }) => plain.samples);
   const disk = (role: Role) => diskOf(samplesOf(role), only(samplesOf('data'), 'read'), corrections);
   return {
-    hosts: { cores, background: rounded(Math.max(0, usedMs / workMs - 1)) },
+    hosts: { cores, background: rounded(Math.max(0, usedCores / workingCores - 1)) },
     network: { latency: { local: quantilesOf(hops) } },
     data: { cpu: cpu('data'), disk: disk('data') },
     gateways: { cpu: cpu('gateway') },
@@ -55,9 +64,15 @@ export function machineModel(processes: readonly Measurement[], cores: number, c
   };
 }
 
-function cpuOf(processes: readonly Measurement[], { messages }: Corrections) {
-  const samples = processes.flatMap((process) => outsideStalls(process.samples));
-  const stalls = processes.flatMap((process) => only(process.samples, 'stall')).map(({ ms }) => ms);
+function workMsIn({ samples }: Run): number {
+  return sum(only(outsideStalls(samples), 'request', 'reply', 'send', 'timer').map(({ ms }) => ms));
+}
+
+function cpuOf(processes: readonly Measurement[], corrections: Corrections) {
+  const samples = processes.flatMap(({ probed }) => outsideStalls(probed.samples));
+  const stalls = processes
+    .flatMap(({ plain }) => only(plain.samples, 'stall'))
+    .map(({ ms }) => ms * corrections.stalls);
   const timers = only(samples, 'timer').map(({ ms }) => ms);
   const handled = only(samples, 'request', 'reply');
   const costs: Record<string, ServiceTime> = { default: serviceTimeOf(handled) };
@@ -65,10 +80,10 @@ function cpuOf(processes: readonly Measurement[], { messages }: Corrections) {
     const ofKind = handled.filter(({ kind }) => kind === name);
     if (ofKind.length >= LEAST_SAMPLES) costs[name] = serviceTimeOf(ofKind);
   }
-  const everyMs = rounded(sum(processes.map(({ elapsedMs }) => elapsedMs)) / stalls.length);
+  const everyMs = rounded(sum(processes.map(({ plain }) => plain.elapsedMs)) / stalls.length);
   return {
     // The store's code runs on one thread.
-    ...{ cores: 1, speed: rounded(1 / messages), costs, send: serviceTimeOf(only(samples, 'send')) },
+    ...{ cores: 1, speed: rounded(1 / corrections.messages), costs, send: serviceTimeOf(only(samples, 'send')) },
     ...(timers.length === 0 ? {} : { timer: quantilesOf(timers) }),
     ...(stalls.length === 0 ? {} : { stalls: { everyMs, length: quantilesOf(stalls) } }),
   };

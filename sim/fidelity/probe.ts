@@ -1,7 +1,7 @@
 import { PerformanceObserver, performance } from 'node:perf_hooks';
 import type { CallHandler, Exchange, Host, Message } from '../host.ts';
 import { HEADER_BYTES, wireBytes } from '../simulator/fabric.ts';
-import { machineMs, processorMs, type Sample } from './protocol.ts';
+import { machineMs, type ProbeScope, processorMs, type Sample } from './protocol.ts';
 
 /** A shorter wait for events is only the system call. */
 const LEAST_SLEEP_MS = 0.02;
@@ -10,6 +10,7 @@ type Stamped = Message & { readonly probeSentMs?: number };
 
 /** Measures each hop of the running store at its ports: sending, the way to the peer, handling, timers, disk, garbage collection. */
 export class Probe {
+  readonly #scope: ProbeScope;
   readonly #samples: Sample[] = [];
   #processorMs = 0;
   #awakeMs = 0;
@@ -18,7 +19,8 @@ export class Probe {
   /** Of the handler that runs, without its sends; undefined between handlers. */
   #handlerMs: number | undefined;
 
-  constructor() {
+  constructor(scope: ProbeScope) {
+    this.#scope = scope;
     new PerformanceObserver((list) => {
       const offsetMs = machineMs() - performance.now();
       for (const { startTime, duration } of list.getEntries())
@@ -32,7 +34,7 @@ export class Probe {
 
   /** Leaves the work since the last sample out of the next one. */
   skip(): void {
-    this.#lap();
+    if (this.#scope === 'all') this.#lap();
   }
 
   /** What the process does next with the result, such as verifying it, counts for the message that it sends. */
@@ -42,6 +44,7 @@ export class Probe {
   }
 
   ports({ network, timers }: Host): Pick<Host, 'network' | 'timers'> {
+    if (this.#scope === 'waits') return { network, timers };
     return {
       timers: {
         after: (delayMs, handler, tag) => {

@@ -26,6 +26,9 @@ export interface ScenarioSource {
   readonly variant: string;
 }
 
+/** What a calibration times. Timing `all` messages and timers slows them down; `waits`, for disk and garbage collection, hardly does. */
+export type ProbeScope = 'all' | 'waits';
+
 /** A process loads its code, and becomes a node only with `boot`. */
 export interface Start {
   readonly root: string;
@@ -33,8 +36,7 @@ export interface Start {
   readonly seed: number;
   readonly folder: string;
   readonly ports: ReadonlyMap<NodeId, number>;
-  /** Whether it takes the samples for a calibration. */
-  readonly probes: boolean;
+  readonly probes: ProbeScope | undefined;
 }
 
 /** Each is answered by `done`. */
