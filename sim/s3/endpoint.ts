@@ -26,12 +26,14 @@ export interface S3Options {
   readonly region?: string | undefined;
   /** Key and certificate in PEM, for HTTPS. */
   readonly tls?: { readonly key: string; readonly cert: string } | undefined;
-  /** Gets unexpected errors, and failures of the sweep. */
+  /** Gets unexpected errors, downloads that were cut off, and failures of the sweep. */
   readonly onError?: ((error: unknown) => void) | undefined;
 }
 
 export interface S3Endpoint {
   readonly port: number;
+  /** Sends all further operations through another client, such as one with new settings. */
+  use(client: StoreClient): void;
   /** Stops listening. Open requests have five seconds to end. */
   close(): Promise<void>;
 }
@@ -58,6 +60,11 @@ export async function startS3Endpoint(client: StoreClient, options: S3Options): 
       const payload = new Payload(request, bodyOf(incoming, response), signatures);
       await send(response, await route({ request, payload, store, region }));
     } catch (error) {
+      if (response.headersSent && error instanceof Error && !('code' in error && isDisconnect(error.code))) {
+        // The query may hold a signature.
+        const path = incoming.url?.split('?')[0];
+        onError(new Error(`the download of ${path} was cut off (request ${id}): ${error.message}`));
+      }
       // After the head has gone out, only a cut connection tells the client that the body is incomplete.
       if (response.headersSent || incoming.socket.destroyed) return void response.destroy();
       const { code, message, status, headers } = asS3Error(error, onError);
@@ -78,6 +85,9 @@ export async function startS3Endpoint(client: StoreClient, options: S3Options): 
   const sweeps = setInterval(() => Promise.all([sweepStaged(store), sweepParts(store)]).catch(onError), SWEEP_EVERY_MS);
   return {
     port: (server.address() as AddressInfo).port,
+    use(next) {
+      store.client = next;
+    },
     async close() {
       clearInterval(sweeps);
       const limit = setTimeout(() => server.closeAllConnections(), CLOSE_MS);
@@ -85,6 +95,10 @@ export async function startS3Endpoint(client: StoreClient, options: S3Options): 
       clearTimeout(limit);
     },
   };
+}
+
+function isDisconnect(code: unknown): boolean {
+  return typeof code === 'string' && /^(ERR_STREAM_|ECONNRESET|EPIPE)/.test(code);
 }
 
 function isLoopback(host: string): boolean {

@@ -14,30 +14,31 @@ export type Page = Pick<Extract<Result, { kind: 'page' }>, 'entries' | 'prefixes
 
 /** The store's client with promises, streams and S3's errors. The endpoint reaches the store through nothing else. */
 export class Store {
-  readonly #client: StoreClient;
+  /** May be replaced at any time: each operation stays with the client that started it. */
+  client: StoreClient;
   readonly #waiting: (() => void)[] = [];
   #openBytes = 0;
 
   constructor(client: StoreClient) {
-    this.#client = client;
+    this.client = client;
   }
 
   get blockBytes(): number {
-    return this.#client.config.blockBytes;
+    return this.client.config.blockBytes;
   }
 
   now(): Date {
-    return new Date(this.#client.host.clock.wallMs());
+    return new Date(this.client.host.clock.wallMs());
   }
 
   async find(key: string): Promise<ObjectVersion | undefined> {
-    const result = await this.#run(0, (handler) => this.#client.find(key, handler, 0));
+    const result = await this.#run(0, (handler) => this.client.find(key, handler, 0));
     return result.kind === 'found' ? result : undefined;
   }
 
   put(key: string, bytes: Uint8Array, attributes?: Attributes, condition?: Condition): Promise<Result> {
     const body = { sizeBytes: bytes.length, bytes };
-    return this.#run(bytes.length, (handler) => this.#client.put(key, body, handler, 0, condition, attributes));
+    return this.#run(bytes.length, (handler) => this.client.put(key, body, handler, 0, condition, attributes));
   }
 
   putRange(
@@ -48,17 +49,15 @@ export class Store {
     condition: Condition,
   ): Promise<Result> {
     const patch = { startBytes, body: { sizeBytes: bytes.length, bytes } };
-    return this.#run(bytes.length + this.blockBytes, (handler) =>
-      this.#client.putRange(key, patch, handler, 0, condition, attributes),
-    );
+    return this.#run(bytes.length, (handler) => this.client.putRange(key, patch, handler, 0, condition, attributes));
   }
 
   compose(key: string, composition: Composition, condition?: Condition): Promise<Result> {
-    return this.#run(0, (handler) => this.#client.compose(composition, key, handler, 0, condition));
+    return this.#run(0, (handler) => this.client.compose(composition, key, handler, 0, condition));
   }
 
   delete(key: string, condition?: Condition): Promise<Result> {
-    return this.#run(0, (handler) => this.#client.delete(key, handler, 0, condition));
+    return this.#run(0, (handler) => this.client.delete(key, handler, 0, condition));
   }
 
   /** Deletes a few keys at a time, so that other requests get their turn. */
@@ -69,7 +68,7 @@ export class Store {
 
   async page(query: ListQuery): Promise<Page> {
     if (query.limit === 0) return { entries: [], prefixes: [], next: undefined };
-    return expectResult('page', await this.#run(0, (handler) => this.#client.list(query, handler, 0)));
+    return expectResult('page', await this.#run(0, (handler) => this.client.list(query, handler, 0)));
   }
 
   /** Each page shows the newest revision, so a listing never expires. */
@@ -97,7 +96,7 @@ export class Store {
     let current: Promise<Result> | undefined;
     for (const range of byBlock(version, wanted)) {
       const next = awaitedLater(
-        this.#run(range.lengthBytes, (handler) => this.#client.read(version, range, handler, 0)),
+        this.#run(range.lengthBytes, (handler) => this.client.read(version, range, handler, 0)),
       );
       if (current !== undefined) yield expectResult('object', await current).body.bytes;
       current = next;

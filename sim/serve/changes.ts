@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { ClusterMap } from '../algorithms/cluster-map.ts';
 import { UserError } from '../experiment/user-error.ts';
-import { differences } from '../store/change-settings.ts';
+import { type Difference, differences } from '../store/change-settings.ts';
 import type { MetadataRequest } from '../store/messages/metadata.ts';
 import { type ClusterConfig, checkFixed, shown, withRole } from './config.ts';
 import { isClaimed } from './folders.ts';
@@ -58,15 +58,29 @@ export function* corrections(
   }
 }
 
+/** @throws UserError if `next`, an edit of `original`, lacks changes that another machine has stored since. */
+export function checkUpToDate(stored: ClusterConfig, original: ClusterConfig, next: ClusterConfig): void {
+  const originalAt = (path: string) =>
+    path.split('.').reduce<unknown>((group, field) => Reflect.get(Object(group), field), byName(original));
+  const lacking = differences(byName(next), byName(stored)).filter(
+    ({ path, before }) => differences(originalAt(path), before).length === 0,
+  );
+  if (lacking.length > 0)
+    throw new UserError(
+      `it would undo changes from another machine; add them to this file: ${lacking.map(described).join('; ')}`,
+    );
+}
+
 export function describeChanges(from: ClusterConfig, to: ClusterConfig): string {
-  const named = ({ nodes, ...rest }: ClusterConfig) => ({
-    ...rest,
-    nodes: Object.fromEntries(nodes.map((node) => [node.name, node])),
-  });
-  const lines = differences(named(from), named(to)).map(({ path, before, after }) => {
-    const place = path.replace(/^nodes\./, '');
-    if (/^nodes\.[^.]+$/.test(path)) return `${place} ${before === undefined ? 'added' : 'removed'}`;
-    return `${place}: ${shown(before)} → ${shown(after)}`;
-  });
-  return lines.join('; ');
+  return differences(byName(from), byName(to)).map(described).join('; ');
+}
+
+function byName({ nodes, ...rest }: ClusterConfig) {
+  return { ...rest, nodes: Object.fromEntries(nodes.map((node) => [node.name, node])) };
+}
+
+function described({ path, before, after }: Difference): string {
+  const place = path.replace(/^nodes\./, '');
+  if (/^nodes\.[^.]+$/.test(path)) return `${place} ${before === undefined ? 'added' : 'removed'}`;
+  return `${place}: ${shown(before)} → ${shown(after)}`;
 }

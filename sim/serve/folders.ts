@@ -14,6 +14,14 @@ import { type ClusterConfig, checkFixed } from './config.ts';
 const LOCK_WAIT_MS = 3_000;
 const OWNER_FILE = 'node.json';
 
+/** What a machine remembers between starts. It tells an edited file, which is stored, from an old copy, which is not. */
+export interface Remembered {
+  readonly file: ClusterConfig;
+  readonly stored: ClusterConfig;
+}
+
+export const STATE_FILE = 'serve.json';
+
 /**
  * Makes a folder and locks it until the process ends. The lock is a listening socket, which the kernel releases after `kill -9`.
  *

@@ -2,9 +2,9 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { checkChange, checkWhileRunning, describeChanges } from './changes.ts';
+import { checkChange, checkUpToDate, checkWhileRunning, describeChanges } from './changes.ts';
 import { withRole } from './config.ts';
-import { claimFolder } from './folders.ts';
+import { claimFolder, STATE_FILE } from './folders.ts';
 import { bindingOf, localNodes, readMachine, type ServeOptions } from './machine.ts';
 
 // Reading opens no socket: the addresses here are only text.
@@ -85,6 +85,22 @@ describe('a change of the file', () => {
   ])('is refused: %s', async (text, message) => {
     const [before, after] = [await read('{}'), await read(text)];
     expect(() => [checkChange(before.config, after), checkWhileRunning(before, after)]).toThrow(message);
+  });
+
+  it('is refused while it lacks what another machine has stored', async () => {
+    const configOf = async (text: string) => (await read(`settings: { metadata: { ${text} } }`)).config;
+    const [original, stored] = [await configOf(''), await configOf('transfers: { perNode: 7 }')];
+    const save = async (text: string) => checkUpToDate(stored, original, await configOf(text));
+    await expect(save('settleMs: 9, transfers: {}')).rejects.toThrow(/transfers.perNode: the default → 7$/);
+    await save('settleMs: 9, transfers: { perNode: 7 }');
+    await save('transfers: { perNode: 8 }');
+  });
+
+  it('keeps the replication with which a cluster was created when it grows', async () => {
+    const data = mkdtempSync(join(folder, 'grown-'));
+    const { config } = await read('dataNodes: 1', { data });
+    writeFileSync(join(data, STATE_FILE), JSON.stringify({ file: config, stored: config }));
+    expect(describeChanges(config, (await read('dataNodes: 2', { data })).config)).toBe('data-2 added');
   });
 
   it('leaves the other nodes as they are when one is removed', async () => {

@@ -11,6 +11,7 @@ import { didYouMean } from '../names.ts';
 import type { S3Options } from '../s3/endpoint.ts';
 import { type ClusterFile, configOf, isAddress, isWildcard, parseClusterFile } from './cluster-file.ts';
 import type { ClusterConfig, NodeConfig } from './config.ts';
+import { type Remembered, readJson, STATE_FILE } from './folders.ts';
 
 export interface ServeOptions {
   /** Without one, everything has its default. */
@@ -45,6 +46,11 @@ export async function readMachine(options: ServeOptions, env = process.env): Pro
   const inFile = <T>(work: () => Promise<T>) => withLines({ file, text, raw: text.raw }, [], () => placed(file, work));
   const beside = (path: string) => resolve(dirname(file), path);
   const written = await inFile(async () => parseClusterFile(text.raw));
+  const data = options.data === undefined ? beside(written.data) : resolve(options.data);
+  // The defaults follow the number of data nodes only in a new cluster.
+  const { stored } = readJson<Remembered>(resolve(data, STATE_FILE)) ?? {};
+  written.replication ??= stored?.replication;
+  if (written.replication === stored?.replication) written.writeQuorum ??= stored?.writeQuorum;
   const config = await inFile(() =>
     configOf(written, listen === undefined || isWildcard(listen) ? '127.0.0.1' : listen, file),
   );
@@ -59,7 +65,6 @@ export async function readMachine(options: ServeOptions, env = process.env): Pro
     keys: { ...keys, ...keysIn(env) },
     tls: await certificateOf(tls, beside),
   };
-  const data = options.data === undefined ? beside(written.data) : resolve(options.data);
   const machine = { config, file, data, listen, only, secret, s3 };
   checkSecrets(machine);
   checkSelection(machine);

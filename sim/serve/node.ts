@@ -94,7 +94,7 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
           ...(await role.reconfigure(node, config)),
           ...(node.capacity === host.disk.capacityBytes ? [] : ['capacity']),
         ];
-        const rest = `, except ${waiting.join(', ')}; to restart the node with these: kill ${process.pid}`;
+        const rest = `, except ${waiting.join(', ')}; these need a restart of the node: kill ${process.pid}`;
         log(`uses configuration ${version}${waiting.length === 0 ? '' : rest}`);
       } catch (error) {
         log(`keeps its settings, since configuration ${version} fails here: ${messageOf(error)}`);

@@ -3,9 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { bootOf } from '../experiment/cluster/components.ts';
 import type { Host } from '../host.ts';
 import type { S3Options } from '../s3/endpoint.ts';
-import { changeSettings, differences } from '../store/change-settings.ts';
+import { differences } from '../store/change-settings.ts';
 import { StoreClient } from '../store/client/client.ts';
-import { READ_AT_START } from '../store/client/config.ts';
+import type { ClientConfig } from '../store/client/config.ts';
 import { DataNode } from '../store/datanode/data-node.ts';
 import type { GatewayView } from '../store/gateway/gateway.ts';
 import type { MetadataView } from '../store/metadata/view.ts';
@@ -55,8 +55,7 @@ export const ROLES: Readonly<Record<NodeConfig['role'], StartRole>> = {
     let view: GatewayView;
     let current = await componentFor('gateway', node, config, file);
     bootOf(current, { gateway: (started) => (view = started) })(host);
-    const client = new StoreClient(clientHost(host), (await componentFor('client', node, config, file)).config);
-    client.start();
+    let client = startClient(host, (await componentFor('client', node, config, file)).config);
     const endpoint = s3 && (await (await import('../s3/endpoint.ts')).startS3Endpoint(client, s3));
     return {
       ready: listening.then(async () => {
@@ -69,12 +68,24 @@ export const ROLES: Readonly<Record<NodeConfig['role'], StartRole>> = {
         // A reload forgets what the balancer has learned, so only a change of its own settings causes one.
         if (differences(current, changed).length > 0) view.reload(changed.config);
         current = changed;
-        return changeSettings(client.config, (await componentFor('client', ...next, file)).config, READ_AT_START);
+        const settings = (await componentFor('client', ...next, file)).config;
+        if (differences(client.config, settings).length > 0) {
+          client.stop();
+          client = startClient(host, settings);
+          endpoint?.use(client);
+        }
+        return [];
       },
       close: async () => endpoint?.close(),
     };
   },
 };
+
+function startClient(host: Host, config: ClientConfig): StoreClient {
+  const client = new StoreClient(clientHost(host), config);
+  client.start();
+  return client;
+}
 
 /**
  * The S3 client shares its gateway's connections, and learns of new maps from answers. Its name is new at each start: block ids and

@@ -65,7 +65,6 @@ describe.concurrent('evenkeel serve', () => {
     const project = new Project(context, {
       metadata: nodes(1),
       dataNodes: [one],
-      replication: 1,
       secretFile: 'secret',
     });
     writeFileSync(join(project.folder, 'secret'), `${'s'.repeat(32)}\n`);
@@ -81,9 +80,16 @@ describe.concurrent('evenkeel serve', () => {
     await project.answers(200, 'PUT', '/kept', bodyOf(1));
 
     project.save({
-      settings: { dataNode: { maxBlockBytes: 1_000, fsync: 'never' }, gateway: { middleware: ['./closed.mjs'] } },
+      rebalancer: 'none',
+      settings: {
+        client: { blockBytes: 2_000 },
+        dataNode: { maxBlockBytes: 1_000, fsync: 'never' },
+        gateway: { middleware: ['./closed.mjs'] },
+      },
     });
     await there.prints(/data-1 +uses configuration 2, except fsync;/);
+    await there.prints(/gateway-1 +uses configuration 2\n/);
+    await here.prints(/metadata-1 +uses configuration 2\n/);
     await eventually(async () => expect((await project.s3('GET', '/kept')).status).toBeGreaterThanOrEqual(400));
     await project.answers(200, 'PUT', '/small', 'small');
     expect((await project.s3('PUT', '/large', bodyOf(1))).status).toBeGreaterThanOrEqual(400);
@@ -95,6 +101,8 @@ describe.concurrent('evenkeel serve', () => {
     await there.stop('SIGTERM');
     const outdated = serveCopy();
     await outdated.prints(/copy.yaml differs from configuration 2, which is used/);
+    project.save({ balancer: 'random' }, 'copy.yaml');
+    await outdated.prints(/not applied: .*would undo changes from another machine.*maxBlockBytes/);
     expect([await here.stop('SIGTERM'), await outdated.stop('SIGTERM')]).toEqual([0, 0]);
 
     const old = { ...one, folder: '../there/data-1' };

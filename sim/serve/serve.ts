@@ -4,20 +4,20 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../experiment/custom/call-watch.ts';
 import { placed, UserError } from '../experiment/user-error.ts';
 import { writeDurably } from '../live/durable.ts';
-import { checkChange, checkRemovals, checkWhileRunning, corrections, describeChanges } from './changes.ts';
+import {
+  checkChange,
+  checkRemovals,
+  checkUpToDate,
+  checkWhileRunning,
+  corrections,
+  describeChanges,
+} from './changes.ts';
 import { type ClusterConfig, withRole } from './config.ts';
-import { lockFolder, readJson } from './folders.ts';
+import { lockFolder, type Remembered, readJson, STATE_FILE } from './folders.ts';
 import { type Machine, readMachine, type ServeOptions } from './machine.ts';
 import { MetadataLink, POLL_MS, type Stored } from './metadata-link.ts';
 import { hostAndPort, type Log, Supervisor } from './supervisor.ts';
 
-/** What a machine remembers between starts. It tells an edited file, which is stored, from an old copy, which is not. */
-interface Remembered {
-  readonly file: ClusterConfig;
-  readonly stored: ClusterConfig;
-}
-
-const STATE_FILE = 'serve.json';
 const WAITING_NOTICE_MS = 10_000;
 
 /** Runs this machine's nodes until `stop`. @throws UserError if they can't start. */
@@ -110,8 +110,15 @@ class Server {
 
   /** If metadata does not answer, or another machine was faster, the next round tries again. */
   async #publish(edit: Machine, { config, version }: Stored): Promise<void> {
-    if (config === undefined || describeChanges(config, edit.config) !== '') {
-      if (config !== undefined) checkChange(config, edit);
+    const original = this.#remembered?.file ?? config;
+    // An outdated copy that is saved unchanged, or with new S3 keys only, has nothing to store.
+    const differs = (other: ClusterConfig | undefined) =>
+      other === undefined || describeChanges(other, edit.config) !== '';
+    if (config === undefined || (differs(config) && differs(original))) {
+      if (config !== undefined) {
+        checkUpToDate(config, original ?? config, edit.config);
+        checkChange(config, edit);
+      }
       const status = await this.#link.ask({ kind: 'admin.status' });
       if (status?.kind !== 'admin.state') return;
       checkRemovals(status.map, edit.config);
@@ -134,11 +141,9 @@ class Server {
     if (this.#remembered?.stored !== config || this.#remembered.file !== machine.config) {
       const changes = describeChanges(this.#remembered?.stored ?? config, config);
       if (changes !== '') this.#log(`configuration ${version}: ${changes}`);
-      const unused = describeChanges(config, machine.config);
-      if (unused !== '')
-        this.#log(
-          `${machine.file} differs from configuration ${version}, which is used. Saving the file would apply: ${unused}`,
-        );
+      const lacking = describeChanges(machine.config, config);
+      if (lacking !== '')
+        this.#log(`${machine.file} differs from configuration ${version}, which is used. The file lacks: ${lacking}`);
       this.#remember({ file: machine.config, stored: config });
     }
     this.joined = true;
@@ -178,7 +183,8 @@ class Server {
     const failed = nodes.find(({ failure }) => failure !== undefined);
     if (!this.#wasReady && failed !== undefined) throw new UserError(`${failed.planned.node.name}: ${failed.failure}`);
     if (answered && this.joined && waiting.length === 0) {
-      if (!this.#wasReady) this.#log(['ready', ...this.#endpoints()].join('; '));
+      if (!this.#wasReady)
+        this.#log(['ready', ...this.#endpoints(), `replication ${this.#config.replication}`].join('; '));
       this.#wasReady = true;
     } else if (performance.now() - this.#noticedMs < WAITING_NOTICE_MS) return;
     else if (answered)

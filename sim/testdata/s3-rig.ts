@@ -16,8 +16,8 @@ interface Answer {
 }
 
 /** An endpoint on a real socket before a simulated store, with the bucket `box`. Virtual time runs while an operation is open. */
-export async function startRig(blockBytes = 1_000, options: Partial<S3Options> = {}) {
-  const cluster = new WholeStore('s3', 0, { blockBytes });
+export async function startRig(blockBytes = 1_000, options: Partial<S3Options> = {}, ofGateways: object = {}) {
+  const cluster = new WholeStore('s3', 0, { blockBytes }, ofGateways);
   const { client, kernel } = cluster;
   const pump = setInterval(() => client.open > 0 && kernel.runUntil(() => client.open === 0, kernel.nowMs + 60_000), 1);
   const errors: unknown[] = [];
@@ -47,7 +47,7 @@ export async function startRig(blockBytes = 1_000, options: Partial<S3Options> =
   function send(line: string, headers: Record<string, string> = {}, body = ''): Promise<Answer> {
     const { outgoing, answer } = open(line, headers);
     if (body !== '') outgoing.write(Buffer.from(body));
-outgoing.end();
+    outgoing.end();
     return answer;
   }
 

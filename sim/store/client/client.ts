@@ -74,6 +74,11 @@ export class StoreClient implements MapListener, Service {
     this.#maps.start();
   }
 
+  /** Stops polling for the map. Open operations go on. */
+  stop(): void {
+    this.#maps.stop();
+  }
+
   /** Whether the map is known, so that writes go out at once. */
   get ready(): boolean {
     return this.#maps.map !== undefined;

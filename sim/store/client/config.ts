@@ -59,17 +59,4 @@ export const clientConfigSchema = z.strictObject({
   ...callerSettings,
 });
 
-/** Settings that a client reads only when it starts. */
-export const READ_AT_START: readonly (keyof ClientConfig)[] = [
-  'gateways',
-  'retryBudget',
-  'hedge',
-  'cacheBytes',
-  'cachedBodyBytes',
-  'metadataReads',
-  'passiveHealth',
-  'blockBytes',
-  'mapPollMs',
-];
-
 export type ClientConfig = z.infer<typeof clientConfigSchema>;

@@ -24,7 +24,7 @@ export class WholeStore implements OutcomeHandler {
   readonly #clients: StoreClient[] = [];
 
   /** @param client - Settings of the client, over the defaults. */
-  constructor(seed = 'story', lossRate = 0, client: Readonly<Record<string, unknown>> = {}) {
+  constructor(seed = 'story', lossRate = 0, client: Readonly<Record<string, unknown>> = {}, ofGateways: object = {}) {
     this.kernel = new Kernel(seed);
     this.world = new World(this.kernel, { ...smallNetwork, lossRate }, (_node, event) => {
       if (!event.kind.startsWith('process-')) this.events.push(event as StoreEvent);
@@ -42,7 +42,7 @@ export class WholeStore implements OutcomeHandler {
     }
     for (const id of gateways) {
       const balancer = { name: 'least-outstanding' };
-      this.#add(id, 'z1', gateway(gatewayConfigSchema.parse({ metadata, zone: 'z1', balancer })));
+      this.#add(id, 'z1', gateway(gatewayConfigSchema.parse({ metadata, zone: 'z1', balancer, ...ofGateways })));
     }
     const config = clientConfigSchema.parse({ metadata, gateways, blockBytes: 1_000, ...client });
     this.#add('client-1', 'z1', (host) => {
