@@ -17,7 +17,7 @@ import {
 import { didYouMean } from '../names.ts';
 import { againstCpp, type HoldFigures, hold, mm1, p2c } from '../simulator/kernel/kernel.bench.ts';
 import { type LargeLogFigures, largeLogs } from '../traffic/trace/read-trace.bench.ts';
-import { timeToVerdict } from './verdict.bench.ts';
+import { AMONG_ALL, DEMO, LONG_RUN, timeToVerdict } from './verdict.bench.ts';
 
 /** `npm run bench -- [group…]`: runs benchmark groups by name, the usual ones if none is named. */
 
@@ -94,7 +94,19 @@ const GROUPS: readonly BenchmarkGroup[] = [
     name: 'verdict',
     about: 'processor time to the answer of npm start, against the first release',
     alone: false,
-    run: timeToVerdict,
+    run: () => timeToVerdict(DEMO, 2),
+  },
+  {
+    name: 'among-all',
+    about: 'the same for a custom balancer among all others',
+    alone: true,
+    run: () => timeToVerdict(AMONG_ALL, 1),
+  },
+  {
+    name: 'long-run',
+    about: 'the same for 1.2 million requests on one thread',
+    alone: true,
+    run: () => timeToVerdict(LONG_RUN, 2),
   },
   cppGroup('mm1', 1),
   cppGroup('p2c', 1_000),

@@ -8,11 +8,13 @@ const folder = mkdtemp(join(tmpdir(), 'evenkeel-cli-fuzz-'));
 afterAll(async () => rm(await folder, { recursive: true, force: true }));
 
 describe('evenkeel fuzz', () => {
-  it('runs trials and prints a summary; writes nothing if none failed', async () => {
+  it('runs trials of each focus and prints a summary; writes nothing if none failed', async () => {
     const { code, stdout, stderr } = await evenkeel(
       'fuzz',
       '--trials',
-      '2',
+      '1',
+      '--focus',
+      'listings,rot',
       '--seed',
       '22',
       '--jobs',

@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { HOME } from '../installation.ts';
@@ -6,20 +7,57 @@ import { withWorktree } from './gate/worktree.ts';
 
 /** The first release, against which speed is stated. */
 const REFERENCE = '7b34c5f';
-const ROUNDS = 2;
 
-/** User processor time of `npm start` without cached trials, here and at the first release in turns. */
-export function timeToVerdict(): Promise<string> {
+/** The arguments of `compare`. `folder` holds {@link FILES}. */
+type Question = (folder: string) => string[];
+
+export const DEMO: Question = () => ['web-day'];
+export const AMONG_ALL: Question = (folder) => ['web-day', '--balancers', `all,${join(folder, 'fewest-open.ts')}`];
+export const LONG_RUN: Question = (folder) => [join(folder, 'long-run.yaml'), '--jobs', '1'];
+
+const FILES = {
+  'fewest-open.ts': `export const fewestOpen = {
+  name: 'fewest-open',
+  summary: 'The replica with the fewest open requests; a coin decides between equals.',
+  source: 'a benchmark',
+  complexity: 'O(eligible)',
+  weakness: 'Blind to weight.',
+  create: ({ random }) => ({
+    update() {},
+    pick: (all) => all.reduce((a, b) => ((a.inFlight === b.inFlight ? random.next() < 0.5 : b.inFlight < a.inFlight) ? b : a)),
+    onDone() {},
+  }),
+};`,
+  'long-run.yaml': `name: long-run
+question: How long do 1.2 million requests take?
+hypothesis: Start-up hardly counts in so long a run.
+duration: 400s
+seeds: 1
+cluster: { data: { count: 12 }, gateways: { count: 3 }, clients: { count: 3 }, partitions: 256 }
+traffic:
+  rate: 1500
+  keys: { count: 1000, popularity: { kind: zipf, exponent: 0.9 } }
+  sizes: { kind: fixed, bytes: 16kb }
+  mix: { get: 0.95, put: 0.05 }
+variants: { power-of-two: { balancer: power-of-two }, least-outstanding: { balancer: least-outstanding } }`,
+};
+
+/** User processor time of a comparison without cached trials, here and at the first release in turns. Both verdicts go to stderr. */
+export function timeToVerdict(question: Question, rounds: number): Promise<string> {
   return withWorktree(HOME, REFERENCE, async ({ root, interrupt }) => {
+    for (const [name, text] of Object.entries(FILES)) await writeFile(join(root, name), text);
+    const words = [...question(root), '--no-cache', '--quiet', '--out', join(root, 'reports/out')];
     const sides = [
       { name: REFERENCE, cwd: root, ms: 0 },
       { name: 'here', cwd: HOME, ms: 0 },
     ];
-    for (let round = 1; round <= ROUNDS; round++) {
+    for (let round = 1; round <= rounds; round++) {
       for (const side of sides) {
-        const ms = await demoMs(side.cwd, join(root, 'reports/out'), interrupt);
-        process.stderr.write(`  round ${round} of ${ROUNDS}, ${side.name}: ${seconds(ms)}\n`);
-        side.ms += ms / ROUNDS;
+        const { ms, verdict } = await compare(side.cwd, words, interrupt);
+        process.stderr.write(
+          `${round === 1 ? verdict : ''}  round ${round} of ${rounds}, ${side.name}: ${seconds(ms)}\n`,
+        );
+        side.ms += ms / rounds;
       }
     }
     const [before = 0, now = 0] = sides.map(({ ms }) => ms);
@@ -28,11 +66,11 @@ export function timeToVerdict(): Promise<string> {
 }
 
 /** The shell's `times` counts all child processes and their threads; Node has no way to. */
-async function demoMs(cwd: string, out: string, signal: AbortSignal): Promise<number> {
-  const line = 'npm start --silent -- --no-cache --quiet --out "$0" >/dev/null && times';
-  const { stdout } = await promisify(execFile)('sh', ['-c', line, out], { cwd, signal });
+async function compare(cwd: string, words: string[], signal: AbortSignal) {
+  const line = 'npm run --silent compare -- "$@" >&2 && times';
+  const { stdout, stderr } = await promisify(execFile)('sh', ['-c', line, 'sh', ...words], { cwd, signal });
   const [, minutes, rest] = /\n(\d+)m([\d.,]+)s/.exec(stdout) ?? [];
-  return 60_000 * Number(minutes) + 1_000 * Number(rest?.replace(',', '.'));
+  return { ms: 60_000 * Number(minutes) + 1_000 * Number(rest?.replace(',', '.')), verdict: stderr };
 }
 
 function seconds(ms: number): string {
