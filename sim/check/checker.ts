@@ -117,6 +117,7 @@ export class Checker {
       log.onRestart(id);
       lease.onEnded(id);
       revival.onEnded(id);
+      this.#checks.disruption.onEnded(id, nowMs);
     }
     if (state === 'up' && incarnation !== undefined) {
       lease.onStarted(id, incarnation);

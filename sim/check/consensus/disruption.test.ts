@@ -50,6 +50,15 @@ describe('I5 disruption', () => {
     expect(judged(11_001)).toContain('violated: 20 s: m1 deposed m1');
   });
 
+  it('excuses a leader that crashed long before the group had a quorum again', () => {
+    const check = new DisruptionCheck();
+    check.onElection(1, 'm1', 1_000);
+    check.onEnded('m1', 5_000);
+    check.onElection(2, 'm3', 20_000);
+    check.close(MEMBERS, [fault('wipe-disk', ['m1'], 5_000, 5_030), fault('crash', ['m2'], 4_000, 19_000)]);
+    expect(said(check)).toBe('held: 1 changes of leaders');
+  });
+
   it('ignores the first leader, and late events', () => {
     const check = new DisruptionCheck();
     check.onElection(3, 'm1', 1_000);

@@ -37,6 +37,11 @@ export class DisruptionCheck implements Check {
     if (node === this.#leader && role !== 'leader') this.#vacantMs ??= nowMs;
   }
 
+  /** A leader whose process ends reports no change of role. */
+  onEnded(node: NodeId, nowMs: number): void {
+    this.onState(node, 'follower', nowMs);
+  }
+
   onElection(term: number, leader: NodeId, nowMs: number): void {
     if (term <= this.#term) return;
     const before = this.#leader;
