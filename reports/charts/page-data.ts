@@ -1,3 +1,4 @@
+import { median } from 'simple-statistics';
 import { MOVE_CAUSES, type RunRecord } from '../../sim/record/schema.ts';
 import { answeringRow } from '../compare/answer.ts';
 import { rebalancing } from '../compare/rebalancing.ts';
@@ -107,7 +108,7 @@ export function pageData(trials: Trials, card: Scorecard): PageData {
 
 /**
  * The one seed whose time series the page shows, the same for all variants so that they saw the same traffic and faults:
- * that on which the variants stand closest to the middle of their own seeds in the figure of the answer.
+ * that on which the variants stand closest to their own medians in the figure of the answer.
  */
 export function medianSeed(trials: Trials, card: Scorecard): number {
   const key = answeringRow(card)?.figure ?? card.rows[0]?.figure ?? '';
@@ -118,8 +119,8 @@ export function medianSeed(trials: Trials, card: Scorecard): number {
       const values = candidates.flatMap((s) => trials.at(variant, s)?.figures[key]?.value ?? []);
       const own = trials.at(variant, seed)?.figures[key]?.value;
       if (own === null || own === undefined) return sum + candidates.length;
-      const rank = values.filter((v) => v < own).length + (values.filter((v) => v === own).length - 1) / 2;
-      return sum + Math.abs(rank - (values.length - 1) / 2);
+      const middle = median(values);
+      return own === middle ? sum : sum + Math.abs(own - middle) / (Math.abs(own) + Math.abs(middle));
     }, 0);
   const ranked = candidates
     .map((seed) => ({ seed, distance: distance(seed) }))

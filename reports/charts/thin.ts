@@ -21,6 +21,7 @@ function grouped<T, R>(series: readonly T[], bins: Bins, reduce: (group: readonl
 
 /** Largest value of each bin; null where no bucket of it has one. */
 export function keepMax(series: Gappy, bins: Bins): (number | null)[] {
+  if (bins.merged === 1 && series.length === bins.count) return [...series];
   return grouped(series, bins, (group) =>
     group.reduce((most, value) => (value === null ? most : most === null ? value : Math.max(most, value)), null),
   );
@@ -53,5 +54,12 @@ export function filled(series: Gappy): number[] {
 export function rounded(series: readonly number[], digits?: number): number[];
 export function rounded(series: Gappy, digits?: number): (number | null)[];
 export function rounded(series: Gappy, digits = 3): (number | null)[] {
-  return series.map((value) => (value === null ? null : Number(value.toPrecision(digits))));
+  // Rounding by way of text is slow, and most series repeat a few values.
+  const known = new Map<number, number>();
+  return series.map((value) => {
+    if (value === null) return null;
+    const short = known.get(value) ?? Number(value.toPrecision(digits));
+    known.set(value, short);
+    return short;
+  });
 }

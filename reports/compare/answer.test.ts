@@ -179,7 +179,7 @@ describe('the answer', () => {
   });
 
   it('says of variants with equal fingerprints that they are the same', () => {
-    const { comparison, records } = comparing({ getP99Ms: { a: [5, 6], b: [5, 6] } });
+    const { comparison, records } = comparing({ getP99Ms: { a: [5], b: [5] } });
     const alike = records.map((record) => ({ ...record, fingerprint: `seed ${record.seed}` }));
     expect(answerOf(scorecard(comparison, alike)).sentence).toMatch(/^a and b are the same, event by event/);
 

@@ -42,6 +42,8 @@ export function answerOf(card: Scorecard): Answer {
   const row = decisive(rows, card);
   if (row === undefined) return { sentence: 'No run gave a figure to compare', best: [], claims: [] };
   if (card.variants.length === 1) return { sentence: alone(rows, card), best: [], claims: [] };
+  const [same] = card.alike;
+  if (same?.length === card.variants.length) return { sentence: describeIdentical(same), best: [], claims: [] };
   if (card.seeds.length === 1)
     return { sentence: `One seed names no winner: ${range(row, card.variants)}`, best: [], claims: [] };
   if (asksForRank(card)) return rankOfBaseline(rows, row, card);
@@ -144,8 +146,6 @@ function verdictClaims(rows: readonly ScorecardRow[], { baseline }: Scorecard): 
 }
 
 function undecided(row: ScorecardRow, card: Scorecard): string {
-  const [same] = card.alike;
-  if (same !== undefined && same.length === card.variants.length) return describeIdentical(same);
   const { unfit, fit } = card.fitness;
   const seeds = `over ${card.seeds.length} seeds`;
   const missed =

@@ -21,7 +21,7 @@ export function askedFigures(records: readonly RunRecord[]): readonly string[] {
   if (!comparesRebalancers(records)) return [];
   if (records.some(({ figures }) => figures['bytesMovedOverLeast']?.value != null))
     return ['storedPeakToMean', 'timeToBalanceMs'];
-  return evensOutData(records) ? ['storedPeakToMean', 'diskPeakToMean'] : [];
+  return evensOutData(records) ? ['storedPeakToMean'] : [];
 }
 
 /** False if data moved for another goal, such as cooling a hot node or relieving a disk that other data fills. */

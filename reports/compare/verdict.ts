@@ -296,11 +296,8 @@ function seeds(list: readonly number[]): string {
   return `seed${list.length === 1 ? '' : 's'} ${formatList(list.slice(0, 8).map(String))}${list.length > 8 ? ` and ${list.length - 8} more` : ''}`;
 }
 
-export const TILDE =
-  '~ may be chance, given the number of comparisons; [ ] is the 95 % interval of one comparison alone.';
-
-/** A variant's difference to the baseline, for a table: `−41 % [−45, −37]`, after a tilde unless it is significant. */
-export function formatDifference({ difference, judgement }: ScorecardCell, row: ScorecardRow): string {
+/** A variant's difference to the baseline, for a table: `−41 % [−45, −37]`. */
+export function formatDifference({ difference }: ScorecardCell, row: ScorecardRow): string {
   if (difference === null) return '';
   const { relative, absolute } = difference;
   const estimate = relative ?? absolute;
@@ -314,5 +311,5 @@ export function formatDifference({ difference, judgement }: ScorecardCell, row: 
   if (estimate.value === 0 && estimate.low === 0 && estimate.high === 0) return 'equal';
   const interval =
     estimate.low === null || estimate.high === null ? '' : ` [${print(estimate.low)}, ${print(estimate.high)}]`;
-  return `${judgement === 'unsure' ? '~' : ''}${sign}${print(estimate.value)}${unit}${interval}`;
+  return `${sign}${print(estimate.value)}${unit}${interval}`;
 }

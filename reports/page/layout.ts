@@ -120,7 +120,7 @@ function moves(shown: readonly RunRecord[], page: PageData, charts: Html | null)
           shown,
           page,
           charts === null ? null : 'Why nothing more moved',
-          (record) => shorten(standstill(record)?.why ?? 'still at work', 200),
+          (record) => shorten(standstill(record)?.why ?? 'no reason recorded', 200),
           standstillTable,
           NONE,
         )

@@ -15,10 +15,10 @@ export function movesTable(record: RunRecord, variant: number, most: number): Ht
   if (entries.length === 0) return html`<p class="muted">No moves.</p>`;
   const shown = sample(entries, most);
   const hidden = entries.length - shown.length + omitted;
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="Moves"><table><thead><tr><th>Start</th><th class="text">Cause</th><th>Partition</th><th class="text">From → to</th><th>Size</th><th>Took</th><th class="text">Outcome</th><th class="text">Why</th><th class="text">Helped</th></tr></thead><tbody>
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="Moves"><table class="tiles"><thead><tr><th>Start</th><th class="text">Cause</th><th>Partition</th><th class="text">From → to</th><th>Size</th><th>Took</th><th class="text">Outcome</th><th class="text">Why</th><th class="text">Helped</th></tr></thead><tbody>
 ${shown.map(
   (move) =>
-    html`<tr><td>${formatMs(move.startMs)}</td><td class="text">${move.cause}</td><td>${move.partition}</td><td class="text name">${shorten(move.from, 24)} → ${shorten(move.to, 24)}</td><td>${formatBytes(move.bytes)}</td><td>${move.endMs === null ? '–' : formatMs(move.endMs - move.startMs)}</td><td class="text ${move.outcome === 'failed' ? 'bad' : ''}">${move.outcome}</td><td class="long">${shorten(move.why, 160)}${decisionLink(record, variant, move)}</td><td class="text">${helped(move.helped)}</td></tr>`,
+    html`<tr><td data-of="Start">${formatMs(move.startMs)}</td><td data-of="Cause" class="text">${move.cause}</td><td data-of="Partition">${move.partition}</td><td data-of="Nodes" class="text name">${shorten(move.from, 24)} → ${shorten(move.to, 24)}</td><td data-of="Size">${formatBytes(move.bytes)}</td><td data-of="Took">${move.endMs === null ? '–' : formatMs(move.endMs - move.startMs)}</td><td data-of="Outcome" class="text ${move.outcome === 'failed' ? 'bad' : ''}">${move.outcome}</td><td data-of="Why" class="long">${shorten(move.why, 160)}${decisionLink(record, variant, move)}</td><td data-of="Helped" class="text">${helped(move.helped)}</td></tr>`,
 )}</tbody></table></div>${hidden > 0 ? html`<p class="muted">${hidden} more moves are in the record or counted there; the totals above take all.</p>` : null}`;
 }
 
@@ -54,12 +54,12 @@ export function hotspotTable(record: RunRecord): Html {
   if (ranked.length === 0) {
     return html`<p class="muted">No node, partition or key stayed above ${formatNumber(record.scenario.hotspot.factor)} × its fair share for ${formatMs(record.scenario.hotspot.forMs)}.</p>`;
   }
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="Hotspots"><table><thead><tr><th class="text">What</th><th class="text">Name</th><th>From</th><th>To</th><th>Peak</th><th>Mean</th><th class="text">Keys behind it</th><th class="text">What ended it</th></tr></thead><tbody>
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="Hotspots"><table class="tiles"><thead><tr><th class="text">What</th><th>From</th><th>To</th><th>Peak</th><th>Mean</th><th class="text">Keys behind it</th><th class="text">What ended it</th></tr></thead><tbody>
 ${ranked
   .slice(0, MOST_HOTSPOTS)
   .map(
     (spot) =>
-      html`<tr><td class="text">${spot.subject}</td><th class="text name" scope="row" title="${shorten(spot.id, 200)}">${shorten(spot.id, 40)}</th><td>${formatMs(spot.startMs)}</td><td>${spot.endMs === null ? 'end' : formatMs(spot.endMs)}</td><td>${formatNumber(spot.peakFactor)} ×</td><td>${formatNumber(spot.meanFactor)} ×</td><td class="long">${spot.keys.length === 0 ? html`<span class="muted">–</span>` : spot.keys.slice(0, 5).map((entry, i) => html`${i > 0 ? ', ' : ''}<code>${shorten(entry.key, 60)}</code> ${formatPercent(entry.share)}`)}</td><td class="long">${shorten(spot.ended, 120)}</td></tr>`,
+      html`<tr><th class="text name" scope="row" title="${shorten(spot.id, 200)}">${spot.subject} ${shorten(spot.id, 40)}</th><td data-of="From">${formatMs(spot.startMs)}</td><td data-of="To">${spot.endMs === null ? 'end' : formatMs(spot.endMs)}</td><td data-of="Peak">${formatNumber(spot.peakFactor)} ×</td><td data-of="Mean">${formatNumber(spot.meanFactor)} ×</td><td class="long" data-of="Keys">${spot.keys.length === 0 ? html`<span class="muted">–</span>` : spot.keys.slice(0, 5).map((entry, i) => html`${i > 0 ? ', ' : ''}<code>${shorten(entry.key, 60)}</code> ${formatPercent(entry.share)}`)}</td><td class="long" data-of="End">${shorten(spot.ended, 120)}</td></tr>`,
   )}</tbody></table></div>${ranked.length > MOST_HOTSPOTS ? html`<p class="muted">${ranked.length - MOST_HOTSPOTS} milder ones are in the record.</p>` : null}`;
 }
 
@@ -98,10 +98,10 @@ function reasonsTable(
   mostOfWhy: number,
   idOf: (decision: Decision) => string,
 ): Html {
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="${caption}"><table><thead><tr><th>At</th><th class="text">Who</th><th class="text">On</th><th class="text">${verb}</th><th class="text">Why</th><th class="text">Rejected</th></tr></thead><tbody>
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="${caption}"><table class="tiles"><thead><tr><th>At</th><th class="text">Who</th><th class="text">On</th><th class="text">${verb}</th><th class="text">Why</th><th class="text">Rejected</th></tr></thead><tbody>
 ${rows.map(
   (decision) =>
-    html`<tr id="${idOf(decision)}"><td>${formatMs(decision.atMs)}</td><td class="text">${shorten(decision.by, 30)}</td><td class="text name">${shorten(decision.subject, 30)}</td><td class="long">${shorten(decision.chose, 90)}</td><td class="long">${shorten(decision.why, mostOfWhy)}</td><td class="long">${decision.rejected.length === 0 ? html`<span class="muted">–</span>` : decision.rejected.slice(0, 4).map((other, i) => html`${i > 0 ? html`<br>` : ''}${shorten(other.option, 60)}: ${shorten(other.why, 100)}`)}</td></tr>`,
+    html`<tr id="${idOf(decision)}"><td data-of="At">${formatMs(decision.atMs)}</td><td data-of="Who" class="text">${shorten(decision.by, 30)}</td><td data-of="On" class="text name">${shorten(decision.subject, 30)}</td><td data-of="${verb}" class="long">${shorten(decision.chose, 90)}</td><td data-of="Why" class="long">${shorten(decision.why, mostOfWhy)}</td><td data-of="Rejected" class="long">${decision.rejected.length === 0 ? html`<span class="muted">–</span>` : decision.rejected.slice(0, 4).map((other, i) => html`${i > 0 ? html`<br>` : ''}${shorten(other.option, 60)}: ${shorten(other.why, 100)}`)}</td></tr>`,
 )}</tbody></table></div>`;
 }
 

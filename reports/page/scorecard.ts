@@ -2,7 +2,7 @@ import { answeringRow } from '../compare/answer.ts';
 import { formatList, formatNumber, formatValue, inSentence, shorten } from '../compare/format.ts';
 import { describeStates } from '../compare/run-states.ts';
 import { isBest, type Scorecard, type ScorecardCell, type ScorecardRow } from '../compare/scorecard.ts';
-import { formatDifference, formatMean, TILDE, verdict } from '../compare/verdict.ts';
+import { formatDifference, formatMean, verdict } from '../compare/verdict.ts';
 import { type Html, html } from './html.ts';
 
 /** The number of figures that are shown unfolded; those that answer the question come first. */
@@ -39,7 +39,7 @@ function explain(card: Scorecard): string {
     return n > 1 ? `Mean over ${n} seeds; below it the range.` : 'One variant, one seed: values without an interval.';
   if (n === 1)
     return 'One seed: differences to the baseline have no interval, so none is marked and nothing is said to be best.';
-  return `Mean over ${n} seeds; below it the difference to ${shorten(card.baseline)} with its 95 % interval (Student’s t on the pairs of a seed), and on how many seeds it was better. Significant differences are coloured. ${TILDE} A star marks a variant that did its job and beats every other.`;
+  return `Mean over ${n} seeds; below it the difference to ${shorten(card.baseline)} with its 95 % interval (Student’s t on the pairs of a seed), and on how many seeds it was better. Significant differences are coloured. A grey one may be chance even if its interval excludes 0, given the number of comparisons. A star marks a variant that did its job and beats every other.`;
 }
 
 /** Whether a row of its own says more than a line of text: some variant has a value that another has not. */

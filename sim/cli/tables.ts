@@ -13,7 +13,7 @@ import { resemblance } from '../../reports/compare/resemblance.ts';
 import { describeStates } from '../../reports/compare/run-states.ts';
 import { type Scorecard, type ScorecardCell, type ScorecardRow, scorecard } from '../../reports/compare/scorecard.ts';
 import { type Standings, standings } from '../../reports/compare/standings.ts';
-import { failuresWithWitness, formatDifference, formatMean, TILDE, verdict } from '../../reports/compare/verdict.ts';
+import { failuresWithWitness, formatDifference, formatMean, verdict } from '../../reports/compare/verdict.ts';
 import { OPERATOR } from '../record/schema.ts';
 import { nodeLoads } from './node-loads.ts';
 import { shown } from './place.ts';
@@ -36,7 +36,7 @@ export function printScorecard(root: string, result: SessionResult): void {
   process.stdout.write(`${pc.bold(wrapped(answer))}\n`);
   for (const sentence of [...verdict(card), ...(card.parting === null ? [] : [card.parting])])
     if (sentence !== answer) process.stdout.write(`${wrapped(`- ${sentence}`)}\n`);
-  print(root, result, card, (cell, row) => `${formatMean(cell, row.unit)}\n${formatDifference(cell, row)}`.trim());
+  print(root, result, card, (cell, row) => `${formatMean(cell, row.unit)}${difference(cell, row)}`);
 }
 
 /** What one part of a comparison left. It has no verdict: that takes all parts. */
@@ -167,6 +167,14 @@ function standstillsIn(result: SessionResult): string[] {
     if (rest === null || asked) return [];
     return [`${record.variant.name}, seed ${record.seed}, ${formatMs(rest.atMs)}: nothing to move (${rest.why})`];
   });
+}
+
+const TILDE = '~ may be chance, given the number of comparisons; [ ] is the 95 % interval of one comparison alone.';
+
+function difference(cell: ScorecardCell, row: ScorecardRow): string {
+  if (cell.difference === null) return '';
+  const mayBeChance = cell.judgement === 'unsure' && cell.difference.equal < cell.difference.pairs;
+  return `\n${mayBeChance ? '~' : ''}${formatDifference(cell, row)}`;
 }
 
 function firstSeed({ records }: SessionResult) {

@@ -43,7 +43,7 @@ export class LiveChart {
 
   /** Width that the plotting area has in the page as it is. */
   get widthPx(): number {
-    return Math.max(140, Math.floor(this.plot.clientWidth - this.chart.marginPx));
+    return Math.max(80, Math.floor(this.plot.clientWidth - this.chart.marginPx));
   }
 
   /** Draws another choice: other data, title and advice. */
