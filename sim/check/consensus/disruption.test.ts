@@ -56,7 +56,7 @@ describe('I5 disruption', () => {
     check.onEnded('m1', 5_000);
     check.onElection(2, 'm3', 20_000);
     check.close(MEMBERS, [fault('wipe-disk', ['m1'], 5_000, 5_030), fault('crash', ['m2'], 4_000, 19_000)]);
-    expect(said(check)).toBe('held: 1 changes of leaders');
+    expect(verdictLine(check)).toBe('held: 1 changes of leaders');
   });
 
   it('ignores the first leader, and late events', () => {
