@@ -11,4 +11,5 @@ export const FAILED_TRIALS: readonly (TrialKey & { readonly cause: string })[] =
   { seed: 62_000_005, focus: 'hung-leaders', cause: 'a slowed sync outlasted its fault by five seconds' },
   { seed: 62_000_023, focus: 'hung-leaders', cause: 'the same' },
   { seed: 64_000_027, focus: 'lost-disks', cause: 'a leader that had crashed counted as deposed at the next election' },
+  { seed: 63_000_836, cause: 'the time allowed for a scrub left out its seeks' },
 ];

@@ -70,9 +70,11 @@ export class CorruptionCheck implements Check {
   }
 
   close(isRunning: (node: NodeId) => boolean, nowMs: number, faults: readonly FaultRecord[] = []): void {
+    const limits = new Map<NodeId, number>();
     for (const { node, file, atMs } of this.#open) {
-      if (nowMs - atMs <= this.#withinMs(node) + disturbedMs(faults, node, atMs, nowMs) || !isRunning(node))
-        this.#unjudged++;
+      const withinMs = limits.get(node) ?? this.#withinMs(node);
+      limits.set(node, withinMs);
+      if (nowMs - atMs <= withinMs + disturbedMs(faults, node, atMs, nowMs) || !isRunning(node)) this.#unjudged++;
       else {
         this.#tally.fail(
           (at) => `${at(atMs)}: the damage to ${file} on ${node} was not found in ${seconds(nowMs - atMs)}`,
@@ -102,14 +104,16 @@ export class CorruptionCheck implements Check {
     );
   }
 
+  /** `isSettled` selects corruptions of one node. */
   #settle(isSettled: (injected: Injected) => boolean, nowMs: number, most = Number.POSITIVE_INFINITY): void {
     if (this.#open.length === 0) return;
     let settled = 0;
+    let withinMs: number | undefined;
     this.#open = this.#open.filter((injected) => {
       if (settled >= most || !isSettled(injected)) return true;
       settled++;
       const { node, atMs } = injected;
-      const withinMs = this.#withinMs(node);
+      withinMs ??= this.#withinMs(node);
       if (nowMs - atMs <= withinMs) this.#tally.pass();
       else this.#late.push({ ...injected, foundMs: nowMs, withinMs });
       return false;

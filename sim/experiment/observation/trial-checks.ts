@@ -7,7 +7,7 @@ import type { CheckerInput } from '../../check/checker-input.ts';
 import type { GatewayLimits } from '../../check/gateway.ts';
 import type { DiskFill } from '../../check/redundancy/capacity.ts';
 import type { NodeId } from '../../host.ts';
-import type { World } from '../../simulator/world.ts';
+import { meanOf } from '../../simulator/sampler.ts';
 import { clientConfigSchema } from '../../store/client/config.ts';
 import { dataNodeConfigSchema } from '../../store/datanode/config.ts';
 import { mostAttempts } from '../../store/gateway/attempt-limit.ts';
@@ -60,7 +60,7 @@ export function checkerInput(scenario: TrialScenario, running: Cluster): Checker
       ofClient.staleWithinMs.parse(settings.client['staleWithinMs'] ?? client.staleWithin) / slowestRate(faults),
     ...metadataLimits(settings.metadata),
     placementDisruption: placement,
-    foundWithinMs: findingTime(settings.dataNode, world),
+    foundWithinMs: findingTime(settings.dataNode, running),
     diskOf: (id) => diskOf(running, id),
     sizesBy: (leader) => running.metadataViews.get(leader)?.partitionBytes() ?? [],
     blocksOn: (id) => idsOf(running.dataNodes.get(id)?.inventory() ?? []),
@@ -115,11 +115,11 @@ function metadataLimits(
   };
 }
 
-/**
- * How long a node takes at most until it has looked twice at all blocks, whenever that is asked: looks begin a round apart, go at
- * the scrub's own rate, and are put off by requests as long as they may.
- */
-function findingTime(settings: Readonly<Record<string, unknown>>, world: World): (id: NodeId) => number {
+/** The longest time from any moment until a node has ended two scrub passes: at the scrub's rate, and delayed by requests. */
+function findingTime(
+  settings: Readonly<Record<string, unknown>>,
+  { world, dataNodes }: Cluster,
+): (id: NodeId) => number {
   const { scrub, scrubPassMs, scrubBytesPerSecond, scrubWindowBytes, scrubPatienceMs } = dataNodeConfigSchema.shape;
   if (scrub.parse(settings['scrub']) === 'off') return () => Number.POSITIVE_INFINITY;
   const passMs = scrubPassMs.parse(settings['scrubPassMs']);
@@ -127,8 +127,13 @@ function findingTime(settings: Readonly<Record<string, unknown>>, world: World):
   const windowBytes = scrubWindowBytes.parse(settings['scrubWindowBytes']);
   const patienceMs = scrubPatienceMs.parse(settings['scrubPatienceMs']);
   return (id) => {
-    const { usedBytes } = world.node(id).disk;
-    const lookMs = usedBytes * msPerByte + (1 + usedBytes / windowBytes) * patienceMs;
+    const {
+      disk: { usedBytes },
+      spec,
+    } = world.node(id);
+    // Between deleted blocks each live one takes a read of its own, which may wait for another.
+    const seeksMs = 2 * [...(dataNodes.get(id)?.inventory() ?? [])].length * meanOf(spec.disk.seekMs);
+    const lookMs = seeksMs + usedBytes * msPerByte + (1 + usedBytes / windowBytes) * patienceMs;
     return 2 * Math.max(passMs, lookMs) + lookMs;
   };
 }
