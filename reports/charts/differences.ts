@@ -69,7 +69,7 @@ export const differences: Chart = {
             labelAnchor: 'start',
             labelFontWeight: 600,
             labelColor: 'var(--ink)',
-            labelFontSize: 12,
+            labelFontSize: 11,
             labelPadding: 2,
           },
         },

@@ -64,10 +64,20 @@ function slim(svg: string, title: string): string {
     )
     .replace(/ (?:class|role|aria-[a-z]+|pointer-events|stroke-miterlimit|xmlns:xlink|version)="[^"]*"/g, '')
     .replace(/ d="(M[^"]*)"/g, (_, path: string) => ` d="${relativePath(path)}"`)
-    .replace(/ opacity="1"/g, '')
+    .replace(/ (?:opacity="1"|transform="translate\(0,0\)"|text-anchor="start"|stroke-width="1")/g, '')
+    .replace(/<path [^>]*display="none"[^>]*\/>|<text [^>]* opacity="0">[^<]*<\/text>|<g\/>/g, '')
     .replace(/ font-family="[^"]*"/g, '')
     .replace(/<path d="M0,0h[\d.]+v[\d.]+h-?[\d.]+Z"\/>/g, '')
+    .replace(/(?:<path d="M[^"]*" fill="var\(--h\d\)"\/>){2,}/g, mergeByFill)
     .replace(/^<svg /, `<svg role="img" aria-label="${escaped}" `);
+}
+
+/** Heatmap cells don't overlap, so all cells of one colour can be one path. */
+function mergeByFill(cells: string): string {
+  const paths = new Map<string, string>();
+  for (const [, path, fill = ''] of cells.matchAll(/d="([^"]*)" fill="([^"]*)"/g))
+    paths.set(fill, `${paths.get(fill) ?? ''}${path}`);
+  return [...paths].map(([fill, path]) => `<path d="${path}" fill="${fill}"/>`).join('');
 }
 
 /** A path of straight lines with steps instead of places, which are half as long to write. */
