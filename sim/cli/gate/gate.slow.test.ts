@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { readBaseline, writeBaseline } from '../../../reports/gate/baseline.ts';
 import { resultSchema } from '../../../reports/gate/result.ts';
@@ -30,7 +29,9 @@ const gate = (...words: string[]) =>
 
 beforeAll(async () => {
   vi.stubEnv('GITHUB_ACTIONS', 'true');
-  folder = await mkdtemp(join(tmpdir(), 'evenkeel-gate-'));
+  // --against accepts only scenarios inside the project.
+  await mkdir('reports/out', { recursive: true });
+  folder = await mkdtemp(resolve('reports/out/gate-test-'));
   await writeSuite(join(folder, 'suite'), TINY);
   await writeSuite(join(folder, 'typo'), TYPO);
   await writeSuite(join(folder, 'violating'), ...VIOLATED);
@@ -107,11 +108,11 @@ describe('a violated check', { timeout: TIMEOUT_MS }, () => {
   it('of liveness ends the gate with 4, whatever the figures say', async () => {
     const known = await readBaseline(folder, 'tiny');
     if (known === undefined) throw new Error('no baseline');
-    const measurement = { ...known.measurement, scenario: 'unacceptable' };
+    const measurement = { ...known.measurement, scenario: 'hopeless' };
     const accepted = { reason: 'a test', author: 'test', on: '2024-01-01', changes: [] };
     await writeBaseline(join(folder, 'violated'), { ...known, measurement }, accepted, undefined);
-    const { code, stdout } = await violated('--only', 'unacceptable');
-    expect(stdout).toMatch(/^violated I8 is violated in unacceptable only, seed 1: .*replay with npm run evenkeel/m);
+    const { code, stdout } = await violated('--only', 'hopeless');
+    expect(stdout).toMatch(/^violated I8 is violated in hopeless only, seed 1: .*replay with npm run evenkeel/m);
     expect(code).toBe(4);
   });
 
