@@ -73,8 +73,8 @@ export class Gateway implements Service, MapListener, GatewayView {
   readonly #succeed: (config: GatewayConfig, predecessor: Gateway) => void;
   #predecessor: Gateway | undefined;
   #serving = false;
-  /** The newest map that this process has reported. */
-  #seenEpoch = 0;
+  /** The newest map that the predecessor had when this gateway took over. */
+  #inheritedEpoch = 0;
   /** How this gateway first learned that a newer map exists. */
   #mapVia: 'push' | 'stale-answer' | 'refresh' = 'refresh';
 
@@ -179,12 +179,11 @@ export class Gateway implements Service, MapListener, GatewayView {
     this.#maps.onMessage(message);
   }
 
-  /** Maps that a predecessor in this process has reported are not reported again. */
+  /** Leaves out only what a predecessor has reported: the checks must see a map that repeats or goes back. */
   #reportMap(map: ClusterMap): void {
-    const seenEpoch = Math.max(this.#seenEpoch, this.#predecessor?.epoch ?? 0);
-    this.#seenEpoch = Math.max(seenEpoch, map.epoch);
+    this.#inheritedEpoch = this.#predecessor?.epoch ?? this.#inheritedEpoch;
     const seen: StoreEvent = { kind: 'map-seen', epoch: map.epoch, via: this.#mapVia, map };
-    if (map.epoch > seenEpoch && !this.guard.isRetired) this.host.trace.emit(seen);
+    if (map.epoch > this.#inheritedEpoch && !this.guard.isRetired) this.host.trace.emit(seen);
     this.#mapVia = 'refresh';
   }
 
