@@ -35,7 +35,7 @@ export function isCheckout(root: string): boolean {
 }
 
 /**
- * How the user starts a command, for hints and replay commands. `--no-install` keeps npx from fetching a stranger's package of this name.
+ * How the user starts a command, for hints and replay commands. `--no-install` keeps npx from fetching an unrelated package of this name.
  *
  * @param script - The checkout's npm script for the command, if it has one.
  */

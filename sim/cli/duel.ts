@@ -16,7 +16,7 @@ import { AVAILABILITY_SLACK, both, duel, type Finding, type Outcome, type Pair, 
 import { BASES, type Case, scenarioOf } from '../search/duel-cases.ts';
 import { type Contestant, contestantsOf, familyOf, slugOf, variantsOf } from '../search/duel-contestants.ts';
 import { ContestantFailure, type RunScenario, withScenarioRunner } from '../search/duel-trials.ts';
-import { OF_THE_SCRIPT } from '../search/judge.ts';
+import { SCRIPT_CHECK } from '../search/judge.ts';
 import { exitCodeOf } from './failure.ts';
 import { interruptible } from './interrupt.ts';
 import { parseCount, parseWhole } from './options.ts';
@@ -170,7 +170,7 @@ function playing({ family, pair, figure }: Match, run: RunScenario, violations: 
       const { figures, checks: all = [] }: Partial<RunRecord> =
         records.find((each) => each.variant.name === variant) ?? {};
       const violated = all.filter(isViolated);
-      const checks = violated.filter(({ id }) => id !== OF_THE_SCRIPT);
+      const checks = violated.filter(({ id }) => id !== SCRIPT_CHECK);
       if (checks.length > 0) violations.push({ ingredients, variant, seed, checks });
       return {
         figure: figures?.[figure.name] ?? { ...figure, value: null },

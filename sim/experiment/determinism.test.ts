@@ -46,7 +46,7 @@ describe('a trial', { timeout: TIMEOUT_MS }, () => {
   it('has the same events with and without observers', async () => {
     const trial = trialOf(busy, 1);
     const watched = { originMs: 0, fingerprint: '' };
-    let heard = 0;
+    let observed = 0;
     const plan = await trafficOf(trial.root, trial.variant, trial.seed);
     playTrial(trial, plan, {
       onStage: (stage, { kernel }) => {
@@ -54,10 +54,10 @@ describe('a trial', { timeout: TIMEOUT_MS }, () => {
         if (stage === 'ended') watched.fingerprint = kernel.fingerprint();
       },
       onEvent: () => {
-        heard += 1;
+        observed += 1;
       },
     });
-    expect(heard).toBeGreaterThan(1_000);
+    expect(observed).toBeGreaterThan(1_000);
     expect(unwatchedFingerprint(trial, plan, watched.originMs)).toBe(watched.fingerprint);
   });
 });

@@ -13,7 +13,7 @@ const each = (fault: (target: string, at: string) => FaultInput): FaultInput[] =
 /** Every member fails in turn, so the leader fails at least once. */
 const FAULTS: readonly (readonly [name: string, faults: FaultInput[]])[] = [
   ['crash', each((target, at) => ({ kind: 'crash', target, at, duration: '3s', mode: 'machine' }))],
-  ['are cut off from everybody', each((target, at) => ({ kind: 'isolate', target, at, duration: '3s' }))],
+  ['are isolated', each((target, at) => ({ kind: 'isolate', target, at, duration: '3s' }))],
   [
     'are cut off from each other',
     each((target, at) => ({

@@ -24,7 +24,7 @@ import { RequestSampler } from './workload/request-sampler.ts';
 import { abandonReadBack, fillStore, type ReadBack, readBack } from './workload/stock.ts';
 import { tracedHost } from './workload/traced-host.ts';
 
-/** Requests per second below which a load is taken for an accident: a trace at its own pace, a typo. */
+/** A lower rate per second is assumed to be a mistake, such as a typo or an unscaled trace. */
 const LEAST_RATE = 1;
 
 /** Virtual time that a cluster may take to come up, and to store what must be there before traffic begins. */
@@ -59,7 +59,7 @@ export async function runTrial(trial: Trial, watcher?: TrialWatcher): Promise<Ru
   );
 }
 
-/** Marks the violations that the variant is there to show. A store that never comes back is late in everything. */
+/** Marks the violations that the variant expects. A store that never recovers violates all liveness checks. */
 function withExpected(record: RunRecord): RunRecord {
   const { violates = [], runState } = record.variant.expected ?? {};
   const staysDown = runState === 'metastable' && record.runState === runState;
@@ -77,7 +77,7 @@ export function playTrial(trial: Trial, plan: TrafficPlan, watcher: TrialWatcher
 }
 
 /**
- * Checks, without running, what {@link runTrial} would complain of: traffic files, settings of components, targets of faults.
+ * Checks, without running, the inputs of {@link runTrial}: traffic files, settings of components, targets of faults.
  *
  * @throws UserError, TrafficError or AlgorithmError.
  */
@@ -207,7 +207,7 @@ class TrialRun {
     });
   }
 
-  /** When the last of the faults that end is over; they may outlast the traffic. */
+  /** The end of the last temporary fault, which may outlast the traffic. */
   #lastFaultEndMs(): number {
     return this.#faults.planned().reduce((last, { endMs }) => Math.max(last, endMs ?? 0), 0);
   }

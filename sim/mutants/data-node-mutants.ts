@@ -1,6 +1,5 @@
 import { LOSS, type Mutant } from './mutant.ts';
 
-/** Defects of data nodes. */
 export const DATA_NODE_MUTANTS: readonly Mutant[] = [
   {
     id: 'data-acknowledges-before-sync',

@@ -8,8 +8,8 @@ export const LEASE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'sim/store/metadata/leader/failure-detector.ts',
-        find: '> this.#settings.downAfterMs && mayFall',
-        replace: '> this.#settings.suspectAfterMs && mayFall',
+        find: '> this.#settings.downAfterMs && mayMarkDown',
+        replace: '> this.#settings.suspectAfterMs && mayMarkDown',
       },
     ],
     expects: ['I13'],
@@ -70,8 +70,8 @@ export const LEASE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'sim/store/metadata/leader/replacement.ts',
-        find: 'faultInTakingOut(record, nodes, isOut, words, settings.zoneGuard) ??',
-        replace: 'faultInTakingOut(record, [record], isOut, words, settings.zoneGuard) ??',
+        find: 'whyGuarded(record, nodes, isOut, words, settings.zoneGuard) ??',
+        replace: 'whyGuarded(record, [record], isOut, words, settings.zoneGuard) ??',
       },
     ],
     expects: ['I9-restraint'],

@@ -1,6 +1,6 @@
 import { LOSS, type Mutant } from './mutant.ts';
 
-/** Defects of the metadata: what objects there are, and which blocks are theirs. */
+/** Defects in metadata's handling of objects and blocks. */
 export const METADATA_MUTANTS: readonly Mutant[] = [
   {
     id: 'metadata-forgets-tokens',
@@ -104,7 +104,7 @@ export const METADATA_MUTANTS: readonly Mutant[] = [
     description: 'a lagging member merges a snapshot into its state, and drops only keys that have a tombstone in it',
     edits: [
       {
-        file: 'sim/store/metadata/state/renewed-machine.ts',
+        file: 'sim/store/metadata/state/restorable-machine.ts',
         find: 'this.#machine = new MetadataMachine(this.#options);\n    this.#machine.restore(records);',
         replace:
           'const before = this.#machine.state.objects;\n    this.#machine = new MetadataMachine(this.#options);\n    this.#machine.restore(records);\n    const { objects } = this.state;\n    for (const version of before.versions())\n      if (objects.get(version.key) === undefined && !objects.tombstones.has(version.key)) objects.set(version, 0);',

@@ -1,4 +1,4 @@
-/** One place of the code, and what takes its place in a copy of the project. */
+/** One text replacement in a copy of the project. */
 export interface Edit {
   /** Relative to the root. */
   readonly file: string;
@@ -45,7 +45,7 @@ export type FocusName =
 /** A defect that the checks must find. */
 export interface Mutant {
   readonly id: string;
-  /** What the mutated store does wrong. */
+  /** The wrong behaviour. */
   readonly description: string;
   /** One; several where a defect shows only if a second line of defence is down too. */
   readonly edits: readonly Edit[];

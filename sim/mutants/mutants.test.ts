@@ -12,7 +12,7 @@ const ROOT = resolve(import.meta.dirname, '../..');
 
 describe('mutants', () => {
   it.each(MUTANTS.map((mutant) => [mutant.id, mutant] as const))(
-    '%s still stands once in the code with each edit, and compiles',
+    '%s matches the code exactly once with each edit, and compiles',
     async (_id, mutant) => {
       for (const file of new Set(mutant.edits.map((edit) => edit.file))) {
         const text = await readFile(resolve(ROOT, file), 'utf8');
@@ -23,7 +23,7 @@ describe('mutants', () => {
     },
   );
 
-  it('have names of their own and say what must find them', () => {
+  it('have unique names and expected checks', () => {
     expect(new Set(MUTANTS.map(({ id }) => id)).size).toBe(MUTANTS.length);
     for (const { id, edits, expects } of MUTANTS) {
       expect(edits, id).not.toEqual([]);
@@ -31,7 +31,7 @@ describe('mutants', () => {
     }
   });
 
-  it('that the code has moved away from are refused by name', () => {
+  it('that no longer match the code are refused by name', () => {
     const mutant: Mutant = {
       id: 'x',
       description: '',
@@ -49,7 +49,7 @@ describe('mutants', () => {
     expect(() => mutated('cats that', mutant, 'g.ts')).toThrow('mutant x: g.ts: found 0 times');
   });
 
-  it('are found, and what found one is made smaller', async () => {
+  it('are found, and the finding is shrunk', async () => {
     const mutant = MUTANTS.find(({ id }) => id === 'metadata-ignores-conditions');
     if (mutant === undefined) throw new Error('no such mutant');
     const program = await mutantProgram(ROOT);

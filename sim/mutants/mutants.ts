@@ -7,7 +7,6 @@ import { PATH_MUTANTS } from './path-mutants.ts';
 import { PLACEMENT_MUTANTS } from './placement-mutants.ts';
 import { RAFT_MUTANTS } from './raft-mutants.ts';
 
-/** All planted defects. */
 export const MUTANTS: readonly Mutant[] = [
   ...RAFT_MUTANTS,
   ...METADATA_MUTANTS,

@@ -9,7 +9,7 @@ const FOLDER = 'reports/out';
 /** The default entry point, which judges trials. */
 const CHILD = 'sim/search/child.ts';
 
-/** An edit or more, with a name for them. */
+/** A named set of edits. */
 type Change = Pick<Mutant, 'id' | 'edits'>;
 
 /** A program that runs trials, with a mutant in it or none. */

@@ -33,14 +33,14 @@ export function drawFaults(
     Math.round((draws.whole(0, 1_000) / 1_000) * (LAST - FIRST) * durationMs + FIRST * durationMs),
   );
   const faults: FaultInput[] = [];
-  const occasion = { draws, cluster, tolerance, mayLast };
+  const context = { draws, cluster, tolerance, mayLast };
   // Few faults cause rebalancing, but a change of weight does.
   const weighed =
-    only === undefined && draws.coin(WEIGHED_SHARE) ? CHANGED_WEIGHT.draw({ ...occasion, leftMs: durationMs }) : [];
+    only === undefined && draws.coin(WEIGHED_SHARE) ? CHANGED_WEIGHT.draw({ ...context, leftMs: durationMs }) : [];
   for (const fault of [weighed ?? []].flat()) faults.push({ ...fault, at: 0 });
   for (const at of times.sort((a, b) => a - b)) {
     const [source] = draws.take(sources, 1);
-    const drawn = source?.draw({ ...occasion, leftMs: durationMs - at }) ?? [];
+    const drawn = source?.draw({ ...context, leftMs: durationMs - at }) ?? [];
     for (const fault of [drawn].flat())
       faults.push({ ...endingForData(fault, durationMs - at), at: at + Number(fault['at'] ?? 0) });
   }

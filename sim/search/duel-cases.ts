@@ -131,8 +131,8 @@ function drawFault(draws: Draws, family: Family, kind: string): Drawn | undefine
   const at = draws.whole(1, Math.floor(seconds / 3));
   const lasts = draws.whole(1, seconds - at - 1);
   for (let attempt = 0; attempt < 20; attempt++) {
-    const occasion = { draws, cluster, tolerance: new Tolerance(cluster, 'promise'), leftMs: lasts * 1_000 };
-    const [fault, next] = [source?.draw({ ...occasion, mayLast: false }) ?? []].flat();
+    const context = { draws, cluster, tolerance: new Tolerance(cluster, 'promise'), leftMs: lasts * 1_000 };
+    const [fault, next] = [source?.draw({ ...context, mayLast: false }) ?? []].flat();
     if (fault === undefined || next !== undefined) continue;
     const { kind: _kind, target, duration, ...fields } = fault;
     const targets = [target].flat().map(String);

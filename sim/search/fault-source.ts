@@ -9,7 +9,7 @@ import type { Tolerance } from './tolerance.ts';
 export type Mode = 'all' | 'safety';
 
 /** The trial that a fault is drawn for. */
-export interface Occasion {
+export interface DrawContext {
   readonly draws: Draws;
   readonly cluster: Scenario['cluster'];
   readonly tolerance: Tolerance;
@@ -25,5 +25,5 @@ export interface Occasion {
  */
 export interface FaultSource {
   readonly kind: string;
-  draw(occasion: Occasion): FaultInput | readonly FaultInput[] | undefined;
+  draw(context: DrawContext): FaultInput | readonly FaultInput[] | undefined;
 }

@@ -1,51 +1,62 @@
-import type { FaultSource, Occasion } from './fault-source.ts';
-import { anybody, clients, ending, lasting, members, named, ruining, sides, storage, striking } from './victims.ts';
+import type { DrawContext, FaultSource } from './fault-source.ts';
+import {
+  anyTargets,
+  clients,
+  ending,
+  lasting,
+  members,
+  named,
+  permanentFault,
+  sides,
+  storage,
+  timedFault,
+} from './victims.ts';
 
-/** How faults of processes and their clocks are drawn. */
 const PROCESS_FAULTS: readonly FaultSource[] = [
   {
     kind: 'crash',
-    draw: (occasion) => {
-      const { draws, tolerance } = occasion;
+    draw: (context) => {
+      const { draws, tolerance } = context;
       const mode = draws.pick(['process', 'machine']);
       if (draws.coin(0.12)) {
         const [victim] = draws.take(tolerance.dataNodes, 1);
         if (victim !== undefined && tolerance.lose(victim)) return { kind: 'crash', target: victim, mode };
       }
-      return { kind: 'crash', target: anybody(occasion), duration: lasting(occasion), mode };
+      return { kind: 'crash', target: anyTargets(context), duration: lasting(context), mode };
     },
   },
-  striking('pause', anybody, lasting),
-  striking('slow-cpu', anybody, lasting, (draws) => ({ factor: draws.pick([10, 200]) })),
-  striking('restart-storm', anybody, ending, (draws) => ({
+  timedFault('pause', anyTargets, lasting),
+  timedFault('slow-cpu', anyTargets, lasting, (draws) => ({ factor: draws.pick([10, 200]) })),
+  timedFault('restart-storm', anyTargets, ending, (draws) => ({
     upMs: draws.pick([30, 300, 2_000]),
     downMs: draws.pick([5, 100, 500]),
   })),
-  striking('clock-jump', anybody, lasting, (draws) => ({ byMs: draws.pick([-3_600_000, -5_000, 5_000, 3_600_000]) })),
-  striking(
+  timedFault('clock-jump', anyTargets, lasting, (draws) => ({
+    byMs: draws.pick([-3_600_000, -5_000, 5_000, 3_600_000]),
+  })),
+  timedFault(
     'clock-drift',
-    (occasion) => occasion.draws.take([...members(occasion), ...clients(occasion)], occasion.draws.whole(1, 4)),
+    (context) => context.draws.take([...members(context), ...clients(context)], context.draws.whole(1, 4)),
     lasting,
     // Stays within the margins of leases and of the failure detector.
     (draws) => ({ rate: draws.pick([0.96, 1.04]) }),
   ),
 ];
 
-/** How faults of disks are drawn. */
 const DISK_FAULTS: readonly FaultSource[] = [
-  striking('slow-disk', storage, lasting, (draws) => ({ factor: draws.pick([5, 50, 500]) })),
-  ruining('wipe-disk', 0.3, 'forget', 'destroy', ({ draws, leftMs }) => ({
+  timedFault('slow-disk', storage, lasting, (draws) => ({ factor: draws.pick([5, 50, 500]) })),
+  permanentFault('wipe-disk', 0.3, 'forget', 'destroy', ({ draws, leftMs }) => ({
     duration: draws.scaled(20, Math.max(20, Math.floor(leftMs * 0.8))),
   })),
-  ruining('replace-machine', 0.5, 'replace', 'destroy', ({ draws, leftMs }) => ({
+  permanentFault('replace-machine', 0.5, 'replace', 'destroy', ({ draws, leftMs }) => ({
     duration: draws.scaled(20, Math.max(20, leftMs >> 1)),
   })),
-  ruining('bit-rot', 0.3, 'forget', 'rot', ({ draws }) => ({ flips: draws.scaled(1, 200) })),
-  striking('full-disk', storage, lasting, (draws) => ({ freeBytes: draws.pick([0, 20_000, 300_000]) })),
-  striking('sync-failure', storage, lasting),
+  permanentFault('bit-rot', 0.3, 'forget', 'rot', ({ draws }) => ({ flips: draws.scaled(1, 200) })),
+  timedFault('full-disk', storage, lasting, (draws) => ({ freeBytes: draws.pick([0, 20_000, 300_000]) })),
+  timedFault('sync-failure', storage, lasting),
   // Always temporary: permanent read errors would destroy data without the checks knowing.
-  striking('read-errors', storage, ending, (draws) => ({ rate: draws.pick([0.05, 0.5, 1]) })),
-  striking('write-errors', storage, ending, (draws) => ({ rate: draws.pick([0.001, 0.02, 0.5]) })),
+  timedFault('read-errors', storage, ending, (draws) => ({ rate: draws.pick([0.05, 0.5, 1]) })),
+  timedFault('write-errors', storage, ending, (draws) => ({ rate: draws.pick([0.001, 0.02, 0.5]) })),
   {
     kind: 'lying-sync',
     // Data nodes only: Raft cannot survive a member that silently forgets its votes and entries.
@@ -60,7 +71,7 @@ const DISK_FAULTS: readonly FaultSource[] = [
       ];
     },
   },
-  ruining('misdirected-write', 0.3, 'forget', 'rot', ({ draws }) => ({
+  permanentFault('misdirected-write', 0.3, 'forget', 'rot', ({ draws }) => ({
     writes: draws.scaled(1, 20),
     sectorBytes: draws.pick([64, 512]),
   })),
@@ -72,56 +83,58 @@ const DISK_FAULTS: readonly FaultSource[] = [
       return { kind: 'foreign-disk', target: victim, other, duration: draws.scaled(20, Math.max(20, leftMs >> 1)) };
     },
   },
-  striking('disk-stalls', storage, lasting, (draws) => ({
+  timedFault('disk-stalls', storage, lasting, (draws) => ({
     everyMs: draws.pick([50, 1_000]),
     stallMs: draws.pick([20, 300, 3_000]),
   })),
-  striking('iops-limit', storage, lasting, (draws) => ({ iops: draws.pick([30, 300]) })),
-  striking('disk-bandwidth-limit', storage, lasting, (draws) => ({ bytesPerS: draws.pick([100_000, 2_000_000]) })),
+  timedFault('iops-limit', storage, lasting, (draws) => ({ iops: draws.pick([30, 300]) })),
+  timedFault('disk-bandwidth-limit', storage, lasting, (draws) => ({ bytesPerS: draws.pick([100_000, 2_000_000]) })),
 ];
 
-/** How faults of the network are drawn. */
 const NETWORK_FAULTS: readonly FaultSource[] = [
-  striking('isolate', anybody, lasting),
+  timedFault('isolate', anyTargets, lasting),
   ...['partition', 'one-way-partition'].map((kind) => ({
     kind,
-    draw: (occasion: Occasion) => {
-      const [target, other] = sides(occasion);
-      return { kind, target, other, duration: lasting(occasion) };
+    draw: (context: DrawContext) => {
+      const [target, other] = sides(context);
+      return { kind, target, other, duration: lasting(context) };
     },
   })),
-  striking('packet-loss', allOr(0.3), lasting, (draws) => ({ rate: draws.pick([0.05, 0.3, 0.8]) })),
-  striking('delay', allOr(0.3), lasting, (draws) => ({
+  timedFault('packet-loss', allOr(0.3), lasting, (draws) => ({ rate: draws.pick([0.05, 0.3, 0.8]) })),
+  timedFault('delay', allOr(0.3), lasting, (draws) => ({
     byMs: draws.pick([0, 20, 200]),
     jitterMs: draws.pick([5, 50, 500]),
   })),
-  striking('reorder', allOr(0.5), lasting, (draws) => ({
+  timedFault('reorder', allOr(0.5), lasting, (draws) => ({
     rate: draws.pick([0.02, 0.2]),
     withinMs: draws.pick([20, 300, 3_000]),
   })),
-  striking(
+  timedFault(
     'duplicate',
     () => 'all',
     lasting,
     (draws) => ({ rate: draws.pick([0.05, 0.5]), withinMs: draws.pick([10, 1_000]) }),
   ),
-  striking('bridge', many, ending),
-  striking('majority-ring', many, ending),
-  striking('flap', anybody, ending, (draws) => ({ downMs: draws.scaled(20, 5_000), upMs: draws.scaled(20, 5_000) })),
-  striking('bandwidth-limit', anybody, lasting, (draws) => ({ bytesPerS: draws.pick([300_000, 10_000_000]) })),
-  striking('clog', anybody, ending),
-  striking('swizzle-clog', many, ending),
-  striking('corrupt-messages', allOr(0.3), lasting, (draws) => ({ rate: draws.pick([0.02, 0.3]) })),
-  striking('fast-errors', anybody, ending, (draws) => ({ rate: draws.pick([0.1, 1]) })),
+  timedFault('bridge', many, ending),
+  timedFault('majority-ring', many, ending),
+  timedFault('flap', anyTargets, ending, (draws) => ({
+    downMs: draws.scaled(20, 5_000),
+    upMs: draws.scaled(20, 5_000),
+  })),
+  timedFault('bandwidth-limit', anyTargets, lasting, (draws) => ({ bytesPerS: draws.pick([300_000, 10_000_000]) })),
+  timedFault('clog', anyTargets, ending),
+  timedFault('swizzle-clog', many, ending),
+  timedFault('corrupt-messages', allOr(0.3), lasting, (draws) => ({ rate: draws.pick([0.02, 0.3]) })),
+  timedFault('fast-errors', anyTargets, ending, (draws) => ({ rate: draws.pick([0.1, 1]) })),
 ];
 
 /** The whole cluster, with a chance of `share`; else some of it. */
-function allOr(share: number): (occasion: Occasion) => string | string[] {
-  return (occasion) => (occasion.draws.coin(share) ? 'all' : anybody(occasion));
+function allOr(share: number): (context: DrawContext) => string | string[] {
+  return (context) => (context.draws.coin(share) ? 'all' : anyTargets(context));
 }
 
 /** All of one role, or of the whole cluster. */
-function many({ draws }: Occasion): string {
+function many({ draws }: DrawContext): string {
   return draws.pick(['role:metadata', 'role:data', 'all']);
 }
 
@@ -134,7 +147,6 @@ export const CHANGED_WEIGHT: FaultSource = {
   },
 };
 
-/** How operators' actions are drawn. */
 const OPERATIONS: readonly FaultSource[] = [
   {
     kind: 'drain',
@@ -164,10 +176,10 @@ const OPERATIONS: readonly FaultSource[] = [
   },
   {
     kind: 'pause-moves',
-    draw: (occasion) => ({
+    draw: (context) => ({
       kind: 'pause-moves',
-      duration: lasting(occasion) ?? occasion.leftMs,
-      what: occasion.draws.pick(['rebalance', 'repair', 'all']),
+      duration: lasting(context) ?? context.leftMs,
+      what: context.draws.pick(['rebalance', 'repair', 'all']),
     }),
   },
   {

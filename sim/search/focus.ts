@@ -31,7 +31,6 @@ import {
 
 /** A bias of the search towards conditions that unbiased trials seldom meet. */
 export interface Focus {
-  /** Describes the trials. */
   readonly about: string;
   /** The kinds of faults to draw from; by default a random half of all kinds. */
   readonly faults?: readonly FaultSource[];

@@ -41,7 +41,7 @@ describe('drawn trials', () => {
     for (const { seed, input } of judged) expect(withinTolerance(input), `seed ${seed}`).toBe(true);
   });
 
-  it('end every fault that a healed quorum could not live with', () => {
+  it('end every fault that a quorum could not survive', () => {
     const lasting = new Set(['crash', 'drain', 'leave', 'add-nodes', 'set-weight', 'transfer-leader']);
     for (const rot of ['bit-rot', 'misdirected-write']) lasting.add(rot);
     for (const { mode, input, seed } of trials) {
@@ -52,7 +52,7 @@ describe('drawn trials', () => {
     }
   });
 
-  it('of every focus are no less legal, with their faults in order of time', () => {
+  it('of every focus are valid too, with their faults in order of time', () => {
     for (const focus of Object.keys(FOCI).filter(isFocus)) {
       const drawn = SEEDS.slice(0, 15).map((seed) => drawTrial(seed, focus));
       for (const { mode, input, seed } of drawn) {
@@ -73,7 +73,7 @@ describe('drawn trials', () => {
 });
 
 describe('steps of shrinking', () => {
-  it('lead to scenarios that are as legal as the trial was, and different', () => {
+  it('lead to valid and different scenarios', () => {
     for (const trial of trials.slice(0, 25)) {
       for (const { name, steps } of REDUCERS) {
         let seen = 0;

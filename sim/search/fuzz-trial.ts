@@ -10,7 +10,6 @@ import type { Mode } from './fault-source.ts';
 import { FOCI } from './focus.ts';
 import { withSettings } from './focus-shapes.ts';
 
-/** What a trial is drawn from. */
 export interface TrialKey {
   readonly seed: number;
   /** The bias of the trial; none by default. */

@@ -11,7 +11,6 @@ export interface Failure {
   readonly detail: string;
 }
 
-/** What a trial showed. */
 export interface Verdict {
   readonly failures: readonly Failure[];
   readonly requests: number;
@@ -23,7 +22,7 @@ export interface Verdict {
 }
 
 /** This check is about the script, not the store: a drawn fault may find its target down already. */
-export const OF_THE_SCRIPT = 'faults-fired';
+export const SCRIPT_CHECK = 'faults-fired';
 
 /**
  * Runs a trial and judges it by all checks; in mode `safety` by those of correctness only.
@@ -48,7 +47,7 @@ function failed({ mode }: FuzzTrial, failure: Failure): Verdict {
 }
 
 function verdictOf({ checks, faults, operations, fingerprint }: RunRecord, { mode }: FuzzTrial): Verdict {
-  const counted = checks.filter(({ id, kind }) => id !== OF_THE_SCRIPT && (mode === 'all' || kind === 'correctness'));
+  const counted = checks.filter(({ id, kind }) => id !== SCRIPT_CHECK && (mode === 'all' || kind === 'correctness'));
   const struck: Record<string, number> = {};
   for (const { kind, effects } of faults) if (effects > 0) struck[kind] = (struck[kind] ?? 0) + 1;
   return {

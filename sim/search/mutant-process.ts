@@ -7,7 +7,7 @@ import type { Failure } from './judge.ts';
 
 const failureSchema = z.object({ check: z.string(), kind: z.enum(['correctness', 'liveness']), detail: z.string() });
 export const failuresSchema = z.array(failureSchema);
-/** What the child process prints; see `child.ts`. */
+/** The output of `child.ts`. */
 const answerSchema = z.union([z.object({ failures: failuresSchema }), z.object({ mistake: z.string() })]);
 
 interface Running {
@@ -32,7 +32,7 @@ export class MutantProcess {
   }
 
   /**
-   * What a trial violates; undefined if it can't be run.
+   * The failures of a trial; undefined if it can't be run.
    *
    * @throws Error if the process fails.
    */

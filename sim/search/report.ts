@@ -7,7 +7,6 @@ import { inWords } from './trial-size.ts';
 const BEGIN = '<!-- written by npm run mutants -- --write -->';
 const END = '<!-- end -->';
 
-/** One line of the result. */
 export interface Row {
   readonly mutant: Mutant;
   readonly hunt: Hunt;

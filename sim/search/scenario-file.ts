@@ -18,7 +18,7 @@ export function replayCommand(root: string, file: string, { seed, input }: FuzzT
 }
 
 /**
- * Writes a failing trial as a scenario file, whole or not at all.
+ * Writes a failing trial as a scenario file, atomically.
  *
  * @returns Its path.
  */

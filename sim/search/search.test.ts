@@ -34,14 +34,14 @@ describe('a trial of the search', () => {
 });
 
 describe('a failing trial', () => {
-  it('is shrunk to the one fault that makes it fail, and nothing it does not need', async () => {
+  it('is shrunk to the one fault that makes it fail', async () => {
     const trial = manyFaults();
-    const told = { check: 'I1', kind: 'correctness' as const, detail: 'made up' };
+    const reported = { check: 'I1', kind: 'correctness' as const, detail: 'made up' };
     const judge = async ({ input }: FuzzTrial): Promise<Verdict> =>
       verdict(
-        (input.faults ?? []).some(({ kind, duration }) => kind === 'pause' && Number(duration) > 40) ? [told] : [],
+        (input.faults ?? []).some(({ kind, duration }) => kind === 'pause' && Number(duration) > 40) ? [reported] : [],
       );
-    const { value, minimal, runs } = await shrinkTrial(trial, told, judge, { budget: 2_000 });
+    const { value, minimal, runs } = await shrinkTrial(trial, reported, judge, { budget: 2_000 });
     expect(minimal).toBe(true);
     expect(runs).toBeLessThan(500);
     const { faults, cluster, traffic } = value.input;
@@ -52,13 +52,13 @@ describe('a failing trial', () => {
     expect('rate' in traffic && traffic.rate).toBe(1);
   });
 
-  it('is not taken for one that fails otherwise', async () => {
-    const told = { check: 'I1', kind: 'correctness' as const, detail: '' };
-    const judge = async () => verdict([{ ...told, check: 'I8' }]);
-    expect((await shrinkTrial(manyFaults(), told, judge, { budget: 50 })).value).toEqual(manyFaults());
+  it('is not confused with one that fails differently', async () => {
+    const reported = { check: 'I1', kind: 'correctness' as const, detail: '' };
+    const judge = async () => verdict([{ ...reported, check: 'I8' }]);
+    expect((await shrinkTrial(manyFaults(), reported, judge, { budget: 50 })).value).toEqual(manyFaults());
   });
 
-  it('is written whole, with why and how to run it again', async () => {
+  it('is saved with its failure and its replay command', async () => {
     const root = join(await folder, 'project');
     const trial = drawTrial(3);
     const failures = [{ check: 'I1', kind: 'correctness' as const, detail: 'a\nb' }];
@@ -97,7 +97,7 @@ function verdict(failures: Verdict['failures']): Verdict {
   return { failures, requests: 0, faults: {}, checks: {}, fingerprint: '' };
 }
 
-/** One that does not change with the draws. */
+/** A fixed trial, independent of the draws. */
 function smallTrial(): FuzzTrial {
   const faults = [{ kind: 'crash', target: 'data-1', at: 500, duration: 300 }];
   return { seed: 3, mode: 'all', input: smallScenario({ duration: '2s', variants: { all: {} }, faults }) };

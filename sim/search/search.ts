@@ -6,11 +6,10 @@ import { writeScenario } from './scenario-file.ts';
 import { failsAlike, shrinkTrial } from './shrink-trial.ts';
 import { Tallies } from './tallies.ts';
 
-/** What to search. */
 export interface SearchPlan {
   readonly root: string;
   readonly trials: readonly TrialKey[];
-  /** Worker threads at the most. */
+  /** Maximum number of worker threads. */
   readonly jobs: number;
   /** No trial starts after this wall-clock time. */
   readonly timeLimitMs: number;
@@ -33,7 +32,6 @@ export interface Finding {
   readonly trial: FuzzTrial;
   readonly runs: number;
   readonly minimal: boolean;
-  /** Scenario file. */
   readonly file: string;
 }
 

@@ -48,7 +48,7 @@ describe('shrinking', () => {
   it('is 1-minimal where items need each other, and tests nothing twice', async () => {
     await fc.assert(
       fc.asyncProperty(oracle, fc.integer({ min: 1, max: 5 }), async ({ items, size }, divisor) => {
-        // Not monotone: what fails may hold when it is smaller, and fail again when it is smaller still.
+        // Not monotone: a smaller input may pass, and a still smaller one fail again.
         const asked = new Set<string>();
         const failing = (input: Input) => input.items.length % divisor === items.length % divisor;
         const fails = async (input: Input) => {

@@ -12,7 +12,6 @@ export interface Reducer<T> {
   steps(value: T): Iterable<Step<T>>;
 }
 
-/** The result of shrinking. */
 export interface Shrunk<T> {
   readonly value: T;
   /** How often the test ran. */

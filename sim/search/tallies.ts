@@ -1,7 +1,6 @@
 import { byName } from '../names.ts';
 import type { Verdict } from './judge.ts';
 
-/** How often something happened, by name. */
 export type Counts = ReadonlyMap<string, number>;
 
 /** Totals over the trials of a search. */

@@ -18,7 +18,7 @@ export class Tolerance {
   readonly #mostDamaged: number;
   readonly #members: readonly string[];
   /** Members of the metadata group that may still lose their logs. */
-  #amnesiasLeft: number;
+  #logLossesLeft: number;
   #leavesLeft: number;
   readonly #standby: string[];
 
@@ -32,7 +32,7 @@ export class Tolerance {
     this.#mostDamaged = allowance === 'nothing' ? 0 : writeQuorum - 1;
     this.#members = Array.from({ length: metadata.count }, (_, i) => `metadata-${i + 1}`);
     // A member that lost its disk rejoins as a new one. Until then the others must be a majority.
-    this.#amnesiasLeft = (metadata.count - 1) >> 1;
+    this.#logLossesLeft = (metadata.count - 1) >> 1;
     // Metadata replaces no more than a third of the nodes at once.
     this.#leavesLeft = Math.min(data.count - replication, Math.floor(data.count / 3));
   }
@@ -66,8 +66,8 @@ export class Tolerance {
 
   /** A member of the metadata group loses all or part of its log. If a majority does, the group stops answering. */
   forget(_member: string): boolean {
-    if (this.#amnesiasLeft < 1) return this.#allowance === 'no limit';
-    this.#amnesiasLeft -= 1;
+    if (this.#logLossesLeft < 1) return this.#allowance === 'no limit';
+    this.#logLossesLeft -= 1;
     return true;
   }
 
@@ -122,7 +122,7 @@ export function withinTolerance(input: ScenarioInput): boolean {
   });
 }
 
-/** What a fault uses up of the tolerance; undefined if nothing. */
+/** Charges a fault against the tolerance; undefined if it costs nothing. */
 function take(tolerance: Tolerance, kind: string, forGood: boolean): ((id: string) => boolean) | undefined {
   const isData = (id: string) => tolerance.dataNodes.includes(id);
   const isMember = (id: string) => tolerance.members.includes(id);

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { TrialLimit } from './trial-limit.ts';
 
-/** After how many seconds a trial is taken to hang whose process gets this share of a processor; 0: not within an hour. */
+/** Seconds until a trial with this share of a processor counts as hung; 0 if not within an hour. */
 function hangsAfterS(share: number): number {
   const startMs = Date.now();
   const limit = new TrialLimit(60_000, () => share * (Date.now() - startMs));
@@ -17,7 +17,7 @@ describe('the limit of a trial', () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
 
-  it('counts the time in which the machine let it work', () => {
+  it('counts only time in which the process was scheduled', () => {
     expect(hangsAfterS(1)).toBe(60);
     expect(hangsAfterS(0.1)).toBe(300);
   });
@@ -26,7 +26,7 @@ describe('the limit of a trial', () => {
     expect(hangsAfterS(0)).toBe(1_200);
   });
 
-  it('says nothing once it is lifted', () => {
+  it('does not fire after it is lifted', () => {
     const limit = new TrialLimit(60_000, () => Date.now());
     limit.lift();
     vi.advanceTimersByTime(600_000);

@@ -29,7 +29,6 @@ export class TrialLimit {
     return this.#passed.signal;
   }
 
-  /** The trial has ended. */
   lift(): void {
     clearInterval(this.#timer);
   }

@@ -14,7 +14,7 @@ const REFUSAL_ARRIVES = 6;
 const RESET_ARRIVES = 7;
 const TIMES_OUT_SOON = 8;
 
-/** In place of the server's life: the request has not arrived yet, or the process that it came to has ended. */
+/** Sentinels for `serverLife`: the request has not arrived yet, or its process has ended. */
 const NOT_ARRIVED = -1;
 const ENDED = -2;
 
@@ -184,7 +184,7 @@ export class SimulatedCall extends Work implements Exchange {
   /** The process of `server` has ended. `machineUp`: its machine still runs and notifies the caller. */
   serverEnded(server: SimulatedNode, machineUp: boolean): void {
     if (server !== this.server || this.serverLife === NOT_ARRIVED || this.serverLife === ENDED || this.replied) return;
-    // Whatever still holds the exchange is dead, and may not answer.
+    // The ended process must not answer.
     this.serverLife = ENDED;
     if (machineUp) this.notify(server, this.caller, RESET_ARRIVES);
   }

@@ -11,7 +11,7 @@ class Job extends Work {
 
 const cpuOf = new WeakMap<Job, Cpu>();
 
-function station() {
+function pausableCpu() {
   const kernel = new Kernel('cpu');
   const gate = new PauseGate();
   const cpu = new Cpu(kernel, gate, 1, 1);
@@ -24,8 +24,8 @@ function station() {
 }
 
 describe('a CPU whose process is stopped', () => {
-  it('is not busy meanwhile, though what it works on stays in its queue', () => {
-    const { kernel, gate, cpu, submit } = station();
+  it('is not busy meanwhile, though its work stays queued', () => {
+    const { kernel, gate, cpu, submit } = pausableCpu();
     submit(10);
     submit(5);
     kernel.run(4);
@@ -38,7 +38,7 @@ describe('a CPU whose process is stopped', () => {
   });
 
   it('was busy up to then if it is ended there', () => {
-    const { kernel, gate, cpu, submit } = station();
+    const { kernel, gate, cpu, submit } = pausableCpu();
     submit(10);
     kernel.run(4);
     gate.close(4);
@@ -52,7 +52,7 @@ describe('a CPU whose process is stopped', () => {
 
 describe('a CPU under several faults', () => {
   it('is as slow as the worst of them makes it', () => {
-    const { kernel, cpu, submit } = station();
+    const { kernel, cpu, submit } = pausableCpu();
     for (const factor of [3, 10, 2]) cpu.overlays.add({ stretch: (serviceMs) => factor * serviceMs });
     submit(5);
     kernel.run(49);

@@ -5,7 +5,7 @@ import { Overlays } from './overlays.ts';
 import type { PauseGate } from './pause-gate.ts';
 import type { SharedHost } from './shared-host.ts';
 
-/** What a fault does to the work of a CPU. Of several the worst counts, as for disks: together they would stop it for good. */
+/** A fault's effect on CPU time. Of several the worst counts, as for disks: multiplied, they would stall the CPU. */
 export interface CpuOverlay {
   /** Returns the time that work takes now which would take `serviceMs`. */
   stretch(serviceMs: number): number;
@@ -13,7 +13,7 @@ export interface CpuOverlay {
 
 /** A piece of work for a CPU. When its time is over it gets the event given to {@link Cpu.submit}. */
 export abstract class Work implements EventHandler {
-  /** The rest is the CPU's own. */
+  /** Only the CPU uses the fields below. */
   serviceMs = 0;
   op = 0;
   endMs = 0;
@@ -23,7 +23,7 @@ export abstract class Work implements EventHandler {
   abstract onEvent(op: number, arg: unknown): void;
 }
 
-/** The load of cores whose process may be stopped: what is on them waits then, and doesn't keep them busy. */
+/** A load gauge that does not count paused work as busy time. */
 class PausableGauge extends LoadGauge {
   readonly #gate: PauseGate;
   #running = 0;
@@ -76,8 +76,8 @@ class PausableGauge extends LoadGauge {
 }
 
 /**
- * The processor of a node: c cores behind one queue, first in first out, no pre-emption (a G/G/c station). Work that
- * is running when the process is stopped goes on for the rest of its time afterwards.
+ * The processor of a node: c cores behind one queue, first in first out, no pre-emption (a G/G/c queue). Work that is running when the
+ * process is stopped goes on for the rest of its time afterwards.
  */
 export class Cpu {
   readonly gauge: PausableGauge;

@@ -84,7 +84,7 @@ export class DiskContent {
       file.lastChangeMs = 0;
       const unsynced = Math.min(file.lengthBytes, file.durableLimitBytes) - file.syncedBytes;
       if (file.lengthBytes > file.syncedBytes) file.truncate(file.syncedBytes + random.below(unsynced + 1));
-      // What survives a crash is on the disk, and in the page cache there is nothing that says otherwise.
+      // After a crash the page cache is empty, so earlier failed syncs no longer matter.
       file.durableLimitBytes = Number.POSITIVE_INFINITY;
       file.syncedBytes = file.lengthBytes;
       if (file.lengthBytes === 0 && !file.everSynced) this.#files.delete(name);
@@ -116,7 +116,7 @@ export class DiskContent {
   }
 
   /** Replaces the content by the durable content of another disk. */
-  become(other: DiskContent): void {
+  copyFrom(other: DiskContent): void {
     this.wipe();
     for (const { name, file } of other.namedFiles()) {
       if (!file.everSynced) continue;

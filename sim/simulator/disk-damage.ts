@@ -6,7 +6,7 @@ export interface DamagedPlace {
   readonly file: string;
   readonly offset: number;
   readonly lengthBytes: number;
-  /** The bits that were flipped, where that is what happened to a byte. */
+  /** Set if bits of a byte were flipped. */
   readonly mask?: number;
 }
 
@@ -31,7 +31,7 @@ export const flippedBit: DiskDamage = (files, random) => {
   return [{ file: name, offset, lengthBytes: 1, mask }];
 };
 
-/** Moves one sector to where another of the same file stands, and leaves zeros behind. Files of one sector are spared. */
+/** Moves one sector over another of the same file, and leaves zeros behind. Files of one sector are spared. */
 export function misdirectedSector(sectorBytes: number): DiskDamage {
   return (files, random) => {
     const place = drawPlace(

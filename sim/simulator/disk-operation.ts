@@ -5,7 +5,7 @@ import type { Cut, SimulatedFile } from './simulated-file.ts';
 
 export type DiskOperationKind = 'append' | 'read' | 'sync' | 'truncate' | 'list' | 'remove';
 
-/** What a fault does to the operations of a disk. */
+/** A fault's effect on disk operations. */
 export interface DiskOverlay {
   /** Looks at an operation as it goes into service: may change its times, its result or, for a read, the bytes. */
   apply(operation: DiskOperation): void;
@@ -21,7 +21,7 @@ export const FAILED: { readonly [error in DiskError]: DiskResult } = {
   'out-of-range': Object.freeze({ ok: false, error: 'out-of-range' }),
 };
 
-/** Events of an operation: its time is over; a read has found its place. */
+/** Events of an operation: its service is over; a read has finished seeking. */
 export const SERVED = 0;
 export const ACCESSED = 2;
 /** Its result has waited for a process that was stopped. */

@@ -8,9 +8,9 @@ import type { PauseGate } from './pause-gate.ts';
 import type { SharedHost } from './shared-host.ts';
 
 /**
- * When the operations of a disk are over. Up to `queueDepth` are served at once, the rest wait first in first out. Each has an
- * access time, in which operations overlap, and a transfer, for which they share one channel. A sync waits for the appends
- * before it. Operations that change a file finish in the order in which they were issued; reads may overtake them.
+ * The timing model of a disk. Up to `queueDepth` are served at once, the rest wait first in first out. Each has an access time, in
+ * which operations overlap, and a transfer, for which they share one channel. A sync waits for the appends before it. Operations that
+ * change a file finish in the order in which they were issued; reads may overtake them.
  */
 export class DiskService {
   readonly gauge: LoadGauge;
@@ -44,7 +44,7 @@ export class DiskService {
     else this.#queue.push(operation);
   }
 
-  /** Only now does a read want the channel, which others may have used until here. */
+  /** A read queues for the channel only after its seek. */
   accessed(operation: DiskOperation): void {
     const endMs = this.#channel.take(this.#kernel.nowMs, operation.transferMs);
     this.#kernel.scheduleAt(endMs, operation, SERVED, undefined);
@@ -87,10 +87,10 @@ export class DiskService {
       return;
     }
     let startMs = nowMs;
-    // A sync writes down what came before it; so it starts once that has arrived.
+    // A sync starts once the earlier appends have arrived.
     if (kind === 'sync' && file !== undefined) startMs = Math.max(startMs, file.lastChangeMs);
     let endMs = startMs + accessMs;
-    // Of the changes only appends transfer, before their access: the order of changes is known as they begin.
+    // Appends are the only changes that transfer data. They do so before their access, so their order is known at the start.
     if (transferMs > 0) endMs = this.#channel.take(nowMs, transferMs) + accessMs;
     if (kind !== 'read' && file !== undefined) {
       endMs = Math.max(endMs, file.lastChangeMs);
@@ -104,7 +104,7 @@ export class DiskService {
 class Channel {
   #busySinceMs = 0;
   #freeMs = 0;
-  /** Of the busy periods before the last one. */
+  /** Total of the earlier busy periods. */
   #earlierBusyMs = 0;
 
   /** Queues a transfer behind those that came before; returns when it will have ended. */

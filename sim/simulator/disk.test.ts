@@ -39,7 +39,7 @@ describe('the service of a simulated disk', () => {
     expect(done.times).toMatchObject({ 2: 101, 1: 103 });
   });
 
-  it('makes a read that has found its place wait for the transfers that came before', () => {
+  it('makes a read wait for earlier transfers after its seek', () => {
     const { disk, kernel, done } = bench();
     disk.append('log', Uint8Array.of(1), 1, done, 0);
     kernel.run(100);
@@ -130,7 +130,7 @@ describe('a crash', () => {
       disk.crash();
       outcomes.add(JSON.stringify(disk.files().map(({ name, lengthBytes }) => `${name}:${lengthBytes}`)));
       kernel.run(100);
-      expect([done.times[3], done.times[4], done.times[5]], 'nobody is told').toEqual([
+      expect([done.times[3], done.times[4], done.times[5]], 'no handler is called').toEqual([
         undefined,
         undefined,
         undefined,
@@ -169,7 +169,7 @@ describe('a crash', () => {
       fc.property(fc.array(step, { maxLength: 30 }), fc.integer(), (steps, seed) => {
         const { disk, kernel, done } = bench(`${seed}`);
         const content: number[] = [];
-        // The shortest that the file has been since each sync was issued: what that sync promises.
+        // A sync guarantees the shortest length that the file has had since it was issued.
         const promises: { tag: number; length: number }[] = [];
         for (const [tag, { what, size }] of steps.entries()) {
           if (what === 'append') {

@@ -119,7 +119,7 @@ export class SimulatedDisk {
   }
 
   /** Damages durable data in the files that `wanted` accepts. The store is not notified; a checksum may show it. */
-  suffer(damage: DiskDamage, random: RandomStream, wanted: (file: string) => boolean): readonly DamagedPlace[] {
+  damage(damage: DiskDamage, random: RandomStream, wanted: (file: string) => boolean): readonly DamagedPlace[] {
     return damage(
       this.#content.namedFiles().filter(({ name }) => wanted(name)),
       random,
@@ -127,8 +127,8 @@ export class SimulatedDisk {
   }
 
   /** Replaces the content by the durable content of another disk. Call it after {@link crash}. */
-  become(other: SimulatedDisk): void {
-    this.#content.become(other.#content);
+  copyFrom(other: SimulatedDisk): void {
+    this.#content.copyFrom(other.#content);
   }
 
   /** Loses all that it holds, as if replaced by a new one; returns how many files that were. Call it after {@link crash}. */

@@ -1,4 +1,4 @@
-/** More than rounding loses in the longest of runs. */
+/** Larger than the rounding error of the longest run. */
 const STEP_MS = 1e-6;
 
 /** From one change of the rate to the next. */
@@ -24,7 +24,7 @@ export class DriftingClock {
     return this.#now.rate;
   }
 
-  /** What the clock shows at a true time, from the last change of its rate on. */
+  /** The local time at a true time, which must not precede the last change of rate. */
   localMs(trueMs: number): number {
     const { rate, sinceMs, localSinceMs } = this.#now;
     return localSinceMs + (trueMs - sinceMs) * rate;
@@ -38,7 +38,7 @@ export class DriftingClock {
 
   /**
    * True ms until the clock shows `delayMs` more than at `nowMs`. Rounding never makes it too short: a handler that checks the
-   * clock when its timer fires, and waits for the rest, would otherwise wait for nothing again and again.
+   * clock when its timer fires, and waits for the rest, would otherwise wait for nothing repeatedly.
    */
   untilPassed(delayMs: number, nowMs: number): number {
     const trueMs = delayMs / this.rate;

@@ -4,7 +4,7 @@ import type { DamagedPlace } from './disk-damage.ts';
 /** How a process ends: alone, or with its machine (power loss: peers get no notice). */
 export type CrashMode = 'process' | 'machine';
 
-/** What the world itself reports through the trace, beside what the components emit. */
+/** Events that the simulator itself traces. */
 export type WorldEvent = TraceEvent &
   (
     | { readonly kind: 'process-started'; readonly incarnation: number }
@@ -20,7 +20,7 @@ export type WorldEvent = TraceEvent &
     | { readonly kind: 'process-resumed' }
   );
 
-/** What a fault did to a disk behind the back of the process that uses it: for the checks, since no component can know. */
+/** Silent changes to a disk by a fault. Only the checks get them, since no component can know. */
 export type DiskEvent = TraceEvent &
   (
     | ({ readonly kind: 'disk-corrupted' } & DamagedPlace)

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Fifo } from './fifo.ts';
 
-it('a queue gives back in the order in which it took, through growth and clearing', () => {
+it('a queue is first in, first out, through growth and clearing', () => {
   fc.assert(
     fc.property(fc.array(fc.constantFrom('push', 'push', 'shift', 'clear', 'burst'), { maxLength: 60 }), (steps) => {
       const queue = new Fifo<number>();

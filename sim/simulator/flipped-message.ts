@@ -3,7 +3,7 @@ import type { Message, RandomStream } from '../host.ts';
 /** Control data holds whole numbers up to here. */
 const WHOLE_BITS = 53;
 
-/** Where a number or text stands in a message: the names and positions on the way to it. */
+/** The path to a number or text in a message. */
 type Path = readonly string[];
 
 /**
@@ -47,7 +47,7 @@ function flippedText(text: string, random: RandomStream): string {
   return text.slice(0, at) + String.fromCharCode(text.charCodeAt(at) ^ (1 << random.below(7))) + text.slice(at + 1);
 }
 
-/** Objects and arrays that a wire could carry. What has methods of its own is shared, not sent. */
+/** Whether a value is serializable. Class instances are shared, not sent. */
 function isPlain(value: unknown): value is object {
   if (typeof value !== 'object' || value === null) return false;
   return Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;

@@ -3,10 +3,7 @@ import { byName } from '../names.ts';
 import { CONFORMANCE_CAPACITY_BYTES, HostBench, type HostHarness } from '../testdata/host-bench.ts';
 import { body, readBack, text } from '../testdata/probe.ts';
 
-/**
- * What every implementation of the ports promises, each promise of host.ts one case. The simulated host and the live
- * one pass the same suite: that is what keeps the simulator honest.
- */
+/** The contract of host.ts, one test per guarantee. The simulated and the live host pass the same suite. */
 export function hostConformance(name: string, makeHarness: () => Promise<HostHarness>): void {
   describe(`${name}: ports`, () => {
     const bench = new HostBench(makeHarness);
@@ -21,7 +18,6 @@ export function hostConformance(name: string, makeHarness: () => Promise<HostHar
   });
 }
 
-/** What clock and timers promise. */
 function timeCases(bench: HostBench): void {
   describe('clock', () => {
     it('runs forward, in milliseconds', async () => {
@@ -75,7 +71,7 @@ function timeCases(bench: HostBench): void {
       expect(a.timers).toEqual([]);
     });
 
-    it('refuse a delay that is no time', async () => {
+    it('refuse an invalid delay', async () => {
       const { host, probed } = await bench.probe('a').then((p) => ({ host: p.host, probed: p }));
       expect(() => host.timers.after(-1, probed, 0)).toThrow(RangeError);
       expect(() => host.timers.after(Number.NaN, probed, 0)).toThrow(RangeError);
@@ -83,7 +79,6 @@ function timeCases(bench: HostBench): void {
   });
 }
 
-/** What the random streams promise. */
 function randomCases(bench: HostBench): void {
   it('gives each purpose a stream of its own', async () => {
     const { host } = await bench.probe('a');
@@ -116,7 +111,6 @@ function randomCases(bench: HostBench): void {
   });
 }
 
-/** What the network promises. */
 function networkCases(bench: HostBench): void {
   it('carries a request and its reply, bodies and all', async () => {
     const a = await bench.probe('a');
@@ -140,7 +134,7 @@ function networkCases(bench: HostBench): void {
     expect(a.failures).toEqual([]);
   });
 
-  it('tells the replies of many calls apart', async () => {
+  it('matches the replies of many calls to their tags', async () => {
     const a = await bench.probe('a');
     await bench.probe('b');
     for (let tag = 0; tag < 100; tag++) a.host.network.call('b', { kind: `q${tag}` }, 2000, a, tag);
@@ -215,7 +209,7 @@ function networkCases(bench: HostBench): void {
     await bench.harness.crash('b');
     await bench.soon(() => a.failures.length === 1);
     expect(a.failures).toEqual([{ tag: 1, failure: 'reset' }]);
-    // The dead server's exchange is of no more use, nor does it harm.
+    // Answering an exchange of a dead server has no effect.
     b.requests[0]?.exchange.reply({ kind: 'from the grave' });
     await bench.pass(a, 30);
     expect(a.replies).toEqual([]);
@@ -275,7 +269,7 @@ function networkCases(bench: HostBench): void {
     expect(a.replies[0]?.message.kind).toBe('first');
   });
 
-  it('carries one-way messages, and says nothing when they reach nobody', async () => {
+  it('carries one-way messages, and drops undeliverable ones silently', async () => {
     const a = await bench.probe('a');
     const b = await bench.probe('b');
     await bench.probe('dead');
@@ -287,13 +281,12 @@ function networkCases(bench: HostBench): void {
     expect(b.messages).toEqual([{ from: 'a', message: { kind: 'beat', body: body(2, 2) } }]);
   });
 
-  it('refuses a timeout that is no time', async () => {
+  it('refuses an invalid timeout', async () => {
     const a = await bench.probe('a');
     expect(() => a.host.network.call('a', { kind: 'q' }, -1, a, 0)).toThrow(RangeError);
   });
 }
 
-/** What the disk promises. */
 function diskCases(bench: HostBench): void {
   it('appends at the offset that it returns, and reads that back', async () => {
     const a = await bench.probe('a');
@@ -323,7 +316,7 @@ function diskCases(bench: HostBench): void {
     expect(readBack(a, 1000)).toBe(expected);
   });
 
-  it('says what is not there', async () => {
+  it('reports missing files and ranges', async () => {
     const a = await bench.probe('a');
     const { disk } = a.host;
     disk.append('log', text('abc'), 3, a, 1);
@@ -451,7 +444,7 @@ function diskCases(bench: HostBench): void {
     expect(a.disk.get(5)).toEqual({ ok: true, files: [{ name: 'cut', lengthBytes: 3, chargedBytes: 3 }] });
   });
 
-  it('says nothing to a process that has ended', async () => {
+  it('calls no handler of an ended process', async () => {
     const a = await bench.probe('a');
     const b = await bench.probe('b');
     a.host.disk.append('log', text('x'), 1, a, 1);
@@ -460,14 +453,13 @@ function diskCases(bench: HostBench): void {
     expect(a.disk.size).toBe(0);
   });
 
-  it('refuses sizes that are none', async () => {
+  it('refuses invalid sizes', async () => {
     const a = await bench.probe('a');
     expect(() => a.host.disk.append('log', text('x'), -1, a, 0)).toThrow(RangeError);
     expect(() => a.host.disk.read('log', Number.NaN, 1, 1, a, 0)).toThrow(RangeError);
   });
 }
 
-/** What the life of a process promises. */
 function processCases(bench: HostBench): void {
   it('counts its incarnations', async () => {
     const a = await bench.probe('a');
@@ -478,7 +470,7 @@ function processCases(bench: HostBench): void {
     expect(a.host.incarnation).toBe(2);
   });
 
-  it('ends by its own will: nothing of it runs after, and peers are notified', async () => {
+  it('aborts: none of its handlers runs afterwards, and peers are notified', async () => {
     const a = await bench.probe('a');
     const b = await bench.probe('b', { answer: false });
     a.host.network.call('b', { kind: 'q' }, 4000, a, 1);

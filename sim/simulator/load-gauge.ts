@@ -1,4 +1,4 @@
-/** What a {@link LoadGauge} has seen up to one moment. Integrals start at 0 and only grow: take differences over a bucket. */
+/** A reading of a {@link LoadGauge}. Integrals start at 0 and only grow: take differences over a bucket. */
 export interface LoadReading {
   /** Jobs that can be in service at once. */
   readonly servers: number;

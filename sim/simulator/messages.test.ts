@@ -33,7 +33,7 @@ describe('messages', () => {
           kernel.run(kernel.nowMs + waitMs);
           expectConserved(world.messages());
         }
-        // At rest nothing is under way any more, so the books must close without that entry.
+        // At rest nothing is in flight, so the counters must balance without that term.
         for (const id of ids) {
           world.resume(id);
           world.crash(id, { mode: 'machine' });

@@ -3,7 +3,7 @@ import { pair } from '../testdata/pair.ts';
 import { instantNetwork } from '../testdata/simulator.ts';
 
 describe('a machine that loses power', () => {
-  it('says nothing: open and new calls time out, and no exchange learns of it', () => {
+  it('is silent: open and new calls time out, and no exchange is aborted', () => {
     const { world, kernel, a, b } = pair({ answer: false });
     a.host.network.call('b-1', { kind: 'q' }, 50, a, 1);
     b.host.network.call('a-1', { kind: 'q' }, 50, b, 2);
@@ -40,18 +40,18 @@ describe('a machine that loses power', () => {
     expect(a.failures).toEqual(['1 timeout']);
   });
 
-  it('hears of no cancel any more, though a fresh process stands in its place', () => {
+  it('gets no cancels, even after a new process has started', () => {
     const { world, kernel, a, b } = pair({ answer: false });
     const call = a.host.network.call('b-1', { kind: 'q' }, 500, a, 1);
     kernel.run(5);
     const exchange = b.exchanges[0];
-    let told = 0;
-    exchange?.onAbort({ onAborted: () => told++ });
+    let reported = 0;
+    exchange?.onAbort({ onAborted: () => reported++ });
     world.crash('b-1', { mode: 'machine' });
     world.restart('b-1');
     a.host.network.cancel(call);
     kernel.run(100);
-    expect({ told, aborted: exchange?.aborted }).toEqual({ told: 0, aborted: false });
+    expect({ reported, aborted: exchange?.aborted }).toEqual({ reported: 0, aborted: false });
   });
 
   it('starts a fresh process on its old disk', () => {
@@ -107,7 +107,7 @@ describe('a stopped process', () => {
     expect(b.arrivals).toEqual([56, 113]);
   });
 
-  it('hears a reply that came in time, not the timeout that passed meanwhile', () => {
+  it('gets a reply that came in time, not the timeout that passed meanwhile', () => {
     const { world, kernel, a } = pair();
     a.host.network.call('b-1', { kind: 'q' }, 50, a, 1);
     world.pause('a-1');

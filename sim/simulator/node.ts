@@ -15,12 +15,12 @@ import type { NodeSpec } from './spec.ts';
 
 export type ProcessState = 'up' | 'down' | 'paused';
 
-/** What a node has done up to one moment. Counts and integrals start at 0 and only grow: take differences over a bucket. */
+/** A reading of a node's gauges. Counts and integrals start at 0 and only grow: take differences over a bucket. */
 export interface NodeGauges {
   readonly state: ProcessState;
   readonly incarnation: number;
   readonly cpu: LoadReading;
-  /** Of the disk's slots: how many operations it held. Only the channel says how much it could still carry. */
+  /** Occupancy of the disk's slots. Only the channel shows its remaining bandwidth. */
   readonly disk: LoadReading;
   /** Time in which the disk's channel transferred: divide by elapsed for its utilisation. */
   readonly diskChannelBusyMs: number;
@@ -35,7 +35,7 @@ export interface NodeGauges {
   readonly openCalls: number;
 }
 
-/** Where a machine stands, by number: two share a zone, a rack or the machine itself if they share its number. */
+/** A machine's zone, rack and host, as numbers that are unique in the cluster. */
 export interface Place {
   readonly zone: number;
   readonly rack: number;
@@ -70,14 +70,14 @@ export class SimulatedNode {
   running = false;
   /** The gate is closed by a stall, during which the process counts as up. */
   stalled = false;
-  /** No process runs because the last one ended itself. */
+  /** Whether the last process aborted. */
   aborted = false;
   incarnation = 0;
   /** How many machines had this name before. */
   machine = 0;
   /** False from a machine's crash to its restart: nothing answers, not even a refusal. */
   machineUp = true;
-  /** What the process serves; undefined before it does and after it ended. */
+  /** Undefined unless the process is listening. */
   service: Service | undefined = undefined;
   /** Added to the wall clock that the process sees. */
   wallSkewMs = 0;

@@ -5,7 +5,7 @@ const SLOTS = 0x400000;
 /** Masks the slot out of an id less 1; exact for any safe integer. */
 const LAST_SLOT = SLOTS - 1;
 
-/** Anything that is kept here learns its id. */
+/** Entries get their id when they are added. */
 export interface Numbered {
   id: CallId;
 }

@@ -28,7 +28,7 @@ export class PauseGate {
     this.#deferred.push({ handler, op });
   }
 
-  /** Takes back what `handler` has waiting: a timer that was due while stopped and is cancelled before it is let through. */
+  /** Drops deferred events, such as a timer that was due during the pause and is then cancelled. */
   discard(matches: (handler: EventHandler) => boolean): void {
     for (let i = this.#head; i < this.#deferred.length; i++) {
       const deferred = this.#deferred[i];

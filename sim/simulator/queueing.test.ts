@@ -6,12 +6,11 @@ import { Kernel } from './kernel/kernel.ts';
 import { World } from './world.ts';
 
 /**
- * The CPU of a node is an M/M/c station if arrivals are Poisson and service times exponential. Its mean response time
- * is known exactly, so it can be wrong only by chance, and chance is kept small: the prediction is taken at the rates
- * that the run happened to draw, which removes most of the noise (a control variate). That these rates are the
- * ordered ones is checked by itself.
+ * The CPU of a node is an M/M/c queue if arrivals are Poisson and service times exponential. Its mean response time is known exactly,
+ * so it can be wrong only by chance, and chance is kept small: the prediction is taken at the rates that the run happened to draw,
+ * which removes most of the noise (a control variate). That these rates are the ordered ones is checked by itself.
  */
-describe('the CPU as an M/M/c station', () => {
+describe('the CPU as an M/M/c queue', () => {
   const SEEDS = ['1', '2', '3', '4', '5'];
   // Congestion makes successive customers alike, so more of them are needed.
   const LOADS: readonly (readonly [load: number, customers: number])[] = [
@@ -25,21 +24,21 @@ describe('the CPU as an M/M/c station', () => {
       it(`c = ${cores} at load ${load} answers as Erlang's formula C says, within 2 %`, () => {
         const ratios: number[] = [];
         for (const seed of SEEDS) {
-          const run = station(cores, load, customers, seed);
+          const run = runQueue(cores, load, customers, seed);
           expect(Math.abs(run.meanServiceMs - 1)).toBeLessThan(4 / Math.sqrt(customers));
           expect(Math.abs(run.ratePerMs / (load * cores) - 1)).toBeLessThan(4 / Math.sqrt(customers));
           ratios.push(run.meanResponseMs / erlangResponseMs(cores, run.ratePerMs, run.meanServiceMs));
         }
         const halfWidth = (2.776 * sampleStandardDeviation(ratios)) / Math.sqrt(SEEDS.length); // Student's t, 4 degrees, 95 %
         expect(Math.abs(mean(ratios) - 1), `${ratios}`).toBeLessThan(0.02);
-        expect(halfWidth, 'the interval is narrow enough to tell').toBeLessThan(0.03);
+        expect(halfWidth, 'the interval is narrow enough to decide').toBeLessThan(0.03);
         expect(Math.abs(mean(ratios) - 1)).toBeLessThan(halfWidth + 0.005);
       });
     }
   }
 
   it('measures its own load: utilisation and mean queue agree with what the customers saw (Little)', () => {
-    const run = station(2, 0.7, 40_000, 'little');
+    const run = runQueue(2, 0.7, 40_000, 'little');
     expect(run.utilisation).toBeCloseTo((run.ratePerMs * run.meanServiceMs) / 2, 2);
     expect(run.meanQueue / (run.ratePerMs * run.meanResponseMs)).toBeCloseTo(1, 2);
   });
@@ -55,7 +54,7 @@ function erlangResponseMs(cores: number, ratePerMs: number, meanServiceMs: numbe
   return meanServiceMs + waits / (cores / meanServiceMs - ratePerMs);
 }
 
-interface StationRun {
+interface QueueRun {
   readonly meanResponseMs: number;
   readonly meanServiceMs: number;
   readonly ratePerMs: number;
@@ -63,7 +62,7 @@ interface StationRun {
   readonly meanQueue: number;
 }
 
-function station(cores: number, load: number, customers: number, seed: string): StationRun {
+function runQueue(cores: number, load: number, customers: number, seed: string): QueueRun {
   const kernel = new Kernel(`mmc-${seed}`);
   const world = new World(kernel, instantNetwork, () => {});
   const spec = smallNode('server');

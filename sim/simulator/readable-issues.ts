@@ -1,7 +1,6 @@
 import type { z } from 'zod';
 import { closestName } from '../names.ts';
 
-/** One thing that is wrong with a description. */
 export interface ReadableIssue {
   readonly path: PropertyKey[];
   readonly message: string;
@@ -9,7 +8,7 @@ export interface ReadableIssue {
   readonly line: string;
 }
 
-/** What zod found, each with the value that was there (parse with `reportInput`) and, for an unknown field, the known one that it looks like. */
+/** Formats zod's issues with the value found (parse with `reportInput`), and suggests the closest name for an unknown field. */
 export function readableIssues(error: z.ZodError, knownFields: readonly string[] = []): ReadableIssue[] {
   return error.issues.map((issue) => {
     const message =
@@ -26,7 +25,7 @@ const TYPES: Readonly<Record<string, string>> = {
   ...{ array: 'a list', object: 'an object', record: 'an object' },
 };
 
-/** What was found and what is accepted. A message that its schema was given says so itself; zod's own words are put into these. */
+/** The value found and what is accepted. Custom messages are kept; zod's defaults are rephrased. */
 export function issueText(issue: z.core.$ZodIssue): string {
   if (issue.code === 'custom' || /accepted/.test(issue.message)) return issue.message;
   const found = issue.input === undefined ? 'missing' : `found ${JSON.stringify(issue.input)}`;

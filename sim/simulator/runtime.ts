@@ -15,7 +15,7 @@ export const SENDING: LinkOverlay = {
   },
 };
 
-/** What a process spends beside handling messages: processor time for sending and for timers, and stalls. */
+/** A process's overhead beyond handling messages: processor time for sending and for timers, and stalls. */
 export class Runtime implements EventHandler {
   readonly #kernel: Kernel;
   readonly #node: SimulatedNode;

@@ -102,14 +102,14 @@ export class CpuCosts {
     this.#named.delete('default');
   }
 
-  /** Of a request or a one-way message. */
+  /** The cost of a request or a one-way message. */
   ofRequest(kind: string): ServiceSampler | undefined {
     if (this.#named.size === 0) return this.#default;
     const sampler = this.#named.get(kind);
     return sampler !== undefined || this.#named.has(kind) ? sampler : this.#default;
   }
 
-  /** Of a reply: only those named cost anything. */
+  /** The cost of a reply; none unless its kind is listed. */
   ofReply(kind: string): ServiceSampler | undefined {
     return this.#named.size === 0 ? undefined : this.#named.get(kind);
   }

@@ -8,7 +8,7 @@ interface Chunk {
   usedBytes: number;
 }
 
-/** What {@link SimulatedFile.truncate} cut off, so that it can be put back. */
+/** The part that {@link SimulatedFile.truncate} removed, so that it can be restored. */
 export interface Cut {
   /** Length that the file was cut to. */
   readonly toBytes: number;
@@ -82,7 +82,7 @@ export class SimulatedFile {
     return result;
   }
 
-  /** Writes over what stands at `offset`, all of it within the file. What was read before keeps the old bytes. */
+  /** Overwrites bytes within the file. Earlier reads keep the old bytes. */
   overwrite(offset: number, bytes: Uint8Array): void {
     if (offset + bytes.length > this.lengthBytes)
       throw new RangeError(`overwrite beyond the end: ${offset} + ${bytes.length} > ${this.lengthBytes}`);
@@ -96,7 +96,7 @@ export class SimulatedFile {
     });
   }
 
-  /** A file of its own that holds what a crash would leave for certain. */
+  /** A copy of the part that is certain to survive a crash. */
   durableCopy(): SimulatedFile {
     const copy = new SimulatedFile();
     copy.restore({ ...this.#state(), toBytes: 0 });
@@ -168,11 +168,11 @@ export class SimulatedFile {
     charges.push(total);
   }
 
-  /** Is what was appended up to this mark, from the one before it, charged at its real size? */
+  /** Whether the appends since the previous mark are charged at their real size. */
   #slopeIsOne(mark: number): boolean {
     const end = this.#ends[mark] ?? 0;
     const charge = this.#charges[mark] ?? 0;
-    // At -1 an array has no element but perhaps a property: to look for it takes longer than all the rest.
+    // Avoids reading index -1, which is a slow property lookup.
     if (mark === 0) return end === charge;
     return end - (this.#ends[mark - 1] ?? 0) === charge - (this.#charges[mark - 1] ?? 0);
   }

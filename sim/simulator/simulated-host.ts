@@ -26,8 +26,7 @@ import { post } from './packet.ts';
 /** Virtual time 0 on the wall clock: 2024-01-01T00:00:00Z. */
 export const WALL_EPOCH_MS = 1_704_067_200_000;
 
-/** What a host needs of the world around its node. */
-export interface Surroundings {
+export interface WorldAccess {
   readonly kernel: Kernel;
   readonly fabric: Fabric;
   /** The node of that name; for an unknown name, one where nothing listens. */
@@ -49,11 +48,11 @@ export class SimulatedHost implements Host {
   readonly network: Network;
   readonly disk: Disk;
   readonly trace: Trace;
-  readonly #world: Surroundings;
+  readonly #world: WorldAccess;
   readonly #node: SimulatedNode;
   readonly #life: number;
 
-  constructor(world: Surroundings, node: SimulatedNode) {
+  constructor(world: WorldAccess, node: SimulatedNode) {
     this.#world = world;
     this.#node = node;
     this.#life = node.life;
@@ -97,7 +96,7 @@ class SimulatedRandom implements Random {
 
   constructor(kernel: Kernel, { id, machine }: SimulatedNode) {
     this.#kernel = kernel;
-    // Another machine draws other names for what it makes.
+    // A replacement machine must draw different ids.
     this.#prefix = machine === 0 ? id : `${id}#${machine + 1}`;
   }
 
@@ -122,9 +121,9 @@ abstract class Port {
 }
 
 class SimulatedTrace extends Port implements Trace {
-  readonly #world: Surroundings;
+  readonly #world: WorldAccess;
 
-  constructor(world: Surroundings, node: SimulatedNode) {
+  constructor(world: WorldAccess, node: SimulatedNode) {
     super(node);
     this.#world = world;
   }
@@ -134,7 +133,6 @@ class SimulatedTrace extends Port implements Trace {
   }
 }
 
-/** One pending timer. */
 class Timer implements EventHandler {
   readonly id: EventId;
   readonly #node: SimulatedNode;
@@ -183,9 +181,9 @@ class SimulatedTimers extends Port implements Timers {
 }
 
 class SimulatedNetwork extends Port implements Network {
-  readonly #world: Surroundings;
+  readonly #world: WorldAccess;
 
-  constructor(world: Surroundings, node: SimulatedNode) {
+  constructor(world: WorldAccess, node: SimulatedNode) {
     super(node);
     this.#world = world;
   }

@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { readableIssues } from './readable-issues.ts';
 
 /**
- * What a simulated cluster is made of: machines, their CPUs and disks, and the network between them. Plain data, so that
- * a scenario file can hold it; checked by {@link parseNodeSpec} and {@link parseNetworkSpec}.
+ * The hardware of a simulated cluster: machines, their CPUs and disks, and the network between them. Plain data, so that a scenario
+ * file can hold it; checked by {@link parseNodeSpec} and {@link parseNetworkSpec}.
  */
 
 const meanMs = z.number().nonnegative().describe('mean, in ms');
@@ -40,7 +40,6 @@ const quantiles = z.strictObject({
     .describe('by percentile, such as p50 and p99.9; linear between them, constant beyond the first and the last'),
 });
 
-/** A distribution of durations. */
 export const distributionSchema = z.discriminatedUnion('kind', [fixed, exponential, lognormal, quantiles]);
 export type Distribution = z.infer<typeof distributionSchema>;
 
@@ -89,7 +88,6 @@ export type CpuSpec = z.infer<typeof cpuSpecSchema>;
 
 const accessTime = z.union([z.number().nonnegative(), distributionSchema]);
 
-/** The disk of a node. */
 export const diskSpecSchema = z.strictObject({
   capacityBytes: z.number().positive(),
   foreignBytes: z.number().nonnegative().optional().describe('taken from the start by something else on the machine'),
@@ -106,7 +104,7 @@ export const diskSpecSchema = z.strictObject({
 });
 export type DiskSpec = z.infer<typeof diskSpecSchema>;
 
-/** What the nodes of one host share. Whatever is absent, each node has to itself. */
+/** Resources shared by the nodes of one host. Each node has the others to itself. */
 export const hostSpecSchema = z.strictObject({
   cores: z.int().min(1).max(1024).optional().describe('cores for which the nodes of a host compete'),
   background: z

@@ -36,7 +36,7 @@ describe('the CPU of a node', () => {
 });
 
 describe('a world', () => {
-  it('takes the same course twice, and another one with another seed', () => {
+  it('gives the same events twice, and others with another seed', () => {
     const run = (seed: string): string => {
       const kernel = new Kernel(seed);
       const world = new World(kernel, smallNetwork, () => {});
@@ -74,7 +74,7 @@ describe('a world', () => {
     ]);
   });
 
-  it('refuses what makes no sense, naming the field and what was found', () => {
+  it('refuses an invalid description, naming the field and the value', () => {
     const world = new World(new Kernel('bad'), smallNetwork, () => {});
     const good = smallNode('a-1');
     world.addNode(good, () => {});

@@ -6,7 +6,7 @@ import type { Kernel } from './kernel/kernel.ts';
 import { type Place, SimulatedNode } from './node.ts';
 import { SENDING } from './runtime.ts';
 import { SharedHost } from './shared-host.ts';
-import { SimulatedHost, type Surroundings } from './simulated-host.ts';
+import { SimulatedHost, type WorldAccess } from './simulated-host.ts';
 import { type HostSpec, type NetworkSpec, type NodeSpec, parseNetworkSpec, parseNodeSpec } from './spec.ts';
 
 /** Receives everything that components and the simulator report, in order. */
@@ -22,7 +22,7 @@ export class World {
   readonly #places = new Places();
   readonly #hostSpec: HostSpec | undefined;
   readonly #hosts: SharedHost[] = [];
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: WorldAccess;
 
   /** @throws Error if the network's description is not acceptable, naming the field. */
   constructor(kernel: Kernel, network: NetworkSpec, trace: TraceListener, hosts?: HostSpec) {
@@ -92,7 +92,7 @@ export class World {
     return true;
   }
 
-  /** Stops the process where it stands; what reaches it waits. False if none runs or it is stopped already. */
+  /** Suspends the process; its events wait. False unless it is running. */
   pause(id: NodeId): boolean {
     const node = this.node(id);
     if (node.state !== 'up') return false;
@@ -102,7 +102,7 @@ export class World {
     return true;
   }
 
-  /** Lets a stopped process go on: what waited reaches it now, in order. False if it is not stopped. */
+  /** Resumes a suspended process, and delivers its waiting events in order. False unless it is suspended. */
   resume(id: NodeId): boolean {
     const node = this.node(id);
     if (node.state !== 'paused') return false;
@@ -121,7 +121,7 @@ export class World {
   /** The machine gets a copy of what is durable on another's disk, in place of all that it had. Its process must have ended. */
   replaceDisk(id: NodeId, donor: NodeId): void {
     this.wipeDisk(id);
-    this.node(id).disk.become(this.node(donor).disk);
+    this.node(id).disk.copyFrom(this.node(donor).disk);
   }
 
   /** A new machine takes the name: its disk is empty, and it counts its starts from 1. The old one's process must have ended. */
@@ -135,7 +135,7 @@ export class World {
   /** Harms durable bytes, in a file that `wanted` accepts. False if nothing durable is there. */
   damageDisk(id: NodeId, damage: DiskDamage, random: RandomStream, wanted: (file: string) => boolean): boolean {
     const node = this.node(id);
-    const places = node.disk.suffer(damage, random, wanted);
+    const places = node.disk.damage(damage, random, wanted);
     for (const place of places) this.#report(node, { kind: 'disk-corrupted', ...place });
     return places.length > 0;
   }

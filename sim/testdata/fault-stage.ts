@@ -13,12 +13,12 @@ export function stage(fault: FaultSpec, ids: readonly string[] = ['data-1', 'pee
   const kernel = new Kernel('new-faults');
   const events: TraceEvent[] = [];
   const hosts = new Map<string, Host>();
-  const heard = new Map<string, { number: number; atMs: number }[]>();
+  const received = new Map<string, { number: number; atMs: number }[]>();
   const packets: Message[] = [];
   const requests: { deadlineMs: number }[] = [];
   const world = new World(kernel, instantNetwork, (_node, event) => events.push(event));
   for (const id of ids) {
-    heard.set(id, []);
+    received.set(id, []);
     world.addNode(smallNode(id), (host) => {
       hosts.set(id, host);
       host.network.serve({
@@ -26,7 +26,7 @@ export function stage(fault: FaultSpec, ids: readonly string[] = ['data-1', 'pee
         onMessage: (message) => {
           packets.push(message);
           const number = 'number' in message && typeof message.number === 'number' ? message.number : 0;
-          heard.get(id)?.push({ number, atMs: kernel.nowMs });
+          received.get(id)?.push({ number, atMs: kernel.nowMs });
         },
       });
     });
@@ -42,7 +42,7 @@ export function stage(fault: FaultSpec, ids: readonly string[] = ['data-1', 'pee
       if (host === undefined) throw new Error(`no host ${id}`);
       return host;
     },
-    heard: (id = 'data-1') => heard.get(id) ?? [],
+    received: (id = 'data-1') => received.get(id) ?? [],
     packets: () => packets,
     requests: () => requests,
     events: () => events.filter(({ kind }) => kind.startsWith('disk-')),

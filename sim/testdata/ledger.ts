@@ -29,10 +29,10 @@ export class Ledger implements TrialWatcher {
   }
 
   onEvent(_node: NodeId, event: TraceEvent): void {
-    const told = event as StoreEvent;
-    if (this.#closed || told.kind !== 'operation' || told.status === 'failed') return;
-    const account = this.#account(told.key);
-    const { op, status, generation, checksum } = told;
+    const reported = event as StoreEvent;
+    if (this.#closed || reported.kind !== 'operation' || reported.status === 'failed') return;
+    const account = this.#account(reported.key);
+    const { op, status, generation, checksum } = reported;
     if (op === 'put') {
       account.written.add(checksum);
       if (status === 'ok') {

@@ -112,16 +112,16 @@ class Supermarket implements EventHandler {
 
   onEvent(): void {
     const customer = this.#idle.pop() ?? new Customer(this);
-    const server = this.#balancer.pick(this.#servers, REQUEST);
-    const station = this.#servers[server.index];
-    if (station === undefined) throw new Error(`picked server ${server.id}, which there is not`);
+    const picked = this.#balancer.pick(this.#servers, REQUEST);
+    const server = this.#servers[picked.index];
+    if (server === undefined) throw new Error(`picked the unknown server ${picked.id}`);
     // Customers are selected by arrival. Stopping at a number of departures would leave out the longest waits.
     const isMeasured = this.#kernel.nowMs >= this.#warmupMs && this.#arrived < this.#customers;
     if (isMeasured) this.#arrived += 1;
     customer.arrivedMs = isMeasured ? this.#kernel.nowMs : NOT_MEASURED;
-    customer.server = station;
-    station.inFlight += 1;
-    station.cpu.submit(customer, this.#service.exponential(1), 0);
+    customer.server = server;
+    server.inFlight += 1;
+    server.cpu.submit(customer, this.#service.exponential(1), 0);
     this.#kernel.schedule(this.#arrivals.exponential(this.#gapMs), this, 0, undefined);
   }
 

@@ -61,8 +61,8 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
     it('always picks an eligible backend, and is deterministic', () => {
       fc.assert(
         fc.property(members, changing, fc.nat(), (first, steps, seed) => {
-          const course = play(gatewayOf(first, seed), steps);
-          expect(play(gatewayOf(first, seed), steps)).toEqual(course);
+          const script = play(gatewayOf(first, seed), steps);
+          expect(play(gatewayOf(first, seed), steps)).toEqual(script);
         }),
         runs,
       );
@@ -71,9 +71,9 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
     it('is not affected by an update to the same table', () => {
       fc.assert(
         fc.property(members, steady, (first, steps) => {
-          const course = play(gatewayOf(first), steps);
+          const script = play(gatewayOf(first), steps);
           const disturbed = steps.flatMap<Step>((step) => [{ kind: 'update', members: first }, step]);
-          expect(play(gatewayOf(first), disturbed)).toEqual(course);
+          expect(play(gatewayOf(first), disturbed)).toEqual(script);
         }),
         runs,
       );
@@ -119,11 +119,11 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
     it.runIf(promises.agrees === true)('sends a key to the same backend whatever the order of the table', () => {
       fc.assert(
         fc.property(members, fc.array(fc.string({ minLength: 1 }), { minLength: 20, maxLength: 20 }), (first, keys) => {
-          const course = (table: readonly Member[]) => {
+          const script = (table: readonly Member[]) => {
             const gateway = gatewayOf(table);
             return keys.map((key) => gateway.pick([...table.keys()], key).id);
           };
-          expect(course([...first].reverse())).toEqual(course(first));
+          expect(script([...first].reverse())).toEqual(script(first));
         }),
         runs,
       );
@@ -176,12 +176,12 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
 
 /** Plays the steps and returns the ids that were picked. */
 function play(gateway: ConformanceGateway, steps: readonly Step[]): string[] {
-  const course: string[] = [];
+  const script: string[] = [];
   for (const step of steps) {
     switch (step.kind) {
       case 'send': {
         const places = gateway.table.map((_, place) => place).filter((place) => (step.mask >> place) & 1);
-        course.push(gateway.send(places.length === 0 ? [0] : places, step.key).id);
+        script.push(gateway.send(places.length === 0 ? [0] : places, step.key).id);
         break;
       }
       case 'finish':
@@ -191,7 +191,7 @@ function play(gateway: ConformanceGateway, steps: readonly Step[]): string[] {
         gateway.update(step.members);
     }
   }
-  return course;
+  return script;
 }
 
 /** Sends requests one after the other, each answered before the next, and counts them by place. */

@@ -24,8 +24,8 @@ describe('c3', () => {
   });
 
   it.each([
-    { gateways: 'one, as told', options: { clients: 1 }, seat: undefined, expected: 0 },
-    { gateways: 'two, as told', options: { clients: 2 }, seat: undefined, expected: 1 },
+    { gateways: 'one, as configured', options: { clients: 1 }, seat: undefined, expected: 0 },
+    { gateways: 'two, as configured', options: { clients: 2 }, seat: undefined, expected: 1 },
     { gateways: 'the only one', options: {}, seat: undefined, expected: 0 },
     { gateways: 'two, as known', options: {}, seat: { zone: 'a', position: 0, zones: ['a', 'b'] }, expected: 1 },
   ])('counts a request in flight once for each gateway: $gateways', ({ options, seat, expected }) => {

@@ -23,7 +23,7 @@ describe('loading a custom module', () => {
 
   it('passes if it terminates, with or without an error', async () => {
     const file = join(home, 'throws.mts');
-    await writeFile(file, "throw new Error('told later');");
+    await writeFile(file, "throw new Error('reported later');");
     await expect(refuseEndlessLoad(file)).resolves.toBeUndefined();
     await expect(refuseEndlessLoad(join(home, 'missing.mts'))).resolves.toBeUndefined();
   });

@@ -1,7 +1,7 @@
 import { metadataSettings } from '../cluster/settings.ts';
 import type { TrialScenario } from '../scenario.ts';
 
-/** Faults that take a node away for good where they have no end. */
+/** Faults that remove a node permanently if they have no duration. */
 const lasting: ReadonlySet<string> = new Set([
   'crash',
   'pause',
@@ -12,9 +12,8 @@ const lasting: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * How long the store has to be whole again, in ms, after the last fault and the end of traffic: what the scenario allows for
- * healing, and before it, where a node never comes back, the time for which metadata waits for it by its settings, under a
- * new leader if need be.
+ * The time limit for full redundancy, from the last fault or the end of traffic: `convergeWithin`, plus metadata's wait for a node
+ * that never returns, including the safe mode of a new leader.
  */
 export function convergenceMs({ convergeWithin, faults, cluster }: TrialScenario): number {
   if (!faults.some(({ kind, duration }) => duration === undefined && lasting.has(kind))) return convergeWithin;

@@ -7,7 +7,7 @@ import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { Expectation, Scenario } from '../scenario.ts';
 import type { Trial } from '../trial-input.ts';
 
-/** What a record says of its trial before anything has run. */
+/** The fields of a record that are known before the trial runs. */
 export function describeTrial(
   { variant, seed, command }: Trial,
   plan: TrafficPlan,

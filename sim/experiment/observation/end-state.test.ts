@@ -4,7 +4,7 @@ import { MetadataState } from '../../store/metadata/state/state.ts';
 import { accountsFor } from '../../store/metadata/view.ts';
 import { endStateOf } from './end-state.ts';
 
-describe('what is left on data nodes', () => {
+describe('leftover data on data nodes', () => {
   it('is unknown to metadata only if no object, no list of orphans and no partition to be dropped accounts for it', () => {
     const held = (id: string, partition: number, quarantined = false) => ({ id, partition, quarantined, ageMs: 1 });
     const inventory = [

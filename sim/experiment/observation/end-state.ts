@@ -8,10 +8,9 @@ import type { World } from '../../simulator/world.ts';
 import type { Backlog, MetadataView } from '../../store/metadata/view.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
-/** What the checks look at when a run is over: counters, and what lies about in the components. */
+/** The counters and leftovers that the checks inspect after a run. */
 export type EndState = Required<Pick<RunFacts, 'balances' | 'gateways' | 'leftovers'>>;
 
-/** Looks at everything, and changes nothing. */
 export function endStateOf(kernel: Kernel, cluster: Cluster): EndState {
   return {
     balances: [...messageBalances(cluster.world), eventBalance(kernel), ...diskBalances(cluster)],
@@ -57,7 +56,7 @@ function eventBalance(kernel: Kernel): Balance {
   };
 }
 
-/** Disks against the logs that are on them, and logs against their blocks. */
+/** Compares disk usage with the logs, and logs with their blocks. */
 function diskBalances({ world, dataNodes }: Cluster): Balance[] {
   return [...dataNodes].flatMap(([node, process]): Balance[] => {
     const charges = process.charges();
@@ -94,7 +93,7 @@ function leftoversOf(cluster: Cluster): Leftovers {
   return { work: workOf(node, backlog), stocks: stocksOf(cluster, view, backlog) };
 }
 
-/** Of several that take themselves for leaders, the one that has applied most. */
+/** If several members claim to lead, the one that has applied most. */
 function leaderOf({ world, metadataViews }: Cluster) {
   let leading: { readonly node: NodeId; readonly view: MetadataView; readonly backlog: Backlog } | undefined;
   for (const [node, view] of metadataViews) {

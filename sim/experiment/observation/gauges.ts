@@ -2,7 +2,7 @@ import type { NodeId } from '../../host.ts';
 import type { GaugeSource, NodeGauges } from '../../record/cluster/gauges.ts';
 import type { World } from '../../simulator/world.ts';
 
-/** The recorder's eyes in the simulated world. */
+/** Reads the simulator's gauges for the recorder. */
 export class WorldGauges implements GaugeSource {
   readonly #world: World;
   readonly partitionBytes: (partition: number) => number;

@@ -36,20 +36,20 @@ const three = mapOf(1, { a: 'active', b: 'active', c: 'active' }, ['a', 'b', 'c'
 const aLeaves = mapOf(2, { a: 'draining', b: 'active', c: 'active' }, ['a', 'b', 'c']);
 const aLeft = mapOf(3, { a: 'left', b: 'active', c: 'active' }, ['b', 'c']);
 
-describe('what a change of membership must move', () => {
+describe('the minimum that a membership change must move', () => {
   it('is nothing where the members stay', () => {
     expect(followed(three, three).least()).toBe(null);
     expect(followed(three, three).demanded()).toBe(null);
   });
 
-  it('is what a leaver held, or a share for a node that joins, also while it is still being given that', () => {
+  it('is the data of a leaving node, or the share of a joining one, even while it is being filled', () => {
     expect(followed(three, aLeaves, aLeft).demanded()).toBe(40);
     const joining = mapOf(2, { a: 'active', b: 'active', c: 'active', d: 'joining' }, ['a', 'b', 'c']);
     expect(followed(three, joining).least()).toBe(30);
     expect(followed(three, joining).demanded()).toBe(30);
   });
 
-  it('counts a byte once at the least, and once for each change as they come', () => {
+  it('counts a byte once in the minimum, and once per change in the sequential demand', () => {
     const dJoins = mapOf(4, { a: 'left', b: 'active', c: 'active', d: 'joining' }, ['b', 'c']);
     const replaced = followed(three, aLeaves, aLeft, dJoins);
     expect(replaced.least()).toBe(40);

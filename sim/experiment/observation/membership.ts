@@ -9,7 +9,7 @@ import type { NodeId } from '../../host.ts';
  */
 export class MembershipBytes {
   readonly #stored: PartitionBytes;
-  /** What each node owned when it was last seen to go down or to be drained. */
+  /** The bytes that each node owned when it last went down or was drained. */
   readonly #heldAtDeparture = new Map<NodeId, number>();
   #demandedBytes = 0;
   #first: ClusterMap | undefined;
@@ -58,10 +58,7 @@ export class MembershipBytes {
     return least > 0 ? least : null;
   }
 
-  /**
-   * The same one change after another, as they came: who leaves hands over what it holds to those who are there then, and who
-   * joins gets its share from them. What a node does that knows nothing of changes to come; null as for {@link least}.
-   */
+  /** Like {@link least}, but summed over the changes in their order, as for a store that cannot foresee later ones. */
   demanded(): number | null {
     const least = this.least();
     return least === null ? null : Math.max(least, Math.round(this.#demandedBytes));
@@ -80,7 +77,7 @@ export class MembershipBytes {
   }
 }
 
-/** Nodes of which nothing needs to be moved away, those that are still being given their share among them. */
+/** Nodes that keep their data, including joining ones. */
 function staying(map: ClusterMap): readonly MapNode[] {
   return map.nodes.filter((node) => belongs(node) && node.liveness !== 'down');
 }

@@ -34,7 +34,7 @@ const READ_BACK_KEYS = 20_000;
 const CLOSED_LOOP =
   'Closed loop: users wait for each answer, and ask for less while the store is slow. Latencies leave out what others would have waited then (coordinated omission); an open load would include it.';
 
-/** What is known of a trial only when it is over. */
+/** Counts that are known only after the trial. */
 export interface TrialEnd {
   readonly faults: FaultInjector;
   /** Requests that the traffic sent, and those that were answered. */
@@ -87,12 +87,12 @@ export class Observation implements KernelObserver {
     this.everyMs = niceBucketWidthMs(scenario.duration);
   }
 
-  /** Are all partitions held by N complete replicas on running nodes, with nothing on its way? */
+  /** Whether every partition has N complete replicas on running nodes, and no transfer is open. */
   get whole(): boolean {
     return this.#wholeness.holds;
   }
 
-  /** Takes what a node reports, in order. */
+  /** Events must arrive in order. */
   onEvent(node: NodeId, event: TraceEvent): void {
     if (this.#stage === 'closed') return;
     if (isWorldEvent(event)) this.#onWorldEvent(node, event);
@@ -100,7 +100,7 @@ export class Observation implements KernelObserver {
     else this.#onStoreEvent(node, event as StoreEvent);
   }
 
-  /** Takes how an operation of one of several loads ended. */
+  /** Records the end of an operation of a named load. */
   onLoadOperation(load: string, ended: EndedOperation): void {
     if (this.#stage === 'recording') this.#recorder?.loadOperation(load, ended, this.#nowMs);
   }
@@ -192,7 +192,7 @@ export class Observation implements KernelObserver {
   #onDiskEvent(node: NodeId, event: DiskEvent): void {
     const isData = this.#cluster.world.node(node).spec.role === 'data';
     if (event.kind === 'disk-corrupted') {
-      // A member of the metadata group that finds its log corrupt is another matter: it gives it up.
+      // A metadata member with a corrupt log discards it, so that is not tracked here.
       if (isData) this.#checker.corrupted(node, event.file, this.#kernel.nowMs);
       return;
     }
@@ -245,7 +245,7 @@ export class Observation implements KernelObserver {
     });
   }
 
-  /** Of clients whose process runs: what others waited for ended with them. */
+  /** Counts only running clients: the requests of the others ended with their processes. */
   #openRequests(): number {
     const ids = this.#cluster.nodes.filter(({ role }) => role === 'client').map(({ id }) => id);
     return this.#cluster.clients.reduce((sum, client, position) => {

@@ -1,7 +1,7 @@
 import type { RunRecord } from '../../record/schema.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
-/** Policies that do nothing now, each with the nodes on which it does not; undefined where all are in force. */
+/** Policies that currently have no effect, with the affected nodes; undefined if there are none. */
 export function switchedOffIn({ gatewayViews }: Pick<Cluster, 'gatewayViews'>): RunRecord['switchedOff'] {
   const found = new Map<string, { policy: string; why: string; nodes: string[] }>();
   for (const [node, processes] of gatewayViews) {

@@ -6,7 +6,7 @@ import { withDeterminism } from './determinism-check.ts';
 const TIMEOUT_MS = 60_000;
 
 describe('the checks of a trial', { timeout: TIMEOUT_MS }, () => {
-  it('are all on, but for the order of all operations where it is switched off, and determinism', async () => {
+  it('are all on, except determinism, and linearizability if switched off', async () => {
     const idsOf = async (checks: object) => {
       const record = await runTrial(trialOf(variantOf(smallScenario({ duration: '500ms', checks }), 'only'), 1));
       return record.checks.map(({ id }) => id);

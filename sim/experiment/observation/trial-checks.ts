@@ -18,10 +18,10 @@ import type { TrialScenario } from '../scenario.ts';
 import { convergenceMs } from './convergence-time.ts';
 import { fastestRate, slowestRate } from './true-time.ts';
 
-/** How long a map may take beyond the longest pause between two questions for it: messages that are lost are sent again. */
+/** Allowance beyond the longest polling interval, for retries of lost messages. */
 const MAP_SLACK_MS = 5_000;
 
-/** What a scenario's settings mean to the checks, and what they can look at in its cluster. */
+/** Derives the checks' limits from the scenario, and gives them access to the cluster. */
 export function checkerInput(scenario: TrialScenario, running: Cluster): CheckerInput {
   const { world } = running;
   const { cluster, checks, faults } = scenario;
@@ -43,7 +43,7 @@ export function checkerInput(scenario: TrialScenario, running: Cluster): Checker
     blockBytes: ofClient.blockBytes.parse(settings.client['blockBytes']),
     linearizability: checks.linearizability,
     limits: {
-      // A block that is late is asked for once more beside.
+      // A hedged read adds one attempt.
       clientAttempts:
         ofClient.maxAttempts.parse(settings.client['maxAttempts']) +
         ((settings.client['hedge'] ?? client.hedge) === undefined ? 0 : 1),
@@ -60,7 +60,7 @@ export function checkerInput(scenario: TrialScenario, running: Cluster): Checker
       ofClient.staleWithinMs.parse(settings.client['staleWithinMs'] ?? client.staleWithin) / slowestRate(faults),
     ...metadataLimits(settings.metadata),
     placementDisruption: placement,
-    foundWithinMs: findingTime(settings.dataNode, running),
+    foundWithinMs: detectionTime(settings.dataNode, running),
     diskOf: (id) => diskOf(running, id),
     sizesBy: (leader) => running.metadataViews.get(leader)?.partitionBytes() ?? [],
     blocksOn: (id) => idsOf(running.dataNodes.get(id)?.inventory() ?? []),
@@ -75,12 +75,12 @@ function* idsOf(blocks: Iterable<{ readonly id: string }>): Generator<string, vo
 function diskOf({ world, dataNodes }: Cluster, id: NodeId): DiskFill {
   const { disk, state } = world.node(id);
   const { usedBytes, capacityBytes } = disk;
-  // What a process had promised ended with it.
+  // Reservations end with their process.
   const reservedBytes = state === 'down' ? 0 : (dataNodes.get(id)?.reservedBytes ?? 0);
   return { usedBytes, reservedBytes, capacityBytes };
 }
 
-/** How many retries a budget allows in all; nothing where that depends on how attempts end. */
+/** The retry limit of a budget; none if it depends on how attempts end. */
 function retryLimits(budget: RetryBudgetConfig, clockRate: number): GatewayLimits['retries'] {
   switch (budget.kind) {
     case 'token-bucket':
@@ -116,7 +116,7 @@ function metadataLimits(
 }
 
 /** The longest time from any moment until a node has ended two scrub passes: at the scrub's rate, and delayed by requests. */
-function findingTime(
+function detectionTime(
   settings: Readonly<Record<string, unknown>>,
   { world, dataNodes }: Cluster,
 ): (id: NodeId) => number {

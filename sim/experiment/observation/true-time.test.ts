@@ -3,7 +3,7 @@ import { DriftingClock } from '../../simulator/drifting-clock.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { inTrueTime } from './true-time.ts';
 
-it('an operation lasted as long as it did, whatever the clock of its client showed', () => {
+it('the latency of an operation is in true time, whatever the drift of its client', () => {
   const clock = new DriftingClock();
   clock.setRate(2, 100);
   const startedMs = clock.localMs(150);

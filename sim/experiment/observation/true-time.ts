@@ -15,12 +15,12 @@ export function inTrueTime(event: Operation, drift: DriftingClock | undefined, n
   return { ...event, latencyMs: nowMs - drift.trueMs(event.startedMs) };
 }
 
-/** The least rate that any clock of a scenario may come to run at: what its node takes for a time lasts so much longer. */
+/** The lowest clock rate in a scenario, which lengthens timeouts. */
 export function slowestRate(faults: Scenario['faults']): number {
   return driftRates(faults).reduce((slowest, rate) => slowest * Math.min(1, rate), 1);
 }
 
-/** The greatest one: what its node takes for a time lasts so much less. */
+/** The highest clock rate in a scenario, which shortens timeouts. */
 export function fastestRate(faults: Scenario['faults']): number {
   return driftRates(faults).reduce((fastest, rate) => fastest * Math.max(1, rate), 1);
 }

@@ -4,13 +4,14 @@ import type { Cluster } from '../cluster/cluster.ts';
 import type { ReadBack } from '../workload/stock.ts';
 
 /**
- * How far a trial is: `built`, before anything is drawn or started; `filled`, with everything stored and
- * settled, at time 0; `ended`, when the scenario's time is over; `settled`, when the cluster is whole again or its time
- * for that is over; `read-back`, when all that was written was read.
+ * - `built`: nothing is drawn or started yet.
+ * - `filled`: the store is filled and settled, at time 0.
+ * - `ended`: the scenario's duration is over.
+ * - `settled`: the cluster has converged, or the limit for that has passed.
+ * - `read-back`: all written keys were read.
  */
 export type TrialStage = 'built' | 'filled' | 'ended' | 'settled' | 'read-back';
 
-/** A trial as it stands at a stage. */
 export interface TrialState {
   readonly kernel: Kernel;
   readonly cluster: Cluster;

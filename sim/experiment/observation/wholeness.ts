@@ -2,12 +2,12 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { World } from '../../simulator/world.ts';
 
-/** Knows whether the cluster is whole: every partition with N complete replicas on running processes, and nothing on its way. */
+/** Tracks whether every partition has N complete replicas on running processes, with no transfer open. */
 export class Wholeness {
   readonly #world: World;
   readonly #lacksBlocks: (node: NodeId) => boolean;
-  /** Nodes whose disk is gone, of which metadata has said nothing since. */
-  readonly #bereft = new Set<NodeId>();
+  /** Nodes whose disk loss metadata has not reported yet. */
+  readonly #unreportedLosses = new Set<NodeId>();
   /** Replicas that lack blocks, by partition. */
   readonly #incomplete = new Map<number, Set<NodeId>>();
   #map: ClusterMap | undefined;
@@ -30,7 +30,7 @@ export class Wholeness {
   }
 
   setReplica(partition: number, node: NodeId, complete: boolean): void {
-    if (!complete) this.#bereft.delete(node);
+    if (!complete) this.#unreportedLosses.delete(node);
     const nodes = this.#incomplete.get(partition);
     if (complete) nodes?.delete(node);
     else if (nodes === undefined) this.#incomplete.set(partition, new Set([node]));
@@ -40,11 +40,11 @@ export class Wholeness {
 
   /** A node's disk is gone. Until metadata has noticed, its reports on the replicas there are wrong. */
   loseDisk(node: NodeId): void {
-    this.#bereft.add(node);
+    this.#unreportedLosses.add(node);
     this.changed();
   }
 
-  /** Something happened that may change the answer, which is worked out again when it is asked for. */
+  /** Invalidates the cached answer. */
   changed(): void {
     this.#verdict = undefined;
   }
@@ -60,6 +60,6 @@ export class Wholeness {
           (id) => this.#world.node(id).state === 'up' && this.#incomplete.get(partition)?.has(id) !== true,
         ),
     );
-    return complete && ![...this.#bereft].some(this.#lacksBlocks);
+    return complete && ![...this.#unreportedLosses].some(this.#lacksBlocks);
   }
 }

@@ -26,7 +26,7 @@ function seedList(seeds: readonly number[]): string {
   return seeds.length === 1 ? `${seeds[0]},` : seeds.join(',');
 }
 
-/** A word as a shell takes it. */
+/** Quotes a word for the shell. */
 export function quoted(word: string): string {
   return /^[\w./,=:@%+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -19,14 +19,14 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 async function sweepAll(progress: Partial<SweepProgress> = {}) {
   const loaded = await loadScenario(ROOT, REFERENCE, []);
   const plan = { root: ROOT, reference: REFERENCE, loaded, variants: ['broken', 'sound'], seeds: [1] };
-  const hear: SweepProgress = { onStart: () => {}, onTrial: () => {}, ...progress };
+  const listener: SweepProgress = { onStart: () => {}, onTrial: () => {}, ...progress };
   const limits = { outDir: folder, cache: join(folder, 'cache'), jobs: 1 };
-  const result = await sweep({ ...plan, ...limits }, hear, new AbortController().signal);
+  const result = await sweep({ ...plan, ...limits }, listener, new AbortController().signal);
   return (await readComparison(result.folder)).records;
 }
 
 describe('a variant with a defect', { timeout: 120_000 }, () => {
-  it('runs on a copy of the store that has it, beside others on the store itself, and is remembered', async () => {
+  it('runs on a mutated copy, beside healthy variants, and is cached', async () => {
     const records = await sweepAll();
     const violated = records.map(({ variant, checks }) => [
       variant.name,

@@ -5,8 +5,8 @@ import type { TrialTask } from './worker.ts';
 import { WORKER } from './worker-pool.ts';
 
 /**
- * Bundled copies of all that a worker runs, each with a defect that variants ask for: the store itself has no switch for any.
- * They are of the moment in which the sweep began, as its other workers are.
+ * Bundles of the worker, one for each defect that a variant names; the store itself has no switches for them. They are built when the
+ * sweep starts, like its other workers.
  */
 export class DefectiveCopies {
   readonly #copies: ReadonlyMap<string, MutantProgram>;

@@ -3,7 +3,7 @@ import { UserError } from '../user-error.ts';
 import { plannedTrials, type SweepSubject } from './sweep-plan.ts';
 import { keyTrials } from './trial-keys.ts';
 
-/** One digest of all that shapes the records of a sweep: where it is the same, so are they. @throws UserError if the code can't be read */
+/** A digest of all inputs of a sweep: equal digests mean equal records. @throws UserError if the code can't be read */
 export async function inputsDigest(subject: SweepSubject): Promise<string> {
   const { keyOf } = await keyTrials(subject.root, subject.loaded, subject.variants).catch((error: unknown) => {
     const [why] = (error instanceof Error ? error.message : String(error)).split('\n');

@@ -7,7 +7,6 @@ import { loadScenario } from '../load.ts';
 import { sweep } from '../sweep.ts';
 import { mergeShards } from './merge-shards.ts';
 
-/** Far more than it takes: a busy machine is no failure. */
 const TIMEOUT_MS = 240_000;
 const REFERENCE = 'sim/testdata/two-variants.ts';
 const NAME = 'two-variants';

@@ -18,7 +18,7 @@ export interface Merged {
 
 type ShardMark = NonNullable<Comparison['shard']>;
 
-/** What one machine left of one scenario. */
+/** One shard of one scenario. */
 interface Part {
   readonly folder: string;
   readonly comparison: Comparison;
@@ -30,7 +30,7 @@ interface Part {
  * Puts shards together, scenario by scenario, in folders of `outDir` that are named for them.
  *
  * @param folders - What `--shard` wrote: folders of comparisons, or folders that hold these.
- * @throws UserError or RecordError, before anything is written, if a shard is missing, there twice, not whole, or of another run
+ * @throws UserError or RecordError, before anything is written, if a shard is missing, duplicated, incomplete, or of another run
  */
 export async function mergeShards(folders: readonly string[], outDir: string): Promise<readonly Merged[]> {
   const parts = await Promise.all((await Promise.all(folders.map(comparisonsIn))).flat().map(readPart));
@@ -81,11 +81,11 @@ async function readPart(folder: string): Promise<Part> {
   return { folder, comparison, shard, records };
 }
 
-/** The comparison of which these are the parts. @throws UserError if they aren't exactly that */
+/** Joins the parts. @throws UserError unless they are exactly the shards of one comparison */
 function joined(parts: readonly Part[]): Comparison {
   const [first] = parts;
   if (first === undefined) throw new UserError('merge: found no shard; accepted: all of a comparison');
-  for (const part of parts) refuseStranger(first, part);
+  for (const part of parts) refuseOtherRun(first, part);
   const { of } = first.shard;
   const missing: string[] = [];
   for (let number = 1; number <= of; number += 1) {
@@ -109,7 +109,7 @@ function joined(parts: readonly Part[]): Comparison {
   };
 }
 
-/** What all shards of a comparison have in common, in words. */
+/** The fields on which all shards must agree. */
 const COMMON: readonly (readonly [what: string, of: (part: Part) => unknown])[] = [
   ['number of shards', ({ shard }) => shard.of],
   ['digest of the scenario', ({ comparison }) => comparison.digest],
@@ -120,7 +120,7 @@ const COMMON: readonly (readonly [what: string, of: (part: Part) => unknown])[] 
   ['digest of code, scenario and traces', ({ shard }) => shard.inputs],
 ];
 
-function refuseStranger(first: Part, part: Part): void {
+function refuseOtherRun(first: Part, part: Part): void {
   const different = COMMON.find(([, of]) => of(part) !== of(first));
   if (different === undefined) return;
   const [what, of] = different;

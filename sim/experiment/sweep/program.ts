@@ -9,7 +9,7 @@ import { builtEntry, HOME } from '../../installation.ts';
 
 /** A module with all that it imports, as plain JavaScript. */
 export interface Program {
-  /** Of what runs: comments, types and layout don't count. */
+  /** Ignores comments, types and formatting. */
   readonly digest: string;
   readonly file: string;
 }
@@ -52,7 +52,7 @@ async function bundled(entry: string): Promise<Program> {
 
 const PROGRAM = 'program.mjs';
 
-/** What packages in the old format expect to find around them. */
+/** The globals that CommonJS packages expect. */
 const COMMON_JS = `import { createRequire as $require } from 'node:module';
 const { filename: __filename, dirname: __dirname } = import.meta;
 const require = $require(__filename);`;
@@ -62,10 +62,10 @@ export async function codeDigest(files: readonly string[]): Promise<string> {
   return digestOf((await build({ ...bundling(all(files)), external: ['evenkeel'] })).outputFiles);
 }
 
-/** Ways in which code can see what no file of it holds: the environment, other files, the network. */
+/** Matches access to inputs outside the code: the environment, files, the network. */
 const OUTSIDE = /(?<![.\w$])(process|globalThis|global|fetch|require|eval)\s*[.[(]|\bimport\.meta\b|\bimport\s*\(/;
 
-/** What an author's own files use that can differ from one run to the next though no file changed; undefined where there is nothing. */
+/** Names an external input that custom code uses, which may change without a file changing; undefined if there is none. */
 export async function outsideOf(files: readonly string[]): Promise<string | undefined> {
   const { metafile, outputFiles } = await build({ ...bundling(all(files)), packages: 'external', metafile: true });
   const imported = Object.values(metafile.outputs).flatMap(({ imports }) => imports.map(({ path }) => path));
@@ -82,7 +82,7 @@ function digestOf(files: readonly { readonly contents: Uint8Array }[]): string {
   return hash.digest('hex');
 }
 
-/** One text of all that can run when a module is imported, and of nothing else. */
+/** Options for bundling exactly the code that a module can run. */
 function bundling(contents: string) {
   return {
     stdin: { contents, resolveDir: HOME },

@@ -8,7 +8,6 @@ import type { TrialReport } from './trial-report.ts';
 import { leaveThreads, type TrialThreads, takeThreads } from './trial-threads.ts';
 import type { TrialFailure, TrialTask } from './worker.ts';
 
-/** Is notified about trials while they run. */
 export interface TrialListener {
   onReport(report: TrialReport): void;
   onFailure(failure: TrialFailure): void;
@@ -17,7 +16,7 @@ export interface TrialListener {
 /**
  * Runs trials on worker threads, one round after the other. The first failure of a variant ends its other trials.
  *
- * @throws UserError for a mistake of the user's that shows only in the run; the first error of a trial otherwise
+ * @throws UserError for a user error that shows only in the run; the first error of a trial otherwise
  */
 export async function runTasks(
   rounds: AsyncIterable<readonly TrialTask[]>,
@@ -43,7 +42,7 @@ export async function runTasks(
   }
 }
 
-/** Gives whether the threads are fit for another sweep. */
+/** Returns whether the threads can be reused. */
 export async function runRound(
   tasks: readonly TrialTask[],
   threads: TrialThreads,
@@ -77,7 +76,7 @@ export async function runRound(
     } catch (error) {
       if (isOver || interrupt.aborted || !(stop.aborted || task.runsCustomCode) || error instanceof UserError)
         throw error;
-      // It took its thread with it, by its memory for one, or the store with what it gave back.
+      // Custom code crashed its thread, as by running out of memory, or crashed the store with its result.
       const cause = error instanceof Error ? error.message : String(error);
       fail({ variant: task.variant, seed: task.seed, failure: `custom code broke the trial off: ${cause}` });
     } finally {
@@ -86,7 +85,7 @@ export async function runRound(
   };
   let isOver = false;
   try {
-    // Handed out one by one: the threads would take what waits for them in any order, and an interrupt would leave no pairs.
+    // Tasks are handed out one by one. Threads would take queued ones in any order, and an interrupt would leave unpaired seeds.
     const waiting = tasks.values();
     const lane = async () => {
       for (const task of waiting) await runOne(task);

@@ -3,9 +3,8 @@ import { dirname, join } from 'node:path';
 import { makeFolder } from '../../files.ts';
 import { UserError } from '../user-error.ts';
 
-/** A folder of results that takes the place of an earlier one only when it is whole. */
+/** A folder of results that replaces an earlier one only when it is complete. */
 export class StagedFolder {
-  /** Where it is filled. */
   readonly path: string;
   readonly #final: string;
   /** The outermost folder that had to be made for it. */
@@ -30,12 +29,12 @@ export class StagedFolder {
     }
   }
 
-  /** Leaves nothing behind. */
+  /** Deletes the folder, and any parents created for it. */
   async drop(): Promise<void> {
     await rm(this.#firstMade, { recursive: true, force: true });
   }
 
-  /** Puts it in its place, and gives that. */
+  /** Moves the folder into place, and returns its path. */
   async publish(): Promise<string> {
     await rm(this.#final, { recursive: true, force: true });
     await rename(this.path, this.#final);

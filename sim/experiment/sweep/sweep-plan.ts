@@ -8,30 +8,30 @@ import { reproductionCommand } from './command.ts';
 import { resolvedDigest } from './resolved-digest.ts';
 import type { TrialTask } from './worker.ts';
 
-/** What is compared: one scenario, some of its variants, some seeds. */
+/** One scenario, with the variants and seeds to compare. */
 export interface SweepSubject {
   readonly root: string;
   readonly reference: string;
   readonly loaded: LoadedScenario;
   readonly variants: readonly string[];
   readonly seeds: readonly number[];
-  /** What about the scenario is hardly meant; it is kept with the results. */
+  /** Kept with the results. */
   readonly warnings?: readonly Warning[];
   /** How the simulated cluster compares with the one behind a recorded log; it is kept with the results. */
   readonly resemblance?: Resemblance | undefined;
-  /** Where the traffic is a recorded trace: what of it is played, and the load that this makes. */
+  /** The replayed part of a recorded trace, and its load. */
   readonly replay?: Comparison['replay'];
 }
 
 /** How much of the machine the trials may take. */
 export interface TaskLimits {
-  /** Worker threads at the most; by default one a core. */
+  /** Maximum number of worker threads; one per core by default. */
   readonly jobs?: number;
-  /** How long one call of a user's own algorithm may take, in ms of the wall clock; 10 s by default. */
+  /** Wall-clock limit for one call of custom code; 10 s by default. */
   readonly callLimitMs?: number;
 }
 
-/** What to run, and where its results go. */
+/** A sweep, and where its results go. */
 export interface SweepPlan extends SweepSubject, TaskLimits {
   /** Folder that gets a folder named for the scenario. */
   readonly outDir: string;
@@ -55,20 +55,20 @@ export function firstSeeds(count: number): readonly number[] {
 export interface PlannedTrial {
   readonly variant: string;
   readonly seed: number;
-  /** What its record gives as the command that runs it again. */
+  /** The command that reproduces the trial, for its record. */
   readonly command: string;
-  /** Whether a user's own algorithm is run twice, to see that it is deterministic. */
-  readonly rehearse: boolean;
+  /** Whether custom code is run twice, to check that it is deterministic. */
+  readonly runTwice: boolean;
 }
 
-/** All trials, seed by seed, so that what an interrupt leaves can be compared in pairs. */
+/** All trials, seed by seed, so that an interrupted sweep can still be compared in pairs. */
 export function plannedTrials({ reference, loaded, variants, seeds }: SweepSubject): readonly PlannedTrial[] {
   return seeds.flatMap((seed) =>
     variants.map((variant) => ({
       variant,
       seed,
       command: reproductionCommand('run', reference, loaded.sets, [variant], [seed]),
-      rehearse: seed === seeds[0],
+      runTwice: seed === seeds[0],
     })),
   );
 }

@@ -29,7 +29,7 @@ describe('the cache of trials', () => {
     ['overwritten', (file) => writeFile(file, 'something else')],
     ['changed in one bit', async (file) => writeFile(file, flipped(await readFile(file)))],
     ["another trial's", (file) => copyFile(join(folder, 'b.gz'), file)],
-  ])('takes an entry that was %s for none, and says so', async (_what, damage) => {
+  ])('treats an entry that was %s as a miss, and warns', async (_what, damage) => {
     const entries: [string, string][] = [
       ['a', TEXT],
       ['b', TEXT.replace('7', '8')],
@@ -42,7 +42,7 @@ describe('the cache of trials', () => {
     expect(await open().find('a')).toBe(TEXT);
   });
 
-  it('drops what was longest not used when it is full', async () => {
+  it('evicts the least recently used entries when full', async () => {
     await open().keep([
       ['a', TEXT],
       ['b', TEXT],
@@ -54,7 +54,7 @@ describe('the cache of trials', () => {
     expect((await readdir(folder)).sort()).toEqual(['a.gz', 'c.gz']);
   });
 
-  it('serves many that write and read at the same time', async () => {
+  it('supports concurrent writers and readers', async () => {
     const keys = Array.from({ length: 20 }, (_, i) => String(i));
     const found = await Promise.all(
       [open(), open(), open()].map(async (cache) => {
@@ -67,7 +67,7 @@ describe('the cache of trials', () => {
     expect(warnings).toEqual([]);
   });
 
-  it('warns where it can keep nothing, and fails nobody', async () => {
+  it('warns instead of failing if it cannot write', async () => {
     await writeFile(join(folder, 'file'), '');
     await new TrialCache(join(folder, 'file'), (text) => warnings.push(text)).keep([['a', TEXT]]);
     expect(warnings).toEqual([expect.stringMatching(/file\/a\.gz: can't be written/)]);

@@ -11,7 +11,7 @@ export class TrialCache {
   readonly #maxBytes: number;
   readonly #warn: (text: string) => void;
 
-  /** Beyond `maxBytes` the entries that were longest not used make room. */
+  /** Beyond `maxBytes`, the least recently used entries are evicted. */
   constructor(folder: string, warn: (text: string) => void, maxBytes = 512 * 1024 * 1024) {
     this.#folder = folder;
     this.#warn = warn;
@@ -34,7 +34,7 @@ export class TrialCache {
     return text;
   }
 
-  /** Keeps texts by their keys, each whole or not at all. A folder that cannot be written causes a warning, not a failure. */
+  /** Keeps texts by their keys, each atomically. A folder that cannot be written causes a warning, not a failure. */
   async keep(entries: Iterable<readonly [key: string, text: string]>): Promise<void> {
     try {
       await Promise.all(Array.from(entries, ([key, text]) => this.#write(key, text)));
@@ -44,7 +44,7 @@ export class TrialCache {
     }
   }
 
-  /** Not forced to the disk: what a power loss damages is found out by its digest. */
+  /** No fsync: the digest detects damage from a power loss. */
   async #write(key: string, text: string): Promise<void> {
     await writeWhole(this.#fileOf(key), await promisify(gzip)(sealed(key, text)), { sync: false });
   }

@@ -27,7 +27,7 @@ beforeEach(async () => {
 });
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
-const TRIAL = { seed: 1, command: 'run', rehearse: false };
+const TRIAL = { seed: 1, command: 'run', runTwice: false };
 
 /** The keys of the variants `mine` and `classic`. Each time the scenario stands in another folder, as a module is loaded once. */
 async function keysOf({ scenario = {}, code = '' } = {}) {
@@ -54,8 +54,8 @@ describe('the key of a trial', { timeout: TIMEOUT_MS }, () => {
     expect([after.mine, after.classic]).toEqual([before.mine, before.classic]);
   });
 
-  it('changes with the seed, the command that the record gives, and whether it is rehearsed', () => {
-    const changes = [{}, { seed: 2 }, { command: 'run --set x=1' }, { rehearse: true }];
+  it('changes with the seed, the command that the record gives, and whether it is run twice', () => {
+    const changes = [{}, { seed: 2 }, { command: 'run --set x=1' }, { runTwice: true }];
     const keys = changes.map((change) => before.keyOf({ ...TRIAL, variant: 'classic', ...change }));
     expect(new Set(keys).size).toBe(changes.length);
   });
@@ -69,7 +69,7 @@ describe('the key of a trial', { timeout: TIMEOUT_MS }, () => {
     expect(after.mine).not.toBe(before.mine);
   });
 
-  it("changes with what an author's algorithm imports, for that variant alone", async () => {
+  it('changes with the imports of a custom algorithm, for that variant alone', async () => {
     await writeFile(join(folder, 'choice.ts'), 'export const choice = (eligible) => eligible.at(-1);\n');
     const after = await keysOf();
     expect(after.mine).not.toBe(before.mine);

@@ -11,17 +11,17 @@ import type { TrialTask } from './worker.ts';
 import { WORKER } from './worker-pool.ts';
 
 /** Gives a trial's key: trials with the same one leave the same record, byte by byte. */
-export type TrialKeys = (task: Pick<TrialTask, 'variant' | 'seed' | 'command' | 'rehearse'>) => string;
+export type TrialKeys = (task: Pick<TrialTask, 'variant' | 'seed' | 'command' | 'runTwice'>) => string;
 
-/** Keys of a scenario's trials, and why some of them may not be relied on another time. */
+/** The cache keys of a scenario's trials, and the variants that cannot be cached. */
 export interface KeyedTrials {
   readonly keyOf: TrialKeys;
-  /** By variant: what its author's code uses that no key can hold. */
+  /** By variant: an external input of its custom code, which no key covers. */
   readonly outside: ReadonlyMap<string, string>;
 }
 
 /**
- * Reads everything that can shape the records of these variants: the program that runs them, their authors' own code, traces and profiles.
+ * Reads everything that can shape the records of these variants: the program that runs them, custom code, traces and profiles.
  *
  * @throws Error if the code can't be followed from file to file
  */
@@ -49,9 +49,9 @@ export async function keyTrials(
     ]);
   }
   return {
-    keyOf: ({ variant, seed, command, rehearse }) =>
+    keyOf: ({ variant, seed, command, runTwice }) =>
       createHash('sha256')
-        .update(JSON.stringify([shapes.get(variant), seed, command, rehearse]))
+        .update(JSON.stringify([shapes.get(variant), seed, command, runTwice]))
         .digest('hex'),
     outside,
   };

@@ -8,7 +8,6 @@ import { type KeyedTrials, keyTrials } from './trial-keys.ts';
 import { reportOf, type TrialReport } from './trial-report.ts';
 import type { TrialTask } from './worker.ts';
 
-/** What to remember, and where. */
 export interface MemoryPlan {
   readonly root: string;
   readonly loaded: LoadedScenario;
@@ -17,7 +16,7 @@ export interface MemoryPlan {
   readonly cache: string;
 }
 
-/** The trials that a sweep need not run, because the same ones ran before. */
+/** Looks up a sweep's trials in the cache, and stores new ones. */
 export class TrialMemory {
   readonly #plan: MemoryPlan;
   readonly #keyed: KeyedTrials;

@@ -1,6 +1,6 @@
 import { isViolated, type RunRecord } from '../../record/schema.ts';
 
-/** What became of a trial. The record itself stays on the disk. */
+/** The summary of a finished trial. Its record stays on disk. */
 export interface TrialReport {
   readonly variant: string;
   readonly seed: number;
@@ -11,7 +11,6 @@ export interface TrialReport {
   readonly violated: readonly string[];
 }
 
-/** Sums up a record that was written as `file`. */
 export function reportOf(record: RunRecord, file: string): TrialReport {
   return {
     variant: record.variant.name,
@@ -23,7 +22,7 @@ export function reportOf(record: RunRecord, file: string): TrialReport {
   };
 }
 
-/** Why these trials, all of a comparison, are no result: none of them measured a request. Undefined where one did. */
+/** An error message if no trial of a comparison measured a request; otherwise undefined. */
 export function nothingMeasured(
   trials: readonly Pick<TrialReport, 'requests'>[],
   { name, warmupMs, durationMs }: Pick<RunRecord['scenario'], 'name' | 'warmupMs' | 'durationMs'>,

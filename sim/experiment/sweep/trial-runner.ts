@@ -14,7 +14,7 @@ import { takeThreads } from './trial-threads.ts';
 import type { TrialFailure, TrialTask } from './worker.ts';
 
 /** Runs the trials of a subject and gives their records. Calls may overlap. @throws UserError if custom code fails */
-export type RunTrials = (subject: SweepSubject, how?: Pick<TrialTask, 'rehearse'>) => Promise<readonly RunRecord[]>;
+export type RunTrials = (subject: SweepSubject, how?: Pick<TrialTask, 'runTwice'>) => Promise<readonly RunRecord[]>;
 
 /** For searches, which choose each trial by the results so far: threads and cache as in a sweep, but no files are left. */
 export async function withTrialRunner<Result>(
@@ -27,7 +27,7 @@ export async function withTrialRunner<Result>(
   const end = new AbortController();
   const stop = AbortSignal.any([interrupt, end.signal]);
   setMaxListeners(0, stop);
-  const run: RunTrials = async (subject, how = { rehearse: false }) => {
+  const run: RunTrials = async (subject, how = { runTwice: false }) => {
     stop.throwIfAborted();
     const place = { sweep: nextSweep(), folder: await mkdtemp(join(scratch, 'sweep-')) };
     const tasks = plannedTrials(subject).map((trial) => taskOf(subject, { ...trial, ...how }, place));

@@ -5,7 +5,7 @@ import { WORKER, WorkerPool } from './worker-pool.ts';
 /** Threads that run trials. One sweep has them at a time. */
 export type TrialThreads = WorkerPool<TrialTask, TrialReport | TrialMistake | TrialFailure>;
 
-/** What the last sweep left. They don't keep the process alive. */
+/** Idle threads of the last sweep. They do not keep the process alive. */
 let left: TrialThreads | undefined;
 
 /**

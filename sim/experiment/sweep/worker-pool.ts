@@ -1,7 +1,7 @@
 import { Piscina } from 'piscina';
 import { programOf } from './program.ts';
 
-/** Where the threads that run trials begin: it imports all code that shapes a record. */
+/** The entry point of trial workers. It imports all code that affects a record. */
 export const WORKER = 'sim/experiment/sweep/worker-entry.mjs';
 
 /** A run makes much short-lived garbage: a larger nursery saves a quarter of its time. */
@@ -14,7 +14,7 @@ export class WorkerPool<Task, Result> extends Piscina<Task, Result> {
       filename: program,
       minThreads: 1,
       maxThreads: threads,
-      // One that has run trials knows the code: in its place a new one would have to load and compile it for seconds.
+      // Idle threads are kept: a new one takes seconds to load and compile the code.
       idleTimeout: Number.POSITIVE_INFINITY,
       concurrentTasksPerWorker: 1,
       execArgv: [],

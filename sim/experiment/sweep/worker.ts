@@ -12,7 +12,7 @@ import { reportOf, type TrialReport } from './trial-report.ts';
 
 /** One trial for a worker thread. The worker loads the scenario itself: algorithms are code and can't be sent. */
 export interface TrialTask {
-  /** Of this process: a thread may serve several, one after the other. */
+  /** The sweep's number within this process; a thread may serve several in turn. */
   readonly sweep: number;
   readonly root: string;
   readonly reference: string;
@@ -22,24 +22,23 @@ export interface TrialTask {
   /** Folder of the comparison that the record goes to. */
   readonly folder: string;
   readonly command: string;
-  /** Whether it runs a user's own algorithm. */
   readonly runsCustomCode: boolean;
-  /** Whether that is run twice, to see that it is deterministic. */
-  readonly rehearse: boolean;
-  /** What is planted in the copy of the store that it runs on; by default it runs on the store itself. */
+  /** Whether custom code is run twice, to check that it is deterministic. */
+  readonly runTwice: boolean;
+  /** The planted defect; by default the trial runs on the healthy store. */
   readonly defect?: Mutant;
   /** Digest of the variant as the sweep resolved it. */
   readonly resolved: string;
-  /** Memory in which the calls of a user's own algorithm show. */
+  /** Shared memory through which the watchdog sees calls of custom code. */
   readonly pulse: Int32Array<SharedArrayBuffer>;
 }
 
-/** A mistake of the user's that shows only during the run. It is plain data, since errors lose their class between threads. */
+/** A user error that shows only during the run. It is plain data, since errors lose their class between threads. */
 export interface TrialMistake {
   readonly mistake: string;
 }
 
-/** A user's own algorithm failed in the run: its variant has, and no other. */
+/** Custom code failed in the run. Only its variant fails. */
 export interface TrialFailure {
   readonly variant: string;
   readonly seed: number;
@@ -75,7 +74,7 @@ async function run(task: TrialTask): Promise<TrialReport | TrialFailure> {
     );
   const trial = { root: task.root, variant, seed: task.seed, command: task.command };
   const record = await runTrial(trial);
-  if (task.rehearse && task.runsCustomCode) {
+  if (task.runTwice && task.runsCustomCode) {
     const failure = differenceInRerun(variant.scenario, record, await runTrial(trial));
     if (failure !== undefined) return { variant: task.variant, seed: task.seed, failure };
   }

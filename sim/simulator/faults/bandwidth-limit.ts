@@ -7,8 +7,7 @@ import { touchMessages } from './touched-messages.ts';
 /** A line that carries less than it should (a port that fell back to 1 Gbit/s, a throttled virtual machine): messages queue for it. */
 export const bandwidthLimit = defineFault({
   kind: 'bandwidth-limit',
-  summary:
-    'lets the line of each target carry no more than so many bytes a second, in each direction; messages queue for it',
+  summary: 'limits the link of each target to a number of bytes per second in each direction; messages queue for it',
   counts: 'messages that took longer',
   target: 'nodes',
   duration: 'optional',

@@ -12,7 +12,7 @@ export const bitRot = defineFault({
   duration: 'none',
   params: {
     flips: z.number().int().min(1).default(1).describe('bits on each target'),
-    files: z.string().default('').describe('only in files whose names begin so; all by default'),
+    files: z.string().default('').describe('only in files with this prefix; all by default'),
   },
   describe: ({ target, params }) => `bit rot × ${params.flips} on ${target}`,
   start: ({ world, targets, params, random }) => {

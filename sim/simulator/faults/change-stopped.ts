@@ -2,7 +2,7 @@ import type { SimulatedNode } from '../node.ts';
 import type { World } from '../world.ts';
 import type { ActiveFault } from './fault.ts';
 
-/** Ends the processes, changes what they ran on, and starts them when the fault ends. */
+/** Stops the processes, changes their disks or machines, and restarts them when the fault ends. */
 export function changeStopped(
   world: World,
   targets: readonly SimulatedNode[],

@@ -64,7 +64,7 @@ describe('faults of clocks', () => {
     }
   });
 
-  it('clock-drift: a deadline is told on the clock of the server', () => {
+  it('clock-drift: a deadline is on the clock of the server', () => {
     const { kernel, host, requests } = stage({ kind: 'clock-drift', target: 'data-1', atMs: 100, rate: 0.5 });
     kernel.run(200);
     host('peer-1').network.call('data-1', { kind: 'hello' }, 40, { onReply: () => {}, onCallFailed: () => {} }, 0);

@@ -12,18 +12,15 @@ import { linksText, peers, touchMessages } from './touched-messages.ts';
 export const corruptMessages = defineFault({
   kind: 'corrupt-messages',
   summary:
-    'flips a bit in the control data of a share of the messages: a checksum has them thrown away, without one they are believed',
+    'flips a bit in the control data of a share of the messages; with a checksum they are dropped, without one they are delivered',
   counts: 'messages corrupted',
   target: 'nodes',
   duration: 'optional',
   params: {
     rate: z.number().gt(0).max(1).describe('share of the messages, 0 to 1'),
     checksum: z.boolean().default(true).describe('whether messages have one'),
-    messages: z
-      .string()
-      .default('')
-      .describe('only those whose kind begins so, such as `node.heartbeat`; all by default'),
-    field: z.string().default('').describe('only in this field of theirs, such as `epoch`; in any by default'),
+    messages: z.string().default('').describe('only kinds with this prefix, such as `node.heartbeat`; all by default'),
+    field: z.string().default('').describe('only in this field, such as `epoch`; in any by default'),
     other: peers,
   },
   selectors: ['other'],

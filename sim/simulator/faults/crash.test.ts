@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { DiskScript, stage } from '../../testdata/fault-stage.ts';
 
 describe('crash', () => {
-  it('may take some for good, as a power loss does', () => {
+  it('may take some permanently, as a power loss does', () => {
     const ids = Array.from({ length: 60 }, (_, i) => `node-${i + 1}`);
     const { kernel, world, effects } = stage(
       { kind: 'crash', target: ids, mode: 'machine', lost: 0.25, atMs: 100, durationMs: 100 },
@@ -33,7 +33,7 @@ describe('crash', () => {
 });
 
 describe('restart-storm', () => {
-  it('crashes over and over, and leaves the node running', () => {
+  it('crashes repeatedly, and leaves the node running', () => {
     const { kernel, world, effects } = stage({
       kind: 'restart-storm',
       target: 'data-1',
@@ -67,7 +67,7 @@ describe('rolling-restart', () => {
     expect(effects()).toBe(4);
   });
 
-  it('leaves nobody away when it ends, and ends nobody after', () => {
+  it('leaves no node down when it ends, and stops none afterwards', () => {
     const { kernel, world } = stage({
       kind: 'rolling-restart',
       target: 'data-1',

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { defineFault } from './fault.ts';
 import { percent } from './percent.ts';
 
-/** No life of a node: it is not this fault that restarts it. */
+/** Matches no life of a node, so this fault does not restart it. */
 const NEVER = -1;
 
 /** The process ends. After the duration it starts again with what its disk has kept. */
@@ -19,7 +19,7 @@ export const crash = defineFault({
       .describe(
         'process: peers are notified (reset, refused); machine: silence, they time out, and without a duration its data are gone with it',
       ),
-    lost: z.number().min(0).max(1).default(0).describe('chance of each to stay down for good, as after a power loss'),
+    lost: z.number().min(0).max(1).default(0).describe('probability that a target stays down, as after a power loss'),
     cause: z.string().optional().describe('shown in the report'),
   },
   describe: ({ target, params: { mode, lost, cause } }) => {

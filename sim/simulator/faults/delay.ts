@@ -6,13 +6,13 @@ import { linksText, peers, touchMessages } from './touched-messages.ts';
 /** A slow or congested link. Without an end, and between two nodes only, it is a pair of nodes that is always slow. */
 export const delay = defineFault({
   kind: 'delay',
-  summary: 'delays all messages to and from the targets, each by as much again as a draw says',
+  summary: 'delays all messages to and from the targets by a fixed time plus random jitter',
   counts: 'messages delayed',
   target: 'nodes',
   duration: 'optional',
   params: {
     byMs: z.number().nonnegative().default(0).describe('every message'),
-    jitterMs: z.number().nonnegative().default(0).describe('mean of what comes on top'),
+    jitterMs: z.number().nonnegative().default(0).describe('mean of the jitter'),
     tail: z
       .number()
       .positive()

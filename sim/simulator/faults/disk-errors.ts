@@ -6,13 +6,10 @@ import { layOver } from './lay-over.ts';
 import { percent } from './percent.ts';
 import { Supervisor } from './supervisor.ts';
 
-/**
- * Some reads fail (a weak sector, a bad cable), and a second try may succeed. A process that ends itself over it is started again
- * when the fault ends, if it does.
- */
+/** Some reads fail (a weak sector, a bad cable), and a second try may succeed. A process that aborts is restarted when the fault ends. */
 export const readErrors = defineFault({
   kind: 'read-errors',
-  summary: 'makes a share of the disk reads fail; who ends over it starts again after the duration',
+  summary: 'makes a share of the disk reads fail; a process that aborts restarts after the duration',
   counts: 'reads failed',
   target: 'nodes',
   duration: 'optional',
@@ -21,11 +18,11 @@ export const readErrors = defineFault({
   start: (context) => failSome('read', context),
 });
 
-/** Writes fail now and then: what became of their bytes is unknown, and nothing written after them in the same file can be trusted to last. */
+/** Writes fail now and then: the state of their bytes is unknown, and nothing written after them in the same file can be trusted to last. */
 export const writeErrors = defineFault({
   kind: 'write-errors',
   summary:
-    'makes a share of the appends fail, which then may or may not survive a crash; who ends over it starts again after the duration',
+    'makes a share of the appends fail, which then may or may not survive a crash; a process that aborts restarts after the duration',
   counts: 'appends failed',
   target: 'nodes',
   duration: 'optional',

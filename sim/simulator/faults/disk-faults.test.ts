@@ -115,7 +115,7 @@ describe('faults of disks', () => {
     expect(effects()).toBe(1);
   });
 
-  it('sync-failure: who ends over it starts again when the fault ends, even if it heard of it later', () => {
+  it('sync-failure: an aborted process restarts when the fault ends, even if the error reached it later', () => {
     const { kernel, host, world } = stage({ kind: 'sync-failure', target: 'data-1', atMs: 100, durationMs: 1 });
     const first = host();
     kernel.run(100.5);
@@ -189,7 +189,7 @@ describe('faults of disks', () => {
     expect(left(250)).toBe(22);
   });
 
-  it('misdirected-write: one sector stands in the place of another, and zeros in its own', () => {
+  it('misdirected-write: one sector overwrites another, and leaves zeros behind', () => {
     const { kernel, host, events, effects } = stage({
       kind: 'misdirected-write',
       target: 'data-1',
@@ -247,7 +247,7 @@ describe('faults of disks', () => {
   });
 });
 
-describe('disks that are slow in their own way', () => {
+describe('disk stalls and limits', () => {
   /** Reads of one byte, one after the other: how long each took, in ms, from 100 ms on. */
   const readTimes = (fault: FaultSpec, lengthBytes = 1) => {
     const { kernel, host, effects } = stage({ ...fault, target: 'data-1', atMs: 100 });
@@ -285,13 +285,13 @@ describe('disks that are slow in their own way', () => {
     expect(times.at(-1)).toBeLessThan(101);
   });
 
-  it('iops-limit: so many operations a second, no more', () => {
+  it('iops-limit: caps operations per second', () => {
     const { times, effects } = readTimes({ kind: 'iops-limit', atMs: 0, iops: 500 });
     expect(times.reduce((sum, ms) => sum + ms, 0) / times.length).toBeCloseTo(2, 1);
     expect(effects).toBe(1_999);
   });
 
-  it('disk-bandwidth-limit: so many bytes a second, no more', () => {
+  it('disk-bandwidth-limit: caps bytes per second', () => {
     const { times, effects } = readTimes({ kind: 'disk-bandwidth-limit', atMs: 0, bytesPerS: 1e6 }, 5_000);
     // 5 ms for the bytes, 0.1 ms for the access.
     expect(times[1_000]).toBeCloseTo(5.1, 5);

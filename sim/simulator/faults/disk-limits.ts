@@ -12,7 +12,7 @@ import { OVERRUN_MS } from './slowdown.ts';
 export const iopsLimit = defineFault({
   kind: 'iops-limit',
   summary:
-    'grants each disk so many operations a second, evenly spaced; appends are free, the syncs after them are not',
+    'limits each disk to a number of operations per second, evenly spaced; appends are free, their syncs are not',
   counts: 'operations that had to wait',
   target: 'nodes',
   duration: 'optional',
@@ -29,7 +29,7 @@ export const iopsLimit = defineFault({
 /** A disk or volume that transfers less than its machine's specification says. */
 export const diskBandwidthLimit = defineFault({
   kind: 'disk-bandwidth-limit',
-  summary: 'lets each disk transfer no more than so many bytes a second',
+  summary: 'limits each disk to a number of bytes per second',
   counts: 'transfers slowed',
   target: 'nodes',
   duration: 'optional',

@@ -11,7 +11,7 @@ import { layOver } from './lay-over.ts';
  */
 export const diskStalls = defineFault({
   kind: 'disk-stalls',
-  summary: 'lets each disk stand still now and then: what it begins meanwhile goes on when the stall is over',
+  summary: 'stalls each disk at random times; operations that start meanwhile wait until the stall is over',
   counts: 'operations held up',
   target: 'nodes',
   duration: 'optional',

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { DiskScript, stage } from '../../testdata/fault-stage.ts';
 
-it('drifting-space: what is free is another each time, now and then nothing, and all of it again in the end', () => {
+it('drifting-space: free space varies, sometimes down to zero, and is restored at the end', () => {
   const { kernel, host, world, effects } = stage({
     kind: 'drifting-space',
     target: 'data-1',

@@ -10,13 +10,13 @@ import { Supervisor } from './supervisor.ts';
 const BEYOND = 0.2;
 
 /**
- * Other programs on the machine write and delete, so the free space rises and falls, sometimes to nothing. A process that ends
- * itself over it is started again when the fault ends.
+ * Other programs on the machine write and delete, so the free space rises and falls, sometimes to nothing. A process that aborts is
+ * restarted when the fault ends.
  */
 export const driftingSpace = defineFault({
   kind: 'drifting-space',
   summary:
-    'lets something else take and give back space over and over: what is free is another each time, now and then nothing',
+    'lets another program take and release disk space repeatedly, so that free space varies, sometimes down to zero',
   counts: 'changes of the free space',
   target: 'nodes',
   duration: 'optional',
@@ -66,7 +66,7 @@ class Drift implements EventHandler {
     for (const node of this.#taken.keys()) this.#take(node, 0);
   }
 
-  /** Takes so much of what the process and others have left. */
+  /** Takes this share of the free space. */
   #take(node: SimulatedNode, share: number): void {
     const { disk } = node;
     disk.foreignBytes -= this.#taken.get(node) ?? 0;

@@ -18,7 +18,7 @@ export const fastErrors = defineFault({
   duration: 'optional',
   params: {
     rate: z.number().gt(0).max(1).default(1).describe('share of the requests, 0 to 1'),
-    requests: z.string().default('').describe('only those whose kind begins so, such as `block.read`; all by default'),
+    requests: z.string().default('').describe('only kinds with this prefix, such as `block.read`; all by default'),
   },
   describe: ({ target, params }) => `${target} refuses ${percent(params.rate)} of requests at once`,
   start: ({ targets, params, random }) =>

@@ -6,13 +6,12 @@ import { type TargetSelector, targetSchema } from './targets.ts';
 
 /** A fault that is in force. */
 export interface ActiveFault {
-  /** Ends it: the world is as if it had never been, but for what it did. Called at most once. */
+  /** Ends the fault; its past effects remain. Called at most once. */
   stop(): void;
   /** Proof that it fired: how many messages, operations or processes it has touched so far. Also asked after `stop`. */
   effects(): number;
 }
 
-/** What a fault gets when it starts. */
 export interface FaultContext<Params> {
   readonly world: World;
   /** Never empty, unless the kind takes no target. */
@@ -22,14 +21,14 @@ export interface FaultContext<Params> {
   group(field: string): readonly SimulatedNode[];
   /** When it will end, on the kernel's clock; Infinity if it lasts. */
   readonly endMs: number;
-  /** A stream of this fault's own. */
+  /** The fault's private random stream. */
   readonly random: RandomStream;
 }
 
 type Target = 'nodes' | 'none';
 type Duration = 'optional' | 'required' | 'none';
 
-/** One kind of fault: what it does, how it ends, how it reads. One file each. */
+/** One kind of fault: its parameters, effect and description. */
 export interface FaultDefinition<
   Kind extends string,
   Shape extends z.ZodRawShape,
@@ -39,15 +38,15 @@ export interface FaultDefinition<
   readonly kind: Kind;
   /** One sentence for the list of kinds. */
   readonly summary: string;
-  /** What {@link ActiveFault.effects} counts, such as "messages lost". */
+  /** The unit of {@link ActiveFault.effects}, such as "messages lost". */
   readonly counts: string;
-  /** `none` for what has no node to strike, such as adding one. */
+  /** `none` for kinds without a target node, such as adding one. */
   readonly target: T;
   /** Whether it may, must or cannot have a `durationMs`. Without one it lasts to the end of the run. */
   readonly duration: D;
-  /** Fields of its own, beside kind, target, atMs and durationMs. */
+  /** Its fields beyond kind, target, atMs and durationMs. */
   readonly params: Shape;
-  /** Those of its own fields that select further nodes, if they are given: others than the target's. */
+  /** Names of optional fields that select further nodes, disjoint from the target. */
   readonly selectors?: readonly (keyof Shape & string)[];
   /** The fault in a few words, such as "slow disk × 20 on data-3". When it starts and how long it lasts is added. */
   describe(fault: { readonly target: string; readonly params: z.infer<z.ZodObject<Shape>> }): string;
@@ -97,7 +96,6 @@ export interface FaultKind<
   bind(fault: unknown): BoundFault;
 }
 
-/** Makes a kind of fault from its definition. */
 export function defineFault<
   const Kind extends string,
   Shape extends z.ZodRawShape,

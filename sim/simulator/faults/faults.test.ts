@@ -120,7 +120,7 @@ describe('faults take effect, say so, and end', () => {
     expect(injector.windows()[0]?.effects).toBeGreaterThan(150);
   });
 
-  it('partition: two groups hear nothing of each other, and everything of the rest', () => {
+  it('partition: two groups cannot reach each other, but reach the rest', () => {
     const { kernel, injector, beats, world } = cluster([
       { kind: 'partition', target: 'data-1', other: ['beat-1'], atMs: 100, durationMs: 100 },
     ]);
@@ -135,7 +135,7 @@ describe('faults take effect, say so, and end', () => {
     expect(beats('data-1').replies - before).toBeGreaterThan(10);
   });
 
-  it('isolate: a group is alone, but not within itself', () => {
+  it('isolate: a group reaches only itself', () => {
     const { kernel, injector, beats, world } = cluster([
       { kind: 'isolate', target: ['data-1', 'beat-1'], atMs: 100, durationMs: 100 },
     ]);
@@ -158,7 +158,7 @@ describe('faults take effect, say so, and end', () => {
     expect(injector.windows()[0]?.line).toBe('loss of 20 % of messages on data-1 at 0 s');
   });
 
-  it('a fault that touches nothing says 0', () => {
+  it('a fault that touches nothing reports 0 effects', () => {
     const { kernel, injector } = cluster([
       { kind: 'slow-disk', target: 'idle-1', factor: 2, atMs: 10, durationMs: 10 },
     ]);

@@ -3,18 +3,18 @@ import { startCut } from './cut.ts';
 import { defineFault } from './fault.ts';
 
 /**
- * A link that goes down and comes back on and on (a bad transceiver, a switch that restarts). With `downMs` just above or below
- * the failure detector's limit it is the case that detectors fear most.
+ * A link that goes down and comes back repeatedly (a bad transceiver, a switch that restarts). With `downMs` just above or below the
+ * failure detector's limit it is the worst case for the detector.
  */
 export const flap = defineFault({
   kind: 'flap',
-  summary: 'cuts the targets off from all others and lets them back, over and over, at a steady pace',
+  summary: 'cuts the targets off from all others and reconnects them, repeatedly, at a fixed interval',
   counts: 'messages cut off',
   target: 'nodes',
   duration: 'optional',
   params: {
-    downMs: z.number().positive().describe('cut off for so long'),
-    upMs: z.number().positive().describe('then reached for so long'),
+    downMs: z.number().positive().describe('length of each outage'),
+    upMs: z.number().positive().describe('time between outages'),
   },
   describe: ({ target, params }) => `links of ${target} flap, ${params.downMs} ms down, ${params.upMs} ms up`,
   start: ({ world, targets, params }) => {

@@ -13,7 +13,7 @@ export const foreignDisk = defineFault({
   counts: 'disks replaced',
   target: 'nodes',
   duration: 'optional',
-  params: { other: targetSchema.describe('whose disk: the first of them') },
+  params: { other: targetSchema.describe('the owner of the copied disk; of several, the first') },
   selectors: ['other'],
   describe: ({ target, params }) => `${target} gets the disk of ${targetText(params.other)}`,
   start: ({ world, targets, group }) => {

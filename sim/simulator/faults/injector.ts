@@ -8,7 +8,7 @@ import type { ActiveFault, BoundFault, FaultSpec } from './fault.ts';
 import type { FaultRegistry } from './registry.ts';
 import { type DynamicTargets, Targets, targetText } from './targets.ts';
 
-/** What a fault did, for the record. */
+/** A fault's time and effect, for the record. */
 export interface FaultWindow {
   readonly kind: string;
   /** "crash data-3 at 60 s for 20 s". */
@@ -17,7 +17,7 @@ export interface FaultWindow {
   readonly startMs: number;
   /** Null: it lasted to the end of the run. */
   readonly endMs: number | null;
-  /** What it touched; 0 means that it did nothing. */
+  /** Number of things that it touched; 0 if it had no effect. */
   readonly effects: number;
 }
 
@@ -60,7 +60,7 @@ export class FaultInjector {
     for (const fault of this.#faults) fault.arm(originMs);
   }
 
-  /** What is going to strike: "crash data-3" from when to when, in the scenario's time; null lasts to the end of the run. */
+  /** The scheduled faults, in the scenario's time. An end of null means the end of the run. */
   planned(): { readonly name: string; readonly startMs: number; readonly endMs: number | null }[] {
     return this.#faults.map((fault) => fault.plan());
   }

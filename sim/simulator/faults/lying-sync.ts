@@ -8,7 +8,7 @@ import { layOver } from './lay-over.ts';
  */
 export const lyingSync = defineFault({
   kind: 'lying-sync',
-  summary: 'lets syncs succeed that make nothing durable: a crash then takes what was confirmed',
+  summary: 'lets syncs succeed without making data durable, so a crash loses acknowledged writes',
   counts: 'syncs that lied',
   target: 'nodes',
   duration: 'optional',

@@ -6,13 +6,13 @@ import type { FaultSpec } from './fault.ts';
 describe('faults of messages', () => {
   /** Arrivals at data-1 of one message each ms, sent from 100 ms on. */
   const arrivals = (fault: FaultSpec, target = 'data-1'): { readonly number: number; readonly atMs: number }[] => {
-    const { kernel, host, heard } = stage({ ...fault, target, atMs: 50 });
+    const { kernel, host, received } = stage({ ...fault, target, atMs: 50 });
     for (let number = 0; number < 200; number++) {
       kernel.run(100 + number);
       host('peer-1').network.send('data-1', { kind: 'hello', number } as Message);
     }
     kernel.run(2_000);
-    return heard();
+    return received();
   };
 
   it('delay: all arrive, so much later', () => {
@@ -28,11 +28,11 @@ describe('faults of messages', () => {
     expect(numbers.filter((number, i) => i > 0 && number < (numbers[i - 1] ?? 0)).length).toBeGreaterThan(10);
   });
 
-  it('duplicate: all arrive, the stated share twice, and the books still balance', () => {
-    const heard = arrivals({ kind: 'duplicate', atMs: 0, rate: 0.5, withinMs: 20 });
-    expect(new Set(heard.map(({ number }) => number)).size).toBe(200);
-    expect(heard.length).toBeGreaterThan(270);
-    expect(heard.length).toBeLessThan(330);
+  it('duplicate: all arrive, the stated share twice, and the counters still balance', () => {
+    const received = arrivals({ kind: 'duplicate', atMs: 0, rate: 0.5, withinMs: 20 });
+    expect(new Set(received.map(({ number }) => number)).size).toBe(200);
+    expect(received.length).toBeGreaterThan(270);
+    expect(received.length).toBeLessThan(330);
     const { kernel, host, world } = stage({ kind: 'duplicate', target: 'all', atMs: 0, rate: 1 });
     kernel.run(10);
     host('peer-1').network.send('data-1', { kind: 'hello' });
@@ -42,7 +42,7 @@ describe('faults of messages', () => {
   });
 
   it('one-way-partition: what is sent there vanishes, what comes from there arrives', () => {
-    const { kernel, host, heard, effects } = stage({
+    const { kernel, host, received, effects } = stage({
       kind: 'one-way-partition',
       target: 'peer-1',
       other: ['data-1'],
@@ -53,13 +53,13 @@ describe('faults of messages', () => {
     host('peer-1').network.send('data-1', { kind: 'hello' });
     host().network.send('peer-1', { kind: 'hello' });
     kernel.run(140);
-    expect(heard()).toEqual([]);
-    expect(heard('peer-1')).toHaveLength(1);
+    expect(received()).toEqual([]);
+    expect(received('peer-1')).toHaveLength(1);
     expect(effects()).toBe(1);
     kernel.run(200);
     host('peer-1').network.send('data-1', { kind: 'hello' });
     kernel.run(250);
-    expect(heard()).toHaveLength(1);
+    expect(received()).toHaveLength(1);
   });
 
   it('delay with a long tail: the mean as stated, a few messages many times as late', () => {
@@ -74,7 +74,7 @@ describe('faults of messages', () => {
   });
 
   it('packet-loss and delay between two nodes leave all others alone', () => {
-    const { kernel, host, heard, effects } = stage(
+    const { kernel, host, received, effects } = stage(
       { kind: 'packet-loss', target: 'data-1', other: 'peer-2', rate: 1, atMs: 50 },
       ['data-1', 'peer-1', 'peer-2'],
     );
@@ -84,7 +84,7 @@ describe('faults of messages', () => {
       host().network.send(peer, { kind: 'hello' });
     }
     kernel.run(200);
-    expect([heard('data-1').length, heard('peer-1').length, heard('peer-2').length]).toEqual([1, 1, 0]);
+    expect([received('data-1').length, received('peer-1').length, received('peer-2').length]).toEqual([1, 1, 0]);
     expect(effects()).toBe(2);
   });
 
@@ -104,7 +104,7 @@ describe('faults of messages', () => {
 
   it('swizzle-clog: nodes clog one by one and clear in another order', () => {
     const ids = Array.from({ length: 6 }, (_, i) => `node-${i + 1}`);
-    const { kernel, host, heard, effects } = stage(
+    const { kernel, host, received, effects } = stage(
       { kind: 'swizzle-clog', target: ids, atMs: 100, durationMs: 1_000 },
       [...ids, 'peer-1'],
     );
@@ -114,7 +114,7 @@ describe('faults of messages', () => {
     }
     kernel.run(2_000);
     const held = ids.map((id) => {
-      const late = heard(id).filter(({ number, atMs }) => atMs > number + 5);
+      const late = received(id).filter(({ number, atMs }) => atMs > number + 5);
       return { fromMs: Math.min(...late.map(({ number }) => number)), toMs: Math.max(...late.map(({ atMs }) => atMs)) };
     });
     for (const { fromMs, toMs } of held) {
@@ -126,14 +126,14 @@ describe('faults of messages', () => {
     const order = (of: 'fromMs' | 'toMs') =>
       ids.toSorted((a, b) => (held[ids.indexOf(a)]?.[of] ?? 0) - (held[ids.indexOf(b)]?.[of] ?? 0));
     expect(order('fromMs')).not.toEqual(order('toMs'));
-    expect(ids.map((id) => heard(id).length)).toEqual(ids.map(() => 130));
+    expect(ids.map((id) => received(id).length)).toEqual(ids.map(() => 130));
     expect(effects()).toBeGreaterThan(6 * 20);
   });
 
   it('corrupt-messages: with a checksum they are thrown away, without one they arrive changed in one bit', () => {
     const fault = { kind: 'corrupt-messages', target: 'data-1', rate: 1, atMs: 50 };
     const message = { kind: 'hello', number: 1_000, nested: [{ text: 'abc', epoch: 7 }] };
-    const received = (checksum: boolean) => {
+    const delivered = (checksum: boolean) => {
       const { kernel, host, packets, effects } = stage({ ...fault, checksum });
       kernel.run(100);
       for (let i = 0; i < 50; i++) host('peer-1').network.send('data-1', message);
@@ -141,8 +141,8 @@ describe('faults of messages', () => {
       expect(effects()).toBe(50);
       return packets();
     };
-    expect(received(true)).toEqual([]);
-    const changed = received(false);
+    expect(delivered(true)).toEqual([]);
+    const changed = delivered(false);
     expect(changed).toHaveLength(50);
     for (const packet of changed) {
       expect(packet).not.toEqual(message);

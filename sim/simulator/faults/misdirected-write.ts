@@ -3,8 +3,8 @@ import { misdirectedSector } from '../disk-damage.ts';
 import { defineFault } from './fault.ts';
 
 /**
- * A write that the disk confirmed went to another place of the same file: there it has destroyed what stood, and where it
- * belongs nothing was written. Checksums of the sectors are right in both places (Bairavasundaram et al., FAST 2008).
+ * A write that the disk confirmed went to another place of the same file: it overwrote the data there, and where it belongs nothing
+ * was written. Checksums of the sectors are right in both places (Bairavasundaram et al., FAST 2008).
  */
 export const misdirectedWrite = defineFault({
   kind: 'misdirected-write',
@@ -15,7 +15,7 @@ export const misdirectedWrite = defineFault({
   params: {
     writes: z.number().int().min(1).default(1).describe('on each target'),
     sectorBytes: z.number().int().min(1).default(512).describe('how much each puts in the wrong place'),
-    files: z.string().default('').describe('only in files whose names begin so; all by default'),
+    files: z.string().default('').describe('only in files with this prefix; all by default'),
   },
   describe: ({ target, params }) => `misdirected writes × ${params.writes} on ${target}`,
   start: ({ world, targets, params, random }) => {

@@ -3,7 +3,7 @@ import type { SimulatedNode } from '../node.ts';
 import { startCut } from './cut.ts';
 import { defineFault } from './fault.ts';
 
-/** Two halves that only one node in the middle still connects (Jepsen's bridge). All other nodes still reach everybody. */
+/** Two halves that only one node in the middle still connects (Jepsen's bridge). Other nodes are not affected. */
 export const bridge = defineFault({
   kind: 'bridge',
   summary: 'cuts the targets into two halves, drawn at random, which only one node between them still reaches',
@@ -24,8 +24,8 @@ export const bridge = defineFault({
 });
 
 /**
- * Each node reaches a majority, and no two nodes reach the same one (Jepsen's ring of majorities). So every candidate can find
- * enough votes, and hears of others that do. It takes five nodes or more; with three, everybody reaches everybody.
+ * Each node reaches a majority, and no two nodes reach the same one (Jepsen's ring of majorities). So every candidate can win an
+ * election, and is disturbed by others that do. It needs five nodes or more; three stay fully connected.
  */
 export const majorityRing = defineFault({
   kind: 'majority-ring',

@@ -9,7 +9,7 @@ import { targetSchema, targetText } from './targets.ts';
  */
 export const partition = defineFault({
   kind: 'partition',
-  summary: 'cuts two groups off from each other, in both directions; both still reach everybody else',
+  summary: 'cuts two groups off from each other, in both directions; both still reach all other nodes',
   counts: 'messages cut off',
   target: 'nodes',
   duration: 'optional',
@@ -22,10 +22,10 @@ export const partition = defineFault({
   },
 });
 
-/** Messages from one group to another vanish; the other way all is well. */
+/** Messages from one group to another vanish; the other direction works. */
 export const oneWayPartition = defineFault({
   kind: 'one-way-partition',
-  summary: 'cuts off what one group sends to another; the other way all is well',
+  summary: 'drops the messages from one group to another; the other direction works',
   counts: 'messages cut off',
   target: 'nodes',
   duration: 'optional',
@@ -41,7 +41,7 @@ export const oneWayPartition = defineFault({
 /** No message passes between a group and all other nodes, including nodes that are added later. */
 export const isolate = defineFault({
   kind: 'isolate',
-  summary: 'cuts a group off from all other nodes, in both directions; within the group all is well',
+  summary: 'cuts a group off from all other nodes, in both directions; links within the group work',
   counts: 'messages cut off',
   target: 'nodes',
   duration: 'optional',

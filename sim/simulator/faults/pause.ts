@@ -3,7 +3,7 @@ import { defineFault } from './fault.ts';
 /** The process stops (SIGSTOP, a long garbage collection, a frozen virtual machine), then goes on. */
 export const pause = defineFault({
   kind: 'pause',
-  summary: 'stops the process where it stands; what reaches it waits until it goes on as if nothing had happened',
+  summary: 'suspends the process; messages and timers wait until it resumes',
   counts: 'processes stopped',
   target: 'nodes',
   duration: 'optional',

@@ -44,7 +44,7 @@ describe('the schema of faults', () => {
     expect(refusal({ atMs: 5 })).toHaveLength(1);
   });
 
-  it('takes kinds that other rooms define', () => {
+  it('accepts kinds that other folders define', () => {
     const seen: number[] = [];
     const addNode = defineFault({
       kind: 'add-node',

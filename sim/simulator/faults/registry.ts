@@ -88,7 +88,7 @@ export class FaultRegistry {
     }
   }
 
-  /** @throws Error naming the kinds that there are. */
+  /** @throws Error listing the known kinds. */
   get(kind: string): FaultKind {
     const found = this.#kinds.get(kind);
     if (found === undefined)

@@ -4,10 +4,10 @@ import type { SimulatedNode } from '../node.ts';
 import type { World } from '../world.ts';
 import { defineFault } from './fault.ts';
 
-/** Processes crash again and again (a crash loop, an orchestrator gone mad). */
+/** Processes crash repeatedly (a crash loop, a faulty orchestrator). */
 export const restartStorm = defineFault({
   kind: 'restart-storm',
-  summary: 'crashes and restarts each target over and over until the duration is over; then all run',
+  summary: 'crashes and restarts each target repeatedly until the duration is over; then all run',
   counts: 'crashes',
   target: 'nodes',
   duration: 'required',

@@ -5,7 +5,7 @@ import { defineFault } from './fault.ts';
 import { layOver } from './lay-over.ts';
 import { percent } from './percent.ts';
 
-/** More pieces than this a read does not come in. */
+/** Maximum number of pieces of a read. */
 const MOST_PIECES = 4;
 
 /**

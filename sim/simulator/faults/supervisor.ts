@@ -2,11 +2,11 @@ import type { EventHandler } from '../kernel/kernel.ts';
 import type { SimulatedNode } from '../node.ts';
 import type { World } from '../world.ts';
 
-/** What failed may still be on its way to its process when a fault ends: so long it is looked whether that ends over it. */
+/** An error may still be on its way to the process when the fault ends, so the supervisor checks again at this interval. */
 const LOOK_AGAIN_MS = 1_000;
 const LOOKS = 30;
 
-/** Restarts processes that ended themselves over a fault of their disk once the fault is over, as an operator would. */
+/** Restarts processes that aborted because of a disk fault, once the fault is over. */
 export class Supervisor implements EventHandler {
   readonly #world: World;
   readonly #nodes: readonly SimulatedNode[];
@@ -17,7 +17,7 @@ export class Supervisor implements EventHandler {
     this.#nodes = nodes;
   }
 
-  /** Looks now, and now and then for half a minute. */
+  /** Checks now, then periodically for half a minute. */
   onEvent(): void {
     for (const node of this.#nodes) if (node.aborted) this.#world.restart(node.id);
     this.#looks -= 1;

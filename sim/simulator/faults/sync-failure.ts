@@ -4,12 +4,12 @@ import { defineFault } from './fault.ts';
 import { Supervisor } from './supervisor.ts';
 
 /**
- * The next syncs fail, and what they should have made durable is lost at the next crash even if later ones succeed
- * (Rebello et al., USENIX ATC 2020). A process that ends itself over it is restarted when the fault ends, if it has an end.
+ * The next syncs fail, and what they should have made durable is lost at the next crash even if later ones succeed (Rebello et al.,
+ * USENIX ATC 2020). A process that aborts is restarted when the fault ends, if it has an end.
  */
 export const syncFailure = defineFault({
   kind: 'sync-failure',
-  summary: 'makes the next syncs of each target fail; who ends over it starts again after the duration',
+  summary: 'makes the next syncs of each target fail; a process that aborts restarts after the duration',
   counts: 'syncs failed',
   target: 'nodes',
   duration: 'optional',

@@ -48,7 +48,7 @@ describe('targets', () => {
     expect(struck('rack-of:data-2')?.targets).toEqual(struck('rack:b/1')?.targets);
   });
 
-  it('of the moment are asked for when the fault strikes', () => {
+  it('that are dynamic are resolved when the fault strikes', () => {
     const dynamic = { names: ['leader'], resolve: (selector: string) => (selector === 'leader:x' ? ['data-3'] : []) };
     expect(struck('leader:x', 'd', { dynamic })).toMatchObject({
       targets: ['data-3'],

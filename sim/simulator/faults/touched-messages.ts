@@ -7,7 +7,7 @@ import { type TargetSelector, targetSchema, targetText } from './targets.ts';
 /** The field of faults that strike either all messages of their targets, or only those to and from some peers. */
 export const peers = targetSchema
   .optional()
-  .describe('only what passes between the targets and these; by default with everybody');
+  .describe('only messages between the targets and these nodes; by default all');
 
 /** The targets as a reader sees them, with the peers if any are named. */
 export function linksText(target: string, other: TargetSelector | undefined): string {

@@ -5,7 +5,7 @@ import { type EventHandler, type EventId, Kernel } from './kernel.ts';
 const nobody: EventHandler = { onEvent: () => undefined };
 
 describe('census', () => {
-  it('finds every event that pends, near and far, timer or not, and none that was cancelled', () => {
+  it('finds every pending event, near or far, and no cancelled one', () => {
     const step = fc.record({
       delayMs: fc.oneof(fc.constantFrom(0, 1, 5), fc.double({ min: 0, max: 1e6, noNaN: true })),
       isTimeout: fc.boolean(),

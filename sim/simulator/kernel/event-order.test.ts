@@ -28,7 +28,7 @@ describe('the order of events', () => {
     expect(times).toEqual(delays.sort((a, b) => a - b));
   });
 
-  it('holds for crowds at times that only the last bit of a double tells apart', () => {
+  it('holds for many events whose times differ only in the last bit', () => {
     for (let ms = 1_000; ms < 1_100; ms += 0.37) {
       const kernel = new Kernel('last bit');
       const times: number[] = [];

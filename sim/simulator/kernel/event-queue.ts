@@ -1,6 +1,6 @@
 import type { EventRecord } from './event-records.ts';
 
-/** So few events are best kept in one sorted list. */
+/** Up to this many events, one sorted list is fastest. */
 const FEW = 12;
 /** Walking past this many near events is as cheap as using a bucket. */
 const EASY_STEPS = 12;
@@ -174,7 +174,7 @@ export class EventQueue {
     if (this.strain <= LAYOUT_STEPS * this.size) return;
     this.strain = 0;
     const gapMs = meanGap(toArray(this.near));
-    // The current gap gives 1 / GAPS_PER_BUCKET, or a rounding error less: the same calendar would be laid out for ever.
+    // The current gap gives 1 / GAPS_PER_BUCKET, or a rounding error less: the same calendar would be laid out forever.
     const isBetter = gapMs * this.bucketsPerMs < 0.99 / GAPS_PER_BUCKET || this.isCrowded;
     if (gapMs > 0 && isBetter) this.layOut(this.records(), gapMs);
   }

@@ -10,8 +10,8 @@ interface HeapEvent {
 }
 
 /**
- * The plainest kernel that can be right: a binary heap of objects. The oracle of the kernel's tests and
- * the yardstick of its benchmarks; too slow for anything else.
+ * The simplest correct kernel: a binary heap of objects. The oracle of the kernel's tests and the yardstick of its benchmarks; too
+ * slow for anything else.
  */
 export class HeapKernel {
   nowMs = 0;

@@ -147,7 +147,7 @@ class Hold implements EventHandler {
   }
 }
 
-/** One sample of each contender a round, in ms, so that a slow spell of the machine hits both. */
+/** One sample per contender and round, in ms, so that noise affects both. */
 function interleave(rounds: number, contenders: { kernel(): void; heap(): void }): { kernel: number; heap: number }[] {
   const samples: { kernel: number; heap: number }[] = [];
   for (let round = 0; round <= rounds; round++) {

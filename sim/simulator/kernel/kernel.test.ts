@@ -103,7 +103,7 @@ describe('observe', () => {
 });
 
 describe('stream', () => {
-  it('is one object a name, and no other stream moves it', () => {
+  it('is one object per name, independent of other streams', () => {
     const alone = new Kernel('s').stream('a');
     const kernel = new Kernel('s');
     const beside = kernel.stream('a');
@@ -125,7 +125,7 @@ describe('fingerprint', () => {
   }
   const plain = fingerprintAfter(() => undefined);
 
-  it('is the same for the same, asked for or not, on any machine', () => {
+  it('is equal for equal runs on any machine, however often it is read', () => {
     expect(fingerprintAfter((kernel) => kernel.fingerprint())).toBe(plain);
     expect(fingerprintAfter((kernel) => kernel.run(5))).toBe(plain);
     expect(plain).toMatchInlineSnapshot(`"dec8a050deb0377e"`);

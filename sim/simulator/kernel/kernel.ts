@@ -17,7 +17,7 @@ export interface KernelObserver {
   onTick(nowMs: number): void;
 }
 
-/** What became of all events of a run so far: scheduled = fired + cancelled + pending, if none vanished. */
+/** Event counts of a run. Invariant: scheduled = fired + cancelled + pending. */
 export interface EventCensus {
   readonly scheduled: number;
   readonly fired: number;
@@ -124,7 +124,7 @@ export class Kernel {
     return record.id;
   }
 
-  /** Takes an event back; false if it has run, was cancelled, or never was. Handler and argument are let go at once. */
+  /** Cancels an event; false if it is not pending. Handler and argument are released at once. */
   cancel(id: EventId): boolean {
     const record = this.records.find(id);
     if (record === undefined) return false;

@@ -5,7 +5,6 @@ import type { EventHandler, RandomStream } from './kernel.ts';
  * service time is 1 ms, so that results are in units of 1/μ.
  */
 
-/** What a model needs of a kernel. */
 interface ModelKernel {
   readonly nowMs: number;
   readonly eventCount: number;

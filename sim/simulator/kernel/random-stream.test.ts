@@ -125,7 +125,7 @@ describe('a stream', () => {
     expect(sequence('x')).not.toEqual(sequence('y'));
   });
 
-  it('draws what it drew when this was written', () => {
+  it('keeps its golden sequence', () => {
     const stream = new SeededStream('golden', 'golden');
     expect([stream.next(), stream.below(1000), stream.exponential(1), stream.normal()]).toMatchInlineSnapshot(`
       [

@@ -71,7 +71,7 @@ describe('schedule', () => {
 });
 
 describe('cancel', () => {
-  it.each(['schedule', 'timeout'] as const)('takes back what %s set, once', (way) => {
+  it.each(['schedule', 'timeout'] as const)('cancels an event of %s, once', (way) => {
     const { kernel, recorder } = recorded();
     kernel[way](1, recorder, 1, undefined);
     const id = kernel[way](1, recorder, 2, undefined);
@@ -93,7 +93,7 @@ describe('cancel', () => {
     expect(recorder.ops).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]);
   });
 
-  it.each(['schedule', 'timeout'] as const)('lets go of the argument that %s was given', async (way) => {
+  it.each(['schedule', 'timeout'] as const)('releases the argument that %s was given', async (way) => {
     const { kernel, recorder } = recorded();
     const references = [0, 1].map((which) => {
       const arg = { which };

@@ -92,7 +92,7 @@ describe('the scrub', () => {
     const rig = rigWithBlocks(SCRUBBING);
     const [block = testBlock('')] = BLOCKS;
     const stream = rig.kernel.stream('rot');
-    for (let flip = 0; flip < 60; flip++) rig.node().disk.suffer(flippedBit, stream, (file) => file === IDENTITY_FILE);
+    for (let flip = 0; flip < 60; flip++) rig.node().disk.damage(flippedBit, stream, (file) => file === IDENTITY_FILE);
     rig.run(2_500);
     rig.restart();
     expect(isBlock(rig.read(block), block)).toBe(true);

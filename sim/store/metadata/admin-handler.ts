@@ -6,7 +6,7 @@ import type { PlacementTargets } from './moves/placement-targets.ts';
 import type { CheckedPlan } from './moves/rebalancing.ts';
 import { nodeStatuses } from './node-status.ts';
 
-/** What operators ask, and what they order that changes nothing in the state: no entry of the log is needed. */
+/** Operator requests that do not change the state, and so need no log entry. */
 export type AdminQuestion = Extract<
   MetadataRequest,
   { kind: 'admin.status' | 'admin.plan' | 'admin.trace' | 'admin.lost' | 'admin.scrub' }
@@ -25,24 +25,23 @@ export function isAdminQuestion(request: MetadataRequest): request is AdminQuest
   }
 }
 
-/** What the leader would do now. */
-export interface Forecaster {
-  /** The moves of one round with unlimited tokens, and what they would bring. Changes nothing. */
+export interface DryRunner {
+  /** The moves of one round with unlimited tokens, and their benefit. Changes nothing. */
   planNow(): CheckedPlan;
   readonly targets: PlacementTargets;
 }
 
-/** Answers operators: what there is, why it is so, and what would happen next. */
+/** Answers operators' queries: status, reasons and plans. */
 export class AdminHandler {
   readonly #leader: Leader;
-  readonly #forecaster: Forecaster;
+  readonly #forecaster: DryRunner;
 
-  constructor(leader: Leader, forecaster: Forecaster) {
+  constructor(leader: Leader, forecaster: DryRunner) {
     this.#leader = leader;
     this.#forecaster = forecaster;
   }
 
-  /** The state is current. */
+  /** The caller has confirmed that the state is current. */
   answer(request: AdminQuestion): MetadataReply {
     const { state, clock } = this.#leader;
     switch (request.kind) {
@@ -106,7 +105,7 @@ export class AdminHandler {
     return { kind: 'admin.done', epoch: state.map.epoch };
   }
 
-  /** Losses are rare and asked for by people, so all objects are looked through for whose they are. */
+  /** This query is rare, so it scans all objects for the owners of lost blocks. */
   #losses(): AdminLosses {
     const { state } = this.#leader;
     const keys = new Map<string, string[]>();

@@ -33,8 +33,8 @@ const everything: { readonly kind: 'none' } = { kind: 'none' };
 
 describe('a scrub', () => {
   const ordered = (made: TestCluster) =>
-    [...made.nodes].map(([id, { heard }]) => {
-      const scrubs = heard.flatMap((command) => (command.kind === 'scrub' ? [command.commandId] : []));
+    [...made.nodes].map(([id, { received }]) => {
+      const scrubs = received.flatMap((command) => (command.kind === 'scrub' ? [command.commandId] : []));
       return `${id} ${new Set(scrubs).size}`;
     });
 
@@ -138,7 +138,7 @@ describe('a trace of a key', () => {
     expect(block?.words.join('\n')).toMatch(/2 objects share it/);
   });
 
-  it('tells a key that was deleted from one that never was', () => {
+  it('distinguishes a deleted key from one that never existed', () => {
     const made = cluster();
     made.put('k');
     made.ask({ kind: 'object.delete', key: 'k', condition: everything, token: 'admin.1.1' });

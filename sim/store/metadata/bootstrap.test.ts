@@ -19,7 +19,7 @@ function holders(made: TestCluster): readonly string[] {
 }
 
 describe('a metadata service of one that has lost its disk', () => {
-  it('founds no second cluster, and says why', () => {
+  it('bootstraps no second cluster, and says why', () => {
     const made = forgetful();
     made.world.restart('metadata-1');
     made.run(20_000);
@@ -31,14 +31,14 @@ describe('a metadata service of one that has lost its disk', () => {
     expect(holders(made)).toHaveLength(3);
   });
 
-  it("does not get the nodes of the old cluster where it can't know that there was one: nothing is deleted", () => {
+  it('on a blank machine does not adopt the nodes of the old cluster, so nothing is deleted', () => {
     const made = forgetful();
     const { cluster } = made.nodes.get('data-1') ?? {};
     // Another machine of the same name, which was never started.
     made.world.node('metadata-1').incarnation = 0;
     made.world.restart('metadata-1');
     made.run(10_000);
-    // What it knows nothing of may well be there: to say that the key is missing would be wrong.
+    // The key may exist in the old cluster, so "missing" would be a wrong answer.
     for (const question of [
       { kind: 'object.lookup', key: 'k' },
       { kind: 'object.list', prefix: '', after: '', limit: 9 },

@@ -2,7 +2,11 @@ import { z } from 'zod';
 
 /** Settings of every component that follows the cluster map and asks metadata: see `map-cache.ts` and `channel.ts`. */
 export const callerSettings = {
-  mapPollMs: z.number().positive().default(10_000).describe('how often the map is asked for if nothing was heard'),
+  mapPollMs: z
+    .number()
+    .positive()
+    .default(10_000)
+    .describe('polling interval for the map, in case a notification is lost'),
   metadataTimeoutMs: z.number().positive().default(1_000).describe('how long one member may take to answer'),
   metadataBackoffMs: z
     .number()

@@ -10,7 +10,7 @@ const MEMBERS = ['metadata-1', 'metadata-2', 'metadata-3'];
 const ASK: MetadataRequest = { kind: 'object.lookup', key: 'k' };
 const MISSING: MetadataReply = { kind: 'object.missing', key: 'k' };
 
-/** What a member does with each request. */
+/** A member's reaction to each request. */
 type Script = (member: NodeId, exchange: Exchange) => void;
 
 class Rig implements MetadataHandler {
@@ -18,7 +18,7 @@ class Rig implements MetadataHandler {
   readonly world = new World(this.kernel, instantNetwork, () => {});
   /** Members in the order in which they were asked. */
   readonly asked: { readonly member: NodeId; readonly atMs: number }[] = [];
-  readonly heard: { readonly reply?: MetadataReply; readonly mayTakeEffect?: boolean; readonly atMs: number }[] = [];
+  readonly results: { readonly reply?: MetadataReply; readonly mayTakeEffect?: boolean; readonly atMs: number }[] = [];
   script: Script;
   /** Questions that took more than 50 ms to answer. */
   late = 0;
@@ -54,11 +54,11 @@ class Rig implements MetadataHandler {
 
   onMetadata(tag: number, reply: MetadataReply): void {
     if (this.kernel.nowMs - (this.#askedMs[tag] ?? 0) > 50) this.late += 1;
-    this.heard.push({ reply, atMs: this.kernel.nowMs });
+    this.results.push({ reply, atMs: this.kernel.nowMs });
   }
 
   onMetadataFailed(_tag: number, mayTakeEffect: boolean): void {
-    this.heard.push({ mayTakeEffect, atMs: this.kernel.nowMs });
+    this.results.push({ mayTakeEffect, atMs: this.kernel.nowMs });
   }
 
   add(id: NodeId): void {
@@ -94,7 +94,7 @@ describe('a metadata channel', () => {
     rig.ask(1_000);
     rig.run(200);
     expect(rig.asked.map(({ member }) => member)).toEqual(['metadata-1', 'metadata-3', 'metadata-3']);
-    expect(rig.heard.map(({ reply }) => reply)).toEqual([MISSING, MISSING]);
+    expect(rig.results.map(({ reply }) => reply)).toEqual([MISSING, MISSING]);
   });
 
   it('follows a hint to a member that joined since the start, and comes back when that is gone', () => {
@@ -104,7 +104,7 @@ describe('a metadata channel', () => {
     rig.add('metadata-4');
     rig.ask(1_000);
     rig.run(200);
-    expect(rig.heard.map(({ reply }) => reply)).toEqual([MISSING]);
+    expect(rig.results.map(({ reply }) => reply)).toEqual([MISSING]);
     rig.world.crash('metadata-4', { mode: 'process' });
     rig.script = answering;
     rig.ask(1_000);
@@ -146,10 +146,10 @@ describe('a metadata channel', () => {
       rig.run(10);
     }
     rig.run(1_000);
-    expect(rig.heard).toHaveLength(reads);
-    expect(rig.heard.every(({ reply }) => reply === MISSING)).toBe(true);
+    expect(rig.results).toHaveLength(reads);
+    expect(rig.results.every(({ reply }) => reply === MISSING)).toBe(true);
     const asked = (id: NodeId) => rig.asked.filter(({ member, atMs }) => member === id && atMs > 2_000).length;
-    // In the first 100 ms nobody knows of a silent one; then each of the tries costs a read 100 ms at most.
+    // A silent member is unknown for the first 100 ms; then each retry costs a read at most 100 ms.
     expect(rig.late).toBeLessThanOrEqual(4 + 3);
     expect(Math.abs(asked('metadata-1') - asked('metadata-2'))).toBeLessThan(10);
   });
@@ -182,14 +182,14 @@ describe('a metadata channel', () => {
     rig.ask(1_000);
     rig.run(1_000);
     expect(rig.asked.at(-1)?.member).toBe('metadata-1');
-    expect(rig.heard).toHaveLength(2);
+    expect(rig.results).toHaveLength(2);
   });
 
   it('gives up at its deadline, not before and not after', () => {
     const rig = new Rig(silent);
     const call = rig.ask(555);
     rig.run(5_000);
-    expect(rig.heard).toEqual([{ mayTakeEffect: true, atMs: 555 }]);
+    expect(rig.results).toEqual([{ mayTakeEffect: true, atMs: 555 }]);
     expect(call.tries).toBe(rig.asked.length);
     expect(call.tries).toBeGreaterThan(3);
   });
@@ -210,7 +210,7 @@ describe('a metadata channel', () => {
     for (const id of MEMBERS) rig.world.crash(id, { mode: 'process' });
     rig.ask(300);
     rig.run(1_000);
-    expect(rig.heard).toMatchObject([{ mayTakeEffect: false }]);
+    expect(rig.results).toMatchObject([{ mayTakeEffect: false }]);
   });
 
   it.each<[string, Script, boolean]>([
@@ -222,7 +222,7 @@ describe('a metadata channel', () => {
     const rig = new Rig(script);
     rig.ask(300);
     rig.run(1_000);
-    expect(rig.heard).toMatchObject([{ mayTakeEffect: expected }]);
+    expect(rig.results).toMatchObject([{ mayTakeEffect: expected }]);
   });
 
   it('remembers that an earlier attempt was left open when a later one is answered', () => {
@@ -231,30 +231,30 @@ describe('a metadata channel', () => {
     });
     const open = rig.ask(1_000);
     rig.run(1_000);
-    expect([rig.heard.length, open.mayTakeEffect]).toEqual([1, true]);
+    expect([rig.results.length, open.mayTakeEffect]).toEqual([1, true]);
     const clear = rig.ask(1_000);
     rig.run(1_000);
-    expect([rig.heard.length, clear.mayTakeEffect]).toEqual([2, false]);
+    expect([rig.results.length, clear.mayTakeEffect]).toEqual([2, false]);
   });
 
-  it('tells a caller whose time is over already, though not before it has asked', () => {
+  it('fails a call whose deadline has passed, but not from within ask', () => {
     const rig = new Rig(answering);
     rig.run(10);
     rig.ask(0);
-    expect(rig.heard).toEqual([]);
+    expect(rig.results).toEqual([]);
     rig.run(1);
-    expect(rig.heard).toEqual([{ mayTakeEffect: false, atMs: 10 }]);
+    expect(rig.results).toEqual([{ mayTakeEffect: false, atMs: 10 }]);
     expect(rig.asked).toEqual([]);
   });
 
-  it.each([0.05, 150])('says nothing after it was cancelled, at %d ms', (afterMs) => {
+  it.each([0.05, 150])('calls no handler after it was cancelled, at %d ms', (afterMs) => {
     const rig = new Rig(silent);
     const call = rig.ask(1_000);
     rig.run(afterMs);
     call.cancel();
     const { length } = rig.asked;
     rig.run(5_000);
-    expect(rig.heard).toEqual([]);
+    expect(rig.results).toEqual([]);
     expect(rig.asked.length - length).toBeLessThanOrEqual(1);
   });
 });

@@ -20,7 +20,6 @@ export interface MetadataHandler {
   onMetadataFailed(tag: number, mayTakeEffect: boolean): void;
 }
 
-/** Settings of a {@link MetadataChannel}. */
 export interface ChannelConfig {
   /** All members of the metadata service, at least one. */
   readonly metadata: readonly NodeId[];
@@ -80,7 +79,7 @@ export class MetadataChannel {
     return this.#readers.next(this.host.clock.nowMs()).id;
   }
 
-  /** `member` said what it was asked. */
+  /** `member` gave a usable answer. */
   answered(member: NodeId): void {
     const reader = this.#readers?.get(member);
     if (reader !== undefined) this.#readers?.health.answered(reader);
@@ -138,10 +137,7 @@ export class MetadataCall implements CallHandler, TimerHandler {
     return this.#tries;
   }
 
-  /**
-   * An attempt before the last one has no answer, or one that leaves it open: it may have been carried out, or may be when
-   * it arrives late. A refusal that came after it says nothing of it.
-   */
+  /** Whether an earlier attempt has an unknown outcome. It may still be applied, and a later refusal does not rule that out. */
   get mayTakeEffect(): boolean {
     return this.#mayTakeEffect;
   }

@@ -5,7 +5,7 @@ import type { RebalancerDefinition } from '../../algorithms/rebalancers/rebalanc
 
 const ms = (fallback: number) => z.number().positive().default(fallback);
 const ratio = (fallback: number) => z.number().gt(0).max(1).default(fallback);
-/** A shipped algorithm by its name, or a definition of the user's own. */
+/** The name of a shipped algorithm, or a custom definition. */
 function algorithm<Definition extends AlgorithmInfo>(fallback: string) {
   const choice = z.custom<string | Definition>((value) => typeof value === 'string' || isNamed(value));
   return z.strictObject({ name: choice.default(fallback), options: z.unknown().optional() }).prefault({});

@@ -32,7 +32,7 @@ const cut: LinkOverlay = {
 };
 
 describe('a leader that was deposed', () => {
-  it('and could not hear of it prolongs no lease: the next one would not wait for it to run out', () => {
+  it('without knowing it renews no lease, which its successor would not wait for', () => {
     const rig = new Rig();
     const { leader } = rig;
     expect(rig.askAt(leader, beat)).toMatchObject({ kind: 'node.beat' });
@@ -40,7 +40,7 @@ describe('a leader that was deposed', () => {
     expect(rig.askAt(leader, beat)).toMatchObject({ kind: 'metadata.unavailable' });
   });
 
-  it('leads no more from the moment at which it hears of it, though its disk keeps it from all else', () => {
+  it('stops leading as soon as it learns of it, even while its disk is blocked', () => {
     const rig = new Rig();
     const { leader } = rig;
     const { disk } = rig.world.node(leader);

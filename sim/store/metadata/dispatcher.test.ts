@@ -3,11 +3,11 @@ import type { MetadataRequest } from '../messages/metadata.ts';
 import { MEMBERS, Rig } from '../testdata/member-rig.ts';
 
 describe('a member of the metadata service', () => {
-  it('goes on whatever strangers say, and tells them what is wrong, leading or not', () => {
+  it('survives malformed requests and explains them, leading or not', () => {
     const rig = new Rig();
     for (const member of MEMBERS) {
       for (const kind of ['raft.join', 'raft.append', 'raft.vote', 'map.changed', 'constructor'])
-        rig.tell(member, { kind });
+        rig.send(member, { kind });
       expect(rig.askAt(member, { kind: 'steal' } as unknown as MetadataRequest)).toMatchObject({
         kind: 'metadata.bad-request',
         detail: 'kind: found steal, accepted: a request to metadata',
@@ -25,7 +25,7 @@ describe('a member of the metadata service', () => {
     expect(rig.events.filter(({ kind }) => kind === 'election')).toHaveLength(1);
   });
 
-  it('goes on whatever nonsense comes in the name of another member, and counts it', () => {
+  it('survives malformed messages from other members, and counts them', () => {
     const rig = new Rig();
     const { leader } = rig;
     const envelope = { from: leader, to: '', term: 1 };
@@ -39,7 +39,7 @@ describe('a member of the metadata service', () => {
       { kind: 'raft.steal', ...envelope },
     ];
     for (const to of MEMBERS) {
-      for (const message of nonsense) rig.tell(to, Object.assign({}, message, { to }));
+      for (const message of nonsense) rig.send(to, Object.assign({}, message, { to }));
       const part = { kind: 'raft.part', ...envelope, to };
       expect(rig.askAt(to, part as unknown as MetadataRequest)).toMatchObject({ kind: 'raft.part-taken' });
     }

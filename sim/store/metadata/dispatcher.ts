@@ -5,19 +5,18 @@ import type { MetadataSettings } from './config.ts';
 import type { LookupHandler } from './lookup-handler.ts';
 import type { MembershipHandler } from './membership-handler.ts';
 
-/** What the dispatcher asks of the log. */
 export interface DispatcherLog {
   readonly isLeader: boolean;
   readonly leader: NodeId | undefined;
 }
 
 /** Messages between the members of a replicated log. False for any other message. */
-export interface MemberTalk {
+export interface PeerTransport {
   receive(message: Message): boolean;
   receiveCall(request: Message, exchange: Exchange): boolean;
 }
 
-/** What this member does while it leads. */
+/** The part of a member that exists only while it leads. */
 export interface Leading {
   /** Answers a request now or later. */
   take(request: LeaderRequest, exchange: Exchange): void;
@@ -29,7 +28,7 @@ export interface Leading {
  */
 export class Dispatcher implements Service {
   readonly #log: DispatcherLog;
-  readonly #talk: MemberTalk | undefined;
+  readonly #talk: PeerTransport | undefined;
   readonly #reads: LookupHandler;
   readonly #group: MembershipHandler;
   readonly #check: RequestCheck;
@@ -39,7 +38,7 @@ export class Dispatcher implements Service {
   constructor(
     settings: MetadataSettings,
     log: DispatcherLog,
-    talk: MemberTalk | undefined,
+    talk: PeerTransport | undefined,
     reads: LookupHandler,
     group: MembershipHandler,
   ) {
@@ -68,7 +67,7 @@ export class Dispatcher implements Service {
     else this.leading.take(request, exchange);
   }
 
-  /** Only members say anything one-way. */
+  /** Only members send one-way messages. */
   onMessage(message: Message): void {
     this.#talk?.receive(message);
   }

@@ -5,7 +5,7 @@ import { isMember } from './state/node-table.ts';
 import type { Partition } from './state/partition.ts';
 import type { MetadataState } from './state/state.ts';
 
-/** Why is it there? Everything that decides where a key's blocks lie, in figures and in words. */
+/** Explains where a key's blocks are, and why. */
 export function traceKey(
   state: MetadataState,
   key: string,

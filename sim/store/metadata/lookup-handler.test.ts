@@ -26,7 +26,7 @@ describe('reads', () => {
     expect(rig.askAt(follower, change)).toEqual({ kind: 'metadata.not-leader', hint: rig.leader });
   });
 
-  it('are never old on a member that is cut off, unless that was asked for, and then within the bound', () => {
+  it('are never stale on a member that is cut off, except within a requested bound', () => {
     const rig = new Rig();
     const [alone = ''] = rig.followers;
     rig.put('k');

@@ -6,7 +6,6 @@ import { PendingRequests } from './pending-requests.ts';
 import { listPage } from './state/listing.ts';
 import type { MetadataState } from './state/state.ts';
 
-/** What reads need of the log. */
 export interface ReadLog {
   readonly leader: NodeId | undefined;
   readonly revision: number;

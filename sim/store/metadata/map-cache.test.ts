@@ -30,7 +30,7 @@ describe('the map cache', () => {
     expect([rig.client.epoch, refreshes(rig)]).toEqual([3, 2]);
   });
 
-  it('is told of a new epoch by metadata', () => {
+  it('is notified of a new epoch by metadata', () => {
     const rig = rigOf();
     rig.changeMap({});
     rig.metadata.announce('client-1');
@@ -38,7 +38,7 @@ describe('the map cache', () => {
     expect(rig.client.epoch).toBe(2);
   });
 
-  it('asks by itself in case it was not', () => {
+  it('polls in case a notification is lost', () => {
     const rig = rigOf(1_000);
     rig.changeMap({});
     rig.run(900);
@@ -66,7 +66,7 @@ describe('the map cache', () => {
     expect(refreshes(rig)).toBe(1);
   });
 
-  it('does not believe the same nonsense twice, nor asks again for it with each map', () => {
+  it('ignores a false epoch that is reported again', () => {
     const rig = rigOf();
     for (let i = 0; i < 5; i++) {
       rig.client.noticeEpoch(1e15);

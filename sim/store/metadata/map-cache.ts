@@ -3,7 +3,6 @@ import type { Host, Message, TimerHandler } from '../../host.ts';
 import { isMapChanged, type MetadataReply } from '../messages/metadata.ts';
 import type { MetadataChannel, MetadataHandler } from './channel.ts';
 
-/** Is notified when a newer map has arrived. */
 export interface MapListener {
   onMap(map: ClusterMap): void;
 }
@@ -79,7 +78,7 @@ export class MapCache implements MetadataHandler, TimerHandler {
   onMetadata(_tag: number, reply: MetadataReply): void {
     this.#refreshing = false;
     if (reply.kind !== 'map' && reply.kind !== 'map.unchanged') return;
-    // A deposed leader or a delayed answer must never take an observer back, and is not asked again at once.
+    // A stale answer must not roll the map back, nor trigger an immediate retry.
     if (reply.kind === 'map' && reply.map.epoch > this.epoch) {
       this.#map = reply.map;
       this.#listener.onMap(reply.map);

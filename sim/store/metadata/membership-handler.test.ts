@@ -25,7 +25,7 @@ describe('an operator', () => {
   });
 
   it.each<[string, MetadataRequest, string]>([
-    ['hand over to a stranger', lead('data-1'), 'to: found data-1, accepted: metadata-1, metadata-2, metadata-3'],
+    ['hand over to an unknown node', lead('data-1'), 'to: found data-1, accepted: metadata-1, metadata-2, metadata-3'],
     ['add a member', member('add', 'metadata-2'), 'member: found metadata-2, which is a member already'],
     [
       'add a node that is not there',
@@ -33,7 +33,7 @@ describe('an operator', () => {
       'member: found metadata-4, which has not asked to join; start it first, with an empty disk',
     ],
     [
-      'remove a stranger',
+      'remove an unknown node',
       member('remove', 'metadata-4'),
       'member: found metadata-4, accepted: metadata-1, metadata-2, metadata-3',
     ],
@@ -42,7 +42,7 @@ describe('an operator', () => {
     expect(new Rig().ask(request)).toEqual({ kind: 'admin.refused', detail });
   });
 
-  it('is told what is malformed', () => {
+  it('gets an explanation of a malformed order', () => {
     const rig = new Rig();
     const odd: MetadataRequest = { kind: 'admin.member', change: 'add', member: '', epoch: 'any' };
     expect(rig.ask(odd)).toEqual({
@@ -74,7 +74,7 @@ describe('an operator', () => {
     expect(rig.events.filter(({ kind }) => kind === 'election')).toHaveLength(elections);
     expect(rig.events.some(({ kind, at }) => kind === 'raft-state' && at === 'metadata-4')).toBe(true);
     rig.put('after');
-    // The newcomer counts: with it the group survives the loss of another member.
+    // The new member counts: with it the group survives the loss of another member.
     const [victim = ''] = MEMBERS.filter((id) => id !== old && id !== leader);
     rig.world.crash(victim, { mode: 'machine' });
     rig.put('survives');

@@ -33,7 +33,7 @@ describe('the first map', () => {
     expect(map.epoch).toBe(1);
     expect(map.nodes.map((node) => node.membership)).toEqual(['active', 'active', 'active']);
     expect(map.partitions.map(({ replicas }) => zonesOf(made, replicas))).toEqual(Array(8).fill(3));
-    // Whoever asked for the map before there was one is told of it.
+    // A process that asked before the first map existed is notified of it.
     expect(made.client.notices).toContainEqual({ kind: 'map.changed', epoch: 1 });
   });
 
@@ -85,8 +85,8 @@ describe('whatever crashes', () => {
     );
   });
 
-  it('runs of the same seed take the same course', () => {
-    const course = () => {
+  it('runs with the same seed have the same events', () => {
+    const history = () => {
       const made = cluster({ replaceAfterMs: 10_000 });
       for (let partition = 0; partition < 8; partition++) made.put(`k${partition}`, { partition });
       made.world.crash('data-3', { mode: 'machine' });
@@ -95,6 +95,6 @@ describe('whatever crashes', () => {
       made.run(20_000);
       return JSON.stringify(made.events);
     };
-    expect(course()).toBe(course());
+    expect(history()).toBe(history());
   });
 });

@@ -21,7 +21,7 @@ import { NodeIntake } from './node-intake.ts';
 import { Planner } from './planner.ts';
 import { MetadataService } from './service.ts';
 import type { BlockAt, Command, CommandResult } from './state/commands.ts';
-import { RenewedMachine } from './state/renewed-machine.ts';
+import { RestorableMachine } from './state/restorable-machine.ts';
 import {
   accountsFor,
   type Backlog,
@@ -56,7 +56,7 @@ export function metadataNode(config: MetadataConfig, onStart?: (view: MetadataVi
 class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView {
   readonly #host: Host;
   readonly #settings: MetadataSettings;
-  readonly #machine: RenewedMachine;
+  readonly #machine: RestorableMachine;
   readonly #log: ReplicatedLog<Command, CommandResult> & { start(): void };
   readonly #dispatcher: Dispatcher;
   readonly #watchers: MapWatchers;
@@ -67,7 +67,7 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
   constructor(host: Host, settings: MetadataSettings) {
     this.#host = host;
     this.#settings = settings;
-    this.#machine = new RenewedMachine(settings);
+    this.#machine = new RestorableMachine(settings);
     this.#watchers = new MapWatchers(host);
     const { members, raft, snapshotBytes } = settings;
     const group =
@@ -158,7 +158,7 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
       new AdminHandler(leader, this.#planner),
     );
     this.#dispatcher.leading = service;
-    // A member of its own serves once its log is read back: until then it must refuse, for no other can answer.
+    // A single member refuses calls until its log is recovered.
     if (this.#settings.members.length === 1) this.#host.network.serve(this.#dispatcher);
     this.#emit({ kind: 'election', term, leader: this.#host.id });
     bootstrapIfNew(leader);
@@ -193,7 +193,6 @@ class MapWatchers {
     this.#nodes.add(node);
   }
 
-  /** The state has reached `epoch`. */
   onEpoch(epoch: number): void {
     if (epoch <= this.#epoch) return;
     this.#epoch = epoch;

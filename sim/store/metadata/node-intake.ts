@@ -1,7 +1,7 @@
 import type { NodeId } from '../../host.ts';
 import type { HealthReport, MetadataReply, MetadataRequest } from '../messages/metadata.ts';
 import type { Heartbeat, NodeDescription, NodeInventory, NodeLeave } from '../messages/node.ts';
-import { faultInAllegiance } from './leader/bootstrap.ts';
+import { whyForeignCluster } from './leader/bootstrap.ts';
 import type { Leader } from './leader/leader.ts';
 import { commandBytes } from './leader/outbox.ts';
 import type { Planner } from './planner.ts';
@@ -21,8 +21,8 @@ export class NodeIntake {
 
   /** The command that registers a node whose disk belongs to `cluster`, or why it is refused. */
   admit(node: NodeDescription, cluster: string): Command | string {
-    const stranger = faultInAllegiance(this.#leader, node.id, cluster);
-    if (stranger !== undefined) return stranger;
+    const foreign = whyForeignCluster(this.#leader, node.id, cluster);
+    if (foreign !== undefined) return foreign;
     const { state, detector, clock, host } = this.#leader;
     const known = state.nodes.get(node.id);
     const nowMs = host.clock.nowMs();
@@ -65,7 +65,7 @@ export class NodeIntake {
     };
   }
 
-  /** Takes note of a beat. What it reports that must outlast this leader comes back as a command; undefined if there is nothing. */
+  /** Processes a heartbeat. Returns a command for the reports that must be durable, if there are any. */
   onHeartbeat(beat: Heartbeat): Command | 'unknown' | undefined {
     const { state, detector, host, usage, traffic, outbox, clock, outliers, peers, safeMode } = this.#leader;
     const known = state.nodes.get(beat.id);
@@ -142,7 +142,6 @@ export class NodeIntake {
     return { kind: 'node.beat', leaseMs, epoch: state.map.epoch, commands, controlBytes: commandBytes(commands) };
   }
 
-  /** Why placement would not have the node as this record says. */
   #refusal(record: NodeRecord): string | undefined {
     const others = this.#leader.state.nodes.all().filter(({ description }) => description.id !== record.description.id);
     return this.#planner.targets.refusal([...others, record]);

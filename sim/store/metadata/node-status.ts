@@ -2,7 +2,7 @@ import type { NodeStatus } from '../messages/admin.ts';
 import type { Leader } from './leader/leader.ts';
 import type { NodeAspect, NodeRecord } from './state/node-table.ts';
 
-/** How each data node does, why it is judged so and since when, and what comes next. In the order of ids. */
+/** The status of each data node, with reason, time and next step, sorted by id. */
 export function nodeStatuses(leader: Leader): NodeStatus[] {
   return leader.state.nodes.all().map((record) => {
     const { description, liveness, membership, gray, fullness } = record;

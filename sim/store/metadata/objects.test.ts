@@ -44,11 +44,11 @@ describe('objects', () => {
   it('refuses a commit without W owners, with a block that was used before, or malformed', () => {
     const made = cluster();
     const owners = made.map().partitions[0]?.replicas ?? [];
-    const stranger = [...made.nodes.keys()].find((id) => !owners.includes(id)) ?? '';
+    const foreign = [...made.nodes.keys()].find((id) => !owners.includes(id)) ?? '';
     expect(made.put('k', { on: owners.slice(0, 1) })).toMatchObject({
       detail: expect.stringMatching(/^acked\[0\]: found 1 nodes/),
     });
-    expect(made.put('k', { on: [owners[0] ?? '', stranger] })).toMatchObject({
+    expect(made.put('k', { on: [owners[0] ?? '', foreign] })).toMatchObject({
       detail: expect.stringMatching(/^acked\[0\].*at least 2 of the holders/),
     });
     const { request } = made.write('k');

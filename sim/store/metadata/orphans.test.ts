@@ -45,7 +45,7 @@ describe('an orphan', () => {
     expect(made.ask({ kind: 'object.lookup', key: 'late' })).toMatchObject({ kind: 'object.missing' });
     expect(made.ask({ kind: 'admin.status' })).toMatchObject({ condemnedBlocks: 1 });
     const deletions = [...made.nodes.values()].flatMap((node) =>
-      node.heard.filter((command) => command.kind === 'delete-blocks'),
+      node.received.filter((command) => command.kind === 'delete-blocks'),
     );
     expect(deletions.every((command) => command.kind === 'delete-blocks' && command.why === 'orphan')).toBe(true);
   });
@@ -108,7 +108,7 @@ describe('an inventory', () => {
     expect(holdersOf(made, 'b1')).toHaveLength(3);
   });
 
-  it('finds a copy that nobody had confirmed, so that nothing is copied', () => {
+  it('finds an unconfirmed copy, so that nothing is copied', () => {
     const made = cluster();
     const owners = ownersOf(made);
     const { block, request } = made.write('k', { on: owners.slice(0, 2) });
@@ -122,7 +122,7 @@ describe('an inventory', () => {
     expect(traced).toMatchObject({ blocks: [{ holders: [{ copy: 'held' }, { copy: 'held' }, { copy: 'held' }] }] });
   });
 
-  it('is not asked for again and again where a digest differs for good', () => {
+  it('is not asked for repeatedly where a digest differs permanently', () => {
     const made = cluster();
     made.put('k');
     const [owner = ''] = ownersOf(made);
@@ -131,7 +131,7 @@ describe('an inventory', () => {
       made.write('young');
       made.run(4_000);
     }
-    const asked = node?.heard.filter((command) => command.kind === 'inventory') ?? [];
+    const asked = node?.received.filter((command) => command.kind === 'inventory') ?? [];
     expect(asked.length).toBeGreaterThan(1);
     expect(asked.length).toBeLessThan(14);
   });
@@ -143,9 +143,9 @@ describe('an inventory', () => {
       made.run(1_000);
     }
     made.run(20_000);
-    const heard = [...made.nodes.values()].flatMap((node) => node.heard.map((command) => command.kind));
-    expect(heard).toContain('delete-blocks');
-    expect(heard).not.toContain('inventory');
+    const received = [...made.nodes.values()].flatMap((node) => node.received.map((command) => command.kind));
+    expect(received).toContain('delete-blocks');
+    expect(received).not.toContain('inventory');
   });
 });
 
@@ -154,13 +154,13 @@ describe('a stray copy', () => {
     const made = cluster();
     made.put('k');
     const owners = ownersOf(made);
-    const stranger = [...made.nodes.keys()].find((id) => !owners.includes(id)) ?? '';
-    made.nodes.get(stranger)?.blocks.add('b1');
+    const foreign = [...made.nodes.keys()].find((id) => !owners.includes(id)) ?? '';
+    made.nodes.get(foreign)?.blocks.add('b1');
     made.run(12_000);
     expect(holdersOf(made, 'b1')).toEqual([...owners].sort());
     made.run(20_000);
     const decisions = made.eventsOf('decision').filter((event) => event['by'] === 'inventory');
-    expect(decisions).toMatchObject([{ chose: 'drop', subject: `partition 0 on ${stranger}` }]);
+    expect(decisions).toMatchObject([{ chose: 'drop', subject: `partition 0 on ${foreign}` }]);
   });
 });
 

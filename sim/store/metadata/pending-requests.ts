@@ -20,7 +20,6 @@ export class PendingRequests {
     return request;
   }
 
-  /** Whose request it was; the tag is free again. */
   leave(tag: number): Exchange {
     const exchange = this.#exchanges[tag];
     if (exchange === undefined) throw new RangeError(`no request waits with tag ${tag}`);

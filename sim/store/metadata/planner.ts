@@ -113,7 +113,7 @@ export class Planner implements TimerHandler, ReadHandler, ProposalHandler<Comma
     this.#pacing.onRestart(node);
   }
 
-  /** What would move now, and what that would bring. Changes nothing. */
+  /** A dry run: the moves that would start now, and their benefit. */
   planNow(): CheckedPlan {
     return this.#rebalancing.planNow(new Reservations(this.#leader.state, this.control.transfers));
   }
@@ -130,7 +130,7 @@ export class Planner implements TimerHandler, ReadHandler, ProposalHandler<Comma
       if (state.partition(partition)?.replicas.includes(to)) traffic.tookOver(partition, from, to, clock.nowMs());
       this.control.close(transfer, end.outcome);
     }
-    // A move that no longer fitted holds its tokens no longer.
+    // A move that the log skipped releases its tokens.
     for (const transfer of transfers.all()) {
       if (transfer.kind === 'move' && !state.moves.has(transfer.transferId)) this.control.close(transfer, 'cancelled');
     }

@@ -1,7 +1,7 @@
 import type { MetadataRequest } from '../messages/metadata.ts';
 import type { Command } from './state/commands.ts';
 
-/** Requests that are one command each, as they stand. */
+/** Requests that map directly to one command. */
 export type ChangeRequest = Extract<
   MetadataRequest,
   {

@@ -22,7 +22,7 @@ export class MetadataService implements ProposalHandler<CommandResult>, ReadHand
     this.#admin = admin;
   }
 
-  /** Answers a sound request now or later. */
+  /** Answers a valid request now or later. */
   take(request: LeaderRequest, exchange: Exchange): void {
     switch (request.kind) {
       case 'admin.status':

@@ -4,7 +4,7 @@ import type { ServingChange } from '../../algorithms/cluster-map.ts';
 import type { PlannedMove, RebalancerDefinition, RebalanceView } from '../../algorithms/rebalancers/rebalancer.ts';
 import { TestCluster } from '../testdata/test-cluster.ts';
 
-/** What the rebalancer of these tests wants; it stays as it is until a test changes it. */
+/** The plan of the test rebalancer, which tests set. */
 interface Wish {
   plan: (view: RebalanceView) => readonly PlannedMove[];
   serve: (view: RebalanceView) => readonly ServingChange[];
@@ -46,7 +46,7 @@ describe('a reader', () => {
       (partitions[0]?.readers ?? []).map((node) => ({ kind: 'retire', partition: 0, node, why: 'nobody asks' }));
     made.run(8_000);
     expect(entry()).toEqual({ replicas, joining: [] });
-    expect(made.nodes.get(to)?.heard.filter(({ kind }) => kind === 'drop-partition')).toHaveLength(1);
+    expect(made.nodes.get(to)?.received.filter(({ kind }) => kind === 'drop-partition')).toHaveLength(1);
   });
 
   it('is let go when its node goes down, and can become a replica without a copy', () => {
@@ -63,7 +63,7 @@ describe('a reader', () => {
     made.world.crash(second, { mode: 'machine' });
     made.run(8_000);
     expect(entry().readers).toEqual([first]);
-    const transfers = () => made.nodes.get(first)?.heard.filter(({ kind }) => kind === 'transfer').length;
+    const transfers = () => made.nodes.get(first)?.received.filter(({ kind }) => kind === 'transfer').length;
     const before = transfers();
     const move = { partition: 0, from: replicas[0] ?? '', to: first, cause: 'load', why: 'a test' } as const;
     wish.plan = ({ partitions }) => (partitions[0]?.replicas.includes(first) ? [] : [move]);
@@ -85,13 +85,13 @@ describe('the replica that reads prefer', () => {
   });
 });
 
-describe('what a rebalancer is told of the traffic', () => {
-  it('is what the nodes say with their beats, replica by replica', () => {
+describe('the traffic in the view of a rebalancer', () => {
+  it('is that of the heartbeats, replica by replica', () => {
     const { made, wish, entry } = cluster();
-    const told = { partition: 0, requestsPerS: 40, bytesPerS: 4_000, writtenBytesPerS: 0, topKeyPerS: 30 };
+    const reported = { partition: 0, requestsPerS: 40, bytesPerS: 4_000, writtenBytesPerS: 0, topKeyPerS: 30 };
     const [first = ''] = entry().replicas;
     const node = made.nodes.get(first);
-    if (node !== undefined) node.traffic = [told];
+    if (node !== undefined) node.traffic = [reported];
     let seen: RebalanceView | undefined;
     wish.plan = (view) => {
       seen = view;

@@ -21,8 +21,8 @@ function cluster(): TestCluster {
 const copies = (made: TestCluster, node: string): string[] =>
   [...(made.view?.copiesOn(node) ?? [])].map(({ id, role, copy }: KnownCopy) => `${id} ${role} ${copy}`);
 
-describe('what can be read off a metadata node', () => {
-  it('is what it takes each copy to be', () => {
+describe('the view of a metadata node', () => {
+  it('shows the state of each copy', () => {
     const made = cluster();
     // A node that carries out nothing: what it lacks stays so.
     for (const node of made.nodes.values()) node.lazy = true;
@@ -48,7 +48,7 @@ describe('what can be read off a metadata node', () => {
     expect(made.view).toMatchObject({ leads: true, map: made.map() });
   });
 
-  it('is nothing of the leader’s before there is one', () => {
+  it('has no backlog before there is a leader', () => {
     const made = new TestCluster();
     made.world.crash('metadata-1', { mode: 'process' });
     made.world.restart('metadata-1');

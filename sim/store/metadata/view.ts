@@ -8,7 +8,7 @@ import type { BlockAt } from './state/commands.ts';
 import type { Partition } from './state/partition.ts';
 import type { MetadataState } from './state/state.ts';
 
-/** What can be read off a running member of the metadata service. Reading it changes nothing; it is the member's own state, which may be old. */
+/** A view of a running metadata member. It shows the member's own state, which may be stale. */
 export interface MetadataView {
   /** Changes the settings of the running member. Returns those that it reads only when it starts. */
   reconfigure(settings: MetadataSettings): readonly string[];
@@ -18,17 +18,17 @@ export interface MetadataView {
   readonly map: ClusterMap;
   /** Bytes of one replica of each partition, by which moves are planned: of all blocks that are not collected yet. */
   partitionBytes(): readonly number[];
-  /** The blocks of which this member's state has something to say about their copies on `node`. */
+  /** The copies on `node` that this member knows of. */
   copiesOn(node: NodeId): Iterable<KnownCopy>;
   /** Whether the block is among {@link copiesOn}, or in a partition that `node` must drop, even if it has no order yet. */
   accountsFor(node: NodeId, block: BlockAt): boolean;
   /** Orphans: ids of blocks that no object ever referred to and that are being deleted, as far as they are remembered by id. */
   condemned(): Iterable<string>;
-  /** What the leader has still to do; undefined where this member does not lead. */
+  /** The leader's open work; undefined on other members. */
   backlog(): Backlog | undefined;
 }
 
-/** What metadata takes one copy of a block to be. */
+/** The state of one copy of a block, according to metadata. */
 export interface KnownCopy {
   readonly id: string;
   readonly partition: number;
@@ -56,7 +56,7 @@ export interface OpenCopy {
 }
 
 export interface Backlog {
-  /** Replicas that lack blocks for good, or whose node was given up: with those under way. */
+  /** Replicas that have overdue missing blocks or are on a replaced node, including repairs under way. */
   readonly repairs: number;
   /** Moves that the log knows of. */
   readonly moves: number;
@@ -65,7 +65,7 @@ export interface Backlog {
   readonly orders: readonly { readonly node: NodeId; readonly waiting: number }[];
 }
 
-/** What is taken of copies on `node` at cluster time `nowMs`. */
+/** The states of the copies on `node` at cluster time `nowMs`. */
 export function* knownCopies({ partitions }: MetadataState, node: NodeId, nowMs: number): Generator<KnownCopy, void> {
   for (const partition of partitions) {
     const role = roleOf(partition, node);

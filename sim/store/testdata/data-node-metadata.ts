@@ -5,7 +5,7 @@ import type { Heartbeat, NodeCommand, NodeDescription, NodeInventory } from '../
 export const LEASE_MS = 3_000;
 export const HEARTBEAT_MS = 1_000;
 
-/** A metadata service that admits everybody, and repeats its orders until they are reported done. */
+/** A metadata service that admits every node, and repeats its orders until they are reported done. */
 export class FakeMetadata implements Service {
   /** Only this member leads; the others point to it. */
   leader: NodeId;
@@ -21,7 +21,7 @@ export class FakeMetadata implements Service {
   readonly registrations: NodeDescription[] = [];
   /** The cluster that each of them said its disk belongs to. */
   readonly clusters: string[] = [];
-  /** Why nobody is admitted; '' if everybody is. */
+  /** The reason for refusing all nodes; '' admits them. */
   refusal = '';
   readonly beats: Heartbeat[] = [];
   readonly inventories: NodeInventory[] = [];

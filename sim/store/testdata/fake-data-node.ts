@@ -9,9 +9,9 @@ import type { TestBlock } from './test-blocks.ts';
 export class FakeDataNode extends ScriptedServer<DataRequest, DataReply | ProbeReply> {
   readonly id: NodeId;
   readonly blocks = new Map<string, TestBlock>();
-  /** Writes under an older epoch are fenced off; every refusal tells of it. */
+  /** Writes under an older epoch are fenced off; every refusal carries this epoch. */
   epoch = 1;
-  /** What probes are told. */
+  /** The answer to probes. */
   load: ProbeReply = { kind: 'block.load', inFlight: 0, latencyMs: 0 };
 
   constructor(id: NodeId) {

@@ -107,7 +107,7 @@ export class Rig {
   }
 
   /** One-way, from the client. */
-  tell(member: NodeId, message: Message): void {
+  send(member: NodeId, message: Message): void {
     this.#client?.network.send(member, message);
   }
 

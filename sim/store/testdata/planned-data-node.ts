@@ -24,8 +24,7 @@ export class FakeDataNode implements CallHandler, TimerHandler {
   /** That it was let into first. */
   cluster = '';
   usedBytes = 0;
-  /** Commands that it has heard of. */
-  readonly heard: NodeCommand[] = [];
+  readonly received: NodeCommand[] = [];
   readonly refusals: string[] = [];
   /** Blocks that it will report as corrupt. */
   corrupt: { readonly id: string; readonly partition: number }[] = [];
@@ -126,7 +125,7 @@ export class FakeDataNode implements CallHandler, TimerHandler {
     for (const id of this.#sent?.doneCommands ?? []) this.#done.delete(id);
     for (const { transferId } of this.#sent?.transfers ?? []) this.#reports.delete(transferId);
     for (const command of commands) {
-      this.heard.push(command);
+      this.received.push(command);
       if (command.kind === 'inventory') {
         this.#report(command.commandId, command.partition);
         continue;

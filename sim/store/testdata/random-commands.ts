@@ -221,7 +221,7 @@ replaces: fc.constantFrom(undefined, undefined, undefined, { first: 0, count: 1 
 })();
 
 /** All nodes and the first map, then anything. */
-export const course = fc.array(command, { maxLength: 80, size: 'max' }).map((commands): readonly Command[] => [
+export const history = fc.array(command, { maxLength: 80, size: 'max' }).map((commands): readonly Command[] => [
   ...nodes.map(
     (id): Command => ({
       kind: 'node.register',

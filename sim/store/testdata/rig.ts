@@ -136,7 +136,7 @@ export class Rig {
     return outcome;
   }
 
-  /** Replaces the map and tells nobody. */
+  /** Replaces the map without a notification. */
   changeMap(change: Partial<ClusterMap>): void {
     this.metadata.map = { ...this.metadata.map, epoch: this.metadata.map.epoch + 1, ...change };
   }

@@ -20,14 +20,14 @@ describe('recorded from HAProxy', () => {
   it.each(haproxy.leastconn)('leastconn by weights $weights, with requests held', ({ weights, ops }) => {
     const table = tableOf(weights);
     const balancer = balancerOf('haproxy-leastconn', {}, table);
-    const course = ops.map(([op, server]) => {
+    const script = ops.map(([op, server]) => {
       const backend = table[op === 'open' ? balancer.pick(table, REQUEST).index : Number(server)];
       if (backend === undefined) throw new Error('no such server');
       backend.inFlight += op === 'open' ? 1 : -1;
       if (op === 'close') balancer.onDone(backend, 'ok', 1);
       return [op, backend.index];
     });
-    expect(course).toEqual(ops);
+    expect(script).toEqual(ops);
   });
 });
 
@@ -40,7 +40,7 @@ describe('recorded from HAProxy while weights change, and servers leave and retu
       const picked = balancer.pick(table, { key: String(key), keyHash: 0 });
       return servers.findIndex(({ id }) => id === picked.id);
     };
-    const course = ops.map(([what, subject, more]) => {
+    const script = ops.map(([what, subject, more]) => {
       if (Array.isArray(subject)) return [what, subject.map(pick)];
       const place = what === 'open' ? pick(more) : Number(subject);
       const server = servers[place];
@@ -60,7 +60,7 @@ describe('recorded from HAProxy while weights change, and servers leave and retu
       }
       return more === undefined ? [what, place] : [what, place, more];
     });
-    expect(course).toEqual(ops);
+    expect(script).toEqual(ops);
   });
 });
 
@@ -84,11 +84,11 @@ describe('haproxy-leastconn', () => {
     // By hand, weights 3 and 1: with one request each, (1 + 1) / 3 against (1 + 1) / 1.
     const table = tableOf([3, 1]);
     const balancer = balancerOf('haproxy-leastconn', {}, table);
-    const course = Array.from({ length: 8 }, () => {
+    const script = Array.from({ length: 8 }, () => {
       const backend = table[balancer.pick(table, REQUEST).index];
       if (backend !== undefined) backend.inFlight++;
       return backend?.index;
     });
-    expect(course).toEqual([0, 1, 0, 0, 0, 0, 1, 0]);
+    expect(script).toEqual([0, 1, 0, 0, 0, 0, 1, 0]);
   });
 });

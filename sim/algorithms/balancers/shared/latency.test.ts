@@ -102,7 +102,7 @@ describe('ewma', () => {
 
     it.each([
       { tookMs: 200, faster: 'the other' },
-      { tookMs: 217, faster: 'the newcomer' },
+      { tookMs: 217, faster: 'the new backend' },
     ])('sets a new backend to the mean of those that stay, 0.7 s: against $tookMs ms $faster wins', (test) => {
       const { clock, table, balancer, answer } = measured();
       const [first, , third] = table;

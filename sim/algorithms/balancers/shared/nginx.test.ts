@@ -62,13 +62,13 @@ describe('recorded from nginx', () => {
     it(`least_conn with held connections: ${name}`, () => {
       const table = tableOf(weights);
       const balancer = build('least-outstanding', {}, table);
-      const course = ops.map(([op, server]) => {
+      const script = ops.map(([op, server]) => {
         const backend = op === 'open' ? balancer.pick(table, request) : table[Number(server)];
         const held = backend === undefined ? undefined : table[backend.index];
         if (held !== undefined) held.inFlight += op === 'open' ? 1 : -1;
         return [op, backend?.index];
       });
-      expect(course).toEqual(ops);
+      expect(script).toEqual(ops);
     });
   }
 });

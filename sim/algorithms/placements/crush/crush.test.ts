@@ -120,7 +120,7 @@ describe('a custom rule', () => {
     return { id: `data-${i}`, weight: 1, zone: `z${i % 3}`, rack: `r${i % 2}`, host: `h${i}` };
   });
 
-  it.each(['firstn', 'indep'] as const)('is followed to the letter: hosts of two zones, %s', (mode) => {
+  it.each(['firstn', 'indep'] as const)('is followed exactly: hosts of two zones, %s', (mode) => {
     const { root, places } = clusterTree(nodes, 1);
     const { zone, host } = crushTypes;
     const mapper = new CrushMapper([root], 4);

@@ -39,7 +39,7 @@ interface RuleQuery {
  * Runs `chooseleaf firstn 0 type zone`. If that gives too few, it runs a rule that goes through all zones to distinct racks, then
  * hosts, then devices, as operators write for clusters with few zones. Remaining nodes come last, in the order of their ids.
  *
- * A custom rule is followed to the letter, as in Ceph. If it finds too few replicas, Ceph would accept that; here the rules above
+ * A custom rule is followed exactly, as in Ceph. If it finds too few replicas, Ceph would accept that; here the rules above
  * add the others.
  */
 class CrushPlacement implements Placement, Candidates {

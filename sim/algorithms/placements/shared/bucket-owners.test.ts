@@ -86,11 +86,11 @@ describe('membership', () => {
     const leaves = gone.map((_, at) => without(...gone.slice(0, at + 1)));
     const joins = ['x', 'data-3', 'y', 'z', 'data-1'];
     const comes = joins.map((_, at) => [...without(...gone), ...joins.slice(0, at + 1)]);
-    const course = followed(name, options, ids, ...leaves, ...comes);
+    const script = followed(name, options, ids, ...leaves, ...comes);
     for (const [at, one] of gone.entries())
-      expect(moved(course[at], course[at + 1]), one).toBe(heldBy(one, course[at]));
+      expect(moved(script[at], script[at + 1]), one).toBe(heldBy(one, script[at]));
     for (const [at, one] of joins.entries()) {
-      const [before, after] = course.slice(gone.length + at);
+      const [before, after] = script.slice(gone.length + at);
       expect(moved(before, after), one).toBe(heldBy(one, after));
     }
   });

@@ -12,7 +12,7 @@ export function bootstrapIfNew(leader: Leader): void {
 }
 
 /** Why a node whose disk belongs to `cluster` is not let in; undefined if it may be. */
-export function faultInAllegiance({ state }: Leader, node: string, cluster: string): string | undefined {
+export function whyForeignCluster({ state }: Leader, node: string, cluster: string): string | undefined {
   if (cluster === '' || cluster === state.cluster) return undefined;
   return (
     `cluster: found ${cluster} on the disk of ${node}, accepted: ${state.cluster}, or a new disk; ` +

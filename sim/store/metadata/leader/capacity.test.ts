@@ -50,23 +50,23 @@ describe('how full a node is', () => {
     expect(level(0.83, 'read-only')).toBe('ok');
   });
 
-  it('is read-only by its own word', () => {
+  it('is read-only if it says so', () => {
     const usage = new NodeUsage(ratios);
     at(usage, 0.1, true);
     expect(usage.level('n', 'ok')).toBe('read-only');
-    expect(usage.faultInFilling('n', 0, false)).toBe('n is read-only');
+    expect(usage.whyTooFull('n', 0, false)).toBe('n is read-only');
   });
 
   it('counts what was written since its last beat, and leaves repairs a reserve', () => {
     const usage = new NodeUsage(ratios);
     at(usage, 0.88);
-    expect(usage.faultInFilling('n', 0.01 * mb, false)).toBeUndefined();
+    expect(usage.whyTooFull('n', 0.01 * mb, false)).toBeUndefined();
     usage.written('n', 0.015 * mb);
-    expect(usage.faultInFilling('n', 0.01 * mb, false)).toBe('n would be no-backfill');
-    expect(usage.faultInFilling('n', 0.08 * mb, true)).toBeUndefined();
-    expect(usage.faultInFilling('n', 0.09 * mb, true)).toBe('n would be full: 98.5 % used');
+    expect(usage.whyTooFull('n', 0.01 * mb, false)).toBe('n would be no-backfill');
+    expect(usage.whyTooFull('n', 0.08 * mb, true)).toBeUndefined();
+    expect(usage.whyTooFull('n', 0.09 * mb, true)).toBe('n would be full: 98.5 % used');
     at(usage, 0.88);
-    expect(usage.faultInFilling('n', 0.01 * mb, false)).toBeUndefined();
+    expect(usage.whyTooFull('n', 0.01 * mb, false)).toBeUndefined();
   });
 });
 

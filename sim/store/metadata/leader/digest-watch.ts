@@ -4,7 +4,7 @@ import type { Heartbeat } from '../../messages/node.ts';
 import type { Partition } from '../state/partition.ts';
 import type { MetadataState } from '../state/state.ts';
 
-/** What else is known of garbage: whether a node has confirmed that it deleted it. */
+/** Looks up whether a node has confirmed the deletion of garbage. */
 export interface Confirmations {
   hasConfirmed(node: NodeId, id: string): boolean;
 }
@@ -26,7 +26,7 @@ export class DigestWatch {
     this.#confirmations = confirmations;
   }
 
-  /** A node beats, and what it reported was applied. */
+  /** Called after a heartbeat's reports were applied. */
   onBeat({ id, digests }: Heartbeat, nowMs: number): void {
     const reported = new Set<number>();
     for (const [number, digest] of digests) {

@@ -25,8 +25,8 @@ function node(liveness: Liveness, change: Partial<NodeRecord> = {}): NodeRecord 
 function stage() {
   const peers = new PeerReports(settings);
   const detector = new FailureDetector(settings, peers, [node('up')], 0);
-  const judge = (record: NodeRecord, nowMs: number, mayFall = true) =>
-    detector.judge([record], { nowMs, clusterMs: nowMs, mayFall });
+  const judge = (record: NodeRecord, nowMs: number, mayMarkDown = true) =>
+    detector.judge([record], { nowMs, clusterMs: nowMs, mayMarkDown });
   return { detector, peers, judge };
 }
 
@@ -39,7 +39,7 @@ describe('the failure detector', () => {
     expect(judge(node('suspect'), 5_001)).toMatchObject([{ liveness: 'down', falls: 1 }]);
   });
 
-  it('finds nobody down whose registration is on its way, though it holds no lease yet', () => {
+  it('does not mark a node down while its registration is being committed', () => {
     const { detector, judge } = stage();
     detector.admitted('n', 4_900);
     expect(judge(node('suspect'), 9_900)).toEqual([]);
@@ -47,13 +47,13 @@ describe('the failure detector', () => {
     expect(judge(node('suspect'), 9_901)).toMatchObject([{ liveness: 'down' }]);
   });
 
-  it('finds nobody down while silence may not be held against anybody', () => {
+  it('marks no node down in safe mode', () => {
     const { judge } = stage();
     expect(judge(node('up'), 60_000, false)).toMatchObject([{ liveness: 'suspect' }]);
     expect(judge(node('suspect'), 60_000, false)).toEqual([]);
   });
 
-  it('takes a suspect that beats for up again, but not one that is down', () => {
+  it('marks a suspect node up on a heartbeat, but not one that is down', () => {
     const { detector, judge } = stage();
     detector.beat('n', 4_000);
     expect(judge(node('suspect'), 4_100)).toMatchObject([{ liveness: 'up' }]);
@@ -67,7 +67,7 @@ describe('the failure detector', () => {
       if (down) expect(detector.leaseHolds('n', ms)).toBe(false);
     }
     expect(detector.leaseHolds('n', 4_000)).toBe(true);
-    expect(detector.leaseHolds('stranger', 0)).toBe(false);
+    expect(detector.leaseHolds('unknown', 0)).toBe(false);
   });
 
   it('holds a flapping node suspect, twice as long each time up to a bound, and forgets', () => {
@@ -100,11 +100,11 @@ describe('the failure detector', () => {
     expect(Math.max(...holds)).toBe(64 * 5_000);
   });
 
-  it('goes on holding a node after a change of leader, for its falls stand in its record', () => {
+  it('keeps the hold-down across a change of leader, since the flaps are in the log', () => {
     const record = node('suspect', { falls: 3, fellMs: 90_000, registeredMs: 100_000 });
     const successor = new FailureDetector(settings, new PeerReports(settings), [record], 7);
-    expect(successor.judge([record], { nowMs: 8, clusterMs: 109_999, mayFall: true })).toEqual([]);
-    expect(successor.judge([record], { nowMs: 8, clusterMs: 110_001, mayFall: true })).toMatchObject([
+    expect(successor.judge([record], { nowMs: 8, clusterMs: 109_999, mayMarkDown: true })).toEqual([]);
+    expect(successor.judge([record], { nowMs: 8, clusterMs: 110_001, mayMarkDown: true })).toMatchObject([
       { liveness: 'up' },
     ]);
   });
@@ -126,7 +126,7 @@ describe('peers that cannot reach a node', () => {
     }
   });
 
-  it('are believed no longer than their word is fresh, and the suspicion held longer when it comes again', () => {
+  it('count only while their reports are fresh, and a repeated suspicion lasts longer', () => {
     const { detector, peers, judge } = stage();
     const lengths: number[] = [];
     let nowMs = 0;
@@ -144,7 +144,7 @@ describe('peers that cannot reach a node', () => {
     expect(lengths).toEqual([5_250, 10_000, 20_000]);
   });
 
-  it('are not believed when they can reach hardly anybody', () => {
+  it('are ignored if they report most nodes', () => {
     const { peers, judge } = stage();
     for (const peer of ['data-2', 'data-3']) peers.noteUnreachable(peer, ['n', 'a', 'b', 'c'], 6, 1_000);
     expect(judge(node('up'), 1_000)).toEqual([]);

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../host.ts';
 import type { MetadataSettings } from '../config.ts';
 import type { LivenessChange } from '../state/commands.ts';
 import type { NodeRecord } from '../state/node-table.ts';
-import { holdingMs } from './holding-time.ts';
+import { holdDownMs } from './hold-down.ts';
 import type { PeerReports } from './peer-reports.ts';
 
 /** The moment at which nodes are judged. */
@@ -13,7 +13,7 @@ export interface Judgement {
   /** In cluster time, as in the nodes' records. */
   readonly clusterMs: number;
   /** Whether silent nodes may be judged to be down: see safe-mode.ts. */
-  readonly mayFall: boolean;
+  readonly mayMarkDown: boolean;
 }
 
 /**
@@ -42,10 +42,7 @@ export class FailureDetector {
     return known !== undefined && this.#flaps(known, clusterMs) ? 'suspect' : 'up';
   }
 
-  /**
-   * Its registration is on its way through the log. A verdict that came behind it there would take from the node the lease that
-   * it is about to be given.
-   */
+  /** The node's registration is being committed. A verdict after it in the log would revoke the lease that it is about to get. */
   admitted(id: NodeId, nowMs: number): void {
     this.#admittedMs.set(id, nowMs);
   }
@@ -59,7 +56,7 @@ export class FailureDetector {
     this.#lastBeatMs.set(id, nowMs);
   }
 
-  /** Whether the node may still take itself to be registered. */
+  /** Whether the node may still consider itself registered. */
   leaseHolds(id: NodeId, nowMs: number): boolean {
     const lastBeatMs = this.#lastBeatMs.get(id);
     return lastBeatMs !== undefined && nowMs - lastBeatMs <= this.#settings.leaseMs;
@@ -69,13 +66,13 @@ export class FailureDetector {
     return nowMs - (this.#lastBeatMs.get(id) ?? nowMs);
   }
 
-  /** The leader itself stood still for so long: that silence was its own. */
-  excuse(stalledMs: number): void {
+  /** The leader itself stalled for this long, which must not count against the nodes. */
+  discountStall(stalledMs: number): void {
     for (const [id, lastBeatMs] of this.#lastBeatMs) this.#lastBeatMs.set(id, lastBeatMs + stalledMs);
   }
 
-  /** Safe mode is over. Nodes that were not heard yet get another full lease to report. */
-  pardon(nowMs: number): void {
+  /** Safe mode is over. Nodes without a heartbeat so far get another full lease to report. */
+  extendGrace(nowMs: number): void {
     for (const [id, lastBeatMs] of this.#lastBeatMs) {
       if (nowMs - lastBeatMs > this.#settings.suspectAfterMs) this.#lastBeatMs.set(id, nowMs);
     }
@@ -84,7 +81,7 @@ export class FailureDetector {
   /** How long the node is still held suspect for having flapped. */
   heldMs(record: NodeRecord, clusterMs: number): number {
     if (record.registeredMs < record.fellMs || !this.#flaps(record, record.registeredMs)) return 0;
-    const holdMs = holdingMs(this.#settings.flapHoldMs, record.falls - 1);
+    const holdMs = holdDownMs(this.#settings.flapHoldMs, record.falls - 1);
     return Math.max(0, record.registeredMs + holdMs - clusterMs);
   }
 
@@ -103,12 +100,13 @@ export class FailureDetector {
     return changes;
   }
 
-  #found(record: NodeRecord, { nowMs, clusterMs, mayFall }: Judgement): Pick<LivenessChange, 'liveness' | 'why'> {
+  #found(record: NodeRecord, { nowMs, clusterMs, mayMarkDown }: Judgement): Pick<LivenessChange, 'liveness' | 'why'> {
     const { id } = record.description;
     const silentMs = this.silentMs(id, nowMs);
     const silent = `silent for ${(silentMs / 1_000).toFixed(1)} s`;
     const returnsMs = nowMs - (this.#admittedMs.get(id) ?? Number.NEGATIVE_INFINITY);
-    if (Math.min(silentMs, returnsMs) > this.#settings.downAfterMs && mayFall) return { liveness: 'down', why: silent };
+    if (Math.min(silentMs, returnsMs) > this.#settings.downAfterMs && mayMarkDown)
+      return { liveness: 'down', why: silent };
     if (silentMs > this.#settings.suspectAfterMs) return { liveness: 'suspect', why: silent };
     if (this.heldMs(record, clusterMs) > 0) return { liveness: 'suspect', why: 'flapping' };
     const accused = this.#peers.verdict(id, nowMs);

@@ -16,7 +16,7 @@ describe('settings of health', () => {
 });
 
 describe('a lease', () => {
-  it('is told to be revoked when its node is down, with the term that says so', () => {
+  it('is reported as revoked when its node is down, with the term', () => {
     const made = cluster();
     crash(made, 'data-1');
     made.run(10_000);
@@ -25,7 +25,7 @@ describe('a lease', () => {
     ]);
   });
 
-  it('is extended when the leader changes: nobody falls for having been silent to the last one', () => {
+  it('is extended when the leader changes, so earlier silence does not count', () => {
     const made = cluster();
     made.world.crash('metadata-1', { mode: 'process' });
     made.run(60_000);
@@ -37,7 +37,7 @@ describe('a lease', () => {
 });
 
 describe('safe mode', () => {
-  it('keeps a cluster that comes back piece by piece from being torn apart', () => {
+  it('prevents needless repairs while a cluster comes back node by node', () => {
     const made = cluster({ replaceAfterMs: 10_000 });
     const ids = [...made.nodes.keys()];
     crash(made, 'metadata-1', ...ids);
@@ -50,12 +50,12 @@ describe('safe mode', () => {
     made.run(10_000);
     expect(made.eventsOf('lease-revoked')).toEqual([]);
     expect(made.eventsOf('move-started')).toEqual([]);
-    const told = decisions(made, 'safe-mode');
-    expect(told.map(({ chose }) => chose)).toEqual(['on', 'off']);
-    expect(told[1]?.['why']).toBe('heard 5 of 6 nodes, 80 % are enough');
+    const reported = decisions(made, 'safe-mode');
+    expect(reported.map(({ chose }) => chose)).toEqual(['on', 'off']);
+    expect(reported[1]?.['why']).toBe('heartbeats from 5 of 6 nodes, 80 % are enough');
   });
 
-  it('gives up waiting after its time, and then judges as ever', () => {
+  it('ends after its time limit, and then judges as usual', () => {
     const made = cluster({ replaceAfterMs: 10_000 });
     crash(made, 'metadata-1', 'data-1', 'data-2');
     made.world.restart('metadata-1');
@@ -63,7 +63,7 @@ describe('safe mode', () => {
     expect(made.eventsOf('lease-revoked')).toEqual([]);
     expect(status(made, 'data-1')).toMatchObject({
       liveness: 'suspect',
-      next: 'judged after safe mode: heard 4 of 6 nodes, 80 % are enough',
+      next: 'judged after safe mode: heartbeats from 4 of 6 nodes, 80 % are enough',
     });
     made.run(40_000);
     expect(made.eventsOf('lease-revoked')).toHaveLength(2);
@@ -71,7 +71,7 @@ describe('safe mode', () => {
   });
 });
 
-describe('a node that is ill in part', () => {
+describe('a partly failing node', () => {
   it('turns gray when its disk fails, keeps its replicas, is given none, and recovers after a while', () => {
     const made = cluster();
     const node = made.nodes.get('data-1');
@@ -167,7 +167,7 @@ describe('a node that is ill in part', () => {
 });
 
 describe('membership', () => {
-  it('a node that asks to leave is emptied, and told when it may go', () => {
+  it('a node that asks to leave is emptied, and notified when it may stop', () => {
     const made = cluster();
     const leave = { kind: 'node.leave', id: 'data-6', incarnation: 1 } as const;
     expect(made.ask({ ...leave, incarnation: 7 })).toEqual({ kind: 'node.unknown' });
@@ -179,7 +179,7 @@ describe('membership', () => {
     expect(made.map().partitions.some(({ replicas }) => replicas.includes('data-6'))).toBe(false);
   });
 
-  it('a drain can be taken back: what had moved away comes again', () => {
+  it('a drain can be cancelled, and the data moves back', () => {
     const made = cluster({ hysteresisMs: 1_000, rebalancer: { options: { holdMs: 0 } } });
     const owned = () => made.map().partitions.filter(({ replicas }) => replicas.includes('data-6')).length;
     const before = owned();

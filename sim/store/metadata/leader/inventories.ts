@@ -39,9 +39,9 @@ export class Inventories implements ProposalHandler<CommandResult> {
     this.#watch = new DigestWatch(leader.state, confirmations);
   }
 
-  /** A node beats, and what it reported was applied. */
+  /** Called after a heartbeat's reports were applied. */
   onBeat(beat: Heartbeat): void {
-    // What it has found corrupt, an inventory on its way may still call good.
+    // An inventory in flight may still list a block that has since been found corrupt.
     const open = this.#open.get(beat.id);
     if (open !== undefined && beat.corrupt.some(({ partition }) => partition === open.partition)) this.#close(beat.id);
     if (this.#leader.state.created) this.#watch.onBeat(beat, this.#leader.clock.nowMs());

@@ -3,16 +3,16 @@ import type { ProposalHandler } from '../../raft/replicated-log.ts';
 import type { CommandResult, ConditionChange, LivenessChange } from '../state/commands.ts';
 import type { NodeRecord } from '../state/node-table.ts';
 import type { Leader } from './leader.ts';
-import { faultInTakingOut } from './zone-guard.ts';
+import { whyGuarded } from './zone-guard.ts';
 
 const tagLiveness = 0;
 const tagCondition = 1;
 
-/** The part of a round that judges the nodes: alive or not, gray or not, how full. What it finds becomes true through the log. */
+/** Assesses the liveness, gray state and fullness of nodes in each round. Findings take effect through the log. */
 export class Judge implements ProposalHandler<CommandResult> {
   readonly #leader: Leader;
   #lastMs: number;
-  /** Findings that are on their way through the log; the next are made on their outcome. */
+  /** Findings that are being committed. The next ones wait for their outcome. */
   #found: readonly LivenessChange[] = [];
   #conditions: readonly ConditionChange[] = [];
 
@@ -31,16 +31,16 @@ export class Judge implements ProposalHandler<CommandResult> {
     const nowMs = host.clock.nowMs();
     const stalledMs = nowMs - this.#lastMs - settings.planEveryMs;
     this.#lastMs = nowMs;
-    if (stalledMs > settings.planEveryMs) detector.excuse(stalledMs);
+    if (stalledMs > settings.planEveryMs) detector.discountStall(stalledMs);
     const ended = safeMode.end(nowMs);
     if (ended !== undefined) {
-      detector.pardon(nowMs);
+      detector.extendGrace(nowMs);
       this.#reportSafeMode('off', ended);
     }
     const nodes = state.nodes.all();
     if (this.#found.length === 0) {
       const atMs = clock.nowMs();
-      const changes = detector.judge(nodes, { nowMs, clusterMs: atMs, mayFall: !safeMode.active });
+      const changes = detector.judge(nodes, { nowMs, clusterMs: atMs, mayMarkDown: !safeMode.active });
       this.#found = changes;
       if (changes.length > 0) this.#leader.propose({ kind: 'nodes.liveness', atMs, changes }, this, tagLiveness);
     }
@@ -116,7 +116,7 @@ export class Judge implements ProposalHandler<CommandResult> {
       others.some((change) => change.about === 'gray' && change.gray && change.node === description.id);
     const present = nodes.filter(({ membership }) => membership !== 'left');
     const words = { state: 'down or gray', forbidden: 'so' };
-    const fault = faultInTakingOut(record, present, isOut, words, settings.zoneGuard);
+    const fault = whyGuarded(record, present, isOut, words, settings.zoneGuard);
     if (fault === undefined) {
       outliers.begin(node, nowMs);
       return { node, incarnation, about: 'gray', gray: true, why: found };

@@ -13,8 +13,8 @@ import { ReplicaTraffic } from './replica-traffic.ts';
 import { SafeMode } from './safe-mode.ts';
 
 /**
- * What a leader keeps in memory, new at each election: judgements of nodes and open orders. Its planner keeps the open
- * transfers. Everything else is in the log.
+ * A leader's volatile state, reset at each election: judgements of nodes and open orders. Its planner keeps the open transfers.
+ * Everything else is in the log.
  */
 export class Leader {
   readonly host: Host;
@@ -71,7 +71,7 @@ export class Leader {
     this.emit({ kind: 'decision', ...decision });
   }
 
-  /** The same for findings that recur in each round: reported only if they differ from the last time. */
+  /** Like {@link decide}, for findings that recur in each round: only changes are reported. */
   decideOnce(decision: Omit<Extract<StoreEvent, { kind: 'decision' }>, 'kind'>): void {
     const subject = `${decision.by}|${decision.subject}`;
     const said = `${decision.chose}|${decision.why}`;

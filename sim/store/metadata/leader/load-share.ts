@@ -12,7 +12,7 @@ export function isHot(health: NodeHealth, all: readonly NodeHealth[]): boolean {
   return others.length > 0 && health.attempts > hotFactor * median(others);
 }
 
-/** The lower one of two in the middle; 0 of none. */
+/** The lower median; 0 for an empty list. */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   return sorted[(sorted.length - 1) >> 1] ?? 0;

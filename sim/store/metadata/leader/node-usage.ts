@@ -50,7 +50,7 @@ export class NodeUsage {
     return this.#byNode.get(node)?.usedBytes ?? 0;
   }
 
-  /** How full it is by its last beat, given how full it was held to be; undefined before its first beat to this leader. */
+  /** The fullness level by the last heartbeat, with hysteresis from `before`; undefined until this leader has a heartbeat. */
   level(node: NodeId, before: Fullness): Fullness | undefined {
     const usage = this.#byNode.get(node);
     if (usage === undefined) return undefined;
@@ -73,7 +73,7 @@ export class NodeUsage {
    * Why a transfer must not put `extraBytes` more there, undefined if it may. Repairs may fill a node further than moves
    * and clients may: what lies between is their reserve.
    */
-  faultInFilling(node: NodeId, extraBytes: number, isRepair: boolean): string | undefined {
+  whyTooFull(node: NodeId, extraBytes: number, isRepair: boolean): string | undefined {
     const usage = this.#byNode.get(node);
     if (usage === undefined) return `${node} has not reported its usage yet`;
     const ratio = (usage.usedBytes + usage.writtenBytes + extraBytes) / usage.capacityBytes;

@@ -29,7 +29,7 @@ export class Outbox {
     return command;
   }
 
-  /** What the next beat's answer carries, oldest first. */
+  /** The commands for the next heartbeat's answer, oldest first. */
   next(node: NodeId): NodeCommand[] {
     const commands = this.#byNode.get(node);
     if (commands === undefined || commands.size === 0) return [];

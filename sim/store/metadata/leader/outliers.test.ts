@@ -18,7 +18,7 @@ function report(nodes: Readonly<Record<string, Partial<NodeHealth>>>): HealthRep
   };
 }
 
-/** What is found of `a` after the same report was made `times` times, a second apart, by each gateway. */
+/** The finding on `a` after each gateway has sent its report `times` times, a second apart. */
 function found(times: number, reports: Readonly<Record<string, HealthReport>>): string | undefined {
   const outliers = new Outliers(settings);
   for (let i = 0; i < times; i++) {
@@ -80,7 +80,7 @@ describe('an outlier', () => {
     expect(outliers.found('a', 5_010)).toBeUndefined();
   });
 
-  it('is one by its own word when its disk fails, until it says otherwise or starts anew', () => {
+  it('is a node that reports a failing disk, until it recovers or restarts', () => {
     const outliers = new Outliers(settings);
     outliers.noteDisk('a', true);
     expect(outliers.found('a', 0)).toBe('reads of its disk fail');

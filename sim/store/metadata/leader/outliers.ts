@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../host.ts';
 import type { HealthReport, NodeHealth } from '../../messages/metadata.ts';
 import type { MetadataSettings } from '../config.ts';
-import { HoldingTime } from './holding-time.ts';
+import { HoldDown } from './hold-down.ts';
 import { isHot, median } from './load-share.ts';
 
-/** What one gateway has found of one node, window by window. */
+/** One gateway's observations of one node. */
 interface Record {
   /** Windows in a row in which the node was an outlier. */
   strikes: number;
@@ -20,14 +20,14 @@ interface Record {
 export class Outliers {
   readonly #settings: MetadataSettings['gray'];
   readonly #windowMs: number;
-  readonly #held: HoldingTime;
+  readonly #held: HoldDown;
   readonly #records = new Map<NodeId, Map<NodeId, Record>>();
   readonly #failingDisks = new Set<NodeId>();
 
   constructor(settings: MetadataSettings) {
     this.#settings = settings.gray;
     this.#windowMs = settings.suspicion.windowMs;
-    this.#held = new HoldingTime(settings.gray.holdMs, settings.flapForgetMs);
+    this.#held = new HoldDown(settings.gray.holdMs, settings.flapForgetMs);
   }
 
   /** A gateway reports how its attempts went in one window. */
@@ -35,7 +35,7 @@ export class Outliers {
     for (const health of report.nodes) {
       if (health.attempts < this.#settings.leastAttempts) continue;
       const why = this.#fault(health, report.nodes);
-      // A slow node is read from so seldom that many a window has no latency: that speaks neither for nor against it.
+      // A slow node gets so few reads that many windows have no latency. Those windows are neutral.
       if (why === undefined && health.p50Ms === 0) continue;
       if (why !== undefined && isHot(health, report.nodes)) continue;
       const record = this.#record(health.node, gateway);
@@ -46,13 +46,13 @@ export class Outliers {
     }
   }
 
-  /** What the node says of its own disk with each beat. */
+  /** Records the disk health that a heartbeat reports. */
   noteDisk(node: NodeId, failing: boolean): void {
     if (failing) this.#failingDisks.add(node);
     else if (this.#failingDisks.size > 0) this.#failingDisks.delete(node);
   }
 
-  /** Why the node is an outlier now: by its own word, or by that of most gateways that have judged it lately. */
+  /** Why the node is an outlier: by its own report, or by most gateways with recent data. */
   found(node: NodeId, nowMs: number): string | undefined {
     if (this.#failingDisks.has(node)) return 'reads of its disk fail';
     let judged = 0;
@@ -68,7 +68,6 @@ export class Outliers {
     return 2 * against > judged ? why : undefined;
   }
 
-  /** The node turns gray now. */
   begin(node: NodeId, nowMs: number): void {
     this.#held.begin(node, nowMs);
   }
@@ -78,7 +77,7 @@ export class Outliers {
     return this.#held.leftMs(node, nowMs);
   }
 
-  /** The node has a new process: what was seen of the old one is void. */
+  /** The node has restarted, so earlier observations are dropped. */
   clear(node: NodeId): void {
     this.#records.delete(node);
     this.#failingDisks.delete(node);

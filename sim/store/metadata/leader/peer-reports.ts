@@ -2,24 +2,24 @@ import type { NodeId } from '../../../host.ts';
 import { byName } from '../../../names.ts';
 import type { HealthReport, NodeHealth } from '../../messages/metadata.ts';
 import type { MetadataSettings } from '../config.ts';
-import { HoldingTime } from './holding-time.ts';
+import { HoldDown } from './hold-down.ts';
 import { isHot } from './load-share.ts';
 
 /**
- * Nodes that their peers cannot reach, as gateways and data nodes have reported lately, though metadata may still hear from them.
- * A node becomes suspect only if several peers report it: a single peer may itself be cut off, and one that reports most nodes
- * surely is (Dadgar et al., "Lifeguard", 2018).
+ * Nodes that their peers cannot reach, as gateways and data nodes have reported lately, though metadata may still get their
+ * heartbeats. A node becomes suspect only if several peers report it: a single peer may itself be cut off, and one that reports most
+ * nodes surely is (Dadgar et al., "Lifeguard", 2018).
  */
 export class PeerReports {
   readonly #settings: MetadataSettings['suspicion'];
-  readonly #held: HoldingTime;
+  readonly #held: HoldDown;
   /** By node and accuser, when it was last accused. */
-  readonly #accusations = new Map<NodeId, Map<NodeId, number>>();
+  readonly #reports = new Map<NodeId, Map<NodeId, number>>();
   readonly #suspects = new Map<NodeId, string>();
 
   constructor(settings: MetadataSettings) {
     this.#settings = settings.suspicion;
-    this.#held = new HoldingTime(settings.suspicion.holdMs, settings.flapForgetMs);
+    this.#held = new HoldDown(settings.suspicion.holdMs, settings.flapForgetMs);
   }
 
   /** A data node could not fetch copies from `unreachable`. */
@@ -38,9 +38,9 @@ export class PeerReports {
     }
   }
 
-  /** Why the node is suspect although it may beat; undefined if it is not. */
+  /** Why the node is suspect despite heartbeats; undefined if it is not. */
   verdict(node: NodeId, nowMs: number): string | undefined {
-    if (this.#accusations.size === 0 && this.#suspects.size === 0) return undefined;
+    if (this.#reports.size === 0 && this.#suspects.size === 0) return undefined;
     const accusers = this.#accusersOf(node, nowMs);
     const suspect = this.#suspects.get(node);
     if (accusers.length >= this.#settings.peers) {
@@ -59,33 +59,33 @@ export class PeerReports {
     return this.#suspects.has(node) ? this.#held.leftMs(node, nowMs) : 0;
   }
 
-  /** The node has a new process: what was said of the old one is void. */
+  /** The node has restarted, so earlier reports are dropped. */
   clear(node: NodeId): void {
-    this.#accusations.delete(node);
+    this.#reports.delete(node);
     this.#suspects.delete(node);
   }
 
   #accuse(node: NodeId, accuser: NodeId, nowMs: number): void {
-    let accusers = this.#accusations.get(node);
+    let accusers = this.#reports.get(node);
     if (accusers === undefined) {
       accusers = new Map();
-      this.#accusations.set(node, accusers);
+      this.#reports.set(node, accusers);
     }
     accusers.set(accuser, nowMs);
   }
 
   #accusersOf(node: NodeId, nowMs: number): readonly NodeId[] {
-    const accusers = this.#accusations.get(node);
+    const accusers = this.#reports.get(node);
     if (accusers === undefined) return [];
     for (const [accuser, saidMs] of accusers) {
       if (nowMs - saidMs > this.#settings.windowMs) accusers.delete(accuser);
     }
-    if (accusers.size === 0) this.#accusations.delete(node);
+    if (accusers.size === 0) this.#reports.delete(node);
     return [...accusers.keys()].sort(byName);
   }
 }
 
-/** One attempt may be all there is, for a gateway soon stops trying. A node that refuses can be reached. */
+/** One attempt must suffice, because a gateway soon stops trying. A node that refuses is reachable. */
 function neverAnswered({ attempts, timeouts }: NodeHealth): boolean {
   return attempts > 0 && timeouts === attempts;
 }

@@ -43,7 +43,7 @@ describe('registration', () => {
     });
   });
 
-  it('takes a silent node for suspect, then down, and up again when it registers', () => {
+  it('marks a silent node suspect, then down, and up again when it registers', () => {
     const made = cluster();
     made.world.crash('data-1', { mode: 'process' });
     made.run(8_000);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { cluster, crash, decisions, status } from '../../testdata/six-nodes.ts';
 
-describe('nodes that are gone for good', () => {
+describe('nodes that are gone permanently', () => {
   it('are both given up when they are a third of the nodes in two zones, and everything is rebuilt', () => {
     const made = cluster({ replaceAfterMs: 20_000 });
     crash(made, 'data-1', 'data-2');
@@ -22,7 +22,7 @@ describe('nodes that are gone for good', () => {
     expect(status(made, 'data-1')?.next).toBe('0 of its partitions are still to be rebuilt elsewhere');
   });
 
-  it('are not given up while too many are down; the refusal stands in a decision and in their status', () => {
+  it('are not replaced while too many are down; a decision and their status say so', () => {
     const made = cluster({ replaceAfterMs: 10_000 });
     crash(made, 'data-1', 'data-2', 'data-3');
     made.run(40_000);
@@ -35,7 +35,7 @@ describe('nodes that are gone for good', () => {
     expect(made.map().partitions.some(({ replicas }) => replicas.includes('data-1'))).toBe(false);
   });
 
-  it('don’t keep the guard shut once their replicas were rebuilt', () => {
+  it('no longer count against the guard once their replicas are rebuilt', () => {
     const made = cluster({ replaceAfterMs: 10_000 });
     for (const node of ['data-1', 'data-2']) {
       crash(made, node);
@@ -49,7 +49,7 @@ describe('nodes that are gone for good', () => {
     }
   });
 
-  it('may be a whole zone only by an operator’s word, who drains them', () => {
+  it('of a whole zone are replaced only if an operator drains them', () => {
     const made = cluster({ replaceAfterMs: 10_000 });
     crash(made, 'data-1', 'data-4');
     made.run(40_000);
@@ -70,7 +70,7 @@ describe('nodes that are gone for good', () => {
     );
   });
 
-  it('take the last copies with them: that is stated, and taken back should they return', () => {
+  it('with the last copies cause a reported loss, which is retracted if they return', () => {
     const made = cluster({ replaceAfterMs: 10_000, zoneGuard: { maxFraction: 1, wholeZone: true } });
     const owners = made.map().partitions[0]?.replicas ?? [];
     crash(made, ...owners);

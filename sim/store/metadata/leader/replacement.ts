@@ -2,7 +2,7 @@ import { byName } from '../../../names.ts';
 import { isMember, type NodeRecord } from '../state/node-table.ts';
 import type { MetadataState } from '../state/state.ts';
 import type { Leader } from './leader.ts';
-import { faultInTakingOut } from './zone-guard.ts';
+import { whyGuarded } from './zone-guard.ts';
 
 /**
  * Replaces nodes that have been down for `replaceAfterMs`: their replicas are rebuilt elsewhere. If the zone guard forbids it, a
@@ -26,7 +26,7 @@ export function giveUpNodes(leader: Leader): void {
     const { id } = record.description;
     const words = { state: 'down', forbidden: 'replaced' };
     const fault =
-      faultInTakingOut(record, nodes, isOut, words, settings.zoneGuard) ??
+      whyGuarded(record, nodes, isOut, words, settings.zoneGuard) ??
       (isMember(record) && members - 1 < settings.replication
         ? `${members - 1} members would remain for ${settings.replication} replicas`
         : undefined);
@@ -44,7 +44,7 @@ export function giveUpNodes(leader: Leader): void {
   }
 }
 
-/** A node whose replicas were all rebuilt is no part of what is down at once any more. */
+/** A node whose replicas were all rebuilt no longer counts as down. */
 function isDown({ liveness, replaced, description }: NodeRecord, state: MetadataState): boolean {
   if (liveness !== 'down' || !replaced) return liveness === 'down';
   return state.partitions.some(({ replicas }) => replicas.includes(description.id));

@@ -20,7 +20,7 @@ export class ReplicaTraffic {
   readonly #reported = new Map<NodeId, ReadonlyMap<number, Traffic>>();
   readonly #expected = new Map<string, Expected>();
 
-  /** @param settleMs - How long a replica that took over is not believed to be idle. */
+  /** @param settleMs - How long a new replica counts with its predecessor's traffic. */
   constructor(settleMs: number) {
     this.#settleMs = settleMs;
   }

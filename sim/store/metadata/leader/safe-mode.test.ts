@@ -13,13 +13,13 @@ function nodes(count: number, change: Partial<NodeRecord> = {}): NodeRecord[] {
 }
 
 describe('safe mode', () => {
-  it('lasts until enough nodes were heard, each counted once', () => {
+  it('lasts until enough nodes have reported, each counted once', () => {
     const mode = new SafeMode(settings, nodes(10), 0);
-    for (const id of ['n0', 'n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n6', 'n6', 'stranger']) mode.onContact(id);
+    for (const id of ['n0', 'n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n6', 'n6', 'unknown']) mode.onContact(id);
     expect(mode.end(1_000)).toBeUndefined();
     expect(mode.active).toBe(true);
     mode.onContact('n7');
-    expect(mode.end(1_000)).toBe('heard 8 of 10 nodes, 80 % are enough');
+    expect(mode.end(1_000)).toBe('heartbeats from 8 of 10 nodes, 80 % are enough');
     expect(mode.active).toBe(false);
     expect(mode.end(1_000)).toBeUndefined();
   });
@@ -27,10 +27,10 @@ describe('safe mode', () => {
   it('ends after a time even if too few return', () => {
     const mode = new SafeMode(settings, nodes(10), 5_000);
     expect(mode.end(34_999)).toBeUndefined();
-    expect(mode.end(35_000)).toMatch(/^heard 0 of 10 nodes.*time is over$/);
+    expect(mode.end(35_000)).toMatch(/^heartbeats from 0 of 10 nodes.*time is over$/);
   });
 
-  it('waits for nobody who was not there before', () => {
+  it('waits only for nodes that were up before', () => {
     expect(new SafeMode(settings, [], 0).active).toBe(false);
     expect(new SafeMode(settings, nodes(3, { liveness: 'down' }), 0).active).toBe(false);
   });

@@ -3,9 +3,9 @@ import type { MetadataSettings } from '../config.ts';
 import type { NodeRecord } from '../state/node-table.ts';
 
 /**
- * Keeps a new leader from judging nodes too early. After a restart of the whole cluster it has heard from none, and most are
- * about to return. Until enough have, or a time has passed, no node is judged to be down or replaced, and nothing is repaired or
- * collected (HDFS's safe mode). After a mere change of leader this is over within a heartbeat.
+ * Keeps a new leader from judging nodes too early. After a restart of the whole cluster none has reported, and most are about to.
+ * Until enough have, or a time has passed, no node is judged to be down or replaced, and nothing is repaired or collected (HDFS's safe
+ * mode). After a mere change of leader this is over within a heartbeat.
  */
 export class SafeMode {
   readonly #share: number;
@@ -38,15 +38,15 @@ export class SafeMode {
   /** Ends it if it is time. @returns why it ended, only once. */
   end(nowMs: number): string | undefined {
     if (!this.#active) return undefined;
-    const heard = this.#known - this.#awaited.size;
-    const enough = heard >= this.#share * this.#known;
+    const reported = this.#known - this.#awaited.size;
+    const enough = reported >= this.#share * this.#known;
     if (!enough && nowMs < this.#untilMs) return undefined;
     this.#active = false;
     return enough ? this.words() : `${this.words()}, and the time is over`;
   }
 
-  /** How far it has come. */
+  /** Describes the progress. */
   words(): string {
-    return `heard ${this.#known - this.#awaited.size} of ${this.#known} nodes, ${(100 * this.#share).toFixed(0)} % are enough`;
+    return `heartbeats from ${this.#known - this.#awaited.size} of ${this.#known} nodes, ${(100 * this.#share).toFixed(0)} % are enough`;
   }
 }

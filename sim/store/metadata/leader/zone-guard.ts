@@ -10,7 +10,7 @@ import type { NodeRecord } from '../state/node-table.ts';
  * @param isOut - Which of them are out, or would be with this one.
  * @param words - The state that `isOut` tests and the action that the guard forbids: `down`, `replaced`.
  */
-export function faultInTakingOut(
+export function whyGuarded(
   record: NodeRecord,
   nodes: readonly NodeRecord[],
   isOut: (record: NodeRecord) => boolean,

@@ -3,16 +3,16 @@ import { type Distribution, Heat, Holdings } from '../../../algorithms/rebalance
 import type { NodeId } from '../../../host.ts';
 import type { StoreEvent } from '../../events.ts';
 
-/** What was not chosen, and why. */
+/** A rejected alternative, with the reason. */
 export type Rejection = Extract<StoreEvent, { kind: 'decision' }>['rejected'][number];
 
 /** More would bury what matters. */
 const MOST_LISTED = 3;
 
-/** Why a planned move must not be; undefined if it may. */
+/** Why a planned move is refused; undefined if it is allowed. */
 type FaultOf = (move: PlannedMove) => string | undefined;
 
-/** How much of its share each node ends with once a plan is done, and the members from the one that has least on. */
+/** Each node's fill relative to its share after the plan, and the members from the emptiest up. */
 interface Outcome {
   readonly held: Distribution;
   readonly members: readonly RebalanceNode[];

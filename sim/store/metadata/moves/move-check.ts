@@ -8,7 +8,7 @@ import type { Partition } from '../state/partition.ts';
  * Why a planned move must not begin; undefined if it may. Plans come from custom algorithms as well, so every condition is
  * checked.
  */
-export function faultInMove(
+export function whyMoveRefused(
   leader: Leader,
   move: PlannedMove,
   reservedBytes: (node: NodeId) => number,
@@ -28,7 +28,7 @@ export function faultInMove(
   if (to.gray) return `${move.to} is gray`;
   if (partition.dropping.has(move.to)) return `${move.to} is still dropping its former copy`;
   const promised = reservedBytes(move.to) + partition.lackedBytes(move.to);
-  const full = usage.faultInFilling(move.to, promised, move.cause === 'repair');
+  const full = usage.whyTooFull(move.to, promised, move.cause === 'repair');
   if (full !== undefined) return full;
   if (isForBalance(move.cause) && !move.asReader) {
     if (barredFrom(leader, partition) === move.to) {
@@ -53,5 +53,5 @@ export function barredFrom({ clock, settings }: Leader, { balancedFrom, movedMs 
 export function roomOn({ state, usage }: Leader, partition: number, node: NodeId): 'enough' | 'too little' | 'unknown' {
   if (!usage.isKnown(node)) return 'unknown';
   const lackedBytes = state.partition(partition)?.lackedBytes(node) ?? 0;
-  return lackedBytes === 0 || usage.faultInFilling(node, lackedBytes, true) === undefined ? 'enough' : 'too little';
+  return lackedBytes === 0 || usage.whyTooFull(node, lackedBytes, true) === undefined ? 'enough' : 'too little';
 }

@@ -15,7 +15,7 @@ describe('rebalancing', () => {
     expect(map.nodes.find((node) => node.id === 'data-5')?.membership).toBe('active');
     expect(made.eventsOf('move-ended').every((event) => event['outcome'] === 'done')).toBe(true);
     const drops = [...made.nodes.values()]
-      .flatMap((node) => node.heard)
+      .flatMap((node) => node.received)
       .filter((command) => command.kind === 'drop-partition');
     expect(drops).toHaveLength(made.eventsOf('move-started').length);
     for (const [number, { replicas }] of map.partitions.entries()) {
@@ -71,10 +71,10 @@ describe('rebalancing', () => {
   });
 });
 
-describe('a plan that should not be', () => {
-  /** What is said of a plan of the user's own rebalancer, which is made for four nodes with a map. */
+describe('an invalid plan', () => {
+  /** The refusals for a custom rebalancer's plan on four nodes. */
   function refusals(
-    planOf: (owners: readonly string[], stranger: string) => readonly PlannedMove[],
+    planOf: (owners: readonly string[], foreign: string) => readonly PlannedMove[],
   ): readonly unknown[] {
     const about = { summary: '-', source: '-', complexity: '-', weakness: '-' };
     const stubborn: RebalancerDefinition<unknown> = {

@@ -32,10 +32,10 @@ export class OpenTransfers {
   /** Why the target cannot be filled any further: it has filled up otherwise since the move began. */
   #full({ to, cause }: Move): string | undefined {
     const { usage } = this.#leader;
-    return usage.isKnown(to) ? usage.faultInFilling(to, 0, cause === 'repair') : undefined;
+    return usage.isKnown(to) ? usage.whyTooFull(to, 0, cause === 'repair') : undefined;
   }
 
-  /** A move that an earlier leader began: its target goes on with what it lacks. */
+  /** Resumes a move that an earlier leader began. */
   #takeOver({ transferId, partition, from, to, cause }: Move): Transfer {
     const transfer = this.#control.open(transferId, 'move', partition, from, to, cause);
     this.#control.order(transfer);
@@ -99,7 +99,7 @@ export class OpenTransfers {
     const silent = clock.nowMs() - transfer.reportedMs > settings.transfers.silenceMs;
     if (transfer.state === 'ordered') {
       if (!silent) return 'ordered';
-      transfer.detail = 'nothing was heard of it';
+      transfer.detail = 'its target sent no report';
     }
     const partition = state.partition(transfer.partition);
     const fruitless =

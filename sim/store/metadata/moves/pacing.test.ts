@@ -15,7 +15,7 @@ function say(pace: TransferPace, getP99Ms: number | undefined, nowMs: number, ge
 }
 
 describe('the pace of transfers', () => {
-  it('halves each second while clients suffer, down to a bound, and recovers by equal steps', () => {
+  it('halves each second while p99 is over its limit, down to a bound, and recovers linearly', () => {
     const pace = new TransferPace(settings);
     const rates: number[] = [];
     for (let second = 0; second < 24; second++) {
@@ -28,7 +28,7 @@ describe('the pace of transfers', () => {
     expect(rates.at(-1)).toBe(32);
   });
 
-  it('heeds the gateway that suffers most, and no p99 of a few gets or of long ago', () => {
+  it('follows the gateway with the worst p99, ignoring small and old samples', () => {
     const pace = new TransferPace(settings);
     say(pace, 400, 0, 3);
     say(pace, undefined, 0, 0);

@@ -4,9 +4,9 @@ import type { MetadataSettings } from '../config.ts';
 import type { Leader } from '../leader/leader.ts';
 import type { TransferControl } from './transfer-control.ts';
 
-/** An older report says nothing about the present. */
+/** Older reports are ignored. */
 const reportMs = 3_000;
-/** The rate changes so often at most: what a change brings must be seen first. */
+/** Minimum interval between changes, so that the effect of one can be measured. */
 const stepMs = 1_000;
 /** With fewer gets in a window a p99 is the slowest of a few. */
 const leastGets = 20;
@@ -41,7 +41,7 @@ export class TransferPace {
     if (getP99Ms !== undefined && gets >= leastGets) this.#byGateway.set(gateway, { p99Ms: getP99Ms, saidMs: nowMs });
   }
 
-  /** Called in each round. @returns why the rate changed for the worse, or is whole again; undefined otherwise. */
+  /** Called in each round. @returns why the rate was lowered or fully restored; undefined otherwise. */
   step(nowMs: number): string | undefined {
     const { clientP99LimitMs, bytesPerSecond, leastBytesPerSecond, increaseBytesPerSecond } = this.#settings;
     const worstMs = this.#worst(nowMs);
@@ -73,7 +73,7 @@ export class TransferPace {
 /** Smaller changes of the rate, as a share, are not sent. */
 const leastChange = 0.1;
 
-/** Tells nodes that are being filled at which rate they may copy, whenever it changes. */
+/** Sends the rate limit to transfer targets whenever it changes. */
 export class Pacing {
   readonly #leader: Leader;
   readonly #control: TransferControl;
@@ -86,7 +86,7 @@ export class Pacing {
     this.#control = control;
   }
 
-  /** Adapts the rate to what clients suffer. */
+  /** Adapts the rate to the clients' p99. */
   round(): void {
     const { host, settings } = this.#leader;
     const { pace, transfers } = this.#control;

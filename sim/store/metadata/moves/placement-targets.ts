@@ -8,22 +8,22 @@ import { isMember, type NodeRecord } from '../state/node-table.ts';
 import type { MetadataState } from '../state/state.ts';
 
 /**
- * The owners that placement computes for each partition with the present members. They are computed again only when a member or a
- * weight changes. A placement that remembers starts from the table by which the present owners were chosen.
+ * The owners that placement computes for each partition with the current members. They are computed again only when a member or a
+ * weight changes. A stateful placement starts from the table by which the present owners were chosen.
  */
 export class PlacementTargets {
   readonly #settings: MetadataSettings;
   readonly #state: MetadataState;
-  /** Of the state, when it was last looked at: nothing changes between two commands. */
+  /** The state's revision at the last update. */
   #revision = -1;
   #members = '';
   #placedBy: PlacementOrigin | undefined;
-  /** The placement that belongs to `#placedBy`, and that of the present members: building them may take a while. */
+  /** The placement that belongs to `#placedBy`, and that of the current members: building them may take a while. */
   #last: Placement | string | undefined;
   #latest: Placement | string | undefined;
   #origin: PlacementOrigin | undefined;
   #targets: readonly (readonly NodeId[])[] = [];
-  /** What placement could not keep apart in the first partition where it could not; undefined where all are in distinct zones. */
+  /** The shared domain of the first degraded partition; undefined if all are in distinct zones. */
   degraded: 'zone' | 'rack' | 'host' | undefined;
 
   constructor(settings: MetadataSettings, state: MetadataState) {
@@ -46,13 +46,13 @@ export class PlacementTargets {
     return this.#targets;
   }
 
-  /** What the state must record together with the first owners that are chosen by the present targets; undefined if nothing. */
+  /** The placement state to commit with the first owners that the current targets choose; undefined if there is none. */
   news(): PlacementOrigin | undefined {
     this.current();
     return this.#origin;
   }
 
-  /** Why placement would not take these nodes as its members (of weights it may know none); undefined where it would. */
+  /** Why the placement would refuse these members, as for unequal weights; undefined if it accepts them. */
   refusal(records: readonly NodeRecord[]): string | undefined {
     const nodes = records.filter(isMember).map(toPlacementNode);
     const built = nodes.length === 0 ? undefined : this.#build(nodes);

@@ -4,7 +4,6 @@ import type { PlannedMove, RebalancerDefinition, RebalanceView } from '../../../
 import { TestCluster } from '../../testdata/test-cluster.ts';
 import type { MetadataConfig } from '../config.ts';
 
-/** A rebalancer of the user's own. */
 function rebalancer(plan: (view: RebalanceView) => readonly PlannedMove[]): MetadataConfig['rebalancer'] {
   const own: RebalancerDefinition<unknown> = {
     name: 'own',
@@ -40,7 +39,7 @@ function suffer(made: TestCluster, getP99Ms: number): void {
 }
 
 describe('a dry run', () => {
-  it('reports the moves and what they bring, and changes nothing', () => {
+  it('reports the moves and their benefit, and changes nothing', () => {
     const made = cluster({ settleMs: 5_000 });
     made.addNode('data-5', 'a');
     made.run(3_000);
@@ -60,7 +59,7 @@ describe('a dry run', () => {
     expect(foreseen).toEqual(expect.arrayContaining(went));
     const rest = planned(made);
     expect(rest.before.max).toBeLessThanOrEqual(after.max);
-    // What is left of the plan would undo some of what it has brought.
+    // The rest of the plan would undo some of its benefit.
     for (const { held } of rest.moves) expect(held).toMatch(/^the plan would raise/);
     expect(made.map().nodes.find(({ id }) => id === 'data-5')?.membership).toBe('active');
   });
@@ -99,7 +98,7 @@ describe('rebalancing waits', () => {
     }
     expect(made.eventsOf('move-started')).toHaveLength(before);
     expect(planned(made).moves[0]?.held).toBe('p99 of client gets 900 ms, limit 250 ms');
-    const paces = () => added.heard.flatMap((one) => (one.kind === 'pace-transfers' ? one.bytesPerSecond : []));
+    const paces = () => added.received.flatMap((one) => (one.kind === 'pace-transfers' ? one.bytesPerSecond : []));
     expect(Math.min(...paces())).toBe(1024 * 1024);
     for (let i = 0; i < 24; i++) {
       suffer(made, 9);
@@ -146,8 +145,8 @@ describe('a plan', () => {
     made.addNode('data-5', 'a');
     made.addNode('data-6', 'a');
     made.run(30_000);
-    const told = made.eventsOf('decision').filter(({ by }) => by === 'rebalance');
-    const move = told.find(({ subject }) => subject === 'partition 0');
+    const reported = made.eventsOf('decision').filter(({ by }) => by === 'rebalance');
+    const move = reported.find(({ subject }) => subject === 'partition 0');
     expect(move).toHaveProperty('rejected', [
       {
         option: 'data-5',
@@ -155,7 +154,7 @@ describe('a plan', () => {
       },
       { option: 'data-6', why: expect.stringMatching(/^it could take it/) },
     ]);
-    const rest = told.filter(({ chose }) => chose === 'move nothing');
+    const rest = reported.filter(({ chose }) => chose === 'move nothing');
     expect(rest.at(-1)).toMatchObject({
       why: expect.stringMatching(
         /^data-\d, the fullest, has 1\.\d\d of its share of the data; data-\d, the hottest, serves/,
@@ -167,7 +166,7 @@ describe('a plan', () => {
     expect(rest.length).toBeLessThanOrEqual(3);
   });
 
-  it('says now and then why all of it waits', () => {
+  it('reports periodically why all of it waits', () => {
     const made = cluster({
       rebalancer: rebalancer(({ partitions, nodes }) => {
         const [from = '', ...others] = partitions[0]?.replicas ?? [];
@@ -177,12 +176,12 @@ describe('a plan', () => {
       }),
     });
     made.run(45_000);
-    const told = made.eventsOf('decision').filter(({ chose }) => chose === 'hold back 1 of 1 moves');
-    expect(new Set(told.map(({ why }) => why))).toEqual(new Set(['it has moved only lately']));
-    expect(told.length).toBeLessThanOrEqual(3);
+    const reported = made.eventsOf('decision').filter(({ chose }) => chose === 'hold back 1 of 1 moves');
+    expect(new Set(reported.map(({ why }) => why))).toEqual(new Set(['it has moved only lately']));
+    expect(reported.length).toBeLessThanOrEqual(3);
   });
 
-  it('says now and then why none of it may be', () => {
+  it('reports periodically why all of it is refused', () => {
     const made = new TestCluster({
       expectedNodes: 4,
       partitions: 1,
@@ -196,10 +195,10 @@ describe('a plan', () => {
     });
     for (const [i, zone] of ['a', 'b', 'c', 'c'].entries()) made.addNode(`data-${i + 1}`, zone);
     made.run(45_000);
-    const told = made.eventsOf('decision').filter(({ chose }) => chose === 'hold back 1 of 1 moves');
-    const zones = told.filter(({ why }) => why === 'it would lower redundancy: 2 zones instead of 3');
+    const reported = made.eventsOf('decision').filter(({ chose }) => chose === 'hold back 1 of 1 moves');
+    const zones = reported.filter(({ why }) => why === 'it would lower redundancy: 2 zones instead of 3');
     expect(zones.length).toBeGreaterThan(1);
-    expect(told.length).toBeLessThanOrEqual(4);
+    expect(reported.length).toBeLessThanOrEqual(4);
   });
 
   it('counts on no node that was given up', () => {
@@ -247,7 +246,7 @@ describe('a plan', () => {
     expect(made.eventsOf('move-started')).toEqual([]);
   });
 
-  it('does not send a partition back within the hysteresis, however stubborn its author, who is told', () => {
+  it('does not send a partition back within the hysteresis, and passes the bar to the rebalancer', () => {
     const barred = new Set<string | undefined>();
     const made = cluster({
       hysteresisMs: 20_000,

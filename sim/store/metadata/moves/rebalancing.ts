@@ -19,24 +19,24 @@ import type { Leader } from '../leader/leader.ts';
 import type { Move } from '../state/commands.ts';
 import { isMember } from '../state/node-table.ts';
 import { Alternatives, type Rejection } from './alternatives.ts';
-import { barredFrom, faultInMove } from './move-check.ts';
+import { barredFrom, whyMoveRefused } from './move-check.ts';
 import type { PlacementTargets } from './placement-targets.ts';
 import type { Reservations } from './reservations.ts';
 import type { TransferControl } from './transfer-control.ts';
 
-/** A plan that was checked: what moves, and what keeps each from beginning now ('' if nothing does). */
+/** A validated plan: its moves, and what delays each ('' if nothing does). */
 export type CheckedPlan = Omit<AdminPlanned, 'kind' | 'epoch' | 'controlBytes'>;
 
 interface Check {
-  /** Why it must not be; undefined if it may. */
+  /** Why the move is refused; undefined if it is allowed. */
   readonly fault?: string | undefined;
-  /** Why it may be, but not yet. */
+  /** Why an allowed move must wait. */
   readonly later?: string | undefined;
 }
 
 const fine: Check = {};
 
-/** For how long it is not said again why nothing moves; twice as long each time that it is. */
+/** Initial interval between reports of why nothing moves. It doubles each time. */
 const FIRST_GAP_MS = 5_000;
 
 /** With more nodes, the reason is not given for each of them. */
@@ -52,7 +52,7 @@ export class Rebalancing {
   /** When it was last reported why nothing moves, and how long that is not repeated. */
   #restReportedMs = Number.NEGATIVE_INFINITY;
   #restGapMs = FIRST_GAP_MS;
-  /** What the last plan still wants; undefined while the membership is not still. */
+  /** The moves left in the last plan; undefined while the membership is changing. */
   remaining: readonly PlannedMove[] | undefined;
   /** Changes in which nodes serve reads, by the last plan. */
   serving: readonly ServingChange[] = [];
@@ -86,7 +86,7 @@ export class Rebalancing {
     for (const [planned, why] of rising) this.#refuse(planned, this.#faultIn(planned, reservations) ?? why);
     const serving = this.#rebalancer.serve?.(view) ?? [];
     const alternatives = new Alternatives(view, plan, (move) => this.#faultIn(move, reservations));
-    /** Why each of those that don't begin does not. */
+    /** The reasons for moves that do not start. */
     const held = [...rising.values()];
     if (plan.length + serving.length === 0) {
       if (held.length === 0) this.#rest('move nothing', () => this.#whyNone(view, alternatives));
@@ -118,7 +118,7 @@ export class Rebalancing {
     return moves;
   }
 
-  /** The rebalancer's rule, node by node; of one that gives none, how uneven the nodes are. */
+  /** The rebalancer's explanation, or else how uneven the nodes are. */
   #whyNone(view: RebalanceView, alternatives: Alternatives): NonNullable<AdminPlanned['whyNone']> {
     const standstill = this.#rebalancer.whyNone?.(view);
     if (standstill === undefined) return alternatives.none();
@@ -151,7 +151,7 @@ export class Rebalancing {
     this.#leader.decide({ by: 'rebalance', subject, chose: `${kind} ${node}`, why, rejected: [] });
   }
 
-  /** What would move now, and what that would bring. Proposes nothing, changes nothing. */
+  /** A dry run: the moves that would start now, and their benefit. */
   planNow(reservations: Reservations): CheckedPlan {
     const { state } = this.#leader;
     const view = viewOf(this.#leader, this.#targets);
@@ -175,7 +175,7 @@ export class Rebalancing {
     return { moves, whyNone: this.#whyNone(view, alternatives), before, after };
   }
 
-  /** What the rebalancer wants, without what would make the fullest node fuller. */
+  /** The rebalancer's plan, without moves that would make the fullest node fuller. */
   #plan(view: RebalanceView): {
     readonly plan: readonly PlannedMove[];
     readonly rising: ReadonlyMap<PlannedMove, string>;
@@ -229,7 +229,7 @@ export class Rebalancing {
   }
 
   #faultIn(planned: PlannedMove, reservations: Reservations): string | undefined {
-    const fault = faultInMove(this.#leader, planned, (node) => reservations.bytes(node));
+    const fault = whyMoveRefused(this.#leader, planned, (node) => reservations.bytes(node));
     const { partition, to } = planned;
     return fault ?? (this.#control.backoffUntil(partition, to) === undefined ? undefined : 'it failed there lately');
   }
@@ -284,7 +284,7 @@ function viewOf(leader: Leader, targets: PlacementTargets): RebalanceView {
     const { id, zone, rack, host, capacityBytes } = record.description;
     const { weight, membership, liveness, gray, replaced } = record;
     if (membership === 'left' || replaced) continue;
-    const accepts = isMember(record) && liveness === 'up' && !gray && usage.faultInFilling(id, 0, false) === undefined;
+    const accepts = isMember(record) && liveness === 'up' && !gray && usage.whyTooFull(id, 0, false) === undefined;
     nodes.push({ id, zone, rack, host, weight, membership, accepts, usedBytes: usage.usedBytes(id), capacityBytes });
   }
   const target = targets.current();

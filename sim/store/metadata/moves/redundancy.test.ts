@@ -60,7 +60,7 @@ describe('repair', () => {
     expect(made.eventsOf('move-started').every((event) => event['cause'] === 'repair')).toBe(true);
   });
 
-  it('ends every time of reduced redundancy that it has told of, also by taking the replica away', () => {
+  it('closes every reported period of reduced redundancy, even if the replica is removed', () => {
     const made = cluster({ replaceAfterMs: 10_000 });
     made.world.crash('data-3', { mode: 'machine' });
     for (let partition = 0; partition < 8; partition++) made.put(`k${partition}`, { partition });

@@ -13,12 +13,12 @@ export interface RepairTask {
   readonly sinceMs: number;
 }
 
-/** All that must be repaired: what has the fewest good copies left first, then the oldest. */
+/** All needed repairs: fewest good copies first, then the oldest. */
 export function repairTasks(state: MetadataState, nowMs: number): RepairTask[] {
   const tasks: RepairTask[] = [];
   const isAnyReplaced = state.nodes.all().some(({ replaced }) => replaced);
   for (const partition of state.partitions) {
-    // So it is with nearly all of them in nearly every round.
+    // Fast path for healthy partitions.
     if (partition.missing.size === 0 && !isAnyReplaced) continue;
     let remaining = 0;
     const found: { readonly kind: RepairTask['kind']; readonly node: NodeId; readonly sinceMs: number }[] = [];

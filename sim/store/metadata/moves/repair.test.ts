@@ -128,7 +128,7 @@ describe('a repair', () => {
     }
     made.run(8_000);
     expect(whole(made)).toBe(true);
-    const orders = [first, second].flatMap((id) => made.nodes.get(id)?.heard ?? []);
+    const orders = [first, second].flatMap((id) => made.nodes.get(id)?.received ?? []);
     const sources = orders.flatMap((command) => (command.kind === 'transfer' ? [command.sources] : []));
     expect(sources).toContainEqual([third]);
     expect(sources.flat()[0]).toBe(third);
@@ -139,7 +139,7 @@ describe('a repair', () => {
     for (const node of made.nodes.values()) node.lazy = true;
     made.world.crash('data-1', { mode: 'machine' });
     made.run(17_000);
-    const orders = [...made.nodes.values()].flatMap(({ heard }) => heard);
+    const orders = [...made.nodes.values()].flatMap(({ received }) => received);
     const sources = orders.flatMap((command) => (command.kind === 'transfer' ? [command.sources[0]] : []));
     expect(new Set(sources).size).toBeGreaterThan(1);
   });

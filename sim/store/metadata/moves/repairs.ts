@@ -4,7 +4,7 @@ import type { Leader } from '../leader/leader.ts';
 import type { Move } from '../state/commands.ts';
 import type { Partition } from '../state/partition.ts';
 import type { Rejection } from './alternatives.ts';
-import { faultInMove, roomOn } from './move-check.ts';
+import { roomOn, whyMoveRefused } from './move-check.ts';
 import type { PlacementTargets } from './placement-targets.ts';
 import { type RepairTask, repairTasks } from './repair-queue.ts';
 import type { Reservations } from './reservations.ts';
@@ -45,7 +45,7 @@ export class Repairs {
     return moves;
   }
 
-  /** Why the owner can't be helped where it is; undefined if it can. Of one that is full, more than fits is wanted: another takes its place. */
+  /** Why the owner must be replaced instead of refilled, as when it is too full; undefined if a refill will do. */
   #whyReplace({ kind, partition, node }: RepairTask): string | undefined {
     if (kind === 'replace') return `${node} was given up`;
     const full = roomOn(this.#leader, partition, node) === 'too little';
@@ -105,9 +105,9 @@ export class Repairs {
       const planned = { partition: number, from, to, cause: 'repair', why } as const;
       const fault =
         this.#backoff(number, to) ??
-        faultInMove(this.#leader, planned, (node) => reservations.bytes(node)) ??
+        whyMoveRefused(this.#leader, planned, (node) => reservations.bytes(node)) ??
         // The reserve is for lost replicas: a node that relieves a full one must not soon be full itself.
-        (task.kind === 'refill' ? this.#leader.usage.faultInFilling(to, partition.bytes, false) : undefined);
+        (task.kind === 'refill' ? this.#leader.usage.whyTooFull(to, partition.bytes, false) : undefined);
       if (fault !== undefined) {
         rejected.push({ option: to, why: fault });
         continue;

@@ -86,7 +86,7 @@ export class TransferControl {
     transfer.ordered = blocks;
     transfer.earlierBlocks = transfer.blocks;
     transfer.earlierBytes = transfer.bytes;
-    // What it may do at best: clients' distress slows it down by orders of its own (pacing.ts).
+    // This is the maximum rate; pacing.ts lowers it with separate orders.
     const { bytesPerSecond } = settings.transfers;
     const { repair, noBackfill } = settings.capacity;
     outbox.add(transfer.to, {

@@ -14,14 +14,14 @@ export interface Transfer {
   /** The node that it copies from, for the limits on open transfers. */
   source: NodeId;
   state: 'ordered' | 'done' | 'failed';
-  /** Rounds in a row that brought nothing, and the present one. */
+  /** Consecutive rounds without progress, including the current one. */
   attempts: number;
-  /** What the present round was to bring. */
+  /** The blocks ordered in the current round. */
   ordered: readonly BlockRef[];
   commandId: number;
   /** When the last report on it arrived. */
   reportedMs: number;
-  /** Copied so far, and in earlier rounds: a target counts each round from nothing. */
+  /** Totals so far, and of earlier rounds: a target counts each round from zero. */
   blocks: number;
   bytes: number;
   earlierBlocks: number;

@@ -8,8 +8,8 @@ import type { Partition } from '../state/partition.ts';
 import type { MetadataState } from '../state/state.ts';
 
 /**
- * What follows from the state without any choice: reports of complete and incomplete replicas, lost blocks, copies to drop, nodes
- * that have finished joining or leaving.
+ * Housekeeping that needs no decision: reports of complete and incomplete replicas, lost blocks, copies to drop, nodes that have
+ * finished joining or leaving.
  */
 export class Upkeep {
   readonly #leader: Leader;

@@ -5,7 +5,7 @@ import type { MetadataState } from './state.ts';
 
 const done: CommandResult = { kind: 'done' };
 
-/** A node registers, for the first time or again. A disk that it had not before means that it holds nothing. */
+/** Registers a node. If its disk is new, it holds nothing. */
 export function applyRegister(state: MetadataState, command: CommandOf<'node.register'>): CommandResult {
   const { node, knownDisk, liveness } = command;
   const known = state.nodes.get(node.id);
@@ -23,7 +23,7 @@ export function applyRegister(state: MetadataState, command: CommandOf<'node.reg
   if (!wiped && node.incarnation < known.description.incarnation) {
     return refused(`node.incarnation: found ${node.incarnation}, accepted: at least ${known.description.incarnation}`);
   }
-  // An operator's weight outlives restarts; a weight that the node itself changed is news.
+  // An operator's weight survives restarts, unless the node changed its own.
   const weight = node.weight === known.description.weight ? known.weight : node.weight;
   const membership = membershipAtReturn(known, wiped);
   const next: NodeRecord = {
@@ -127,7 +127,7 @@ export function applyReplace(state: MetadataState, command: CommandOf<'node.repl
   if (known.liveness !== 'down') return refused(`${command.node} is ${known.liveness}`);
   if (known.replaced) return done;
   put(state, { ...known, replaced: true });
-  // What only it has is as good as lost now.
+  // Blocks that only this node has may be lost now.
   for (const partition of state.partitions) if (partition.isHolder(command.node)) partition.suspectLoss = true;
   state.membershipChangedMs = state.timeMs;
   return done;

@@ -27,7 +27,7 @@ export function applyLost(state: MetadataState, command: CommandOf<'blocks.lost'
   return done;
 }
 
-/** No holder has the block, but for those that were given up: they take the loss back should they ever return. */
+/** Whether only replaced nodes have the block. The loss is retracted if one returns. */
 export function isLost(state: MetadataState, partition: Partition, id: string): boolean {
   return partition.holders().every((node) => partition.lacks(node, id) || state.nodes.get(node)?.replaced === true);
 }

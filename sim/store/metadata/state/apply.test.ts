@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { course, options } from '../../testdata/random-commands.ts';
+import { history, options } from '../../testdata/random-commands.ts';
 import { faultsInPartition, faultsInReferences } from '../../testdata/state-audit.ts';
 import { MetadataMachine } from './apply.ts';
 import type { Command } from './commands.ts';
@@ -22,7 +22,7 @@ const runs = { seed: 1, numRuns: 120 };
 describe('the state machine', () => {
   it('comes to the same state from the log as it was written to disk', () => {
     fc.assert(
-      fc.property(course, (commands) => {
+      fc.property(history, (commands) => {
         const read: Command[] = commands.map((one) => JSON.parse(JSON.stringify(one)));
         expect(textOf(replay(read))).toEqual(textOf(replay(commands)));
       }),
@@ -32,7 +32,7 @@ describe('the state machine', () => {
 
   it('comes to the same state and the same answers from a snapshot and the rest of the log', () => {
     fc.assert(
-      fc.property(course, fc.nat(), (commands, cut) => {
+      fc.property(history, fc.nat(), (commands, cut) => {
         const done = cut % (commands.length + 1);
         const whole = replay(commands.slice(0, done));
         const restored = new MetadataMachine(options);
@@ -48,9 +48,9 @@ describe('the state machine', () => {
     );
   });
 
-  it('keeps its books in order whatever it is told', () => {
+  it('keeps its invariants under any commands', () => {
     fc.assert(
-      fc.property(course, (commands) => {
+      fc.property(history, (commands) => {
         const machine = new MetadataMachine(options);
         const { state } = machine;
         let generation = 0;
@@ -80,7 +80,7 @@ describe('the state machine', () => {
 
   it('never has fewer good copies because replicas change hands', () => {
     fc.assert(
-      fc.property(course, (commands) => {
+      fc.property(history, (commands) => {
         const machine = new MetadataMachine(options);
         commands.forEach((one, index) => {
           const before = machine.state.partitions.map(copies);
@@ -101,7 +101,7 @@ describe('the state machine', () => {
   });
 
   it('answers a repeated token as at first, and refuses it after tokenRevisions', () => {
-    const machine = replay(course0());
+    const machine = replay(history0());
     const commit: Command = {
       kind: 'object.commit',
       atMs: 1,
@@ -123,7 +123,7 @@ describe('the state machine', () => {
   });
 
   it('keeps a tombstone until its blocks are gone and it is old enough', () => {
-    const machine = replay(course0());
+    const machine = replay(history0());
     const block = { id: 'b', partition: 0, sizeBytes: 1, checksum: 1 };
     const { objects } = machine.state;
     machine.apply(6, {
@@ -144,8 +144,8 @@ describe('the state machine', () => {
   });
 });
 
-function course0(): readonly Command[] {
-  return fc.sample(course, { seed: 1, numRuns: 1 })[0]?.slice(0, 5) ?? [];
+function history0(): readonly Command[] {
+  return fc.sample(history, { seed: 1, numRuns: 1 })[0]?.slice(0, 5) ?? [];
 }
 
 /** By block: holders that have it. */

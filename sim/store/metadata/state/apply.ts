@@ -36,7 +36,7 @@ export class MetadataMachine implements StateMachine<Command, CommandResult> {
     return snapshotTexts(this.state);
   }
 
-  /** Into the empty state that a new machine has. */
+  /** The state must be empty. */
   restore(records: Iterable<string>): void {
     restoreRecords(this.state, records);
   }
@@ -103,7 +103,7 @@ function applyGarbageCollected(state: MetadataState, command: CommandOf<'garbage
     const garbage = state.partition(partition)?.collected(id);
     if (garbage !== undefined && garbage.key !== '') state.objects.settle(garbage.key, garbage.generation);
   }
-  state.objects.bury(state.timeMs - state.options.tombstoneMs);
+  state.objects.expireTombstones(state.timeMs - state.options.tombstoneMs);
   return { kind: 'done' };
 }
 

@@ -5,13 +5,12 @@ import type { PauseScope } from '../../messages/metadata.ts';
 import type { NodeDescription } from '../../messages/node.ts';
 import type { Attributes, BlockRef, BlockSpan, Composition, Condition } from '../../model.ts';
 
-/** A block in its partition. */
 export interface BlockAt {
   readonly id: string;
   readonly partition: number;
 }
 
-/** A replica that is to change hands: `from` stays an owner until `to` has all that it has. */
+/** The move of a replica. `from` stays an owner until `to` has all its blocks. */
 export interface Move {
   readonly transferId: number;
   readonly partition: number;
@@ -28,24 +27,20 @@ export interface MoveEnd {
   readonly transferId: number;
   readonly outcome: 'done' | 'cancelled' | 'failed';
   readonly why: string;
-  /** What it copied, for the record. */
+  /** Totals of the copy, for the record. */
   readonly blocks: number;
   readonly bytes: number;
 }
 
-/**
- * What a placement that remembers was made from when owners were last chosen by it: with this, every leader makes the same one again,
- * and from that the one for other members.
- */
+/** The inputs of the stateful placement that last chose owners. Every leader rebuilds the same placement from them. */
 export interface PlacementOrigin {
   readonly nodes: readonly PlacementNode[];
-  /** What the placement before handed on; absent for the first. */
+  /** The previous placement's table; absent for the first. */
   readonly before?: PlacementTable | undefined;
 }
 
-/** The part that all commands have. */
 interface At {
-  /** Cluster time of the leader when it proposed: see cluster-clock.ts. */
+  /** Cluster time of the leader when it proposed: see `ClusterClock`. */
   readonly atMs: number;
 }
 
@@ -79,7 +74,7 @@ export type Command = At &
     | { readonly kind: 'object.delete'; readonly key: string; readonly condition: Condition; readonly token: string }
     /** Late acknowledgements of writes. */
     | { readonly kind: 'blocks.confirm'; readonly confirmed: readonly (BlockAt & { readonly node: NodeId })[] }
-    /** What a node says of its own blocks: verified copies, corrupt ones, partitions that it has dropped. */
+    /** A node's report on its blocks: verified copies, corrupt ones, dropped partitions. */
     | {
         readonly kind: 'node.report';
         readonly node: NodeId;
@@ -90,10 +85,7 @@ export type Command = At &
     | { readonly kind: 'blocks.lost'; readonly blocks: readonly BlockAt[] }
     /** Deleted on every holder. */
     | { readonly kind: 'garbage.collected'; readonly blocks: readonly BlockAt[] }
-    /**
-     * What nodes hold and should not: blocks that no object refers to and that are older than any upload, and whole copies
-     * of partitions that were never theirs to hold, or are no more.
-     */
+    /** Data that nodes should not hold: unreferenced blocks older than any upload, and copies of partitions that they do not own. */
     | {
         readonly kind: 'orphans.condemn';
         readonly blocks: readonly BlockAt[];
@@ -105,7 +97,7 @@ export type Command = At &
         readonly paused: boolean;
         readonly epoch: number | 'any';
       }
-    /** `knownDisk` is the disk that the leader took the node to have, '' for none: a registration that overtook this one refuses it. */
+    /** `knownDisk` is the node's disk as the leader knew it, '' for none. The command is refused if another registration has changed that. */
     | {
         readonly kind: 'node.register';
         readonly node: NodeDescription;
@@ -140,7 +132,7 @@ export type Command = At &
         readonly end: readonly MoveEnd[];
         /** Former owners that may now be ordered to drop their copy. */
         readonly drop: readonly { readonly partition: number; readonly node: NodeId }[];
-        /** Only if placement remembers, and `begin` has the first moves since it was made for other members. */
+        /** Set only for a stateful placement, with the first moves after a change of members. */
         readonly placedBy?: PlacementOrigin | undefined;
         readonly serving?: readonly ServingChange[] | undefined;
       }
@@ -148,24 +140,24 @@ export type Command = At &
 
 export type CommandOf<Kind extends Command['kind']> = Extract<Command, { readonly kind: Kind }>;
 
-/** What the failure detector found; void if the node has registered again since. */
+/** A finding of the failure detector; ignored if the node has registered again since. */
 export interface LivenessChange {
   readonly node: NodeId;
   readonly incarnation: number;
   readonly liveness: Liveness;
   readonly why: string;
-  /** Of a node that is down now: how often it has gone down recently, this time included. */
+  /** For a node that is down: its recent failures, including this one. */
   readonly falls?: number | undefined;
 }
 
-/** How a node does besides being alive; void if the node has registered again since. */
+/** A change of gray state or fullness; ignored if the node has registered again since. */
 export type ConditionChange = {
   readonly node: NodeId;
   readonly incarnation: number;
   readonly why: string;
 } & ({ readonly about: 'gray'; readonly gray: boolean } | { readonly about: 'fullness'; readonly fullness: Fullness });
 
-/** What a command led to; those of objects are answers to clients as they stand. */
+/** The result of a command. Results of object commands go to clients unchanged. */
 export type CommandResult =
   | { readonly kind: 'object.committed'; readonly generation: number }
   | { readonly kind: 'object.deleted'; readonly generation: number; readonly existed: boolean }

@@ -25,7 +25,7 @@ export class CondemnedBlocks {
     if (!this.#sinceMs.has(id)) this.#sinceMs.set(id, sinceMs);
   }
 
-  /** Goes on without the ids of those condemned before `beforeMs`; ids of another form are kept. */
+  /** Forgets the ids condemned before `beforeMs`; ids of another form are kept. */
   forget(beforeMs: number): void {
     if (this.#sinceMs.size === 0) return;
     for (const [id, sinceMs] of this.#sinceMs) {

@@ -5,11 +5,11 @@ export interface KeySlot {
   readonly key: string;
   /** Undefined once it was deleted. */
   live: ObjectVersion | undefined;
-  /** What was before, the latest first. */
+  /** Earlier versions, newest first. */
   past: PastVersion | undefined;
 }
 
-/** What a listing shows of a version. */
+/** The fields of a version that a listing shows. */
 export type ListedVersion = Pick<ObjectVersion, 'generation' | 'sizeBytes' | 'attributes'>;
 
 /** A version that was replaced or deleted, with what a listing of an older revision needs. */
@@ -22,22 +22,21 @@ export interface PastVersion extends ListedVersion {
   newer: PastVersion | undefined;
 }
 
-/** How much of the past is kept. */
 export interface HistoryBounds {
   readonly versions: number;
   readonly ms: number;
 }
 
 /**
- * What keys were before: the versions that have ended lately, so that a listing of many pages can go on at the revision of
- * its first one. Bounded by number and by age, both counted in what the log says, so that all members forget alike. Each
- * key's past hangs on its slot, so a write neither searches nor hashes anything for it.
+ * Recently ended versions, so that a listing of many pages can go on at the revision of its first one. Bounded by number and by age,
+ * both taken from the log, so that all members forget alike. Each key's past is linked from its slot, so a write neither searches nor
+ * hashes anything for it.
  *
  * The idea is etcd's multi-version store and its compaction (etcd documentation, "Data model").
  */
 export class KeyHistory {
   readonly #bounds: HistoryBounds;
-  /** In the order in which they ended; what stands before `#first` is forgotten. */
+  /** In the order in which they ended; entries before `#first` are dropped. */
   #ended: PastVersion[] = [];
   #first = 0;
   #oldestRevision = 0;

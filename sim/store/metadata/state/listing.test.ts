@@ -41,7 +41,7 @@ function commandOf(
   return { kind: 'object.delete', ...rest };
 }
 
-/** What the specification of `object.list` says, with nothing but sets. */
+/** A naive model of `object.list`. */
 function modelItems(keys: ReadonlyMap<string, number>, prefix: string, delimiter: string, after: string): string[] {
   const items = new Set<string>();
   for (const one of keys.keys()) {

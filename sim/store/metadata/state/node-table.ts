@@ -3,16 +3,15 @@ import type { NodeId } from '../../../host.ts';
 import { byName } from '../../../names.ts';
 import type { NodeDescription } from '../../messages/node.ts';
 
-/** Why something is as it is, and since when in cluster time. */
+/** The reason for a state, and its start in cluster time. */
 export interface Reason {
   readonly why: string;
   readonly sinceMs: number;
 }
 
-/** What there is a reason for. */
 export type NodeAspect = 'liveness' | 'membership' | 'gray' | 'fullness';
 
-/** What the metadata service knows for certain of a data node. */
+/** The replicated state of a data node. */
 export interface NodeRecord {
   readonly description: NodeDescription;
   readonly weight: number;
@@ -24,7 +23,7 @@ export interface NodeRecord {
   readonly replaced: boolean;
   readonly gray: boolean;
   readonly fullness: Fullness;
-  /** How often it has gone down recently, as counted when it last did, and when that was: outlasts its return. */
+  /** The count of its recent failures, and the time of the last. Both survive its return. */
   readonly falls: number;
   readonly fellMs: number;
   /** When it last registered. */

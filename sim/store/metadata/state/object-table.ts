@@ -3,7 +3,7 @@ import type { Attributes, ObjectVersion } from '../../model.ts';
 import { type HistoryBounds, KeyHistory, type KeySlot, versionAt } from './key-history.ts';
 import { SortedKeys } from './sorted-keys.ts';
 
-/** What is kept of a deleted key until every holder has deleted its blocks, and some time beyond. */
+/** Marks a deleted key until every holder has deleted its blocks, and for some time after. */
 export interface Tombstone {
   readonly key: string;
   readonly generation: number;
@@ -12,7 +12,6 @@ export interface Tombstone {
   readonly pendingBlocks: number;
 }
 
-/** Which items a listing wants: see `object.list`. */
 export interface ListQuery {
   readonly prefix: string;
   /** '' for none. */
@@ -33,7 +32,7 @@ export interface Page {
 export class ObjectTable {
   readonly tombstones = new Map<string, Tombstone>();
   readonly history: KeyHistory;
-  /** Of keys that are live, or of which a past version is kept. */
+  /** Holds live keys, and keys with a retained past version. */
   readonly #slots = new Map<string, KeySlot>();
   readonly #keys = new SortedKeys();
   #size = 0;
@@ -79,7 +78,7 @@ export class ObjectTable {
   }
 
   /** Forgets tombstones made before `beforeMs` whose blocks are all gone. */
-  bury(beforeMs: number): void {
+  expireTombstones(beforeMs: number): void {
     for (const tombstone of this.tombstones.values()) {
       if (tombstone.sinceMs >= beforeMs) return;
       if (tombstone.pendingBlocks <= 0) this.tombstones.delete(tombstone.key);
@@ -132,7 +131,7 @@ export class ObjectTable {
     }
   }
 
-  /** Takes over one version that another member kept of the past: the oldest first, after the current versions. */
+  /** Restores a past version from a snapshot. Call it oldest first, after the current versions. */
   restorePast(
     key: string,
     generation: number,

@@ -15,7 +15,7 @@ export interface Garbage {
   readonly generation: number;
 }
 
-/** What a holder lacks, each from when on that counts; with the XOR of their digests. */
+/** The blocks that a holder lacks, each with the time from which that counts, and the XOR of their digests. */
 class MissingBlocks extends Map<string, number> {
   digest = 0;
 }
@@ -49,7 +49,7 @@ export class Partition {
   readonly shared = new Map<string, number>();
   /** XOR of `blockDigest` over all blocks, garbage included. */
   #digest = 0;
-  /** When last a replica changed hands or reads another replica to prefer; undefined if that never happened. */
+  /** When a replica last moved or the preferred one changed; undefined if never. */
   movedMs: number | undefined;
   /** The node that lost a replica in that change, if it was made for balance. */
   balancedFrom: NodeId | undefined;
@@ -69,7 +69,7 @@ export class Partition {
     return [...this.replicas, ...this.joining, ...this.readers, ...this.former.keys()];
   }
 
-  /** The ids of all committed blocks in an order that does not depend on the course of events. */
+  /** The ids of all committed blocks, sorted, so independent of the order of events. */
   sortedIds(): string[] {
     return [...this.blocks.keys()].sort(byName);
   }
@@ -112,7 +112,7 @@ export class Partition {
     return true;
   }
 
-  /** Garbage as it stands in a snapshot. */
+  /** Restores garbage from a snapshot. */
   restoreGarbage(garbage: Garbage): void {
     this.garbage.set(garbage.id, garbage);
     this.#digest ^= blockDigest(garbage.id, garbage.checksum);
@@ -158,7 +158,7 @@ export class Partition {
     this.suspectLoss = true;
   }
 
-  /** `node` is back with what it had when it was given up: that is not lost after all. */
+  /** A replaced node has returned, so its blocks are not lost after all. */
   returned(node: NodeId): void {
     if (this.lost.size === 0 || !this.isHolder(node)) return;
     for (const id of this.lost) if (!this.lacks(node, id)) this.lost.delete(id);
@@ -213,7 +213,7 @@ export class Partition {
     this.suspectLoss = true;
   }
 
-  /** `node` has left for good, with whatever it held as a former owner. */
+  /** `node` has left permanently, with whatever it held as a former owner. */
   forget(node: NodeId): void {
     this.dropping.delete(node);
     const read = this.readers.includes(node);
@@ -227,7 +227,7 @@ export class Partition {
     return this.missing.get(node)?.has(id) === true;
   }
 
-  /** The first of what `node` lacks for good by `nowMs`: since when, undefined if it is complete. */
+  /** Since when `node` has had an overdue missing block; undefined if it is complete. */
   incompleteSince(node: NodeId, nowMs: number): number | undefined {
     const missing = this.missing.get(node);
     if (missing === undefined) return undefined;
@@ -235,7 +235,7 @@ export class Partition {
     return undefined;
   }
 
-  /** What a repair of `node` must bring by `nowMs`, in the order of ids. */
+  /** The overdue missing blocks of `node`, sorted by id. */
   needs(node: NodeId, nowMs: number): BlockRef[] {
     const needed: BlockRef[] = [];
     for (const [id, dueMs] of this.missing.get(node) ?? []) {
@@ -253,7 +253,7 @@ export class Partition {
     return bytes;
   }
 
-  /** What a node lacks, as it stands in a snapshot. */
+  /** Restores a node's missing blocks from a snapshot. */
   restoreMissing(node: NodeId, missing: readonly (readonly [id: string, dueMs: number])[]): void {
     for (const [id, dueMs] of missing) this.#miss(node, id, dueMs);
   }

@@ -7,7 +7,7 @@ import { ObjectTable } from './object-table.ts';
 import { Partition } from './partition.ts';
 import { TokenTable } from './token-table.ts';
 
-/** What the state machine is built with; the same on all members for ever. */
+/** Options of the state machine. They are equal on all members and never change. */
 export interface StateOptions {
   readonly partitions: number;
   readonly replication: number;
@@ -30,15 +30,15 @@ export class MetadataState {
   readonly objects: ObjectTable;
   readonly tokens: TokenTable;
   readonly condemned = new CondemnedBlocks();
-  /** The cluster's name, given once for ever; '' until its first leader has given it. */
+  /** The cluster's name, given once forever; '' until its first leader has given it. */
   cluster = '';
-  /** What the nodes of a real cluster are configured with. Metadata keeps the text and does not read it. */
+  /** The configuration of a real cluster's nodes. Metadata stores the text without reading it. */
   config = { version: 0, text: '' };
-  /** What operators have stopped the leader from beginning. */
+  /** The automatic work that operators have paused. */
   paused = { rebalance: false, repair: false };
   /** By transfer id; at most one a partition. */
   readonly moves = new Map<number, Move>();
-  /** Undefined where placement remembers nothing. */
+  /** Undefined for a stateless placement. */
   placedBy: PlacementOrigin | undefined;
   /** Epoch 0 and no partitions until the first map was made. */
   map: ClusterMap;

@@ -5,7 +5,7 @@ import { TokenTable } from './token-table.ts';
 const done: CommandResult = { kind: 'done' };
 
 describe('tokens', () => {
-  it('give the first answer for as long as stated, and are expired for ever after', () => {
+  it('give the first answer for as long as stated, and are expired forever after', () => {
     const tokens = new TokenTable(10);
     tokens.remember('c.1.5', 1, done);
     tokens.advance(10);

@@ -17,7 +17,7 @@ export class TokenTable {
   readonly #maxAge: number;
   readonly #answers = new Map<string, CommandResult>();
   readonly #floors = new SerialFloors();
-  /** Oldest first, for revisions rise; what stands before `#first` is forgotten. */
+  /** Oldest first; entries before `#first` are dropped. */
   #order: Remembered[] = [];
   #first = 0;
 

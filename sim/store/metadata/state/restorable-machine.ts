@@ -6,7 +6,7 @@ import type { MetadataState, StateOptions } from './state.ts';
 /**
  * The metadata's state machine for a log that may restore a snapshot over an existing state. Each snapshot gets a new machine.
  */
-export class RenewedMachine implements StateMachine<Command, CommandResult> {
+export class RestorableMachine implements StateMachine<Command, CommandResult> {
   readonly #options: StateOptions;
   #machine: MetadataMachine;
 

@@ -2,8 +2,8 @@ import type { NodeId } from '../../../host.ts';
 
 const mostDoublings = 6;
 
-/** How long a finding that has come `times` times stands: doubling from the second on, up to 64 times as long. */
-export function holdingMs(baseMs: number, times: number): number {
+/** The hold-down time after `times` occurrences: it doubles with each repeat, up to 64 times the base. */
+export function holdDownMs(baseMs: number, times: number): number {
   return baseMs * (1 << Math.max(0, Math.min(times - 1, mostDoublings)));
 }
 
@@ -16,18 +16,17 @@ interface Finding {
  * The least time for which findings against nodes last. It grows each time that a finding recurs soon, so a node that comes and
  * goes causes few changes: as routers damp flapping routes (RFC 2439), and Envoy ejects outliers.
  */
-export class HoldingTime {
+export class HoldDown {
   readonly #baseMs: number;
   readonly #forgetMs: number;
   readonly #findings = new Map<NodeId, Finding>();
 
-  /** @param forgetMs - A finding after which there was none for so long counts no more. */
+  /** @param forgetMs - The count is reset after this long without a finding. */
   constructor(baseMs: number, forgetMs: number) {
     this.#baseMs = baseMs;
     this.#forgetMs = forgetMs;
   }
 
-  /** The finding is made now. */
   begin(node: NodeId, nowMs: number): void {
     const finding = this.#findings.get(node);
     if (finding === undefined) this.#findings.set(node, { times: 1, sinceMs: nowMs });
@@ -37,10 +36,10 @@ export class HoldingTime {
     }
   }
 
-  /** How long it still stands; 0 if it may be taken back. */
+  /** The remaining hold-down time; 0 if the finding may be cleared. */
   leftMs(node: NodeId, nowMs: number): number {
     const finding = this.#findings.get(node);
     if (finding === undefined) return 0;
-    return Math.max(0, finding.sinceMs + holdingMs(this.#baseMs, finding.times) - nowMs);
+    return Math.max(0, finding.sinceMs + holdDownMs(this.#baseMs, finding.times) - nowMs);
   }
 }
