@@ -109,7 +109,7 @@ export interface CheckObserver extends EventObserver {
  * ```
  */
 export interface CustomCheck<Options = unknown> extends CustomPart<Options, CheckContext, CheckObserver> {
-  /** What must hold, in one sentence. */
+  /** The invariant, in one sentence. */
   readonly statement: string;
   /** `correctness` (wrong answers, the default) or `liveness` (right answers that come too late). */
   readonly kind?: CheckResult['kind'];

@@ -46,7 +46,7 @@ async function logOf(seek: string): Promise<string> {
   await runTrial(trialOf(variant, 1), {
     onEvent: (_node, event) => {
       const { kind, op, key, latencyMs } = event as OperationEvent;
-      // What was stored is read back when the run is over.
+      // The read-back after the run reads each key again.
       if (kind === 'operation' && op === 'get' && !tookMs.has(key)) tookMs.set(key, latencyMs);
     },
   });

@@ -7,7 +7,7 @@ import type { Scenario } from './scenario.ts';
 export interface Warning {
   /** Where in the scenario: `traffic`, `faults.0.at`. */
   readonly path: string;
-  /** What is wrong with it, and what to do. */
+  /** The problem and its remedy. */
   readonly message: string;
 }
 

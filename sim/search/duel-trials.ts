@@ -47,7 +47,7 @@ export async function withScenarioRunner<T>(
       throw isMistake(error) ? new UserError(error.message.replaceAll(`${reference}: `, '')) : error;
     });
     const subject = { root, reference, loaded, variants: Object.keys(input.variants), seeds: [seed] };
-    return run(subject, { rehearse: turn === 0 || seed === 1 }).catch((error: unknown) => {
+    return run(subject, { runTwice: turn === 0 || seed === 1 }).catch((error: unknown) => {
       throw isMistake(error) ? new ContestantFailure(error.message, input, seed) : error;
     });
   }

@@ -29,7 +29,7 @@ describe('a machine that loses power', () => {
     expect(times).toEqual(timeouts.map((timeoutMs) => 7.7 + timeoutMs));
   });
 
-  it('answers nothing any more, whoever still holds an exchange', () => {
+  it('sends no answer through an exchange that is still held', () => {
     const { world, kernel, a, b } = pair({ answer: false });
     a.host.network.call('b-1', { kind: 'q' }, 50, a, 1);
     kernel.run(5);

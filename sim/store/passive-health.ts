@@ -26,7 +26,7 @@ export function passiveHealthSchema(countTimeouts: boolean) {
 
 export type PassiveHealthConfig = z.infer<ReturnType<typeof passiveHealthSchema>>;
 
-/** What one process remembers of a peer's failures. Written by {@link PassiveHealth} only. */
+/** One process's record of a peer's failures. Written by {@link PassiveHealth} only. */
 export interface PeerHealth {
   fails: number;
   /** When the last attempt failed, on the local monotonic clock. */

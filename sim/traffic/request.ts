@@ -31,7 +31,7 @@ export interface RequestDetail {
   readonly from?: string | undefined;
   /** The client reads the key first, and writes when the read has returned. */
   readonly readFirst?: true | undefined;
-  /** Of a put: the object is uploaded in parts. */
+  /** Whether a put uploads the object in parts. */
   readonly multipart?: true | undefined;
   /** A list returns only the next `limit` keys after `after`. */
   readonly next?: { readonly after: string; readonly limit: number } | undefined;

@@ -12,7 +12,7 @@ function sizesOf(input: unknown): number[] {
 
 const shareAbove = (sizes: readonly number[], limit: number) => sizes.filter((size) => size > limit).length / count;
 
-/** Of a share that was counted over all keys. */
+/** Four standard deviations of a share over all keys. */
 const fourSigma = (share: number) => 4 * Math.sqrt((share * (1 - share)) / count);
 
 describe('sizes', () => {

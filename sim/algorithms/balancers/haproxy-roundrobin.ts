@@ -37,7 +37,7 @@ interface Schedule {
  */
 class HaproxyRoundrobin implements Balancer {
   #byId = new Map<NodeId, Schedule>();
-  /** Of the current table, by place. */
+  /** By table index. */
   #schedules: readonly Schedule[] = [];
   /** An odd number. */
   #window = 1;

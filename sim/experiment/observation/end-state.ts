@@ -3,6 +3,7 @@ import type { Balance } from '../../check/conservation.ts';
 import type { GatewayCounts } from '../../check/gateway.ts';
 import type { Leftovers, NodeStock, OpenWork, UnknownBlock } from '../../check/redundancy/leftovers.ts';
 import type { NodeId } from '../../host.ts';
+import type { RunRecord } from '../../record/schema.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { World } from '../../simulator/world.ts';
 import type { Backlog, MetadataView } from '../../store/metadata/view.ts';
@@ -123,4 +124,17 @@ function stocksOf({ world, dataNodes }: Cluster, view: MetadataView, backlog: Ba
     }
     return [{ node, blocks, unknown, hasOrders: waiting.has(node) }];
   });
+}
+
+/** Policies that currently have no effect, with the affected nodes; undefined if there are none. */
+export function switchedOffIn({ gatewayViews }: Pick<Cluster, 'gatewayViews'>): RunRecord['switchedOff'] {
+  const found = new Map<string, { policy: string; why: string; nodes: string[] }>();
+  for (const [node, processes] of gatewayViews) {
+    for (const { policy, why } of processes.at(-1)?.switchedOff() ?? []) {
+      const entry = found.get(`${policy}: ${why}`) ?? { policy, why, nodes: [] };
+      found.set(`${policy}: ${why}`, entry);
+      entry.nodes.push(node);
+    }
+  }
+  return found.size === 0 ? undefined : [...found.values()];
 }

@@ -4,7 +4,7 @@ import { isViolated, type RunRecord } from '../../record/schema.ts';
 export interface TrialReport {
   readonly variant: string;
   readonly seed: number;
-  /** Of the record, relative to the folder. */
+  /** The record's path, relative to the folder. */
   readonly file: string;
   readonly fingerprint: string;
   readonly requests: number;

@@ -31,7 +31,7 @@ export interface OpenWrite {
   readonly condition?: Condition | undefined;
   /** The source key of a copy. */
   readonly from?: string | undefined;
-  /** Of the copy that completes an upload, the keys of the parts. */
+  /** The keys of the parts, if this copy completes an upload. */
   readonly consumed?: readonly string[] | undefined;
 }
 

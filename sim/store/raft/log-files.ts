@@ -26,7 +26,6 @@ export class LogFileNames {
     return this.#snapshot + String(revision).padStart(digits, '0');
   }
 
-  /** What a file is, undefined if it is not this log's. */
   parse(name: string): LogFileName | undefined {
     for (const kind of ['log', 'snapshot'] as const) {
       const prefix = kind === 'log' ? this.#log : this.#snapshot;

@@ -25,7 +25,7 @@ export class FakeMetadata implements Service {
   refusal = '';
   readonly beats: Heartbeat[] = [];
   readonly inventories: NodeInventory[] = [];
-  /** What a node that wants to leave is answered. */
+  /** The answer to a node that asks to leave. */
   released = false;
 
   constructor(leader: NodeId) {

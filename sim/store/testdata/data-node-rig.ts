@@ -173,7 +173,6 @@ function spec(id: NodeId, disk: Partial<NodeSpec['disk']>, cpuMs = 0): NodeSpec 
   };
 }
 
-/** What became of a request. */
 export class Answer implements CallHandler {
   reply: DataReply | undefined;
   failure: CallFailure | undefined;

@@ -15,7 +15,7 @@ export class FakeMetadata extends ScriptedServer<MetadataRequest, MetadataReply>
   readonly #answers = new Map<string, MetadataReply>();
   /** Listings of older revisions are refused. */
   oldestRevision = 0;
-  /** What there was, by revision. */
+  /** The objects at each revision. */
   readonly #history: ReadonlyMap<string, ObjectVersion>[] = [new Map()];
   #generation = 0;
 

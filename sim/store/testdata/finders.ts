@@ -16,7 +16,7 @@ export interface Finder {
   grow(id: string): void;
 }
 
-/** Who takes part in a comparison. */
+/** One implementation in a comparison. */
 export interface Contestant {
   readonly name: string;
   /** From the names of the nodes, or for those who must know more than these, from all that a caller knows of them. */

@@ -3,7 +3,6 @@ import type { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { Outcome, OutcomeHandler } from '../client/outcome.ts';
 import type { GatewayReply } from '../messages/gateway.ts';
 
-/** What a caller of a gateway has heard. */
 export class Answer implements CallHandler {
   readonly #kernel: Kernel;
   call = 0;

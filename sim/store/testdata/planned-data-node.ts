@@ -28,7 +28,7 @@ export class FakeDataNode implements CallHandler, TimerHandler {
   readonly refusals: string[] = [];
   /** Blocks that it will report as corrupt. */
   corrupt: { readonly id: string; readonly partition: number }[] = [];
-  /** What it says of its disk, and of its peers. */
+  /** The health that it reports for its disk and its peers. */
   diskFailing = false;
   unreachable: readonly NodeId[] = [];
   traffic: readonly PartitionTraffic[] = [];

@@ -17,10 +17,10 @@ export class PolicyRig implements PolicyContext {
   readonly metrics = new GatewayMetrics();
   isRetired = false;
   readonly backends: readonly PooledBackend[];
-  /** What was decided: `<policy> <subject> <chose>`. */
+  /** Decisions as `<policy> <subject> <chose>`. */
   readonly decisions: string[] = [];
   reweighs = 0;
-  /** Whom passive health leaves out. */
+  /** The backend that passive health checks exclude. */
   leftOut: PooledBackend | undefined;
   nowMs = 0;
   readonly clock = { nowMs: () => this.nowMs, wallMs: () => this.nowMs };

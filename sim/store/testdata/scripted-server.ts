@@ -1,6 +1,6 @@
 import type { Exchange, Host, Message, Service, TimerHandler } from '../../host.ts';
 
-/** What a scripted node does with a request: an answer, no answer at all, or what it does without a script. */
+/** A scripted node's reaction: an answer, silence, or its default behaviour. */
 export type Scripted<Reply> = Reply | 'silent' | undefined;
 
 /** Answers after a delay, and counts the aborts that reach it. */

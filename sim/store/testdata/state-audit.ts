@@ -5,7 +5,7 @@ import type { MetadataState } from '../metadata/state/state.ts';
 
 /** For tests: compares what the state maintains with each change with the same computed from scratch. */
 
-/** What is wrong with the reference counts, compared with a new count. */
+/** Differences between the reference counts and a recount. */
 export function faultsInReferences(state: MetadataState): string[] {
   const wrong: string[] = [];
   const counted = new Map<string, number>();
@@ -34,7 +34,7 @@ export function faultsInReferences(state: MetadataState): string[] {
   return wrong;
 }
 
-/** What is out of order in a partition, in words. */
+/** The violated invariants of a partition. */
 export function faultsInPartition(partition: Partition): string[] {
   const { blocks, missing, lost, garbage, dropping, replicas } = partition;
   const holders = partition.holders();

@@ -18,7 +18,7 @@ export class TestCluster {
   /** All blocks that were ever written, by id. */
   readonly blocks = new Map<string, BlockRef>();
   readonly client = new FakeClient();
-  /** What can be read off the metadata node. */
+  /** The view of the metadata node. */
   view: MetadataView | undefined;
   readonly #answers = new Map<number, MetadataReply | CallFailure>();
   #tag = 0;

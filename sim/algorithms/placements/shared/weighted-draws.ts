@@ -18,7 +18,7 @@ export class WeightedDraws implements Candidates, NodeCosts {
   readonly #weights: readonly number[];
   readonly #largestWeight: number;
   readonly #seeds: readonly number[];
-  /** Of a second hash, for nodes that need more than 32 bits. */
+  /** Seeds of a second hash, for draws of more than 32 bits. */
   readonly #lowSeeds: readonly number[] | undefined;
   readonly #order: FewCheapest;
   #number = 0;

@@ -10,7 +10,7 @@ export class CondemnedBlocks {
   readonly #sinceMs = new Map<string, number>();
   readonly #floors = new SerialFloors();
 
-  /** Those that are remembered by id. */
+  /** Counts only blocks that are remembered by id. */
   get size(): number {
     return this.#sinceMs.size;
   }
