@@ -17,7 +17,8 @@ interface Source {
   readonly outside: readonly string[];
 }
 
-const sources = ['sim', 'scenarios', 'reports'].flatMap((folder) => read(folder));
+const TOP = ['sim', 'scenarios', 'reports'];
+const sources = TOP.flatMap((folder) => read(folder));
 const product = sources.filter(
   ({ file }) => !/\.(test|suite|theory|bench|conformance)\.ts$/.test(file) && !file.includes('/testdata/'),
 );
@@ -137,6 +138,11 @@ describe('the architecture', () => {
     expect(cycles(neighbours.map(([folder, other]) => [folder, [other]]))).toEqual([]);
   });
 
+  it('has at most 80 folders, testdata included; merge two before adding one', () => {
+    const folders = new Set(['.ci', ...TOP.flatMap(filesIn).map(dirname)]);
+    expect(folders.size, [...folders].sort().join(' ')).toBeLessThanOrEqual(80);
+  });
+
   it('has folders of at most four levels', () => {
     const deep = new Set(sources.map(({ file }) => dirname(file)).filter((folder) => folder.split('/').length > 4));
     expect([...deep]).toEqual([]);
@@ -198,11 +204,17 @@ describe('determinism', () => {
   });
 });
 
+/** Paths from the root, without generated reports and hidden files. */
+function filesIn(folder: string): readonly string[] {
+  return readdirSync(join(ROOT, folder), { withFileTypes: true })
+    .filter(({ name }) => name !== 'out' && !name.startsWith('.'))
+    .flatMap((entry) => (entry.isDirectory() ? filesIn(`${folder}/${entry.name}`) : `${folder}/${entry.name}`));
+}
+
 function read(folder: string): readonly Source[] {
-  return readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.ts') && !name.startsWith(`out${sep}`))
-    .map((name) => {
-      const file = join(folder, name).split(sep).join('/');
+  return filesIn(folder)
+    .filter((file) => file.endsWith('.ts'))
+    .map((file) => {
       const text = readFileSync(join(ROOT, file), 'utf8');
       const imports = [...text.matchAll(/^(?:import|export)( type)?\s[^;]*?from '([^']+)'|^import '([^']+)'/gm)].map(
         ([, type, from, effect]) => ({ name: from ?? effect ?? '', isType: type !== undefined }),

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { resetSVGDefIds } from 'vega';
 import { describe, expect, it } from 'vitest';
 import { scorecard } from '../compare/scorecard.ts';
@@ -14,7 +15,7 @@ import { standalone } from './standalone.ts';
 const { comparison, records } = syntheticComparison({ variants: ['ring-hash', 'p2c'], seeds: 3, buckets: 50 });
 const page = pageData(arrangeTrials(comparison, records), scorecard(comparison, records));
 
-/** `npm run gallery` writes it anew; then look at what changed. */
+/** `npm run gallery` rewrites the pictures and the last section of reports/README.md; review the changes. */
 describe('gallery', async () => {
   const surroundings = { style: await pageStyle(), patterns: PATTERNS.text };
 
@@ -25,15 +26,17 @@ describe('gallery', async () => {
     expect(svg).toMatch(/^<svg role="img" aria-label="/);
     expect(svg).not.toMatch(/NaN|undefined|Infinity|null/);
     const lines = standalone(svg, surroundings).replaceAll('><', '>\n<');
-    await expect(`${lines}\n`).toMatchFileSnapshot(`gallery/${id}.svg`);
+    await expect(`${lines}\n`).toMatchFileSnapshot(`../testdata/chart-${id}.svg`);
   });
 
   it('names every picture, its question and what to look for', async () => {
     const choice = defaultChoice(page, 900);
     const entries = CHARTS.map(
-      (chart) => `## ${chart.title(page, choice)}\n\n${chart.look(page, choice)}\n\n![${chart.id}](${chart.id}.svg)\n`,
+      (chart) =>
+        `### ${chart.title(page, choice)}\n\n${chart.look(page, choice)}\n\n![${chart.id}](testdata/chart-${chart.id}.svg)\n`,
     );
-    const text = `# Gallery\n\nEvery chart, drawn from made-up records. A report also shows a legend above each. Written by \`npm run gallery\`; the tests compare it.\n\n${entries.join('\n')}`;
-    await expect(text).toMatchFileSnapshot('gallery/README.md');
+    const [manual] = readFileSync(new URL('../README.md', import.meta.url), 'utf8').split('## Gallery');
+    const text = `${manual}## Gallery\n\nEvery chart, drawn from made-up records. A report also shows a legend above each. Written by \`npm run gallery\`; the tests compare it.\n\n${entries.join('\n')}`;
+    await expect(text).toMatchFileSnapshot('../README.md');
   });
 });

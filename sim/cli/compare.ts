@@ -1,9 +1,9 @@
 import { Command, Option } from 'commander';
 import { scorecard } from '../../reports/compare/scorecard.ts';
 import { comparisonMarkdown } from '../../reports/export/markdown.ts';
+import { placeOf } from '../experiment/scenario-file/find.ts';
 import { openReport } from './open-report.ts';
 import { type RunOptions, withRunOptions } from './options.ts';
-import { shown } from './place.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from './result-files.ts';
 import { planSession, runSession, runTrials, type SessionResult } from './session.ts';
 import { shardOption } from './shard-option.ts';
@@ -54,7 +54,7 @@ export async function present(
   const cardOf = ({ comparison, records }: SessionResult) => scorecard(comparison, records);
   await writeResultFiles(root, options, {
     junit: async () => (await import('../../reports/export/junit.ts')).comparisonJunit(results.map(cardOf)),
-    markdown: () => results.map((each) => comparisonMarkdown(cardOf(each), shown(root, each.report))).join('\n'),
+    markdown: () => results.map((each) => comparisonMarkdown(cardOf(each), placeOf(root, each.report))).join('\n'),
   });
   if (options.open) for (const { report } of results) await openReport(report);
 }

@@ -4,6 +4,7 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import { stringify } from 'yaml';
 import { circumstances, type DuelFigures, duelStudy, judge, standingOf } from '../../reports/studies/duel.ts';
 import { type Family, families, type ScenarioInput } from '../experiment/scenario.ts';
+import { placeOf } from '../experiment/scenario-file/find.ts';
 import { quoted } from '../experiment/sweep/command.ts';
 import { StagedFolder } from '../experiment/sweep/staged-folder.ts';
 import { UserError } from '../experiment/user-error.ts';
@@ -20,7 +21,6 @@ import { SCRIPT_CHECK } from '../search/judge.ts';
 import { exitCodeOf } from './failure.ts';
 import { interruptible } from './interrupt.ts';
 import { parseCount, parseWhole } from './options.ts';
-import { shown } from './place.ts';
 import { presentStudy, repeatCommand, type StudyOptions, withStudyOptions } from './study.ts';
 
 interface DuelOptions extends StudyOptions {
@@ -218,5 +218,5 @@ async function saveFailure(match: Match, input: ScenarioInput, seed: number): Pr
 async function save({ root, folder, family, pair }: Match, input: ScenarioInput): Promise<string> {
   const file = join(folder, `${input.name}.yaml`);
   await writeWhole(file, stringify({ ...input, variants: variantsOf(family, pair, folder) }));
-  return shown(root, file);
+  return placeOf(root, file);
 }

@@ -8,13 +8,13 @@ import type { DomainOutage } from '../durability/hazards.ts';
 import { DESTROYS } from '../durability/log-fit.ts';
 import { DAY_MS, LEVELS } from '../durability/model.ts';
 import { type DurabilityOptions, MOST_PARTITIONS, questionOf } from '../durability/question.ts';
+import { placeOf } from '../experiment/scenario-file/find.ts';
 import { quoted } from '../experiment/sweep/command.ts';
 import { UserError } from '../experiment/user-error.ts';
 import { writeWhole } from '../files.ts';
 import { commandLine } from '../installation.ts';
 import { byteSize, parseDuration } from '../traffic/units.ts';
 import { parseCount, parseNames, parseWhole } from './options.ts';
-import { shown } from './place.ts';
 import { presentStudy, repeatCommand, type StudyOptions, withStudyOptions } from './study.ts';
 
 interface Options extends DurabilityOptions, StudyOptions {
@@ -140,8 +140,8 @@ async function answer(options: Options, command: Command): Promise<void> {
   );
   const file = resolve(root, options.out, 'data-loss.yaml');
   await writeWhole(file, stringify(scenario));
-  const study = durabilityStudy(result, repeatCommand(command), commandLine(`run ${quoted(shown(root, file))}`));
-  await presentStudy(root, '.', study, { ...result, scenario: shown(root, file) }, options);
+  const study = durabilityStudy(result, repeatCommand(command), commandLine(`run ${quoted(placeOf(root, file))}`));
+  await presentStudy(root, '.', study, { ...result, scenario: placeOf(root, file) }, options);
 }
 
 function refuse(text: string, accepted: string): never {

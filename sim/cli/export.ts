@@ -2,11 +2,11 @@ import { join, resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { perfettoTrace } from '../../reports/export/perfetto.ts';
 import { EXPORT_FORMATS, type ExportFormat, writeTables } from '../../reports/export/write.ts';
+import { placeOf } from '../experiment/scenario-file/find.ts';
 import { UserError } from '../experiment/user-error.ts';
 import { writeWhole } from '../files.ts';
 import { readComparison } from '../record/comparison-file.ts';
 import type { RunRecord } from '../record/schema.ts';
-import { shown } from './place.ts';
 
 interface ExportOptions {
   readonly format: ExportFormat;
@@ -35,12 +35,12 @@ export function exportCommand(): Command {
         if (run === undefined) throw new UserError(`${folder}: holds no records`);
         const file = resolve(root, options.perfetto);
         await writeWhole(file, JSON.stringify(perfettoTrace(run)));
-        process.stdout.write(`${shown(root, file)}  ${run.variant.name}, seed ${run.seed}\n`);
+        process.stdout.write(`${placeOf(root, file)}  ${run.variant.name}, seed ${run.seed}\n`);
         return;
       }
       const out = options.out === undefined ? join(resolve(root, folder), 'export') : resolve(root, options.out);
       for (const { file, row, rows } of await writeTables(chosen, out, options.format))
-        process.stdout.write(`${shown(root, file)}  ${rows} rows, each ${row}\n`);
+        process.stdout.write(`${placeOf(root, file)}  ${rows} rows, each ${row}\n`);
     });
 }
 

@@ -1,4 +1,4 @@
-/** The files that `evenkeel init` writes. `package/installed.suite.ts` runs them in a new project. */
+/** The files that `evenkeel init` writes. `installed.suite.ts` runs them in a new project. */
 
 export const SCENARIO = `name: my-cluster
 question: Does my balancer keep reads fast while one disk is slow?

@@ -4,6 +4,7 @@ import { Command, Option } from 'commander';
 import pc from 'picocolors';
 import { type LiveSummary, liveSummary } from '../../reports/compare/live.ts';
 import { resolveVariant } from '../experiment/load.ts';
+import { placeOf } from '../experiment/scenario-file/find.ts';
 import { readMachineFile } from '../experiment/scenario-file/machine-file.ts';
 import { quoted } from '../experiment/sweep/command.ts';
 import { placed, UserError } from '../experiment/user-error.ts';
@@ -15,7 +16,6 @@ import { MACHINE_FILE, type SetupOptions, withSetup, withSetupOptions, writeCali
 import { interruptedCode } from './interrupt.ts';
 import { openReport } from './open-report.ts';
 import { parseSeeds, type RunOptions, withRunOptions } from './options.ts';
-import { shown } from './place.ts';
 import { progressOf } from './progress.ts';
 import { claimFile } from './result-files.ts';
 import { planSession, runTrials, sweepSession, writeReports } from './session.ts';
@@ -61,7 +61,7 @@ async function live(reference: string, given: LiveOptions, setup: LiveSetup, wor
   const cached = await sweepSession(root, session, options, progressOf('', true), new AbortController().signal);
   const comparison = { ...cached.comparison, live: result };
   await writeComparison(cached.folder, comparison);
-  const report = shown(root, await writeReports(root, { ...cached, comparison }, options));
+  const report = placeOf(root, await writeReports(root, { ...cached, comparison }, options));
   if (options.json) process.stdout.write(`${JSON.stringify({ ...summary, live: result, report }, null, 2)}\n`);
   else process.stdout.write(`machine ${options.machine}\nreport  ${report}\n`);
   if (options.open) await openReport(resolve(root, report));

@@ -25,7 +25,7 @@ interface MutantOptions {
   readonly write?: true;
 }
 
-const README = 'sim/mutants/README.md';
+const README = 'sim/search/README.md';
 const LEDGER = 'reports/out/mutants.json';
 
 /** `evenkeel mutants`: does the search find defects that were put into copies of the store? */

@@ -8,7 +8,7 @@ import { writeWhole } from '../files.ts';
 import { evenkeel, shell } from '../testdata/command-line.ts';
 import { COMMANDS } from './commands.ts';
 
-/** The command line in a user's project. `package/installed.suite.ts` installs it there for real. */
+/** The command line in a user's project. `installed.suite.ts` installs it there for real. */
 
 let root = '';
 beforeEach(async () => {

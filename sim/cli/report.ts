@@ -2,9 +2,9 @@ import { join, resolve } from 'node:path';
 import { Command } from 'commander';
 import { writeIndex } from '../../reports/page/index-page.ts';
 import { writeReport } from '../../reports/page/report.ts';
+import { placeOf } from '../experiment/scenario-file/find.ts';
 import { readComparison } from '../record/comparison-file.ts';
 import { openOption, openReport } from './open-report.ts';
-import { shown } from './place.ts';
 
 /** `evenkeel report [folder…]`: the pages again, from the records that lie there. */
 export function reportCommand(): Command {
@@ -19,7 +19,7 @@ export function reportCommand(): Command {
         const { comparison, records } = await readComparison(resolve(root, folder));
         const file = join(resolve(root, folder), 'report.html');
         const { bytes } = await writeReport({ comparison, records }, file);
-        if (options.quiet !== true) process.stdout.write(`${shown(root, file)}  ${Math.round(bytes / 1024)} KB\n`);
+        if (options.quiet !== true) process.stdout.write(`${placeOf(root, file)}  ${Math.round(bytes / 1024)} KB\n`);
         await writeIndex(resolve(root, folder, '..'));
         if (options.open) await openReport(file);
       }

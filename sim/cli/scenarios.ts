@@ -3,13 +3,12 @@ import { Command } from 'commander';
 import pc from 'picocolors';
 import { scorecard } from '../../reports/compare/scorecard.ts';
 import { failures, verdict } from '../../reports/compare/verdict.ts';
-import { scenarioNames } from '../experiment/scenario-file/find.ts';
+import { placeOf, scenarioNames } from '../experiment/scenario-file/find.ts';
 import { unlessOtherModule } from '../experiment/scenario-file/read.ts';
 import { firstSeeds } from '../experiment/sweep/sweep-plan.ts';
 import { UserError } from '../experiment/user-error.ts';
 import { didYouMean } from '../names.ts';
 import { parseCount, parseNames, withCacheOptions } from './options.ts';
-import { shown } from './place.ts';
 import { type PlannedSession, planSession, runSession, type SessionResult } from './session.ts';
 
 interface CatalogueOptions {
@@ -72,6 +71,6 @@ function rowOf(root: string, { loaded }: PlannedSession, result: SessionResult, 
     verdict(card)[0] ?? '',
     wrong.length === 0 ? asExpected : wrong.join('\n'),
     `${seconds.toFixed(0)} s`,
-    shown(root, result.report),
+    placeOf(root, result.report),
   ];
 }

@@ -3,11 +3,11 @@ import Table from 'cli-table3';
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { type Study, studyPage } from '../../reports/studies/study.ts';
+import { placeOf } from '../experiment/scenario-file/find.ts';
 import { quoted } from '../experiment/sweep/command.ts';
 import { writeWhole } from '../files.ts';
 import { commandLine } from '../installation.ts';
 import { openOption, openReport } from './open-report.ts';
-import { shown } from './place.ts';
 import { wrapped } from './tables.ts';
 
 export interface StudyOptions {
@@ -59,7 +59,7 @@ export async function presentStudy(
   const result = { sentence, ...figures, notes, command };
   await writeWhole(page, await studyPage(study));
   await writeWhole(join(folder, 'result.json'), `${JSON.stringify(result, null, 2)}\n`);
-  const report = shown(root, page);
+  const report = placeOf(root, page);
   const table = new Table({ head: [...study.table.head], style: { head: [], border: [], compact: true } });
   table.push(...study.table.rows.map((row) => [...row]));
   const lines = [

@@ -14,9 +14,9 @@ import { describeStates } from '../../reports/compare/run-states.ts';
 import { type Scorecard, type ScorecardCell, type ScorecardRow, scorecard } from '../../reports/compare/scorecard.ts';
 import { type Standings, standings } from '../../reports/compare/standings.ts';
 import { failuresWithWitness, formatDifference, formatMean, verdict } from '../../reports/compare/verdict.ts';
+import { placeOf } from '../experiment/scenario-file/find.ts';
 import { OPERATOR } from '../record/schema.ts';
 import { nodeLoads } from './node-loads.ts';
-import { shown } from './place.ts';
 import type { SessionResult, SessionTrials } from './session.ts';
 
 /** The answer, and the figures of each variant: means over the seeds that ran. */
@@ -43,7 +43,7 @@ export function printScorecard(root: string, result: SessionResult): void {
 export function printShard(root: string, { folder, comparison: { scenario, shard, trials } }: SessionTrials): void {
   const part = shard === undefined ? '' : `, shard ${shard.number}/${shard.of}`;
   process.stdout.write(
-    `${scenario}${part}: ${trials.length} trial${trials.length === 1 ? '' : 's'} in ${shown(root, folder)}, to be merged\n`,
+    `${scenario}${part}: ${trials.length} trial${trials.length === 1 ? '' : 's'} in ${placeOf(root, folder)}, to be merged\n`,
   );
 }
 
@@ -60,8 +60,8 @@ export function plainResult(root: string, result: SessionResult) {
     answer: answerOf(card),
     comparison: result.comparison,
     complete: result.complete,
-    folder: shown(root, result.folder),
-    report: shown(root, result.report),
+    folder: placeOf(root, result.folder),
+    report: placeOf(root, result.report),
     scorecard: card,
     answers: answersIn(result),
   };
@@ -103,7 +103,7 @@ function print(root: string, result: SessionResult, card: Scorecard, show: Show)
     );
   }
   for (const line of standstillsIn(result)) process.stdout.write(`${line}\n`);
-  process.stdout.write(`report  ${shown(root, result.report)}\nrecords ${shown(root, result.folder)}\n`);
+  process.stdout.write(`report  ${placeOf(root, result.report)}\nrecords ${placeOf(root, result.folder)}\n`);
 }
 
 function sideBySide(card: Scorecard, show: Show): string {

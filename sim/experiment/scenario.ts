@@ -197,7 +197,7 @@ const variantSchema = strict({
   placement: placement.optional(),
   rebalancer: rebalancer.optional(),
   set: z.record(z.string(), z.unknown()).default({}).describe('overrides, by path in the scenario'),
-  defect: text.optional().describe('runs the store with a planted defect, by its name in sim/mutants/README.md'),
+  defect: text.optional().describe('runs the store with a planted defect, by its name in sim/search/README.md'),
   expect: expectation.optional(),
 });
 

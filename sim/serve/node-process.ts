@@ -10,7 +10,7 @@ export interface Exit {
 }
 
 export interface ProcessOptions<Start, Report> {
-  /** A file that calls `runChild`, as `cli/package/build.mjs` lists it. */
+  /** A file that calls `runChild`, as `cli/build.mjs` lists it. */
   readonly entry: string;
   /** Shows in the list of processes. */
   readonly name: string;

@@ -6,9 +6,9 @@ import { judge } from '../../../reports/gate/judge.ts';
 import type { JudgedFigure } from '../../../reports/gate/result.ts';
 import { failingAlone } from '../../../reports/gate/suite.ts';
 import { describeFigure, describeViolation } from '../../../reports/gate/words.ts';
+import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { exitCodeOf } from '../failure.ts';
-import { shown } from '../place.ts';
 import { planSuite, runSuite, type SuiteOptions, suiteRun } from './suite.ts';
 
 /** `evenkeel gate accept`: runs the suite and makes its figures the baselines, with the reason and what moved beside them. */
@@ -52,7 +52,7 @@ async function accept(root: string, options: SuiteOptions & { readonly reason: s
       on: new Date().toISOString().slice(0, 10),
       changes: earlier === undefined ? [] : rows.filter(({ judgement }) => judgement !== 'same').map(describeFigure),
     };
-    process.stdout.write(`${shown(root, await writeBaseline(folder, run, accepted, earlier))}\n`);
+    process.stdout.write(`${placeOf(root, await writeBaseline(folder, run, accepted, earlier))}\n`);
   }
 }
 

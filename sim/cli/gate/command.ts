@@ -4,10 +4,10 @@ import { markdown } from '../../../reports/gate/markdown.ts';
 import type { GateResult } from '../../../reports/gate/result.ts';
 import { terminal } from '../../../reports/gate/terminal.ts';
 import { failing } from '../../../reports/gate/words.ts';
+import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { isPackaged } from '../../installation.ts';
 import { BAD_INPUT, CORRECTNESS_VIOLATED, LIVENESS_VIOLATED, REGRESSED } from '../failure.ts';
 import { parseCount, parseNames, withCacheOptions } from '../options.ts';
-import { shown } from '../place.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../result-files.ts';
 import { writeReports } from '../session.ts';
 import { shardOption } from '../shard-option.ts';
@@ -87,7 +87,7 @@ async function reportsOf(
   const paths: string[] = [];
   for (const { trials, measurement } of runs) {
     if (options.report === true || failed.has(measurement.scenario))
-      paths.push(shown(root, await writeReports(root, trials, options)));
+      paths.push(placeOf(root, await writeReports(root, trials, options)));
   }
   return paths;
 }

@@ -29,7 +29,7 @@ export class Answer implements CallHandler {
   }
 }
 
-/** Outcomes that a client has told, in order. */
+/** Outcomes that a client has reported, in order. */
 export class Heard implements OutcomeHandler {
   readonly outcomes: Outcome[] = [];
 

@@ -6,7 +6,7 @@ export type Scripted<Reply> = Reply | 'silent' | undefined;
 /** Answers after a delay, and counts the aborts that reach it. */
 export abstract class ScriptedServer<Request extends Message, Reply extends Message> implements Service {
   readonly heard: Request[] = [];
-  /** Until when callers wait, as the exchanges of the requests heard say. */
+  /** The deadlines of the received requests. */
   readonly deadlinesMs: number[] = [];
   script: (request: Request) => Scripted<Reply> = () => undefined;
   delayMs = 0;

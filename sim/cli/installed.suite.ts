@@ -4,9 +4,9 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it, vi } from 'vitest';
-import { HOME, version } from '../../installation.ts';
-import { shell } from '../../testdata/command-line.ts';
-import { BALANCER } from '../init-files.ts';
+import { HOME, version } from '../installation.ts';
+import { shell } from '../testdata/command-line.ts';
+import { BALANCER } from './init-files.ts';
 
 /** evenkeel as users get it, in new projects outside the checkout. The git address gives the last commit, the packed file the working tree. */
 

@@ -4,10 +4,10 @@ import { existsSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileS
 import { dirname, join, relative } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { build } from 'esbuild';
-import { keepPageScripts } from '../../../reports/page/bundle.ts';
-import { PACKED_SOURCES } from '../../experiment/sweep/packed-sources.ts';
-import { WORKER } from '../../experiment/sweep/worker-pool.ts';
-import { HOME, PACKAGED_PROGRAM } from '../../installation.ts';
+import { keepPageScripts } from '../../reports/page/bundle.ts';
+import { PACKED_SOURCES } from '../experiment/sweep/packed-sources.ts';
+import { WORKER } from '../experiment/sweep/worker-pool.ts';
+import { HOME, PACKAGED_PROGRAM } from '../installation.ts';
 import { buildProgram } from './build.mjs';
 
 /** What `exports` in package.json names, without the ending. */
