@@ -26,10 +26,10 @@ const elsewhere = (rig: Rig, from: string) =>
   rig.metadata.serve({ kind: 'object.copy', key: 'k', from, condition: { kind: 'none' }, token: `other.${rig.nowMs}` });
 
 function asked(rig: Rig, act: () => void): { lookups: number; reads: number } {
-  rig.metadata.heard.length = 0;
-  for (const node of rig.data) node.heard.length = 0;
+  rig.metadata.received.length = 0;
+  for (const node of rig.data) node.received.length = 0;
   act();
-  return { lookups: rig.metadata.heard.length, reads: rig.data.flatMap((node) => node.heard).length };
+  return { lookups: rig.metadata.received.length, reads: rig.data.flatMap((node) => node.received).length };
 }
 
 describe('a client that keeps bodies', () => {
@@ -139,7 +139,7 @@ describe('a read that may be old', () => {
     const rig = rigWith({});
     for (const node of rig.data) node.blocks.clear();
     expect(get(rig, undefined, old)).toMatchObject({ status: 'failed', error: 'absent' });
-    expect(rig.metadata.heard.slice(-2)).toEqual([
+    expect(rig.metadata.received.slice(-2)).toEqual([
       { kind: 'object.lookup', key: 'k', staleWithinMs: 500 },
       { kind: 'object.lookup', key: 'k' },
     ]);
@@ -169,8 +169,8 @@ describe('a read that may be old', () => {
   it('hands its bound to metadata where nothing is remembered here', () => {
     const rig = rigWith({});
     asked(rig, () => get(rig, undefined, old));
-    expect(rig.metadata.heard).toEqual([{ kind: 'object.lookup', key: 'k', staleWithinMs: 500 }]);
+    expect(rig.metadata.received).toEqual([{ kind: 'object.lookup', key: 'k', staleWithinMs: 500 }]);
     asked(rig, () => get(rig));
-    expect(rig.metadata.heard).toEqual([{ kind: 'object.lookup', key: 'k' }]);
+    expect(rig.metadata.received).toEqual([{ kind: 'object.lookup', key: 'k' }]);
   });
 });

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { Body } from '../../host.ts';
-import { bytesOf, Heard, Rig } from '../testdata/rig.ts';
+import { bytesOf, OutcomeLog, Rig } from '../testdata/rig.ts';
 import type { StoreClient } from './client.ts';
 import { clientConfigSchema } from './config.ts';
 import { InvalidRequest } from './validate.ts';
 
-const heard = new Heard();
+const received = new OutcomeLog();
 const some: Body = { sizeBytes: 3, bytes: new Uint8Array(3) };
-const put = (key: string, body: Body) => (client: StoreClient) => client.put(key, body, heard, 0);
+const put = (key: string, body: Body) => (client: StoreClient) => client.put(key, body, received, 0);
 const range = (startBytes: number, lengthBytes: number) => (client: StoreClient) =>
-  client.get('k', { startBytes, lengthBytes }, heard, 0);
+  client.get('k', { startBytes, lengthBytes }, received, 0);
 
 describe('a client refuses before anything is sent', () => {
   const rig = new Rig();
@@ -36,26 +36,26 @@ describe('a client refuses before anything is sent', () => {
     ['half a range', range(0, 0.5), 'range.lengthBytes: found 0.5'],
     [
       'a generation that cannot be',
-      (client) => client.delete('k', heard, 0, { kind: 'if-generation', generation: -1 }),
+      (client) => client.delete('k', received, 0, { kind: 'if-generation', generation: -1 }),
       'condition.generation: found -1',
     ],
     [
       'such a generation of a put',
-      (client) => client.put('k', some, heard, 0, { kind: 'if-generation', generation: 1.5 }),
+      (client) => client.put('k', some, received, 0, { kind: 'if-generation', generation: 1.5 }),
       'condition.generation: found 1.5',
     ],
     [
       'a limit of 0',
-      (client) => client.list({ limit: 0 }, heard, 0),
+      (client) => client.list({ limit: 0 }, received, 0),
       'limit: found 0, accepted: a whole number from 1 to 1000',
     ],
-    ['a limit of 1001', (client) => client.list({ limit: 1_001 }, heard, 0), 'limit: found 1001'],
+    ['a limit of 1001', (client) => client.list({ limit: 1_001 }, received, 0), 'limit: found 1001'],
     [
       'a prefix that no key has',
-      (client) => client.list({ prefix: 'x'.repeat(1_025) }, heard, 0),
+      (client) => client.list({ prefix: 'x'.repeat(1_025) }, received, 0),
       'prefix: found 1025 bytes',
     ],
-    ['an empty key of a head', (client) => client.head('', heard, 0), 'key: found an empty text'],
+    ['an empty key of a head', (client) => client.head('', received, 0), 'key: found an empty text'],
   ])('%s', (_what, call, message) => {
     expect(() => call(rig.client)).toThrow(InvalidRequest);
     expect(() => call(rig.client)).toThrow(message);
@@ -65,8 +65,8 @@ describe('a client refuses before anything is sent', () => {
   it('and accepts the longest key', () => {
     const long = new Rig();
     expect(long.perform((client, handler) => client.put('ä'.repeat(512), some, handler, 0)).status).toBe('ok');
-    expect(heard.outcomes).toEqual([]);
-    expect(rig.metadata.heard).toEqual([]);
+    expect(received.outcomes).toEqual([]);
+    expect(rig.metadata.received).toEqual([]);
   });
 });
 
@@ -131,8 +131,8 @@ describe('a client', () => {
     if (fake === undefined) throw new Error('no gateway');
     fake.script = () => ({ kind: 'gateway.error', error: 'bad-gateway', attempts: 1, epoch: 1 });
     for (let i = 0; i < 100; i++) rig.perform((client, handler) => client.put('k', some, handler, 0));
-    expect(fake.heard.length).toBeGreaterThanOrEqual(least);
-    expect(fake.heard.length).toBeLessThanOrEqual(most);
+    expect(fake.received.length).toBeGreaterThanOrEqual(least);
+    expect(fake.received.length).toBeLessThanOrEqual(most);
   });
 
   it('goes on by the gateways that are there when one has crashed', () => {

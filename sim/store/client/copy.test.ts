@@ -19,9 +19,9 @@ const read = (rig: Rig, key: string) => rig.perform((client, handler) => client.
 describe('a copy', () => {
   it('gives a key the content of another, without moving a byte, and is kept when the other goes', () => {
     const rig = stocked();
-    for (const node of rig.data) node.heard.length = 0;
+    for (const node of rig.data) node.received.length = 0;
     expect(copy(rig, 'a', 'c')).toEqual({ status: 'ok', result: { kind: 'copied', generation: 3 }, attempts: 1 });
-    expect(rig.data.flatMap(({ heard }) => heard)).toEqual([]);
+    expect(rig.data.flatMap(({ received }) => received)).toEqual([]);
     rig.perform((client, handler) => client.delete('a', handler, 0));
     expect(read(rig, 'c')).toMatchObject({ result: { generation: 3, body: { bytes: bytesOf('a', 30) } } });
     expect(rig.eventsOf('operation')[0]).toMatchObject({

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { crc32c } from '../../algorithms/hashes/hash.ts';
 import type { ByteRange } from '../messages/block.ts';
 import type { GatewayReply } from '../messages/gateway.ts';
-import { bytesOf, Heard, Rig } from '../testdata/rig.ts';
+import { bytesOf, OutcomeLog, Rig } from '../testdata/rig.ts';
 
 const whole = (rig: Rig, key = 'k') => rig.perform((client, handler) => client.get(key, undefined, handler, 0));
 const ranged = (rig: Rig, range: ByteRange) => rig.perform((client, handler) => client.get('k', range, handler, 0));
@@ -47,9 +47,11 @@ describe('a get', () => {
 
   it('of a range asks only for what the range touches', () => {
     const rig = stored(100, { client: { blockBytes: 10 } });
-    for (const node of rig.data) node.heard.length = 0;
+    for (const node of rig.data) node.received.length = 0;
     ranged(rig, { startBytes: 25, lengthBytes: 20 });
-    const asked = rig.data.flatMap(({ heard }) => heard.map((read) => (read.kind === 'block.read' ? read.range : 0)));
+    const asked = rig.data.flatMap(({ received }) =>
+      received.map((read) => (read.kind === 'block.read' ? read.range : 0)),
+    );
     expect(asked).toHaveLength(3);
     expect(asked).toContainEqual({ startBytes: 5, lengthBytes: 5 });
     expect(asked).toContainEqual(undefined);
@@ -94,9 +96,9 @@ describe('a get', () => {
   it('fails when no replica has a block and the version is still the newest', () => {
     const rig = stored(30);
     for (const node of rig.data) node.blocks.clear();
-    rig.metadata.heard.length = 0;
+    rig.metadata.received.length = 0;
     expect(whole(rig)).toMatchObject({ status: 'failed', error: 'absent' });
-    expect(rig.metadata.heardKinds()).toEqual(['object.lookup', 'object.lookup']);
+    expect(rig.metadata.receivedKinds()).toEqual(['object.lookup', 'object.lookup']);
   });
 
   it.each([
@@ -160,9 +162,9 @@ describe('a get', () => {
   it('is told of its end once, and never before its call has returned', () => {
     const rig = new Rig({ gateways: 2 });
     for (let i = 0; i < 40; i++) {
-      const heard = new Heard();
-      rig.client.get('k', undefined, heard, 0);
-      expect(heard.outcomes).toEqual([]);
+      const received = new OutcomeLog();
+      rig.client.get('k', undefined, received, 0);
+      expect(received.outcomes).toEqual([]);
       if (i === 20) rig.world.crash('metadata-1', { mode: 'process' });
       if (i === 30) rig.world.restart('metadata-1');
       rig.run(300);

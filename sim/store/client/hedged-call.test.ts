@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { GatewayReply, GatewayRequest } from '../messages/gateway.ts';
-import { bytesOf, Heard, HOP_MS, Rig } from '../testdata/rig.ts';
+import { bytesOf, HOP_MS, OutcomeLog, Rig } from '../testdata/rig.ts';
 
 const bytes = bytesOf('body', 30);
 
@@ -76,12 +76,12 @@ describe('a hedged get', () => {
     const hedger = new Hedger({ hedge: {} }, (gateway) => (late && gateway === 0 ? 'silent' : 0));
     for (let i = 0; i < 64; i++) hedger.get();
     late = true;
-    const heard = new Heard();
+    const received = new OutcomeLog();
     hedger.asked.length = 0;
     // Four at once, so that each gateway has two, and then the turn is the silent one's again or the other's.
-    for (let i = 0; i < 4; i++) hedger.rig.client.get('k', undefined, heard, 0);
+    for (let i = 0; i < 4; i++) hedger.rig.client.get('k', undefined, received, 0);
     hedger.rig.run(20);
-    expect(heard.outcomes).toMatchObject(Array.from({ length: 4 }, () => ({ status: 'ok' })));
+    expect(received.outcomes).toMatchObject(Array.from({ length: 4 }, () => ({ status: 'ok' })));
     expect(hedger.asked.filter((gateway) => gateway === '0')).toHaveLength(2);
   });
 
@@ -120,10 +120,10 @@ describe('a hedged get', () => {
     );
     for (let i = 0; i < 64; i++) hedger.get();
     late = true;
-    const heard = new Heard();
-    for (let i = 0; i < 2; i++) hedger.rig.client.get('k', undefined, heard, 0);
+    const received = new OutcomeLog();
+    for (let i = 0; i < 2; i++) hedger.rig.client.get('k', undefined, received, 0);
     hedger.rig.run(1_000);
-    expect(heard.outcomes).toMatchObject([
+    expect(received.outcomes).toMatchObject([
       { status: 'failed', error: 'timeout' },
       { status: 'failed', error: 'timeout' },
     ]);

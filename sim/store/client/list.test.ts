@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Heard, Rig } from '../testdata/rig.ts';
+import { OutcomeLog, Rig } from '../testdata/rig.ts';
 import type { ListQuery } from './list-query.ts';
 import { listToken, readListToken } from './list-token.ts';
 import type { Result } from './outcome.ts';
@@ -110,8 +110,8 @@ describe('the token of a listing', () => {
   it('is refused before anything is sent if it was cut, changed, made up, or belongs to another listing', () => {
     const rig = stocked();
     const { next = '' } = page(rig, { prefix: 'a/', limit: 1 });
-    rig.metadata.heard.length = 0;
-    const heard = new Heard();
+    rig.metadata.received.length = 0;
+    const received = new OutcomeLog();
     const refused: readonly ListQuery[] = [
       { prefix: 'a/', token: '' },
       { prefix: 'a/', token: 'a/1' },
@@ -122,8 +122,10 @@ describe('the token of a listing', () => {
       { prefix: 'a/', delimiter: '/', token: next },
     ];
     for (const query of refused)
-      expect(() => rig.client.list(query, heard, 0)).toThrow(/^token: found '.*', accepted: what a page of the same/);
-    expect([rig.metadata.heard, heard.outcomes, rig.client.open]).toEqual([[], [], 0]);
+      expect(() => rig.client.list(query, received, 0)).toThrow(
+        /^token: found '.*', accepted: what a page of the same/,
+      );
+    expect([rig.metadata.received, received.outcomes, rig.client.open]).toEqual([[], [], 0]);
   });
 
   it('carries any position there and back', () => {

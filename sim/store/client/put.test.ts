@@ -4,7 +4,7 @@ import type { Body } from '../../host.ts';
 import type { GatewayReply } from '../messages/gateway.ts';
 import type { MetadataReply } from '../messages/metadata.ts';
 import type { Condition } from '../model.ts';
-import { bytesOf, Heard, HOP_MS, Rig } from '../testdata/rig.ts';
+import { bytesOf, HOP_MS, OutcomeLog, Rig } from '../testdata/rig.ts';
 
 const body = (lengthBytes = 20, sizeBytes = lengthBytes): Body => ({ sizeBytes, bytes: bytesOf('body', lengthBytes) });
 const put = (rig: Rig, content = body(), condition?: Condition) =>
@@ -22,7 +22,7 @@ describe('a put', () => {
   it('needs no block for an empty body', () => {
     const rig = new Rig();
     expect(put(rig, body(0))).toMatchObject({ status: 'ok', result: { kind: 'stored' } });
-    expect(rig.data.every(({ heard }) => heard.length === 0)).toBe(true);
+    expect(rig.data.every(({ received }) => received.length === 0)).toBe(true);
     expect(read(rig)).toMatchObject({ status: 'ok', result: { kind: 'object', body: { sizeBytes: 0 } } });
   });
 
@@ -55,19 +55,19 @@ describe('a put', () => {
   it('stores a bounded number of blocks at once', () => {
     const rig = new Rig({ client: { blockBytes: 10, parallelBlocks: 3 } });
     for (const node of rig.data) node.delayMs = 10;
-    const heard = new Heard();
-    rig.client.put('k', body(100), heard, 0);
+    const received = new OutcomeLog();
+    rig.client.put('k', body(100), received, 0);
     rig.run(5);
-    expect(rig.node(1).heard).toHaveLength(3);
+    expect(rig.node(1).received).toHaveLength(3);
     rig.run(200);
-    expect(heard.outcomes).toMatchObject([{ status: 'ok' }]);
+    expect(received.outcomes).toMatchObject([{ status: 'ok' }]);
   });
 
   it('has failed when its blocks could not be stored: nothing can be seen of it', () => {
     const rig = new Rig({ gateway: { writeTimeoutMs: 50 }, client: { deadlineMs: 400 } });
     for (const node of rig.data) node.script = () => 'silent';
     expect(put(rig)).toMatchObject({ status: 'failed', error: 'timeout' });
-    expect(rig.metadata.heardKinds()).toEqual([]);
+    expect(rig.metadata.receivedKinds()).toEqual([]);
   });
 
   it.each(['no-space', 'bad-request'] as const)('does not repeat what ends in %s', (refusal) => {
@@ -81,15 +81,15 @@ describe('a put', () => {
     const stored: GatewayReply = { kind: 'gateway.stored', acked: ['data-1', 'data-2'], epoch: 1, attempts: 3 };
     const down: GatewayReply = { kind: 'gateway.error', error: 'unavailable', retryAfterMs: 40, attempts: 0, epoch: 1 };
     const startedMs = rig.nowMs;
-    const heard: string[] = [];
+    const received: string[] = [];
     rig.fakeGateways.forEach((fake, position) => {
       fake.script = (request) => {
-        heard.push(`${position} ${request.block.id}`);
-        return heard.length === 1 ? down : stored;
+        received.push(`${position} ${request.block.id}`);
+        return received.length === 1 ? down : stored;
       };
     });
     expect(put(rig)).toMatchObject({ status: 'ok', attempts: 2 });
-    const [first = '', second = ''] = heard;
+    const [first = '', second = ''] = received;
     expect(second.slice(2)).toBe(first.slice(2));
     expect(second[0]).not.toBe(first[0]);
     expect(rig.nowMs - startedMs).toBeGreaterThanOrEqual(40 + 6 * HOP_MS);
@@ -107,12 +107,12 @@ describe('a put', () => {
         return asked.length === 1 ? shed : stored;
       };
     });
-    const heard = new Heard();
-    rig.client.put('k', body(), heard, 0);
+    const received = new OutcomeLog();
+    rig.client.put('k', body(), received, 0);
     rig.run(10);
-    rig.client.put('other', body(), heard, 0);
+    rig.client.put('other', body(), received, 0);
     rig.run(100);
-    expect(heard.outcomes).toMatchObject([{ status: 'ok' }, { status: 'ok' }]);
+    expect(received.outcomes).toMatchObject([{ status: 'ok' }, { status: 'ok' }]);
     expect(new Set(asked).size).toBe(2);
   });
 
@@ -144,13 +144,13 @@ describe('a put', () => {
 
   it('has failed when its commit reached nobody', () => {
     const rig = new Rig({ client: { deadlineMs: 300 } });
-    const heard = new Heard();
+    const received = new OutcomeLog();
     for (const node of rig.data) node.delayMs = 50;
-    rig.client.put('k', body(), heard, 0);
+    rig.client.put('k', body(), received, 0);
     rig.run(20);
     rig.world.crash('metadata-1', { mode: 'process' });
     rig.run(400);
-    expect(heard.outcomes).toMatchObject([{ status: 'failed', error: 'metadata-unavailable' }]);
+    expect(received.outcomes).toMatchObject([{ status: 'failed', error: 'metadata-unavailable' }]);
   });
 
   it('has failed when metadata took it from nobody all the time', () => {
@@ -182,7 +182,7 @@ describe('a put', () => {
       return commits === 1 ? refused : undefined;
     };
     expect(put(rig)).toMatchObject({ status: 'ok', result: { kind: 'stored' } });
-    expect(rig.node(1).heard).toHaveLength(2);
+    expect(rig.node(1).received).toHaveLength(2);
     expect(rig.node(1).blocks.size).toBe(1);
     commits = -9;
     rig.metadata.script = ({ kind }) => (kind === 'object.commit' ? refused : undefined);
@@ -209,16 +209,16 @@ describe('a put', () => {
     rig.metadata.script = () => 'silent';
     rig.world.crash('client-1', { mode: 'process' });
     rig.world.restart('client-1');
-    const heard = new Heard();
-    rig.client.put('late', body(0), heard, 0);
+    const received = new OutcomeLog();
+    rig.client.put('late', body(0), received, 0);
     rig.run(400);
-    expect(heard.outcomes).toEqual([]);
+    expect(received.outcomes).toEqual([]);
     rig.run(200);
-    expect(heard.outcomes).toMatchObject([{ status: 'failed', error: 'no-map' }]);
-    rig.client.put('k', body(), heard, 0);
+    expect(received.outcomes).toMatchObject([{ status: 'failed', error: 'no-map' }]);
+    rig.client.put('k', body(), received, 0);
     rig.metadata.script = () => undefined;
     rig.run(10_000);
-    expect(heard.outcomes).toHaveLength(2);
+    expect(received.outcomes).toHaveLength(2);
     expect([rig.client.open, rig.metadata.objects.has('late')]).toEqual([0, false]);
   });
 });

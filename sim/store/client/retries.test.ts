@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { bytesOf, Heard, Rig } from '../testdata/rig.ts';
+import { bytesOf, OutcomeLog, Rig } from '../testdata/rig.ts';
 
 describe('retries', () => {
   const budget = { ratio: 0.1, burst: 5 };
 
   it('of questions to metadata are at most a tenth more, and what the burst allows', () => {
     const rig = new Rig({ client: { retryBudget: budget, metadataTimeoutMs: 50, deadlineMs: 2_000 } });
-    const heard = new Heard();
+    const received = new OutcomeLog();
     rig.metadata.script = ({ kind }) => (kind === 'object.lookup' ? 'silent' : undefined);
     for (let i = 0; i < 200; i++) {
-      rig.client.head('k', heard, 0);
+      rig.client.head('k', received, 0);
       rig.run(10);
     }
     rig.run(3_000);
-    const asked = rig.metadata.heardKinds().filter((kind) => kind === 'object.lookup').length;
-    expect(heard.outcomes).toHaveLength(200);
+    const asked = rig.metadata.receivedKinds().filter((kind) => kind === 'object.lookup').length;
+    expect(received.outcomes).toHaveLength(200);
     expect(asked).toBeGreaterThan(200 + 10);
     expect(asked).toBeLessThanOrEqual(200 + 5 + 20);
   });
@@ -23,24 +23,24 @@ describe('retries', () => {
     const retryBudget = { kind: 'throttling', maxTokens: 10, tokenRatio: 0.1 };
     const rig = new Rig({ client: { retryBudget, metadataTimeoutMs: 50, deadlineMs: 2_000 } });
     rig.metadata.script = ({ kind }) => (kind === 'object.lookup' ? 'silent' : undefined);
-    const heard = new Heard();
-    for (let i = 0; i < 20; i++) rig.client.head('k', heard, 0);
+    const received = new OutcomeLog();
+    for (let i = 0; i < 20; i++) rig.client.head('k', received, 0);
     rig.run(3_000);
-    expect(heard.outcomes).toHaveLength(20);
-    expect(rig.metadata.heardKinds().filter((kind) => kind === 'object.lookup')).toHaveLength(20);
+    expect(received.outcomes).toHaveLength(20);
+    expect(rig.metadata.receivedKinds().filter((kind) => kind === 'object.lookup')).toHaveLength(20);
   });
 
   it('that have cost metadata nothing cost nothing: those of a member that is not there', () => {
     const rig = new Rig({ client: { retryBudget: { ratio: 0, burst: 0 } } });
     rig.perform((client, handler) => client.put('k', { sizeBytes: 3, bytes: bytesOf('k', 3) }, handler, 0));
     rig.world.crash('metadata-1', { mode: 'process' });
-    const heard = new Heard();
-    for (let i = 0; i < 50; i++) rig.client.head('k', heard, 0);
+    const received = new OutcomeLog();
+    for (let i = 0; i < 50; i++) rig.client.head('k', received, 0);
     rig.run(300);
     rig.world.restart('metadata-1');
     rig.run(2_000);
-    expect(heard.outcomes).toHaveLength(50);
-    expect(heard.outcomes.every(({ status }) => status === 'ok')).toBe(true);
+    expect(received.outcomes).toHaveLength(50);
+    expect(received.outcomes.every(({ status }) => status === 'ok')).toBe(true);
   });
 
   it('at another member than the one that gave no proper answer cost nothing', () => {
@@ -57,15 +57,15 @@ describe('retries', () => {
     const rig = new Rig({ client: { retryBudget: { ratio: 0.5, burst: 0 }, metadataTimeoutMs: 50 } });
     let silent = true;
     rig.metadata.script = ({ kind }) => (kind === 'object.lookup' && silent ? 'silent' : undefined);
-    const heard = new Heard();
-    rig.client.head('k', heard, 1);
+    const received = new OutcomeLog();
+    rig.client.head('k', received, 1);
     rig.run(500);
-    expect(heard.outcomes).toEqual([]);
+    expect(received.outcomes).toEqual([]);
     silent = false;
-    for (let i = 0; i < 4; i++) rig.client.head('k', heard, 0);
+    for (let i = 0; i < 4; i++) rig.client.head('k', received, 0);
     rig.run(1_000);
-    expect(heard.outcomes).toHaveLength(5);
-    expect(heard.outcomes.every(({ status }) => status === 'ok')).toBe(true);
+    expect(received.outcomes).toHaveLength(5);
+    expect(received.outcomes.every(({ status }) => status === 'ok')).toBe(true);
   });
 
   it('at metadata leave those at gateways their own', () => {
@@ -89,12 +89,12 @@ describe('the map', () => {
     rig.changeMap({});
     rig.metadata.announce('gateway-1');
     rig.run(20);
-    rig.metadata.heard.length = 0;
-    const heard = new Heard();
-    for (let i = 0; i < 50; i++) rig.client.get('k', undefined, heard, 0);
+    rig.metadata.received.length = 0;
+    const received = new OutcomeLog();
+    for (let i = 0; i < 50; i++) rig.client.get('k', undefined, received, 0);
     rig.run(100);
-    expect(heard.outcomes.every(({ status }) => status === 'ok')).toBe(true);
-    expect(rig.metadata.heardKinds().filter((kind) => kind === 'map.get')).toHaveLength(1);
+    expect(received.outcomes.every(({ status }) => status === 'ok')).toBe(true);
+    expect(rig.metadata.receivedKinds().filter((kind) => kind === 'map.get')).toHaveLength(1);
     expect(rig.client.epoch).toBe(rig.metadata.map.epoch);
   });
 });

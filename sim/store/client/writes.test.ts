@@ -33,7 +33,7 @@ function script(rig: Rig, kind: string, replies: readonly (MetadataReply | 'sile
 }
 
 const tokensOf = (rig: Rig, kind: string) =>
-  rig.metadata.heard.flatMap((request) => (request.kind === kind && 'token' in request ? [request.token] : []));
+  rig.metadata.received.flatMap((request) => (request.kind === kind && 'token' in request ? [request.token] : []));
 
 describe.each(writes)('a %s', (_name, kind, begin) => {
   const conflict: MetadataReply = { kind: 'object.conflict', detail: 'upload took longer than the grace' };

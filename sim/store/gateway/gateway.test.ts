@@ -45,11 +45,11 @@ describe('a gateway', () => {
     const rig = new Rig();
     const answer = rig.send(getRequest(block));
     rig.run(50);
-    const before = rig.data.reduce((sum, { heard }) => sum + heard.length, 0);
+    const before = rig.data.reduce((sum, { received }) => sum + received.length, 0);
     rig.caller.network.call('gateway-1', request, 1_000, answer, 0);
     rig.run(50);
     expect(answer.reply).toMatchObject({ error: 'bad-request' });
-    expect(rig.data.reduce((sum, { heard }) => sum + heard.length, 0)).toBe(before);
+    expect(rig.data.reduce((sum, { received }) => sum + received.length, 0)).toBe(before);
   });
 
   it('sheds what comes beyond its limit with 503 and Retry-After, and serves again when there is room', () => {
@@ -97,11 +97,11 @@ describe('a gateway', () => {
     rig.run(1_000);
     for (const node of rig.data) {
       node.script = () => undefined;
-      node.heard.length = 0;
+      node.received.length = 0;
     }
     // Were a count left over, least-outstanding would keep away from that node.
     for (let i = 0; i < 30; i++) rig.ask(getRequest(block));
-    expect(rig.data.map(({ heard }) => heard.length)).toEqual([10, 10, 10]);
+    expect(rig.data.map(({ received }) => received.length)).toEqual([10, 10, 10]);
   });
 
   it('is only a load balancer before equal servers without health checks', () => {
@@ -118,7 +118,9 @@ describe('a gateway', () => {
       rig.node(1).script = () => rig.node(1).refusal('corrupt');
       for (let i = 0; i < 60; i++) rig.ask(getRequest(block));
       rig.run(2_000);
-      const reports = rig.metadata.heard.flatMap((each) => (each.kind === 'health.report' ? [each.nodes.length] : []));
+      const reports = rig.metadata.received.flatMap((each) =>
+        each.kind === 'health.report' ? [each.nodes.length] : [],
+      );
       const first = rig.eventsOf('attempt').flatMap(({ backend, retry }) => (retry ? [] : [backend]));
       const least = Math.min(...rig.data.map(({ id }) => first.filter((backend) => backend === id).length));
       return { least, reports, decisions: rig.eventsOf('decision').length };

@@ -46,7 +46,7 @@ describe('the layer max-body', () => {
     rig.run(50);
     expect(answers.map(({ reply }) => reply?.kind)).toEqual(['gateway.stored', 'gateway.error']);
     expect(answers[1]?.reply).toMatchObject({ error: 'bad-request', attempts: 0 });
-    expect(rig.data.map(({ heard }) => heard.length)).toEqual([1, 1, 1]);
+    expect(rig.data.map(({ received }) => received.length)).toEqual([1, 1, 1]);
   });
 });
 

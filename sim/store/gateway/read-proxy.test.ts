@@ -166,7 +166,7 @@ describe('a read through the gateway', () => {
     const answers = Array.from({ length: 4 }, () => rig.send(ask));
     rig.run(100);
     expect(answers.map(({ reply }) => reply?.kind)).toEqual(Array(4).fill('gateway.data'));
-    expect(rig.metadata.heardKinds().filter((kind) => kind === 'map.get')).toHaveLength(1);
+    expect(rig.metadata.receivedKinds().filter((kind) => kind === 'map.get')).toHaveLength(1);
   });
 
   it('does not call a block absent by a map that it knows to be old', () => {

@@ -80,7 +80,7 @@ describe('a write through the gateway', () => {
   it('is refused at once, with Retry-After, when fewer than W replicas are not down', () => {
     const rig = new Rig({ map: mapOf(3, { 'data-1': 'down', 'data-2': 'down' }) });
     expect(rig.ask(ask)).toMatchObject({ error: 'unavailable', retryAfterMs: 100, attempts: 0 });
-    expect(rig.node(3).heard).toEqual([]);
+    expect(rig.node(3).received).toEqual([]);
   });
 
   it('leaves nodes alone that take no more data, and is refused where too few others are left', () => {
@@ -88,7 +88,7 @@ describe('a write through the gateway', () => {
       mapOf(3).nodes.map((node, i) => (i + 1 >= first ? { ...node, fullness: 'read-only' as const } : node));
     const rig = new Rig({ map: { nodes: fullFrom(3) } });
     expect(rig.ask(ask)).toMatchObject({ kind: 'gateway.stored', acked: ['data-1', 'data-2'], attempts: 2 });
-    expect(rig.node(3).heard).toEqual([]);
+    expect(rig.node(3).received).toEqual([]);
     rig.changeMap({ nodes: fullFrom(2) });
     rig.metadata.announce('gateway-1');
     rig.run(10);
@@ -99,7 +99,7 @@ describe('a write through the gateway', () => {
     const rig = new Rig({ gateway: { retryBudget: { ratio: 1, burst: 100 } } });
     for (const node of rig.data) node.script = () => node.refusal('overloaded');
     expect(rig.ask(ask)).toMatchObject({ error: 'overloaded' });
-    expect(rig.data.map(({ heard }) => heard.length)).toEqual([1, 1, 1]);
+    expect(rig.data.map(({ received }) => received.length)).toEqual([1, 1, 1]);
   });
 
   it('fails with a time-out when too few replicas answer in time', () => {
@@ -123,7 +123,7 @@ describe('a write through the gateway', () => {
     const answers = ['b1', 'b2', 'b3'].map((id) => rig.send(putRequest(testBlock(id))));
     rig.run(100);
     expect(answers.map(({ reply }) => reply?.kind)).toEqual(Array(3).fill('gateway.stored'));
-    expect(rig.metadata.heardKinds().filter((kind) => kind === 'map.get')).toHaveLength(1);
+    expect(rig.metadata.receivedKinds().filter((kind) => kind === 'map.get')).toHaveLength(1);
     expect(rig.eventsOf('attempt').filter(({ retry }) => retry)).toHaveLength(9);
   });
 
@@ -149,7 +149,7 @@ describe('a write through the gateway', () => {
     rig.node(3).epoch = 2;
     rig.node(3).delayMs = 5;
     expect(rig.ask(ask)).toMatchObject({ kind: 'gateway.stored', attempts: 4 });
-    expect(rig.data.map(({ heard }) => heard.length)).toEqual([1, 1, 2]);
+    expect(rig.data.map(({ received }) => received.length)).toEqual([1, 1, 2]);
   });
 
   it('is refused, with Retry-After, when no newer map comes', () => {
@@ -192,6 +192,6 @@ describe('a write through the gateway', () => {
     rig.changeMap({});
     rig.metadata.script = () => undefined;
     rig.run(30_000);
-    expect(rig.data.map(({ heard }) => heard.length)).toEqual([1, 1, 1]);
+    expect(rig.data.map(({ received }) => received.length)).toEqual([1, 1, 1]);
   });
 });

@@ -6,7 +6,7 @@ function rigOf(mapPollMs = 1e6): Rig {
   return new Rig({ fakeGateways: true, client: { mapPollMs } });
 }
 
-const refreshes = (rig: Rig) => rig.metadata.heardKinds().filter((kind) => kind === 'map.get').length;
+const refreshes = (rig: Rig) => rig.metadata.receivedKinds().filter((kind) => kind === 'map.get').length;
 
 describe('the map cache', () => {
   it('refreshes once, however many notice a newer epoch', () => {

@@ -29,8 +29,8 @@ export class FakeMetadata extends ScriptedServer<MetadataRequest, MetadataReply>
     for (const id of to) this.host?.network.send(id, { kind: 'map.changed', epoch: this.map.epoch } as Message);
   }
 
-  heardKinds(): string[] {
-    return this.heard.map(({ kind }) => kind);
+  receivedKinds(): string[] {
+    return this.received.map(({ kind }) => kind);
   }
 
   serve(request: MetadataRequest): MetadataReply {

@@ -30,7 +30,7 @@ export class Answer implements CallHandler {
 }
 
 /** Outcomes that a client has reported, in order. */
-export class Heard implements OutcomeHandler {
+export class OutcomeLog implements OutcomeHandler {
   readonly outcomes: Outcome[] = [];
 
   onOutcome(_tag: number, outcome: Outcome): void {

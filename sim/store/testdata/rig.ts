@@ -13,10 +13,10 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { FakeDataNode } from './fake-data-node.ts';
 import { FakeGateway } from './fake-gateway.ts';
 import { FakeMetadata } from './fake-metadata.ts';
-import { Answer, Heard } from './handlers.ts';
+import { Answer, OutcomeLog } from './handlers.ts';
 import { mapOf } from './test-map.ts';
 
-export { Heard } from './handlers.ts';
+export { OutcomeLog } from './handlers.ts';
 export { bytesOf, getRequest, putRequest, testBlock } from './test-blocks.ts';
 export { mapOf } from './test-map.ts';
 
@@ -82,7 +82,7 @@ export class Rig {
     for (const node of this.world.nodes()) this.world.start(node.id);
     this.run(10);
     this.events.length = 0;
-    this.metadata.heard.length = 0;
+    this.metadata.received.length = 0;
   }
 
   get client(): StoreClient {
@@ -128,10 +128,10 @@ export class Rig {
 
   /** Runs an operation of the client to its end. */
   perform(begin: (client: StoreClient, handler: OutcomeHandler) => void): Outcome {
-    const heard = new Heard();
-    begin(this.client, heard);
-    this.kernel.runUntil(() => heard.outcomes.length > 0, this.nowMs + 60_000);
-    const [outcome] = heard.outcomes;
+    const received = new OutcomeLog();
+    begin(this.client, received);
+    this.kernel.runUntil(() => received.outcomes.length > 0, this.nowMs + 60_000);
+    const [outcome] = received.outcomes;
     if (outcome === undefined) throw new Error('the operation never ended');
     return outcome;
   }

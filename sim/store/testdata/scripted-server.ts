@@ -5,7 +5,7 @@ export type Scripted<Reply> = Reply | 'silent' | undefined;
 
 /** Answers after a delay, and counts the aborts that reach it. */
 export abstract class ScriptedServer<Request extends Message, Reply extends Message> implements Service {
-  readonly heard: Request[] = [];
+  readonly received: Request[] = [];
   /** The deadlines of the received requests. */
   readonly deadlinesMs: number[] = [];
   script: (request: Request) => Scripted<Reply> = () => undefined;
@@ -20,7 +20,7 @@ export abstract class ScriptedServer<Request extends Message, Reply extends Mess
 
   onRequest(message: Message, exchange: Exchange): void {
     const request = message as Request;
-    this.heard.push(request);
+    this.received.push(request);
     this.deadlinesMs.push(exchange.deadlineMs);
     const scripted = this.script(request);
     const abort = { onAborted: () => this.#onAborted(exchange) };

@@ -20,7 +20,7 @@ describe('the policies of a gateway', () => {
       const outlierEjection = { intervalMs: 100, baseEjectionMs: 1_000, maxEjectedShare: 0.4 };
       const rig = rigWith({ balancer: { name }, outlierEjection, retryBudget: { ratio: 1, burst: 100 } });
       shed(rig, 1);
-      const asked = () => rig.node(1).heard.length;
+      const asked = () => rig.node(1).received.length;
       for (let i = 0; i < 60; i++) rig.ask({ ...getRequest(block), key: `k${i}` });
       expect(asked(), name).toBe(5);
       expect(decisions(rig), name).toEqual(['gateway-1/outlier-ejection: eject data-1']);
@@ -36,9 +36,9 @@ describe('the policies of a gateway', () => {
     const rig = rigWith({ circuitBreaker: { consecutiveFaults: 1 }, retryBudget: { ratio: 1, burst: 100 } });
     for (const number of [1, 2, 3]) shed(rig, number);
     rig.ask(getRequest(block));
-    const heard = rig.data.map((node) => node.heard.length);
+    const received = rig.data.map((node) => node.received.length);
     expect(rig.ask(getRequest(block))).toMatchObject({ error: 'unavailable', attempts: 0, retryAfterMs: 100 });
-    expect(rig.data.map((node) => node.heard.length)).toEqual(heard);
+    expect(rig.data.map((node) => node.received.length)).toEqual(received);
     for (const node of rig.data) node.script = () => undefined;
     rig.run(5_000);
     expect(rig.ask(getRequest(block)).kind).toBe('gateway.data');
@@ -50,10 +50,10 @@ describe('the policies of a gateway', () => {
     expect(rig.ask(putRequest(testBlock('w1')))).toMatchObject({ error: 'overloaded' });
     for (const node of rig.data) {
       node.script = () => undefined;
-      node.heard.length = 0;
+      node.received.length = 0;
     }
     expect(rig.ask(putRequest(testBlock('w2')))).toMatchObject({ kind: 'gateway.stored', attempts: 2 });
-    expect(rig.data.map(({ heard }) => heard.length)).toEqual([0, 1, 1]);
+    expect(rig.data.map(({ received }) => received.length)).toEqual([0, 1, 1]);
   });
 
   it('shed what is beyond the limit of every replica, reads and writes', () => {
@@ -61,7 +61,7 @@ describe('the policies of a gateway', () => {
     for (const node of rig.data) node.delayMs = 50;
     const reads = Array.from({ length: 4 }, () => rig.send(getRequest(block)));
     rig.run(5);
-    expect(rig.data.map(({ heard }) => heard.length)).toEqual([1, 1, 1]);
+    expect(rig.data.map(({ received }) => received.length)).toEqual([1, 1, 1]);
     expect(rig.ask(putRequest(testBlock('w1')))).toMatchObject({ error: 'overloaded', attempts: 0 });
     rig.run(100);
     const answers = reads.map(({ reply }) => reply?.kind);
@@ -76,7 +76,7 @@ describe('the policies of a gateway', () => {
     for (const node of rig.data) node.delayMs = 50;
     const reads = Array.from({ length: 12 }, () => rig.send(getRequest(block), 1_000));
     rig.run(5);
-    expect(rig.data.map(({ heard }) => heard.length)).toEqual([1, 1, 1]);
+    expect(rig.data.map(({ received }) => received.length)).toEqual([1, 1, 1]);
     rig.run(1_000);
     const kinds = reads.map(({ reply }) => reply?.kind);
     expect(kinds).toEqual([...Array(9).fill('gateway.data'), ...Array(3).fill('gateway.error')]);
@@ -91,7 +91,7 @@ describe('the policies of a gateway', () => {
     const patient = rig.send(getRequest(block));
     rig.run(70);
     expect(impatient.reply).toBeUndefined();
-    expect(rig.data.reduce((sum, { heard }) => sum + heard.length, 0)).toBe(4);
+    expect(rig.data.reduce((sum, { received }) => sum + received.length, 0)).toBe(4);
     rig.run(50);
     expect(patient.reply?.kind).toBe('gateway.data');
   });
@@ -109,10 +109,10 @@ describe('the policies of a gateway', () => {
     if (second === undefined) throw new Error('nobody was tried second');
     second.script = () => undefined;
     second.delayMs = 20;
-    second.heard.length = 0;
+    second.received.length = 0;
     for (let i = 0; i < 3; i++) rig.send(getRequest(block));
     rig.run(10);
-    expect(second.heard).toHaveLength(1);
+    expect(second.received).toHaveLength(1);
   });
 
   // nginx: `slow_start` also applies to a server that was unavailable for a while (`fail_timeout`).
@@ -124,11 +124,11 @@ describe('the policies of a gateway', () => {
     for (let i = 0; i < 6; i++) rig.ask(getRequest(block));
     rig.node(1).script = () => undefined;
     rig.run(600);
-    rig.node(1).heard.length = 0;
+    rig.node(1).received.length = 0;
     for (let i = 0; i < 60; i++) rig.ask(getRequest(block));
     expect(decisions(rig)).toEqual(['gateway-1/slow-start: slow-start data-1']);
-    expect(rig.node(1).heard.length).toBeGreaterThan(0);
-    expect(rig.node(1).heard.length).toBeLessThan(7);
+    expect(rig.node(1).received.length).toBeGreaterThan(0);
+    expect(rig.node(1).received.length).toBeLessThan(7);
   });
 
   it('panic when too few are sound, and calm down again', () => {
@@ -169,9 +169,9 @@ describe('the policies of a gateway', () => {
     rig.metadata.announce('gateway-1');
     rig.run(10);
     const share = () => {
-      const before = rig.node(4).heard.length;
+      const before = rig.node(4).received.length;
       for (let i = 0; i < 50; i++) rig.ask(getRequest(block));
-      return rig.node(4).heard.length - before;
+      return rig.node(4).received.length - before;
     };
     expect(share()).toBe(10);
     rig.run(10_000);

@@ -5,7 +5,7 @@ import { getRequest, putRequest, Rig, testBlock } from '../../testdata/rig.ts';
 const block = testBlock();
 
 function reportsOf(rig: Rig): HealthReport[] {
-  return rig.metadata.heard.flatMap((request) => (request.kind === 'health.report' ? [request] : []));
+  return rig.metadata.received.flatMap((request) => (request.kind === 'health.report' ? [request] : []));
 }
 
 describe('the health report', () => {

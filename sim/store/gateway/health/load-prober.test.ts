@@ -18,15 +18,15 @@ function heardBy(name: string) {
   const rig = new Rig({ nodes: 4, gateway: { balancer: { name } } });
   for (const node of rig.data) {
     node.blocks.set(block.ref.id, block);
-    node.heard.length = 0;
+    node.received.length = 0;
   }
   for (let i = 0; i < 10; i++) expect(rig.ask(getRequest(block)).kind).toBe('gateway.data');
-  const heard = rig.data.flatMap((node) => node.heard);
-  const kinds = heard.map(({ kind }): string => kind);
+  const received = rig.data.flatMap((node) => node.received);
+  const kinds = received.map(({ kind }): string => kind);
   return {
     reads: kinds.filter((kind) => kind === 'block.read').length,
     probes: kinds.filter((kind) => kind === 'block.probe').length,
-    wanting: heard.filter((request) => request.kind === 'block.read' && request.wantsLoad === true).length,
+    wanting: received.filter((request) => request.kind === 'block.read' && request.wantsLoad === true).length,
   };
 }
 
@@ -45,9 +45,9 @@ describe('feedback from data nodes', () => {
 /** Probes that each data node hears from an idle gateway while so much time passes. */
 function heardWhileIdle(balancer: object, ms: number, map?: ClusterMap) {
   const rig = new Rig({ nodes: 4, gateway: { balancer }, ...(map === undefined ? {} : { map }) });
-  for (const node of rig.data) node.heard.length = 0;
+  for (const node of rig.data) node.received.length = 0;
   rig.run(ms);
-  return rig.data.map((node) => node.heard.length);
+  return rig.data.map((node) => node.received.length);
 }
 
 describe('an idle gateway', () => {
