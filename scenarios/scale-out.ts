@@ -7,8 +7,8 @@ export default defineScenario({
   hypothesis:
     'Rendezvous hashing and the ring both move about what an even spread gives the new nodes, a quarter of the data, and the copies show in p99 while they run. The ring ends less even, because its arcs are uneven. Without a rebalancer nothing moves, p99 stays low, and the old nodes stay as full and as busy as they were.',
   predictions: [
-    { figure: 'storedPeakToMean', best: ['rendezvous'] },
-    { figure: 'storedPeakToMean', worst: ['no-rebalancer'] },
+    { figure: 'ownedPeakToMean', best: ['rendezvous'] },
+    { figure: 'ownedPeakToMean', worst: ['no-rebalancer'] },
     { figure: 'getP99Ms', best: ['no-rebalancer'] },
   ],
   duration: '60s',
@@ -26,7 +26,7 @@ export default defineScenario({
     ring: { placement: 'ring' },
     'no-rebalancer': { placement: 'weighted-rendezvous', rebalancer: 'none' },
   },
-  answeredBy: ['timeToBalanceMs', 'bytesMovedOverLeast', 'storedPeakToMean'],
+  answeredBy: ['timeToBalanceMs', 'bytesMovedOverLeast', 'ownedPeakToMean'],
   baseline: 'rendezvous',
   seeds: 5,
 });

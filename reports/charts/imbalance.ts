@@ -32,7 +32,7 @@ const NAMES: Readonly<
     label: 'disk usage',
     optimum: 1,
     says: 'disk usage of the fullest data node over the mean, in proportion to weight',
-    figures: ['diskPeakToMean'],
+    figures: ['storedPeakToMean'],
   },
 };
 

@@ -78,7 +78,7 @@ describe('the answer', () => {
   it('judges rebalancers after a join by balance, even if the scenario names no figures', () => {
     const { comparison, records } = comparing({
       getP99Ms: { idle: [10, 11, 12], moving: [20, 22.1, 24] },
-      storedPeakToMean: { idle: [1.5, 1.51, 1.52], moving: [1.1, 1.1, 1.11] },
+      ownedPeakToMean: { idle: [1.5, 1.51, 1.52], moving: [1.1, 1.1, 1.11] },
       timeToBalanceMs: { idle: [null, null, null], moving: [5000, 6000, 7000] },
       bytesMovedOverLeast: { idle: [null, null, null], moving: [1, 1, 1] },
     });
@@ -108,13 +108,13 @@ describe('the answer', () => {
   });
 
   it.each([
-    ['load', 1.1, 'stored'],
+    ['load', 1.1, 'owned'],
     ['load', 1.9, 'get p99'],
     ['heat', 1.1, 'get p99'],
   ])('judges a rebalancer that moves for %s and takes peak to mean from 1.5 to %d by %s', (cause, to, figure) => {
     const { comparison, records } = comparing({
       getP99Ms: { idle: [10, 11, 12], moving: [20, 22.1, 24] },
-      storedPeakToMean: { idle: [1.5, 1.51, 1.52], moving: [to, to, to] },
+      ownedPeakToMean: { idle: [1.5, 1.51, 1.52], moving: [to, to, to] },
     });
     const rebalancers = records.map(({ variant, ledger, ...record }) => ({
       ...record,

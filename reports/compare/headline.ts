@@ -20,13 +20,13 @@ export function askedFigures(records: readonly RunRecord[]): readonly string[] {
   if (named !== undefined) return named;
   if (!comparesRebalancers(records)) return [];
   if (records.some(({ figures }) => figures['bytesMovedOverLeast']?.value != null))
-    return ['storedPeakToMean', 'timeToBalanceMs'];
-  return evensOutData(records) ? ['storedPeakToMean'] : [];
+    return ['ownedPeakToMean', 'timeToBalanceMs'];
+  return evensOutData(records) ? ['ownedPeakToMean'] : [];
 }
 
 /** False if data moved for another goal, such as cooling a hot node or relieving a disk that other data fills. */
 function evensOutData(records: readonly RunRecord[]): boolean {
-  const [mostEven] = records.toSorted((a, b) => figureIn(a, 'storedPeakToMean') - figureIn(b, 'storedPeakToMean'));
+  const [mostEven] = records.toSorted((a, b) => figureIn(a, 'ownedPeakToMean') - figureIn(b, 'ownedPeakToMean'));
   return mostEven?.ledger.movedBytes['load'] !== undefined && records.every(({ ledger }) => !ledger.movedBytes['heat']);
 }
 

@@ -14,8 +14,8 @@ const LATENCIES: Readonly<Record<string, readonly [op: 'get' | 'put', quantile: 
 const PEAKS = [
   'peakToMean',
   'worstPeakToMean',
+  'ownedPeakToMean',
   'storedPeakToMean',
-  'diskPeakToMean',
   'busyPeakToMean',
   'bytesPeakToMean',
 ];

@@ -71,8 +71,8 @@ export const FIGURES: readonly FigureRule[] = [
   ),
   rule('busyPeakToMean', 'Busy time, peak to mean', 'ratio', 'lower', (run) => run.wholeRun.busy?.peakToMean ?? null),
   rule('bytesPeakToMean', 'Bytes, peak to mean', 'ratio', 'lower', (run) => run.wholeRun.bytes?.peakToMean ?? null),
-  rule('storedPeakToMean', 'Stored bytes at the end, peak to mean', 'ratio', 'lower', (run) => run.ownedPeakToMean),
-  rule('diskPeakToMean', 'Disk usage at the end, peak to mean', 'ratio', 'lower', (run) =>
+  rule('ownedPeakToMean', 'Bytes by the map at the end, peak to mean', 'ratio', 'lower', (run) => run.ownedPeakToMean),
+  rule('storedPeakToMean', 'Stored bytes at the end, peak to mean', 'ratio', 'lower', (run) =>
     last(measured(run, run.imbalance.storedPeakToMean)),
   ),
   rule('hotspotSeconds', 'Hot nodes × time', 's', 'lower', (run) => run.hotNodeMs / 1000),

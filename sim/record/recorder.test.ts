@@ -25,14 +25,14 @@ describe('Recorder', () => {
     expect(nodes.find(({ id }) => id === 'data-0')?.series.requests.slice(0, 4)).toEqual([100, 100, 300, 0]);
   });
 
-  it('counts space that is not freed yet as disk usage, but not as stored data', () => {
+  it('counts space that is not freed yet as stored, but not as owned', () => {
     const { gauges, at, finish } = stage();
     Object.assign(gauges, { partitionBytes: (partition: number) => (partition === 0 ? 60 : 40) });
     for (const node of NODES) gauges.now.set(node, { usedBytes: node === 'data-0' ? 120 : 40 });
     at(0, '', map(1, [NODES.slice(0, 2), NODES.slice(0, 2)]));
     at(9_000, '', map(2, [NODES.slice(0, 2), NODES.slice(2)]));
     at(11_000, '', map(3, [NODES.slice(2), NODES.slice(2)]));
-    expect(finish().figures).toMatchObject({ storedPeakToMean: { value: 1.2 }, diskPeakToMean: { value: 2 } });
+    expect(finish().figures).toMatchObject({ ownedPeakToMean: { value: 1.2 }, storedPeakToMean: { value: 2 } });
   });
 
   it('names what ended a hotspot', () => {
