@@ -29,7 +29,10 @@ export function closeChecks(checks: CheckSet, input: CheckerInput, facts: RunFac
   checks.durability.close(
     (where) => reach.obstacle ?? replicasOutOf(reach, where, input.writeQuorum, observations.ownerHistory),
   );
-  const excuse = map === undefined ? undefined : whyNotReplaced(map, (id) => reach.has(id), input.restraint?.zoneGuard);
+  const excuse =
+    map === undefined
+      ? undefined
+      : (whyNotReplaced(map, (id) => reach.has(id), input.restraint?.zoneGuard) ?? whyNoRoom(checks, input, map));
   const dataNodes = (map?.nodes ?? []).filter(({ id, membership }) => membership !== 'left' && reach.has(id));
   checks.convergence.close(faults, facts.trafficEndedMs, dataNodes.length, reach, nowMs, excuse);
   closeZones(checks, input, observedUntilMs, reach, map);
@@ -45,18 +48,40 @@ export function closeChecks(checks: CheckSet, input: CheckerInput, facts: RunFac
   checks.conservation.close(facts.balances);
 }
 
+/** A full cluster waits for an operator: each incomplete partition has an owner that is full, and fits on no other member. */
+function whyNoRoom(checks: CheckSet, input: CheckerInput, { nodes, partitions }: ClusterMap): string | undefined {
+  const isStuck = (partition: number) => {
+    const owns = ({ id }: MapNode) => partitions[partition]?.replicas.includes(id);
+    const others = nodes.filter(
+      (node) => !owns(node) && (node.membership === 'active' || node.membership === 'joining'),
+    );
+    return (
+      nodes.some((node) => owns(node) && node.fullness !== 'ok' && node.fullness !== 'near-full') &&
+      !others.some(({ id }) => fits(checks, input, id, partition))
+    );
+  };
+  const incomplete = checks.truth.notWhole(partitions.length);
+  return incomplete.length > 0 && incomplete.every(isStuck)
+    ? `the cluster is full: no node has room for the ${incomplete.length} partitions that lack replicas`
+    : undefined;
+}
+
+function fits({ stored }: CheckSet, { diskOf, fillTo = 1 }: CheckerInput, id: NodeId, partition: number): boolean {
+  const disk = diskOf?.(id);
+  return disk === undefined || disk.usedBytes + stored.bytes(partition) < fillTo * disk.capacityBytes;
+}
+
 function closeZones(
-  { zones, convergence, stored }: CheckSet,
-  { rebalances, keepsZonesApart, diskOf, fillTo = 1 }: CheckerInput,
+  checks: CheckSet,
+  input: CheckerInput,
   observedUntilMs: number,
   reach: Reachability,
   map: ClusterMap | undefined,
 ): void {
-  const hasRoom = (id: NodeId, partition: number) => {
-    if (map?.partitions[partition]?.replicas.includes(id)) return true;
-    const disk = diskOf?.(id);
-    return disk === undefined || disk.usedBytes + stored.bytes(partition) < fillTo * disk.capacityBytes;
-  };
+  const { zones, convergence } = checks;
+  const { rebalances, keepsZonesApart } = input;
+  const hasRoom = (id: NodeId, partition: number) =>
+    map?.partitions[partition]?.replicas.includes(id) || fits(checks, input, id, partition);
   const canTake = ({ id, membership, fullness }: MapNode, partition: number) =>
     membership === 'active' && fullness === 'ok' && reach.has(id) && hasRoom(id, partition);
   let early: string | undefined;

@@ -12,4 +12,14 @@ export const FAILED_TRIALS: readonly (TrialKey & { readonly cause: string })[] =
   { seed: 62_000_023, focus: 'hung-leaders', cause: 'the same' },
   { seed: 64_000_027, focus: 'lost-disks', cause: 'a leader that had crashed counted as deposed at the next election' },
   { seed: 63_000_836, cause: 'the time allowed for a scrub left out its seeks' },
+  { seed: 64_000_021, focus: 'slow-metadata', cause: 'a map that was committed during an election was never reported' },
+  { seed: 63_002_798, cause: 'the same' },
+  {
+    seed: 64_000_028,
+    focus: 'slow-metadata',
+    cause: 'moves were judged by weights that changed after they were planned',
+  },
+  { seed: 64_000_045, focus: 'small-disks', cause: 'a full cluster was expected to repair' },
+  { seed: 64_000_060, focus: 'small-disks', cause: 'the same' },
+  { seed: 64_000_094, focus: 'short-timeouts', cause: 'the read-back gave up on keys that it had crowded out itself' },
 ];

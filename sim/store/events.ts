@@ -70,7 +70,8 @@ export type StoreEvent =
       readonly retry: boolean;
     }
   /** Metadata installed a new epoch. */
-  | { readonly kind: 'epoch'; readonly map: ClusterMap; readonly why: string }
+  /** `inherited`: a new leader found this map, and cannot know whether its predecessor reported it. */
+  | { readonly kind: 'epoch'; readonly map: ClusterMap; readonly why: string; readonly inherited?: true }
   | {
       readonly kind: 'node-state';
       readonly node: NodeId;

@@ -57,6 +57,26 @@ describe('I12 rebalance progress', () => {
     expect(other.verdict()).toContain('partition 3 goes from a back to b');
   });
 
+  it.each([
+    [true, /^held/],
+    [false, /^violated/],
+  ])('judges a move by new weights unless it was planned before them: %s', (before, expected) => {
+    const { check, move, verdict } = stage();
+    const reweighted = (epoch: number, owners: string) => {
+      const map = mapOf(
+        epoch,
+        [...owners].map((id) => [id]),
+      );
+      return { ...map, nodes: map.nodes.map((node) => ({ ...node, weight: node.id === 'b' ? 2 : 1 })) };
+    };
+    check.onPlanned();
+    check.setMap(reweighted(2, 'aaab'), 900);
+    if (!before) check.onPlanned();
+    move(1_000, 3, 'b', 'a');
+    check.setMap(reweighted(3, 'aaaa'), 1_100);
+    expect(verdict()).toMatch(expected);
+  });
+
   it('grants the leader a clock that runs a little fast', () => {
     const { move, verdict } = stage();
     move(1_000, 3, 'b', 'a', 'heat');

@@ -50,6 +50,7 @@ export class RebalanceProgressCheck implements Check {
   /** By partition: its last move. */
   readonly #last = new Map<number, Handover>();
   #map: ClusterMap | undefined;
+  #plannedOn: ClusterMap | undefined;
   #episode: Episode | undefined;
 
   constructor(sizesBy: SizesBy, hysteresisMs: number) {
@@ -69,6 +70,11 @@ export class RebalanceProgressCheck implements Check {
       this.#episode.spoilt = true;
   }
 
+  /** The rebalancer has decided. A change of weights that is already in the log may still precede its moves. */
+  onPlanned(): void {
+    this.#plannedOn = this.#map;
+  }
+
   onStarted(move: MoveStarted, node: NodeId, nowMs: number): void {
     this.#settle(nowMs);
     this.#open.set(move.transferId, move);
@@ -86,7 +92,7 @@ export class RebalanceProgressCheck implements Check {
     } else if (forBalance) this.#tally.pass();
     if (this.#map === undefined) return;
     this.#episode ??= { startMs: nowMs, before: this.#map, least: [], most: [], lastMs: nowMs, spoilt: false };
-    if (cause !== 'load') this.#episode.spoilt = true;
+    if (cause !== 'load' || shapeOf(this.#plannedOn ?? this.#map) !== shapeOf(this.#map)) this.#episode.spoilt = true;
     this.#measure(this.#episode, node);
   }
 

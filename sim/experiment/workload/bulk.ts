@@ -18,13 +18,14 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
   /** The window, including operations that wait for a retry. */
   readonly #most: number;
   readonly #onDone: (item: Item, outcome: Outcome) => void;
-  readonly #open = new Map<number, { item: Item; tries: number }>();
+  readonly #open = new Map<number, { item: Item; tries: number; succeededThen?: number }>();
   readonly #lasting = new Set<string>();
   /** Retries that wait for a free slot. */
   readonly #due: number[] = [];
   #inFlight = 0;
   #window: number;
   #started = 0;
+  #succeeded = 0;
   #exhausted = false;
 
   constructor(
@@ -55,7 +56,11 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
     if (work === undefined) throw new Error(`bulk run: an outcome for ${tag}, which is not open`);
     this.#inFlight -= 1;
     this.#window = outcome.status === 'ok' ? Math.min(this.#most, this.#window + 1) : Math.max(1, this.#window >> 1);
-    if (outcome.status !== 'ok' && !this.#lasting.has(outcome.error)) {
+    if (outcome.status === 'ok') this.#succeeded += 1;
+    else if (!this.#lasting.has(outcome.error)) {
+      // While other items still succeed, this one may only have been crowded out by them.
+      if (work.tries === MAX_TRIES && work.succeededThen !== this.#succeeded) work.tries = MAX_TRIES / 2;
+      if (work.tries === MAX_TRIES / 2) work.succeededThen = this.#succeeded;
       if (work.tries < MAX_TRIES) {
         work.tries += 1;
         this.#clientOf(tag).host.timers.after(RETRY_MS, this, tag);
