@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { contender, DELAYS, expectSameAsHeap, oracle, Restless } from '../../testdata/players.ts';
+import { EventQueue } from './event-queue.ts';
+import { EventRecord } from './event-records.ts';
 import { HeapKernel } from './heap-kernel.ts';
 import { type EventHandler, Kernel } from './kernel.ts';
 import { SeededStream } from './random-stream.ts';
@@ -15,6 +17,25 @@ describe('the order of events', () => {
     heap.run(Number.POSITIVE_INFINITY);
     const wrong = expected.runs.findIndex(({ at, op }, i) => actual.runs[i]?.at !== at || actual.runs[i]?.op !== op);
     expect({ wrong, events: actual.runs.length }).toEqual({ wrong: -1, events: expected.runs.length });
+  });
+
+  it('takes linear work for events that come before a dense calendar', () => {
+    const random = new SeededStream('before', 'kernel.test');
+    const queue = new EventQueue();
+    let looks = 0;
+    const push = (timeMs: number) => {
+      const get = () => {
+        looks++;
+        return timeMs;
+      };
+      queue.push(Object.defineProperty(new EventRecord(0), 'timeMs', { get }));
+    };
+    for (let i = 0; i < 3_000; i++) push(1_000 + random.next());
+    queue.sweep(() => false);
+    for (let i = 0; i < 3_000; i++) push(1_000 * random.next());
+    expect(looks / queue.size).toBeLessThan(300);
+    const times = Array.from({ length: queue.size }, () => queue.popUntil(2_000)?.timeMs ?? 0);
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
   });
 
   it('is that of a heap for 200,000 events scheduled at once and drained', () => {

@@ -176,7 +176,9 @@ export class EventQueue {
     const gapMs = meanGap(toArray(this.near));
     // The current gap gives 1 / GAPS_PER_BUCKET, or a rounding error less: the same calendar would be laid out forever.
     const isBetter = gapMs * this.bucketsPerMs < 0.99 / GAPS_PER_BUCKET || this.isCrowded;
-    if (gapMs > 0 && isBetter) this.layOut(this.records(), gapMs);
+    // Events before the current bucket all go to `near`, however narrow the buckets are.
+    const isAhead = ((this.near?.timeMs ?? 0) - this.originMs) * this.bucketsPerMs < this.cursor - 1;
+    if (gapMs > 0 && (isBetter || isAhead)) this.layOut(this.records(), gapMs);
   }
 
   private turnCalendar(): void {
