@@ -22,6 +22,11 @@ it('finds why a rebalancer came to rest, whatever others decided afterwards', ()
   expect(endedWith([move, rest, other])).toBe(rest);
 });
 
+it('says why the remaining moves are held back', () => {
+  const held = { ...rest, chose: 'hold back 4 of 4 moves', why: 'b would be full' };
+  expect(endedWith([move, held])?.why).toBe('it chose to hold back 4 of 4 moves; the first: b would be full');
+});
+
 it('says nothing of one that was still moving, or whose last decisions the record left out', () => {
   expect(endedWith([rest, move])).toBeNull();
   expect(endedWith([move, rest], 3)).toBeNull();

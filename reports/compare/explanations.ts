@@ -2,13 +2,14 @@ import type { Decision, RunRecord } from '../../sim/record/schema.ts';
 import { formatMs, formatSome, shorten } from './format.ts';
 
 /**
- * Why nothing moved any more at the end of a run: the rebalancer's last decision, where that was to move nothing. Null where it was still at
- * work, and where the record had no room for its last decisions.
+ * Why nothing moved any more at the end of a run: the rebalancer's last decision, where that was to move nothing or to hold all moves
+ * back. Null where it was still at work, and where the record had no room for its last decisions.
  */
 export function standstill({ decisions }: RunRecord): Decision | null {
   if (decisions.omitted > 0) return null;
   const last = decisions.entries.findLast(({ by }) => by === 'rebalance');
-  return last?.subject === 'balance' && last.chose === 'move nothing' ? last : null;
+  if (last?.subject !== 'balance') return null;
+  return last.chose === 'move nothing' ? last : { ...last, why: `it chose to ${last.chose}; the first: ${last.why}` };
 }
 
 /** Whether the variants of a comparison differ in their rebalancer, so that why one of them rests is part of the answer. */

@@ -26,7 +26,9 @@ ${shown.map(
 export function standstillTable(record: RunRecord): Html {
   const rest = standstill(record);
   if (rest === null) return html`<p class="muted">The rebalancer was still at work, or the record does not say.</p>`;
-  return html`<p>At ${formatMs(rest.atMs)}: ${shorten(rest.why, 600)}.</p>
+  const reason = html`<p>At ${formatMs(rest.atMs)}: ${shorten(rest.why, 600)}.</p>`;
+  if (rest.rejected.length === 0) return reason;
+  return html`${reason}
 <div class="scroll" tabindex="0" role="region" aria-label="Why nothing moves"><table><thead><tr><th class="text">Node</th><th class="text">Why it neither gives nor takes</th></tr></thead><tbody>
 ${rest.rejected.map(({ option, why }) => html`<tr><th class="text name" scope="row">${shorten(option, 40)}</th><td class="long">${shorten(why, 300)}</td></tr>`)}</tbody></table></div>`;
 }

@@ -165,7 +165,9 @@ function standstillsIn(result: SessionResult): string[] {
     const rest = standstill(record);
     const asked = record.decisions.entries.some(({ by, subject }) => by === OPERATOR && subject === 'plan');
     if (rest === null || asked) return [];
-    return [`${record.variant.name}, seed ${record.seed}, ${formatMs(rest.atMs)}: nothing to move (${rest.why})`];
+    return [
+      `${record.variant.name}, seed ${record.seed}, ${formatMs(rest.atMs)}: ${rest.chose === 'move nothing' ? 'nothing to move' : 'no move starts'} (${rest.why})`,
+    ];
   });
 }
 
