@@ -124,6 +124,33 @@ describe('the answer', () => {
     expect(answerOf(scorecard(comparison, rebalancers)).sentence).toContain(`: ${figure}`);
   });
 
+  it('claims nothing against a variant that misses an objective once, however badly others miss it', () => {
+    const slow = [900, 800, 950, 940, 910];
+    const getP99Ms = {
+      unlucky: [95, 99, 104, 93, 97],
+      lucky: [93, 95, 98, 92, 94],
+      a: slow,
+      b: slow,
+      c: slow,
+      d: slow,
+      e: slow,
+    };
+    const { sentence, claims } = answer({ getP99Ms }, { slo: [{ figure: 'getP99Ms', max: 100 }] });
+    expect(sentence).toMatch(/^Use lucky: .* for a; unlucky missed an objective, which may be chance$/);
+    expect(claims.map(({ worse }) => worse)).toEqual([...'abcde']);
+  });
+
+  it('does not take an availability of 98 % for nearly 100 %', () => {
+    const { comparison, records } = comparing(
+      {
+        availability: { slow: [1, 1, 1], fast: [0.999, 0.96, 0.99] },
+        getP99Ms: { slow: [20, 22.1, 24], fast: [10, 11, 12] },
+      },
+      { answeredBy: ['availability', 'getP99Ms'] },
+    );
+    expect(answerOf(scorecard(comparison, records)).sentence).toMatch(/^No clear winner over 3 seeds: availability/);
+  });
+
   it('judges by busy time if even request counts hide uneven work', () => {
     const peakToMean = { turns: [1, 1, 1], least: [1.1, 1.11, 1.1] };
     const busyPeakToMean = { turns: [1.9, 1.91, 1.9], least: [1.1, 1.1, 1.11] };

@@ -3,7 +3,7 @@ import { formatList, formatSome, formatValue, inSentence, shorten } from './form
 import type { Scorecard, ScorecardCell, ScorecardRow } from './scorecard.ts';
 import { rank } from './scorecard.ts';
 import { standingOfBaseline, standings } from './standings.ts';
-import { describeIdentical, TIE_WITHIN } from './verdict.ts';
+import { describeIdentical, SHARE_WITHIN, TIE_WITHIN } from './verdict.ts';
 
 /** A claim that one variant is significantly better than another in a figure. */
 export interface Claim {
@@ -59,9 +59,11 @@ export function asksForRank(card: Scorecard): boolean {
 function decisive(rows: readonly ScorecardRow[], { fitness }: Scorecard): ScorecardRow | undefined {
   const missedBy = ({ figure }: ScorecardRow) => fitness.unfit.filter(({ missed }) => missed.includes(figure)).length;
   // Too few seeds for what is asked must not hand the decision to a cost, in which doing nothing wins.
-  const isOpen = ({ figure, cells }: ScorecardRow) => {
+  const isOpen = ({ figure, cells, unit }: ScorecardRow) => {
     const means = cells.flatMap(({ mean }) => mean ?? []);
-    return fitness.asked.includes(figure) && Math.max(...means) > Math.min(...means) * (1 + TIE_WITHIN);
+    const least = Math.min(...means);
+    const margin = unit === 'fraction' ? SHARE_WITHIN : least * TIE_WITHIN;
+    return fitness.asked.includes(figure) && Math.max(...means) > least + margin;
   };
   const most = Math.max(0, ...rows.map(missedBy));
   return (
@@ -85,22 +87,17 @@ function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sc
     (isSplit && fit.length <= FEW) || beaten === undefined
       ? candidates
       : candidates.filter((variant) => gap(variant, leader) <= gap(variant, beaten));
-  const outdone = card.variants.filter(
-    (variant) => !best.includes(variant) && (isBeaten(variant) || (isSplit && !fit.includes(variant))),
-  );
+  const bySplit = isSplit ? splitClaims(row, best, card) : [];
+  const isWorse = (variant: string) => isBeaten(variant) || bySplit.some(({ worse }) => worse === variant);
+  const unlucky = isSplit ? unfit.filter(({ variant }) => !isWorse(variant)) : [];
+  const outdone = card.variants.filter((variant) => !best.includes(variant) && isWorse(variant));
   const against = opponent(row, outdone, card);
   const claims = [
     ...verdictClaims(rows, card),
     ...row.apart
       .filter(({ better, worse }) => better === leader && worse === against?.variant)
       .map((pair) => ({ figure: row.figure, ...pair })),
-    ...(isSplit
-      ? unfit.flatMap(({ variant: worse, missed }) =>
-          (missed.length > 0 ? missed : [row.figure]).flatMap((figure) =>
-            best.map((better) => ({ figure, better, worse })),
-          ),
-        )
-      : []),
+    ...bySplit,
   ];
   const known = new Map(claims.map((claim) => [JSON.stringify(claim), claim]));
   const hasWinner = isSplit || (best.length > 0 && outdone.length > 0);
@@ -116,10 +113,21 @@ function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sc
       ? `No variant ${job(1, card)}; nearest ${best.length === 1 ? 'comes' : 'come'} ${namesOf(best, 'and')}: `
       : `Use ${namesOf(best, 'or')}${areSame ? ', the same event by event' : ''}: `;
   return {
-    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${show(against, row)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}`,
+    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${show(against, row)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}${mayBeChance(unlucky)}`,
     best: fit.length === 0 ? [] : best,
     claims: [...known.values()],
   };
+}
+
+/** Variants that always fail make a split significant. One that fails only on some seeds may still equal the best, unless it is beaten. */
+function splitClaims(row: ScorecardRow, best: readonly string[], { fitness, rows }: Scorecard): Claim[] {
+  const isApart = ({ figure, better, worse }: Claim) =>
+    rows.find((each) => each.figure === figure)?.apart.some((pair) => pair.better === better && pair.worse === worse);
+  return fitness.unfit.flatMap(({ variant: worse, missed, failedShare }) =>
+    (missed.length > 0 ? missed : [row.figure])
+      .flatMap((figure) => best.map((better) => ({ figure, better, worse })))
+      .filter((claim) => failedShare === 1 || isApart(claim)),
+  );
 }
 
 /** The answer if the question is how the baseline ranks among the others. */
@@ -147,12 +155,12 @@ function verdictClaims(rows: readonly ScorecardRow[], { baseline }: Scorecard): 
 
 function undecided(row: ScorecardRow, card: Scorecard): string {
   const { unfit, fit } = card.fitness;
-  const seeds = `over ${card.seeds.length} seeds`;
-  const missed =
-    fit.length === 0 || unfit.length === 0
-      ? ''
-      : `; ${formatSome(unfit.map(({ variant, why }) => `${shorten(variant)} ${why}`))}, which may be chance`;
-  return `No clear winner ${seeds}: ${range(row, card.variants)}${missed}`;
+  return `No clear winner over ${card.seeds.length} seeds: ${range(row, card.variants)}${fit.length === 0 ? '' : mayBeChance(unfit)}`;
+}
+
+function mayBeChance(unfit: Scorecard['fitness']['unfit']): string {
+  if (unfit.length === 0) return '';
+  return `; ${formatSome(unfit.map(({ variant, why }) => `${shorten(variant)} ${why}`))}, which may be chance`;
 }
 
 function alone(rows: readonly ScorecardRow[], card: Scorecard): string {

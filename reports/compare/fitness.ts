@@ -13,8 +13,14 @@ export interface Fitness {
   /** On every seed: no objective missed, no check violated, nothing lost, and what the scenario asks about came to an end. */
   readonly fit: readonly string[];
   /** All others, with the figures whose objectives they missed. */
-  readonly unfit: readonly { readonly variant: string; readonly missed: readonly string[]; readonly why: string }[];
-  /** Whether the split into fit and unfit is significant. */
+  readonly unfit: readonly {
+    readonly variant: string;
+    readonly missed: readonly string[];
+    readonly why: string;
+    /** The share of its seeds on which it failed. */
+    readonly failedShare: number;
+  }[];
+  /** Whether the split into fit and unfit is significant. That shows that some variants differ, not that each unfit one does. */
   readonly isBeyondChance: boolean;
 }
 
@@ -40,7 +46,7 @@ export function fitnessOf(trials: Trials, slos: readonly SloOutcome[]): Fitness 
       return open === undefined ? '' : 'never finished';
     });
     const missed = own.filter(({ failedSeeds }) => failedSeeds.length > 0).map(({ figure }) => figure);
-    return { variant, missed, reasons };
+    return { variant, missed, reasons, failedShare: reasons.filter(Boolean).length / records.filter(Boolean).length };
   });
   const isFit = ({ reasons }: (typeof failures)[number]) => reasons.every((reason) => reason === '');
   const fit = failures.filter(isFit).map(({ variant }) => variant);
@@ -53,7 +59,7 @@ export function fitnessOf(trials: Trials, slos: readonly SloOutcome[]): Fitness 
     fit,
     unfit: failures
       .filter((each) => !isFit(each))
-      .map(({ variant, missed, reasons }) => ({ variant, missed, why: reasons.find((reason) => reason !== '') ?? '' })),
+      .map(({ reasons, ...each }) => ({ ...each, why: reasons.find((reason) => reason !== '') ?? '' })),
     isBeyondChance: chanceOfSparing(trials.variants.length, fit.length, failedOn, absentOn) <= FITNESS_ERROR,
   };
 }

@@ -172,8 +172,11 @@ function compareFigures(
   );
 }
 
+/** Of equal variants near an objective, one often misses it on half of the seeds while another never does. */
+const MOST_SEEDS = 2 / 3;
+
 /**
- * Whether one variant met the objective on this figure and the other missed it, where that split of the variants is significant.
+ * Whether one variant met the objective on this figure and the other missed it on most seeds, where that split is significant.
  * The split has its own share of the error rate, so the pair needs no second correction (a protected test), only its own t test.
  */
 function differByObjective(
@@ -186,7 +189,10 @@ function differByObjective(
   return (
     isBeyondChance &&
     fit.some((variant) => pair.includes(variant)) &&
-    unfit.some(({ variant, missed }) => pair.includes(variant) && missed.includes(figure)) &&
+    unfit.some(
+      ({ variant, missed, failedShare }) =>
+        pair.includes(variant) && missed.includes(figure) && failedShare > MOST_SEEDS,
+    ) &&
     (pairedDifference(valuesOf(one), valuesOf(other))?.probability ?? 1) <= ERROR
   );
 }

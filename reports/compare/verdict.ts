@@ -249,7 +249,7 @@ function standing(row: ScorecardRow, card: Scorecard): string {
 export const TIE_WITHIN = 0.1;
 
 /** The same for shares themselves: 99 % of requests answered and 99.9 % are not nearly the same. */
-const SHARE_WITHIN = 0.001;
+export const SHARE_WITHIN = 0.001;
 
 /** Whether variants without a significant difference are shown to be close, by the interval to the runner-up and by all their means. */
 function isTie({ difference }: NonNullable<ScorecardRow['lead']>, { unit, leaders, cells }: ScorecardRow): boolean {

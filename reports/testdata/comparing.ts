@@ -8,6 +8,7 @@ const FIGURES: Readonly<Record<string, Omit<Figure, 'value'>>> = {
   getP99Ms: figure('Get, p99'),
   putP99Ms: figure('Put, p99'),
   peakToMean: { ...figure('Load, peak to mean'), unit: 'ratio' },
+  availability: { ...figure('Availability', 'higher'), unit: 'fraction' },
   timeToBalanceMs: figure('Time to balance'),
 };
 
