@@ -1,5 +1,5 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { formatBytes, formatList, formatMs, formatNumber, formatPercent } from '../compare/format.ts';
+import { formatBytes, formatList, formatMs, formatNumber, formatPercent, shorten } from '../compare/format.ts';
 import type { Study } from './study.ts';
 
 /** A design and its probability to lose data within a year. */
@@ -26,6 +26,7 @@ interface Log extends Numbers<'outages' | 'destructive' | 'machines' | 'periodMs
   readonly share: number;
   readonly isShareAssumed: boolean;
   readonly byRule: readonly { readonly rule: string; readonly count: number }[];
+  readonly guessedCauses: readonly { readonly cause: string; readonly count: number }[];
   readonly bursts: readonly Numbers<'size' | 'count'>[];
   readonly closePairs: Numbers<'seen' | 'expected'> & { readonly isTooMany: boolean };
 }
@@ -99,15 +100,19 @@ export function durabilityStudy(
 function sentenceOf(base: Row, { cluster, log }: Assumptions): string {
   const design = `${counted(cluster.nodes, 'node')} in ${counted(base.zones, 'zone')} with ${counted(base.replicas, 'replica')}, ${base.ageYears === null ? '' : `${ageOf(base.ageYears)}, `}${base.placement} and repair in ${formatMs(base.repairMs)}`;
   const answer = `A cluster of ${design} loses data within a year with a probability of ${estimateOf(base)}`;
+  const fleet =
+    log?.machinesFrom === 'log'
+      ? `. This assumes that you have only the ${counted(log.machines, 'machine')} named in the log; if others never failed, the failure rate is too high: set --machines`
+      : '';
   if (base.probability === null)
-    return `${answer}; no outage in the log counts as destroying data, so this is an upper bound`;
+    return `${answer}; no outage in the log counts as destroying data, so this is an upper bound${fleet}`;
   const premise = log
     ? `if ${log.share < 1 ? `about ${formatNumber(log.share * log.destructive, 2)}` : whole(log.destructive)} of the log’s ${counted(log.outages, 'outage')} destroyed data`
     : 'if the assumed failure rates hold';
   const caveat = log?.closePairs.isTooMany
     ? '; the log’s failures cluster more than the model’s, so plan with the upper end'
     : '';
-  return `${answer} (${intervalOf(base)}), ${premise}${caveat}`;
+  return `${answer} (${intervalOf(base)}), ${premise}${caveat}${fleet}`;
 }
 
 /** What a design changes. */
@@ -154,7 +159,8 @@ function logNotes(log: Log): readonly string[] {
       : [
           'Warning: no outage in the log has an end. If the log just omits the returns, the risk is far too high: say by --share how many outages destroy data.',
         ]),
-    `Of ${counted(log.outages, 'outage')} in the log, ${whole(log.destructive)} count as destroying all data of a ${log.unit} (--each), by their end, least duration or cause (--destroys; ${rules}). The others are ignored.`,
+    ...guessWarning(log),
+    `Of ${counted(log.outages, 'outage')} in the log, ${whole(log.destructive)} count as destroying all data of a ${log.unit} (--each), by their end, duration or cause (--destroys; ${rules}). The others are ignored.`,
     ...(log.share < 1
       ? [
           `Each of those destroys data only with a chance of ${formatPercent(log.share, 3)} (--share).${log.isShareAssumed ? ' The log omits the returns, so this is assumed: it is the share of removals that were final in Google’s cluster trace of 2011.' : ''}`,
@@ -169,6 +175,15 @@ function logNotes(log: Log): readonly string[] {
           `Warning: the log has ${counted(closePairs.seen, 'pair')} of such outages within one repair time, and the model expects ${formatNumber(closePairs.expected)}. So the estimate is probably too low; the upper end of the interval counts them as simultaneous.`,
         ]
       : []),
+  ];
+}
+
+function guessWarning({ guessedCauses }: Log): readonly string[] {
+  if (guessedCauses.length === 0) return [];
+  const named = guessedCauses.slice(0, 5).map(({ cause, count }) => `“${shorten(cause, 40)}” (${whole(count)})`);
+  if (guessedCauses.length > named.length) named.push(counted(guessedCauses.length - named.length, 'other cause'));
+  return [
+    `Warning: some outages shorter than a day count as destroying data only because their cause names a disk: ${named.join(', ')}. If the data survived, use --destroys no-end,24h.`,
   ];
 }
 

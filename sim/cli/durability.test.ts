@@ -16,7 +16,7 @@ function durability(words: string) {
 }
 
 const PAIR = '--nodes 2 --zones 1 --replicas 2 --placements modulo --repair-time 1d --outages none';
-const YEAR = '--failures LOG --machines 100 --period 365.25d';
+const YEAR = '--failures LOG --machines 100 --period 1y';
 
 /** The failures among 100 machines in a year at which the pair has this risk, 2λ²T. */
 const failuresAt = (probability: number) => 100 * Math.sqrt((probability * 365.25) / 2);
@@ -29,7 +29,14 @@ describe('evenkeel durability', () => {
     expect(failuresAt(low)).toBeCloseTo(0.0253, 3);
     expect(failuresAt(high)).toBeCloseTo(5.6, 1);
     expect(result.sentence).toContain('5.5e-7 (3.4e-10 to 1.8e-5), if 1 of the log’s 2 outages destroyed data');
+    expect(result.sentence).not.toContain('--machines');
     expect(readFileSync(result.report, 'utf8')).toContain('<svg');
+  });
+
+  it('says what it guessed: the number of machines, and the causes that destroy data', async () => {
+    const { sentence, notes } = JSON.parse((await durability(`${PAIR} --failures LOG`)).stdout);
+    expect(sentence).toMatch(/only the 2 machines named in the log.*--machines/);
+    expect(notes[0]).toMatch(/^Warning: .*“disk” \(1\)/);
   });
 
   it('gives an upper bound, not 0, where the log shows no destructive outage', async () => {

@@ -6,7 +6,7 @@ import { durabilityStudy } from '../../reports/studies/durability.ts';
 import { assessDurability } from '../durability/durability.ts';
 import type { DomainOutage } from '../durability/hazards.ts';
 import { DESTROYS } from '../durability/log-fit.ts';
-import { DAY_MS, LEVELS } from '../durability/model.ts';
+import { DAY_MS, LEVELS, YEAR_MS } from '../durability/model.ts';
 import { type DurabilityOptions, MOST_PARTITIONS, questionOf } from '../durability/question.ts';
 import { placeOf } from '../experiment/scenario-file/find.ts';
 import { quoted } from '../experiment/sweep/command.ts';
@@ -95,7 +95,7 @@ export function durabilityCommand(): Command {
     .option('--failures <file>', 'fit the failure rate and bursts to this log of outages')
     .option(
       '--destroys <list>',
-      `outages that destroy data: all, no-end, a least duration, words in the cause (default: ${DESTROYS.join()})`,
+      `outages that destroy data: all, no-end, a minimum duration, words in the cause (default: ${DESTROYS.join()})`,
       listOf(parseRule),
     )
     .option(
@@ -103,13 +103,13 @@ export function durabilityCommand(): Command {
       'the chance that such an outage destroys data (default: 100%)',
       within(shareOf, 1e-6, 1, 'a percentage above 0, such as 1%'),
     )
-    .option('--machines <n>', 'machines behind the log, including those that never failed', parseCount)
+    .option('--machines <n>', 'number of machines that the log covers, including those that never failed', parseCount)
     .option(
       '--period <time>',
-      'time that the log covers (default: first to last outage)',
-      within(parseDuration, DAY_MS, 36_525 * DAY_MS, 'a time from 1d, such as 365d'),
+      'time that the log covers, such as 90d or 1y (default: first to last outage)',
+      within(periodOf, DAY_MS, 100 * YEAR_MS, 'a time from 1d, such as 90d or 1y'),
     )
-    .option('--only <prefix>', 'only logged machines whose names begin so')
+    .option('--only <prefix>', 'only logged machines with this name prefix')
     .addOption(
       new Option('--each <unit>', 'what a name in the log stands for (default: host; disk for osd.N)').choices([
         'disk',
@@ -166,6 +166,10 @@ function whole(least: number, most: number) {
 
 function listOf<T>(parse: (text: string) => T) {
   return (text: string): readonly T[] => [...new Set(parseNames(text).map(parse))];
+}
+
+function periodOf(text: string): number {
+  return parseDuration(text) ?? Number(/^([\d.]+) ?(y|years?)$/.exec(text)?.[1]) * YEAR_MS;
 }
 
 function bytesOf(text: string): number | undefined {

@@ -23,6 +23,13 @@ describe('the fit of a log', () => {
     expect(fitLog(log, { ...year, destroys: ['all'] }).perMachineYear).toBeCloseTo(0.1, 9);
   });
 
+  it('does not count a full disk as destroyed, unless a rule says so', () => {
+    const causes = ['Disk full', 'full disk', 'out of disk space', 'full disk failure'];
+    const log = causes.map((cause, day) => outage(`m${day}`, day, 0.01, cause));
+    expect(fitLog(log, year).destructive).toEqual(log.slice(3));
+    expect(fitLog(log, { ...year, destroys: ['disk full'] }).destructive).toEqual(log.slice(0, 1));
+  });
+
   it('takes an open outage for as long as the log saw it last', () => {
     const log = [outage('old', 0), outage('recent', 28), outage('boot', 30, 0.1)];
     expect(fitLog(log, { destroys: ['7d'] }).destructive.map(({ node }) => node)).toEqual(['old']);

@@ -6,8 +6,13 @@ import { independent } from './hazards.ts';
 import { DAY_MS, type Hazard, YEAR_MS } from './model.ts';
 import { binomialChance, groupBy, poissonInterval } from './statistics.ts';
 
+const DISK_WORDS = ['disk', 'drive', 'ssd', 'hdd', 'nvme'];
+
 /** A log does not say which outages destroyed data. These rules are an assumption, which the answer states. */
-export const DESTROYS = ['no-end', '24h', 'disk', 'drive', 'ssd', 'hdd', 'nvme'];
+export const DESTROYS = ['no-end', '24h', ...DISK_WORDS];
+
+/** Causes that name a disk but leave its data intact. "Full disk failure" is not among them. */
+const OUT_OF_SPACE = / (full(?! (disk|drive) \p{L})|space|quota|enospc) /u;
 
 /** For Google's format without its ADD events: in Google's cluster trace of 2011, 97 of 8,957 removals were final. */
 const FINAL_REMOVALS = 97 / 8_957;
@@ -21,7 +26,7 @@ export const BURST_MS = 600_000;
 
 /** What a log does not say of itself. */
 export interface LogOptions {
-  /** Rules: `all`, `no-end`, a least duration, or words in the cause. */
+  /** Rules: `all`, `no-end`, a minimum duration, or words in the cause. */
   readonly destroys?: readonly string[];
   /** The chance that an outage that matches a rule destroys data. */
   readonly share?: number;
@@ -42,6 +47,8 @@ export interface LogFit {
   readonly destructive: readonly Failure[];
   /** How many of them each rule was the first to match. */
   readonly byRule: readonly { readonly rule: string; readonly count: number }[];
+  /** The causes of those that count only because of a default word, most frequent first. */
+  readonly guessedCauses: readonly { readonly cause: string; readonly count: number }[];
   readonly perMachineYear: number;
   readonly singles: number;
   readonly bursts: readonly { readonly size: number; readonly count: number }[];
@@ -72,6 +79,8 @@ export function fitLog(logged: readonly Failure[], options: LogOptions): LogFit 
   const ruleOf = (failure: Failure) => destroys.find((rule) => matches(rule, failure, lastMs));
   const destructive = withoutRepeats(failures.filter((failure) => ruleOf(failure) !== undefined));
   const byRule = groupBy(destructive, ruleOf);
+  const guessed = options.destroys ? [] : DISK_WORDS.flatMap((word) => byRule.get(word) ?? []);
+  const byCause = groupBy(guessed, ({ cause }) => cause);
   return {
     outages: failures.length,
     machines,
@@ -81,6 +90,9 @@ export function fitLog(logged: readonly Failure[], options: LogOptions): LogFit 
     isShareAssumed,
     destructive,
     byRule: destroys.map((rule) => ({ rule, count: byRule.get(rule)?.length ?? 0 })),
+    guessedCauses: Array.from(byCause, ([cause, { length }]) => ({ cause, count: length })).sort(
+      (a, b) => b.count - a.count,
+    ),
     perMachineYear: (share * destructive.length * YEAR_MS) / (machines * periodMs),
     ...burstsIn(destructive, BURST_MS),
   };
@@ -92,7 +104,8 @@ function matches(rule: string, { startMs, endMs, cause }: Failure, lastMs: numbe
   if (rule === 'no-end') return endMs === null;
   const leastMs = parseDuration(rule);
   if (leastMs !== undefined) return (endMs ?? lastMs) - startMs >= leastMs;
-  return wordsOf(cause).includes(wordsOf(rule));
+  const [words, wanted] = [wordsOf(cause), wordsOf(rule)];
+  return words.includes(wanted) && (!OUT_OF_SPACE.test(words) || OUT_OF_SPACE.test(wanted));
 }
 
 /** Whole words without a plural s, so that `drive` matches "2 Drives" and "drive0" but not "driver". */
@@ -165,7 +178,7 @@ export function logHazards(
       severities: group.map(({ size, count }) => ({ perYear: among * count * perCount, size, among })),
     }),
   );
-  return [independent('single failure', unit, (singles?.count ?? 0) * perCount), ...bursts];
+  return [independent('independent failure', unit, (singles?.count ?? 0) * perCount), ...bursts];
 }
 
 /** Sizes 2 to 7, 8 to 31 and so on. Each class is a hazard, so that large bursts do not take the samples of small ones. */
