@@ -7,7 +7,7 @@ import { resolveVariant } from '../experiment/load.ts';
 import { placeOf } from '../experiment/scenario-file/find.ts';
 import { readMachineFile } from '../experiment/scenario-file/machine-file.ts';
 import { quoted } from '../experiment/sweep/command.ts';
-import { placed, UserError } from '../experiment/user-error.ts';
+import { UserError, withErrorPrefix } from '../experiment/user-error.ts';
 import { checkPlayable, type LiveSetup } from '../fidelity/live-trial.ts';
 import { playRounds } from '../fidelity/rounds.ts';
 import { commandLine } from '../installation.ts';
@@ -72,7 +72,7 @@ async function prepare(reference: string, given: LiveOptions, setup: LiveSetup) 
   if (given.watch) throw new UserError('--watch: found with live; accepted with run and compare');
   const { loaded, variants } = await planSession(setup.root, reference, given, ROUNDS);
   for (const name of variants)
-    await placed(`${loaded.file}, variant ${name}`, () => checkPlayable(resolveVariant(loaded, name), setup));
+    await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkPlayable(resolveVariant(loaded, name), setup));
   const calibrated = join(given.out, MACHINE_FILE);
   await claimFile(resolve(calibrated), `--out: '${given.out}'`);
   if (given.machine === undefined) await writeCalibration(setup, calibrated);

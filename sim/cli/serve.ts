@@ -21,6 +21,8 @@ export function serveCommand(): Command {
       const stop = new AbortController();
       // A second signal changes nothing: under npm each Ctrl-C arrives twice.
       for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stop.abort());
+      // Node undoes what `nohup` sets, so a server that has no terminal ignores the hangup itself.
+      if (!process.stdout.isTTY && !process.stderr.isTTY) process.on('SIGHUP', () => {});
       await serve({ ...options, file }, log, stop.signal);
     });
 }

@@ -13,7 +13,7 @@ import { listNames } from '../experiment/scenario-file/algorithm-list.ts';
 import { firstSeeds, type Round, type SweepPlan } from '../experiment/sweep/sweep-plan.ts';
 import { type SweepProgress, type SweepResult, sweep } from '../experiment/sweep.ts';
 import { checkTrial } from '../experiment/trial.ts';
-import { placed, UserError } from '../experiment/user-error.ts';
+import { UserError, withErrorPrefix } from '../experiment/user-error.ts';
 import type { Warning } from '../experiment/warning.ts';
 import { didYouMean } from '../names.ts';
 import { readComparison } from '../record/comparison-file.ts';
@@ -71,7 +71,7 @@ export async function planSession(
     const variant = resolveVariant(loaded, name);
     // Custom algorithms run only on workers, which can be terminated if they hang.
     if (!hasCustomAlgorithms(variant.scenario))
-      await placed(`${loaded.file}, variant ${name}`, () => checkTrial(root, variant));
+      await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkTrial(root, variant));
   }
   const wanted = options.seeds ?? defaultSeeds ?? loaded.scenario.seeds;
   const isSequential = wanted === 'auto' && variants.length > 1 && options.shard === undefined && !options.isFixed;
@@ -82,7 +82,7 @@ export async function planSession(
     loaded,
     variants,
     seeds,
-    ...(isSequential ? { nextRound: raced } : {}),
+    ...(isSequential ? { nextRound: planNextRound } : {}),
     ...(await lint(root, loaded, variants, options.seeds && seeds.length)),
     current: current ?? inUse(loaded, variants),
   };
@@ -96,7 +96,7 @@ export function loadSession(root: string, reference: string, options: RunOptions
   return loadWithTraffic(root, reference, sets, options);
 }
 
-function raced(comparison: Comparison, records: readonly RunRecord[]): Round | undefined {
+function planNextRound(comparison: Comparison, records: readonly RunRecord[]): Round | undefined {
   const round = nextRound(scorecard(comparison, records));
   return round && { variants: round.variants, seeds: firstSeeds(round.seeds) };
 }

@@ -60,4 +60,21 @@ async function programFolder() {
   return folder;
 }
 
+/**
+ * npm forwards SIGTERM only to the `sh -c` that runs its script, and dash dies without passing it on. `exec` in the script would not
+ * help npx, and would deliver each Ctrl-C twice. A process that was put in the background by anything else may outlive its parent.
+ */
+function stopWithNpm() {
+  const script = process.env.npm_lifecycle_script ?? '';
+  if (!/^["']?(evenkeel|node sim\/cli\/start\.mjs)\b/.test(script) || script.replace(/&&|>&/g, '').includes('&'))
+    return;
+  const shell = process.ppid;
+  const timer = setInterval(() => {
+    if (process.ppid === shell) return;
+    clearInterval(timer);
+    process.kill(process.pid, 'SIGTERM');
+  }, 200).unref();
+}
+
+if (process.argv[2] === 'serve') stopWithNpm();
 await import(pathToFileURL(join(await programFolder(), 'sim-cli-main.mjs')).href);

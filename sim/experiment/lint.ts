@@ -7,7 +7,7 @@ import { tooFewSamples, unreachable } from './objective-rules.ts';
 import type { TrialScenario } from './scenario.ts';
 import { equalVariants, faultInWarmup, oneSeed, subSecondDuration, unusedStandby } from './script-rules.ts';
 import { trafficOf } from './trial.ts';
-import { placed } from './user-error.ts';
+import { withErrorPrefix } from './user-error.ts';
 import type { LintedVariant, Rule, Warning } from './warning.ts';
 import { slowStartWithoutWeight } from './weight-rules.ts';
 
@@ -58,7 +58,10 @@ export async function lint(
     const asked = JSON.stringify([traffic, cluster.data, cluster.replication, duration, warmup]);
     const load =
       loads.get(asked) ??
-      loadOf(variant.scenario, await placed(`${loaded.file}, variant ${name}`, () => trafficOf(root, variant, 1)));
+      loadOf(
+        variant.scenario,
+        await withErrorPrefix(`${loaded.file}, variant ${name}`, () => trafficOf(root, variant, 1)),
+      );
     loads.set(asked, load);
     variants.push({ ...variant, ...load });
   }

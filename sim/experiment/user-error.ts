@@ -17,7 +17,7 @@ export function isMistake(error: unknown): error is Error {
 }
 
 /** Runs `work`, and prefixes its user errors with `place`. */
-export async function placed<T>(place: string, work: () => Promise<T>): Promise<T> {
+export async function withErrorPrefix<T>(place: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {

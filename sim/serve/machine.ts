@@ -4,7 +4,7 @@ import { createSecureContext } from 'node:tls';
 import { messageOf } from '../experiment/custom/call-watch.ts';
 import { withLines } from '../experiment/scenario-file/read.ts';
 import { ScenarioText } from '../experiment/scenario-file/scenario-text.ts';
-import { placed, UserError } from '../experiment/user-error.ts';
+import { UserError, withErrorPrefix } from '../experiment/user-error.ts';
 import { readText } from '../input/text.ts';
 import { isLoopback } from '../live/transport.ts';
 import { didYouMean } from '../names.ts';
@@ -43,7 +43,8 @@ export async function readMachine(options: ServeOptions, env = process.env): Pro
   if (listen !== undefined && !isAddress(listen))
     throw new UserError(`--listen: found '${listen}'; accepted: an IP address or host name, without a port`);
   const text = new ScenarioText(options.file === undefined ? '' : await contentOf(file), file);
-  const inFile = <T>(work: () => Promise<T>) => withLines({ file, text, raw: text.raw }, [], () => placed(file, work));
+  const inFile = <T>(work: () => Promise<T>) =>
+    withLines({ file, text, raw: text.raw }, [], () => withErrorPrefix(file, work));
   const beside = (path: string) => resolve(dirname(file), path);
   const written = await inFile(async () => parseClusterFile(text.raw));
   const data = options.data === undefined ? beside(written.data) : resolve(options.data);

@@ -5,7 +5,7 @@ const PROGRESS_EVERY_MS = 2_000;
 /** Turns a node's events into the lines of the log. Moves and losses come by the hundred, and are counted. */
 export class Notices {
   readonly #log: (line: string) => void;
-  readonly #counts = new Map<string, number>();
+  readonly #counts = new Map<string, { count: number; firstReason: string | undefined }>();
 
   constructor(log: (line: string) => void) {
     this.#log = log;
@@ -22,7 +22,7 @@ export class Notices {
           this.#log(`${event.by} (${event.subject}): ${event.chose}; ${event.why}`);
         return;
       case 'move-started':
-        return this.#count(`moves started (${event.cause})`);
+        return this.#count(`moves started (${event.cause})`, `partition ${event.partition}: ${event.why}`);
       case 'move-ended':
         return this.#count(`moves ${event.outcome}`);
       case 'corruption':
@@ -33,12 +33,17 @@ export class Notices {
   }
 
   flush(): void {
-    if (this.#counts.size > 0) this.#log([...this.#counts].map(([what, count]) => `${what}: ${count}`).join(', '));
+    const parts = [...this.#counts].map(([what, { count, firstReason }]) => {
+      const reason = firstReason === undefined ? '' : ` (${count > 1 ? 'first for ' : ''}${firstReason})`;
+      return `${what}: ${count}${reason}`;
+    });
+    if (parts.length > 0) this.#log(parts.join(', '));
     this.#counts.clear();
   }
 
-  #count(what: string): void {
+  #count(what: string, reason?: string): void {
     if (this.#counts.size === 0) setTimeout(() => this.flush(), PROGRESS_EVERY_MS);
-    this.#counts.set(what, (this.#counts.get(what) ?? 0) + 1);
+    const { count, firstReason } = this.#counts.get(what) ?? { count: 0, firstReason: reason };
+    this.#counts.set(what, { count: count + 1, firstReason });
   }
 }

@@ -8,7 +8,8 @@ import { beforeAll, describe, expect, it, type TestContext, vi } from 'vitest';
 import { HOME } from '../installation.ts';
 import { freePorts } from './free-ports.ts';
 
-const ports = await freePorts(24);
+const SERVE: readonly [string, ...string[]] = [process.execPath, join(HOME, 'sim/cli/start.mjs'), 'serve'];
+const ports = await freePorts(32);
 const nodes = (count: number) => ports.splice(0, count).map((port) => ({ port }));
 const eventually = <T>(check: () => T | Promise<T>) => vi.waitFor(check, { timeout: 120_000, interval: 50 });
 
@@ -16,6 +17,29 @@ const eventually = <T>(check: () => T | Promise<T>) => vi.waitFor(check, { timeo
 beforeAll(() => new Serving(tmpdir(), ['--help']).ended);
 
 describe.concurrent('evenkeel serve', () => {
+  it.for([
+    ['stops with the npm that started it', 'exec npm run evenkeel -- serve "$@"', true],
+    ['outlives a shell that detached it', 'nohup node sim/cli/start.mjs serve "$@" & wait', false],
+  ] as const)('%s', async ([, script, stops], context) => {
+    const project = new Project(context, { metadata: nodes(1), dataNodes: nodes(1) });
+    const serving = project.serveByShell(script);
+    await serving.prints(/supervisor pid \d+;/);
+    const supervisor = Number(/supervisor pid (\d+)/.exec(serving.output)?.[1]);
+    try {
+      await serving.prints(/capacity 64 GiB.*no authentication/s);
+      serving.child.kill('SIGTERM');
+      if (stops) await eventually(() => expect([supervisor, ...serving.pids()].filter(isRunning)).toEqual([]));
+      else {
+        process.kill(supervisor, 'SIGHUP');
+        await sleep(1_000);
+        expect(isRunning(supervisor)).toBe(true);
+      }
+      await eventually(() => expect(serving.output.includes('stopping')).toBe(stops));
+    } finally {
+      if (isRunning(supervisor)) process.kill(supervisor, 'SIGTERM');
+    }
+  });
+
   it('loses nothing acknowledged when its processes are killed under writes', async (context) => {
     const project = new Project(context, { metadata: nodes(3), dataNodes: nodes(3) });
     const first = project.serve();
@@ -168,6 +192,13 @@ class Project {
     return serving;
   }
 
+  serveByShell(script: string): Serving {
+    const options = [join(this.folder, 'cluster.yaml'), '--port', String(this.#port)];
+    const serving = new Serving(HOME, options, ['sh', '-c', script, 'sh']);
+    this.#started.push(serving);
+    return serving;
+  }
+
   async s3(method: string, path: string, body: string | null = null) {
     const response = await fetch(`http://127.0.0.1:${this.#port}/bucket${path}`, { method, body });
     return { status: response.status, text: await response.text() };
@@ -190,10 +221,10 @@ class Serving {
   readonly ended: Promise<unknown>;
   output = '';
 
-  constructor(cwd: string, options: readonly string[]) {
-    this.child = spawn(process.execPath, [join(HOME, 'sim/cli/start.mjs'), 'serve', ...options], {
+  constructor(cwd: string, options: readonly string[], [program, ...words] = SERVE) {
+    this.child = spawn(program, [...words, ...options], {
       cwd,
-      env: { PATH: process.env['PATH'] },
+      env: { PATH: process.env['PATH'], npm_config_update_notifier: 'false' },
     });
     this.ended = once(this.child, 'close').then(([code]) => code);
     for (const stream of [this.child.stdout, this.child.stderr]) stream.on('data', (text) => (this.output += text));

@@ -2,7 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '../experiment/custom/call-watch.ts';
-import { placed, UserError } from '../experiment/user-error.ts';
+import { UserError, withErrorPrefix } from '../experiment/user-error.ts';
 import { writeDurably } from '../live/durable.ts';
 import {
   checkChange,
@@ -72,16 +72,18 @@ class Server {
 
   async bootstrap(): Promise<void> {
     const [edit, remembered] = [this.#edit, this.#remembered];
-    if (edit && remembered) await placed(edit.file, async () => checkChange(remembered.stored, edit));
+    if (edit && remembered) await withErrorPrefix(edit.file, async () => checkChange(remembered.stored, edit));
     await this.#supervisor.bootstrap(this.#machine, this.#config);
-    this.#log(`starting; nodes talk over ${this.#machine.secret === undefined ? 'TCP on loopback' : 'TLS'}`);
+    this.#log(
+      `starting; supervisor pid ${process.pid}; nodes talk over ${this.#machine.secret === undefined ? 'TCP on loopback' : 'TLS'}`,
+    );
   }
 
   async reread(options: ServeOptions): Promise<void> {
     this.#edit = undefined;
     try {
       const edit = await readMachine(options);
-      await placed(edit.file, async () => {
+      await withErrorPrefix(edit.file, async () => {
         checkChange(this.#config, edit);
         checkWhileRunning(this.#machine, edit);
       });
@@ -96,7 +98,9 @@ class Server {
     const edit = this.#edit ?? (stored?.config === undefined ? this.#machine : undefined);
     if (stored !== undefined && edit !== undefined) {
       const before = stored;
-      await placed(edit.file, () => this.#publish(edit, before)).catch((error: unknown) => this.#refuse(error));
+      await withErrorPrefix(edit.file, () => this.#publish(edit, before)).catch((error: unknown) =>
+        this.#refuse(error),
+      );
       stored = await this.#link.stored();
     }
     if (stored?.config !== undefined && this.#edit === undefined) await this.#adopt(stored.config, stored.version);
@@ -204,7 +208,7 @@ class Server {
     return this.#supervisor.nodes.flatMap(({ planned }) => {
       const { s3 } = planned.start;
       if (s3 === undefined) return [];
-      const keys = Object.keys(s3.keys ?? {}).length === 0 ? ' (any key is accepted)' : '';
+      const keys = Object.keys(s3.keys ?? {}).length === 0 ? ' (no authentication)' : '';
       return `S3 at ${s3.tls === undefined ? 'http' : 'https'}://${hostAndPort(s3)}${keys}`;
     });
   }

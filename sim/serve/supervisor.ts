@@ -127,7 +127,10 @@ export class SupervisedNode {
       this.#log(`cannot start: ${report.reason}`);
     } else {
       const { node, start } = this.planned;
-      const capacity = node.role === 'data' ? `, capacity ${bytes(node.capacity)}` : '';
+      const capacity =
+        node.role === 'data'
+          ? `, capacity ${bytes(node.capacity, { unitSeparator: ' ' })?.replace(/(?<=[KMGTP])B/, 'iB')}`
+          : '';
       this.ready = true;
       this.#log(
         `serves at ${hostAndPort(start.listen)}, pid ${this.#process.pid}, zone ${node.zone}${capacity}, in ${start.folder}`,

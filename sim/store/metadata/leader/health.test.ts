@@ -52,7 +52,7 @@ describe('safe mode', () => {
     expect(made.eventsOf('move-started')).toEqual([]);
     const reported = decisions(made, 'safe-mode');
     expect(reported.map(({ chose }) => chose)).toEqual(['on', 'off']);
-    expect(reported[1]?.['why']).toBe('heartbeats from 5 of 6 nodes, 80 % are enough');
+    expect(reported[1]?.['why']).toBe('heartbeats from 5 of 6 nodes, needs 80 %');
   });
 
   it('ends after its time limit, and then judges as usual', () => {
@@ -63,7 +63,7 @@ describe('safe mode', () => {
     expect(made.eventsOf('lease-revoked')).toEqual([]);
     expect(status(made, 'data-1')).toMatchObject({
       liveness: 'suspect',
-      next: 'judged after safe mode: heartbeats from 4 of 6 nodes, 80 % are enough',
+      next: 'judged after safe mode: heartbeats from 4 of 6 nodes, needs 80 %',
     });
     made.run(40_000);
     expect(made.eventsOf('lease-revoked')).toHaveLength(2);

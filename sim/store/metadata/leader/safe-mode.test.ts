@@ -19,7 +19,7 @@ describe('safe mode', () => {
     expect(mode.end(1_000)).toBeUndefined();
     expect(mode.active).toBe(true);
     mode.onContact('n7');
-    expect(mode.end(1_000)).toBe('heartbeats from 8 of 10 nodes, 80 % are enough');
+    expect(mode.end(1_000)).toBe('heartbeats from 8 of 10 nodes, needs 80 %');
     expect(mode.active).toBe(false);
     expect(mode.end(1_000)).toBeUndefined();
   });
@@ -27,7 +27,7 @@ describe('safe mode', () => {
   it('ends after a time even if too few return', () => {
     const mode = new SafeMode(settings, nodes(10), 5_000);
     expect(mode.end(34_999)).toBeUndefined();
-    expect(mode.end(35_000)).toMatch(/^heartbeats from 0 of 10 nodes.*time is over$/);
+    expect(mode.end(35_000)).toMatch(/^heartbeats from 0 of 10 nodes.*time limit has passed$/);
   });
 
   it('waits only for nodes that were up before', () => {

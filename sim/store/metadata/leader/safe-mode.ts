@@ -42,11 +42,11 @@ export class SafeMode {
     const enough = reported >= this.#share * this.#known;
     if (!enough && nowMs < this.#untilMs) return undefined;
     this.#active = false;
-    return enough ? this.words() : `${this.words()}, and the time is over`;
+    return enough ? this.words() : `${this.words()}, but the time limit has passed`;
   }
 
   /** Describes the progress. */
   words(): string {
-    return `heartbeats from ${this.#known - this.#awaited.size} of ${this.#known} nodes, ${(100 * this.#share).toFixed(0)} % are enough`;
+    return `heartbeats from ${this.#known - this.#awaited.size} of ${this.#known} nodes, needs ${(100 * this.#share).toFixed(0)} %`;
   }
 }

@@ -1,0 +1,11 @@
+import { expect, it } from 'vitest';
+import { Notices } from './notices.ts';
+
+it('counts moves, and logs the reason for the first', () => {
+  const lines: string[] = [];
+  const notices = new Notices((line) => lines.push(line));
+  const move = { kind: 'move-started', transferId: 1, cause: 'repair', from: 'a', to: 'b', blocks: 2 } as const;
+  for (const partition of [4, 5]) notices.onEvent({ ...move, partition, why: 'b lacks 2 blocks' });
+  notices.flush();
+  expect(lines).toEqual(['moves started (repair): 2 (first for partition 4: b lacks 2 blocks)']);
+});
