@@ -26,14 +26,18 @@ interface CapacityOptions extends PlanOptions {
 /** `evenkeel capacity <scenario>`: the load that each variant carries within the objectives, or the nodes that a load takes. */
 export function capacityCommand(): Command {
   const command = new Command('capacity')
-    .description('find the load that the cluster carries within its objectives, or the data nodes that a load takes')
+    .description('find the load that the cluster carries within its objectives, or the data nodes that a load needs')
     .argument('<scenario>', 'a name that `list` shows, or the path of a file')
     .option(
       '--slo <figure=limit>',
       "an objective beside the scenario's, such as getP99Ms=50; may be given again",
       parseObjectives,
     )
-    .option('--rate <n>', 'find the data nodes that this mean rate of requests per second takes', parsePositive)
+    .option(
+      '--rate <n>',
+      'find the number of data nodes needed for this mean rate of requests per second',
+      parsePositive,
+    )
     .addOption(
       new Option('--lose <target>', 'with these servers down, such as zone:a or rack:a/1').conflicts('failures'),
     )

@@ -46,7 +46,9 @@ export function duelCommand(): Command {
     .argument('<a>', 'a shipped algorithm, the path of your own, or {"name":…,"options":…}')
     .argument('<b>', 'its opponent')
     .addOption(
-      new Option('--family <name>', 'what both are; by default the first that has the names').choices(families),
+      new Option('--family <name>', 'the kind of algorithm; by default the first kind that has both names').choices(
+        families,
+      ),
     )
     .option('--figure <name>', `what is compared; by default ${usual}`)
     .option(
@@ -54,9 +56,9 @@ export function duelCommand(): Command {
       `cases to try; by default ${BASES.balancer.cases} for balancers, else ${BASES.placement.cases}`,
       parseSize,
     )
-    .option('--seed <n>', 'another seed draws other cases', parseWhole, 1)
+    .option('--seed <n>', 'seed from which the cases are drawn', parseWhole, 1)
     .option('--confirm <n>', 'fresh seeds on which the findings are tested', parseSize, 10)
-    .option('--jobs <n>', 'worker threads at the most; one a core by default', parseCount);
+    .option('--jobs <n>', 'maximum number of worker threads; one per core by default', parseCount);
   return withStudyOptions(command).action((a: string, b: string, options: DuelOptions) =>
     runDuel(process.cwd(), [a, b], options, repeatCommand(command)),
   );

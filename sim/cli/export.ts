@@ -21,11 +21,11 @@ export function exportCommand(): Command {
   return new Command('export')
     .description('write every table of a finished comparison as CSV or JSON, or one run as a trace for Perfetto')
     .argument('<folder>', 'a folder with a comparison.json, such as reports/out/web-day')
-    .addOption(new Option('--format <format>', 'of the tables').choices(EXPORT_FORMATS).default('csv'))
+    .addOption(new Option('--format <format>', 'file format of the tables').choices(EXPORT_FORMATS).default('csv'))
     .option('--out <folder>', 'where the tables go (default: "export" in that folder)')
-    .option('--perfetto <file>', 'write no tables but one run, to open at ui.perfetto.dev')
-    .option('--variant <name>', 'only this one; for a trace the baseline unless named')
-    .option('--seed <seed>', 'only this one; for a trace the first unless named')
+    .option('--perfetto <file>', 'write one run as a trace for ui.perfetto.dev, instead of the tables')
+    .option('--variant <name>', 'only this variant; with --perfetto the default is the baseline')
+    .option('--seed <seed>', 'only this seed; with --perfetto the default is the first')
     .action(async (folder: string, options: ExportOptions) => {
       const root = process.cwd();
       const { comparison, records } = await readComparison(resolve(root, folder));

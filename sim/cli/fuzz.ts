@@ -38,7 +38,7 @@ export function fuzzCommand(): Command {
   return new Command('fuzz')
     .description('search for faults under which the store fails a check; failures are shrunk and written as scenarios')
     .option('--trials <n>', 'trials to run', parseCount, 200)
-    .option('--seed <n>', 'seed of the first trial; those after it have the next ones', parseWhole, 1)
+    .option('--seed <n>', 'seed of the first trial; later trials count up from it', parseWhole, 1)
     .option(
       '--focus <names>',
       `as many trials of each of these kinds, or of all: ${Object.keys(FOCI).join(', ')}`,

@@ -11,7 +11,7 @@ export function listCommand(): Command {
   return new Command('list')
     .description('list scenarios or algorithms')
     .addArgument(new Argument('[what]', 'what to list').choices(['scenarios', 'algorithms']).default('scenarios'))
-    .option('--names', 'print only the names of the files in the folders of scenarios, and load none')
+    .option('--names', 'print only the names of the scenario files, without loading them')
     .action(async (what: string, { names }: { readonly names?: true }) => {
       const root = process.cwd();
       if (what === 'algorithms')

@@ -9,9 +9,13 @@ import { writeReports } from './session.ts';
 /** `evenkeel merge <folder…>`: combines the shards of a comparison. */
 export function mergeCommand(): Command {
   return withResultFiles(new Command('merge'))
-    .description('put the shards of a comparison together: the result is that of one run')
+    .description('merge the shards of a comparison; the result equals that of an unsharded run')
     .argument('<folder...>', 'the output folders of all runs of compare --shard')
-    .option('--out <dir>', 'folder for records and reports; one of the same scenario there is replaced', 'reports/out')
+    .option(
+      '--out <dir>',
+      'folder for records and reports; replaces earlier results of the same scenario',
+      'reports/out',
+    )
     .option('--json', 'print the result as JSON')
     .action(async (folders: readonly string[], options: ResultFiles & { out: string; json?: true }) => {
       const root = process.cwd();

@@ -61,10 +61,7 @@ export function withScenarioOptions(command: Command): Command {
       '--trace <file>',
       'replay this recorded trace in place of the traffic (plain or gzip; its format is recognised)',
     )
-    .option(
-      '--failures <file>',
-      'play the outages in this table in place of the faults, as fast as it takes to fit them',
-    )
+    .option('--failures <file>', 'replace the faults with the outages in this table, sped up to fit the run')
     .option('--cluster <file>', 'run on this cluster: what `ceph osd df tree -f json` prints, or a table')
     .option('--machine <file>', 'simulate this hardware: what `calibrate` writes')
     .option('--jobs <n>', 'maximum number of worker threads; one per core by default', parseCount);
@@ -83,8 +80,8 @@ export function withRunOptions(command: Command, out: string): Command {
         .conflicts('rate'),
     )
     .option('--rate <n>', 'requests per second to aim at', parsePositive)
-    .option('--out <dir>', 'folder for records and reports; one of the same scenario there is replaced', out)
-    .option('--watch', 'run again whenever a file of the scenario changes; only the trials that the change touches')
+    .option('--out <dir>', 'folder for records and reports; replaces earlier results of the same scenario', out)
+    .option('--watch', 'rerun the affected trials whenever a file of the scenario changes')
     .addOption(openOption())
     .option('--json', 'print the result as JSON')
     .option('--quiet', 'print nothing but the result, warnings and errors');
@@ -105,10 +102,10 @@ export function withTraceOptions(command: Command): Command {
   return command
     .option(
       '--from <time>',
-      "only the part of the trace from here on: '90m' from its first request, or '14:05' of its clock",
+      "start of the part of the trace to use: '90m' after its first request, or '14:05' on its clock",
       parseMoment,
     )
-    .option('--until <time>', 'and up to here', parseMoment)
+    .option('--until <time>', 'end of the part of the trace to use, written like --from', parseMoment)
     .option('--format <name>', 'format of the trace, or the file of a custom one; by default recognised by its content')
     .option('--max-bad-lines <n>', 'malformed lines that are skipped before the trace is refused', parseWhole)
     .option(

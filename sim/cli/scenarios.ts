@@ -27,7 +27,7 @@ export function scenariosCommand(): Command {
       'run every scenario of the catalogue on a few seeds: question, verdict, whether it came out as expected',
     )
     .option('--only <names>', 'only these scenarios, comma-separated', parseNames)
-    .option('--seeds <n>', 'seeds of each', parseCount, 2)
+    .option('--seeds <n>', 'number of seeds per scenario', parseCount, 2)
     .option('--jobs <n>', 'maximum number of worker threads; one per core by default', parseCount)
     .option('--out <dir>', 'folder for records and reports', 'reports/out/scenarios')
     .option('--quiet', 'print nothing but the table and errors')

@@ -219,7 +219,7 @@ export const scenarioSchema = strict({
     .optional()
     .describe('the incident that the scenario replays'),
   duration: duration.refine((value) => value > 0, 'accepted: more than 0'),
-  warmup: duration.default(0).describe('cut from all figures'),
+  warmup: duration.default(0).describe('initial time that is excluded from all figures'),
   cluster: clusterSchema,
   traffic: trafficSchema,
   faults: z.array(z.looseObject({ kind: text })).default([]),
@@ -238,7 +238,7 @@ export const scenarioSchema = strict({
   seeds: z
     .union([wholeFromOne, z.literal('auto')], accepted('a whole number from 1, or auto'))
     .default(DEFAULT_SEEDS)
-    .describe('seeds 1 to this, or auto: as many as the answer needs'),
+    .describe('number of seeds, counted from 1, or auto: as many as the answer needs'),
   figures: z.array(part<CustomFigure>(), accepted('a list of files')).optional().describe('custom figures'),
   answeredBy: z
     .array(text)

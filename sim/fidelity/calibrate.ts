@@ -73,7 +73,7 @@ export async function calibrate(setup: LiveSetup, durationMs: number): Promise<C
   const measured = { on: describeMachine(), disturbed: [...disturbed, ...shortWarmUp(setup.warmUpMs)] };
   setup.onProgress('fitting the model');
   let corrections: Corrections = { messages: 1, sync: 1, stalls: 1 };
-  // A fit may correct the measurement, not replace it. Nor may it take the load of others for the store's own cost.
+  // Bound the fit, so that it neither replaces the measurement nor mistakes other programs' load for the store's cost.
   const bounded = (factor: number) => Math.min(disturbed.length === 0 ? 3 : 1, Math.max(1 / 3, factor));
   for (let step = 0; step < FIT_STEPS; step++) {
     const { get, put, tail } = latenciesOf(

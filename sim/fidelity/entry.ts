@@ -10,7 +10,7 @@ import { Probe } from './probe.ts';
 import { type Command, machineMs, processorMs, type Report, type Start } from './protocol.ts';
 import { TimedDisk } from './timed-disk.ts';
 
-/** A killed process takes the events of at most this time with it. */
+/** A killed process loses at most this interval of events. */
 const REPORT_EVERY_MS = 200;
 
 /** No live figure needs these, and they are many or large. */

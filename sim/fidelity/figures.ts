@@ -8,7 +8,7 @@ interface Rule extends Pick<LiveFigure, 'id' | 'label' | 'kind'> {
   value(record: LiveRecord): number | null | undefined;
 }
 
-/** The figures that both worlds can give, each computed by one rule for both. Those of the simulated record name the rows. */
+/** Pairs simulated and live figures, computed by the same rules. The simulated record determines the rows. */
 export function pairFigures(simulated: LiveRecord, live: LiveRecord): LiveFigure[] {
   return rulesFor(simulated)
     .map(({ value, ...figure }) => ({ ...figure, simulated: value(simulated) ?? null, live: value(live) ?? null }))
@@ -18,7 +18,7 @@ export function pairFigures(simulated: LiveRecord, live: LiveRecord): LiveFigure
 function rulesFor({ figures, phases, faults, nodes }: LiveRecord): Rule[] {
   const figure = (id: string, kind: Rule['kind'], label = figures[id]?.label ?? id): Rule => ({
     ...{ id, kind, label },
-    // What had not ended with the run has no time, nor has what never began.
+    // No value if the run ended first (a lower bound), or if the timed activity never started (0).
     value: ({ figures: { [id]: found } }) =>
       found?.atLeast || (kind === 'time' && found?.value === 0) ? null : found?.value,
   });

@@ -98,7 +98,7 @@ export class LiveCluster {
     this.#note(id, 'up');
   }
 
-  /** Of several factors the worst counts. Returns the function that takes this one back. */
+  /** The largest active factor applies. Returns a function that removes this one. */
   slowDisk(id: NodeId, factor: number): () => void {
     const change = (changed: (factors: readonly number[]) => readonly number[]) => {
       const factors = changed(this.#slowdowns.get(id) ?? []);

@@ -42,7 +42,7 @@ const STRIKES: Readonly<Record<string, Strike>> = {
 
 export interface LiveFault {
   readonly spec: FaultSpec;
-  /** What it did in the simulated trial, which has drawn its targets. */
+  /** The same fault in the simulated trial, which chose its targets. */
   readonly simulated: FaultRecord;
 }
 

@@ -57,7 +57,7 @@ export function liveRecord(
   return recorder.finish({ faults, unanswered, checks: [], fingerprint: '', events: 0, notes: [], leastBytes: null });
 }
 
-/** Of the gauges, the live figures need only stored bytes. */
+/** Live figures need only one gauge: stored bytes. */
 class StoredBytes implements GaugeSource {
   readonly stored = new Map<NodeId, number>();
   readonly states = new Map<NodeId, NodeGauges['state']>();

@@ -9,9 +9,9 @@ import type { Sample } from './protocol.ts';
 /** What one process measured. */
 export interface Measurement {
   readonly role: Role;
-  /** Of the run in which everything was timed. It gives the costs of messages and timers. */
+  /** The run with all probes. It gives the costs of messages and timers. */
   readonly probed: Run;
-  /** Of the run without probes on messages. It gives disk times, stalls and the use of the cores. */
+  /** The run without probes on messages. It gives disk times, stalls and the use of the cores. */
   readonly plain: Run;
 }
 
@@ -23,10 +23,10 @@ export interface Run {
 
 /** Factors on measured times, where the hops don't add up to the whole request. */
 export interface Corrections {
-  /** On processor time and latency. */
+  /** Factor on processor time and latency. */
   readonly messages: number;
   readonly sync: number;
-  /** On their length. It stands for pauses that no probe sees, such as waiting for a core while Node compiles. */
+  /** Factor on stall length. It covers pauses that no probe sees, such as waiting for a core while Node compiles. */
   readonly stalls: number;
 }
 
@@ -35,7 +35,7 @@ const LEAST_SAMPLES = 10;
 const KIB = 1_024;
 /** Node runs file operations on four threads. */
 const QUEUE_DEPTH = 4;
-/** Where larger reads were no slower than small ones. */
+/** Bandwidth assumed if large reads were no slower than small ones. */
 const MOST_BYTES_PER_S = 1e10;
 
 /** Turns the samples of a calibration into the simulator's terms. */
@@ -101,7 +101,7 @@ function diskOf(samples: readonly Sample[], reads: readonly Sample[], correction
   };
 }
 
-/** How much of its time a small message takes in a batch. */
+/** Time of a small message in a batch, relative to its time alone. */
 function batchedFactor(messages: readonly Sample[]): number {
   const small = messages.filter(({ sizeBytes }) => sizeBytes === 0);
   const batched = small.filter(({ isBatched }) => isBatched);

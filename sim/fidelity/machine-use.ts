@@ -14,7 +14,7 @@ export interface MachineUse {
 /** Shares of all cores. Kernel threads that write for the store count as others, so that limit can't be 0. */
 const MOST = { others: 0.1, own: 0.85 };
 
-/** Starts to watch the machine. The function that it returns ends that; it takes the reports of the store's processes. */
+/** Starts measuring CPU use. The returned function stops it, given the reports of the store's processes. */
 export function watchMachine(): (batches: readonly Batch[]) => MachineUse {
   const before = { atMs: machineMs(), idleMs: idleMs(), processorMs: processorMs() };
   return (batches) => {
@@ -26,7 +26,7 @@ export function watchMachine(): (batches: readonly Batch[]) => MachineUse {
   };
 }
 
-/** Why times that were measured under this use say little; empty if the machine was quiet. */
+/** Reasons to distrust times measured under this load; empty if the machine was quiet. */
 export function disturbances(uses: readonly MachineUse[]): string[] {
   const worst = (by: keyof typeof MOST) => {
     const [use] = uses.filter((each) => each[by] > MOST[by] * each.cores).sort((a, b) => b[by] - a[by]);

@@ -16,7 +16,7 @@ export class Probe {
   #awakeMs = 0;
   #idleMs = 0;
   #isBatched = false;
-  /** Of the handler that runs, without its sends; undefined between handlers. */
+  /** Time spent in the running handler, excluding sends; undefined between handlers. */
   #handlerMs: number | undefined;
 
   constructor(scope: ProbeScope) {

@@ -57,7 +57,7 @@ export interface Sample {
   readonly ms: number;
   readonly sizeBytes: number;
   readonly endMs: number;
-  /** Of a message: it was not the first that the process received, or sent, after it woke up. */
+  /** True if the message was not the first that the process received or sent after waking up. */
   readonly isBatched?: boolean;
 }
 

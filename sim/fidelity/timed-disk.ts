@@ -71,7 +71,7 @@ export class TimedDisk implements Disk {
       onDisk: (tag, result) => {
         const nowMs = performance.now();
         const turn: Changes = kind === 'read' ? { endedMs: 0, dueMs: 0, held: [] } : ofFile;
-        // A change waits for earlier changes of its file, which is not its own time.
+        // Time spent waiting for earlier changes of the same file does not count.
         const tookMs = nowMs - Math.max(issuedMs, turn.endedMs);
         if (kind !== undefined) this.#probe?.onDisk(kind, tookMs, sizeBytes);
         turn.endedMs = nowMs;

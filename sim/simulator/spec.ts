@@ -80,7 +80,7 @@ export const cpuSpecSchema = z.strictObject({
   send: serviceTimeSchema.optional().describe('processor time for each message that is sent; none if absent'),
   timer: distributionSchema.optional().describe('processor time for each timer that fires; none if absent'),
   stalls: z
-    .strictObject({ everyMs: z.number().min(1).describe('mean time between two'), length: distributionSchema })
+    .strictObject({ everyMs: z.number().min(1).describe('mean time between stalls'), length: distributionSchema })
     .optional()
     .describe('the whole process stands still at random times, as for garbage collection'),
 });
@@ -90,7 +90,7 @@ const accessTime = z.union([z.number().nonnegative(), distributionSchema]);
 
 export const diskSpecSchema = z.strictObject({
   capacityBytes: z.number().positive(),
-  foreignBytes: z.number().nonnegative().optional().describe('taken from the start by something else on the machine'),
+  foreignBytes: z.number().nonnegative().optional().describe('disk space used by other programs from the start'),
   appendMs: accessTime.optional().describe('access time of an append; none if absent'),
   seekMs: accessTime.describe('access time of a read, a cut and a removal'),
   bandwidthBytesPerS: z.number().positive().describe('shared by all operations in progress'),

@@ -11,7 +11,7 @@ const options = z.strictObject({
     .min(1)
     .max(100_000)
     .default(12)
-    .describe('Backends that a gateway talks to at least; rounded up so that all backends are in as many apertures.'),
+    .describe('Minimum backends per gateway; rounded up so that each backend is in the same number of apertures.'),
 });
 
 export type DeterministicApertureOptions = z.infer<typeof options>;

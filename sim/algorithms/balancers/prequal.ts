@@ -20,7 +20,9 @@ const options = z.strictObject({
     .min(0)
     .max(16)
     .default(1)
-    .describe('Answers thrown out of the pool for a request, oldest and worst by turns; fractions add up.'),
+    .describe(
+      'Probe answers removed from the pool per request, alternating between oldest and worst; fractions add up.',
+    ),
   poolSize: z.int().min(2).max(4096).default(16).describe('Answers that are kept, at most one a backend.'),
   maxAgeMs: z.number().positive().max(3_600_000).default(1_000).describe('Older answers are forgotten.'),
   maxIdleMs: z

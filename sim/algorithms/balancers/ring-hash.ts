@@ -12,7 +12,7 @@ export function virtualNodesOption() {
     .min(4)
     .max(10_000)
     .default(160)
-    .describe('Points of a backend of mean weight on the ring; more even out the shares by their square root.');
+    .describe('Ring points of a backend of mean weight; imbalance falls with the square root of this number.');
 }
 
 export type RingHashOptions = z.infer<typeof options>;

@@ -92,7 +92,7 @@ const options = z.strictObject({
     .nullable()
     .default(null)
     .describe(
-      'Slots of the array, a power of two; null: two to four for each node at first, doubled when all have one.',
+      'Slots of the array, a power of two; null: two to four per node at first, doubled when the array is full.',
     ),
   unequalWeights,
 });

@@ -10,14 +10,14 @@ const options = z.strictObject({
     .min(1)
     .max(10_000)
     .default(160)
-    .describe('Points on the ring of a node of unit weight; more even out the shares by their square root.'),
+    .describe('Ring points of a node of unit weight; imbalance falls with the square root of this number.'),
   unitWeight: z
     .number()
     .positive()
     .nullable()
     .default(null)
     .describe(
-      'Weight that has virtualNodes points; null: the mean of the nodes, with which a join of another weight moves a few points of all.',
+      'Weight that gets virtualNodes points; null: the mean weight, so a join that changes the mean moves a few points of every node.',
     ),
 });
 

@@ -11,7 +11,7 @@ const options = z.strictObject({
     .min(1)
     .max(1000)
     .default(10)
-    .describe('How many other nodes share data with a node at least, as far as zones leave it so many.'),
+    .describe('Minimum number of other nodes that share data with a node, as far as zones allow.'),
   unequalWeights,
 });
 

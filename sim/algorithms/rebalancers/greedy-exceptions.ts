@@ -6,11 +6,7 @@ import { Layout, type LayoutNode, type LayoutPartition, type Step, zonesAfter, z
 import { dataBesideShare, replicasBesideShare, standstill } from './shared/standstill.ts';
 
 const options = z.strictObject({
-  maxDeviation: z
-    .number()
-    .min(1)
-    .default(5)
-    .describe('How many replicas a node may have more or fewer than its weight stands for.'),
+  maxDeviation: z.number().min(1).default(5).describe('Allowed deviation from a node’s fair share, in replicas.'),
   maxChanges: z.int().min(1).default(10).describe('Most exceptions made or undone in one plan.'),
   retries: z
     .int()

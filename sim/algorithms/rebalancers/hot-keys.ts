@@ -23,13 +23,9 @@ function optionsOver(others: Others) {
       .number()
       .gt(0)
       .default(0.25)
-      .describe('Part of the mean load of nodes that one of them should serve for a single key at most.'),
+      .describe('Maximum load that one key should put on a node, as a share of the mean node load.'),
     maxReaders: z.int().min(1).default(6).describe('Most copies beyond the replicas that a partition gets.'),
-    leastPerS: z
-      .number()
-      .min(0)
-      .default(10)
-      .describe('Reads per second below which no key is hot, however little else is asked for.'),
+    leastPerS: z.number().min(0).default(10).describe('Minimum reads per second for a key to count as hot.'),
     keepMs: z.number().min(0).default(10_000).describe('How long a copy is kept at least once it serves.'),
   });
 }

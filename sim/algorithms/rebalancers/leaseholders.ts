@@ -16,7 +16,7 @@ const options = z.strictObject({
     .number()
     .min(0)
     .default(10)
-    .describe('Requests per second that it may be from the mean whatever share that is.'),
+    .describe('Deviation from the mean, in requests per second, that is always tolerated.'),
   countThreshold: z
     .number()
     .gt(0)

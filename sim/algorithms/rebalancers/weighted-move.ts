@@ -21,7 +21,7 @@ const options = z
       .min(0)
       .default(0.005)
       .describe(
-        'A move that lowers the fuller of its two nodes by less a partition, in units of the mean, is not worth its copies.',
+        'Minimum gain of a move: load taken off the fuller of its two nodes, per partition moved, in units of the mean.',
       ),
     leastPerS: z
       .number()

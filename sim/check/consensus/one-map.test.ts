@@ -7,7 +7,7 @@ describe('I7 one map', () => {
     const { map, verdict } = stage();
     map(100, 1, [ABC, ABC]);
     map(200, 1, [ABC, ['a', 'b', 'd']], 'metadata-1');
-    expect(verdict('I7')).toContain('metadata-1 installed another map as epoch 1');
+    expect(verdict('I7')).toContain('metadata-1 installed a map for epoch 1 that differs');
   });
 
   it('catches epochs that go back, but not after a restart', () => {

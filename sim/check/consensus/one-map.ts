@@ -33,7 +33,7 @@ export class OneMapCheck implements Check {
     this.#seen.set(node, Math.max(epoch, last ?? epoch));
     if (this.#maps.agrees(map)) return;
     this.#tally.fail(
-      (at) => `${at(nowMs)}: ${node} installed another map as epoch ${epoch} than was known by that number`,
+      (at) => `${at(nowMs)}: ${node} installed a map for epoch ${epoch} that differs from an earlier map of that epoch`,
       { timeMs: nowMs, node, event: 'epoch' },
     );
   }

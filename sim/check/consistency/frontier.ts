@@ -18,7 +18,7 @@ export interface OpenOperation<Op> {
   readonly slot: number;
   readonly bit: bigint;
   readonly read: boolean;
-  /** Infinity where it has none. */
+  /** Ranked operations take effect in rank order. Infinity if the model gives this one no rank. */
   readonly rank: number;
 }
 

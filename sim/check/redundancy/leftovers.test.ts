@@ -26,7 +26,7 @@ describe('leftovers', () => {
   });
 
   it('waits for the grace after the last disturbance, and for orders that the node has', () => {
-    const held = 'held: 10 blocks on 1 nodes, 2 of them unknown and within their time';
+    const held = 'held: 10 blocks on 1 nodes, 2 of them unknown to metadata but not yet due for deletion';
     expect(judge({}, { disturbedMs: 400_000 })).toBe(held);
     expect(judge({}, {}, true)).toBe(held);
   });

@@ -77,7 +77,7 @@ export class LeftoversCheck implements Check {
       blocks += stock.blocks;
       young += this.#closeStock(stock, due);
     }
-    this.#detail = `${blocks} blocks on ${stocks.length} nodes, ${young} of them unknown and within their time`;
+    this.#detail = `${blocks} blocks on ${stocks.length} nodes, ${young} of them unknown to metadata but not yet due for deletion`;
   }
 
   result(originMs?: number): CheckResult {
@@ -97,7 +97,7 @@ export class LeftoversCheck implements Check {
       });
   }
 
-  /** Returns the number of unknown blocks that are still within their time. */
+  /** Returns the number of unknown blocks that are not yet due for deletion. */
   #closeStock({ node, blocks, unknown, hasOrders }: NodeStock, { nowMs, disturbedMs, obstacle }: LeftoversDue): number {
     const calm = obstacle === undefined && nowMs - disturbedMs > this.#orphanWithinMs && !hasOrders;
     const old = calm ? unknown.filter(({ ageMs }) => ageMs > this.#orphanWithinMs) : [];

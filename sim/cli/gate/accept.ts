@@ -11,11 +11,11 @@ import { UserError } from '../../experiment/user-error.ts';
 import { exitCodeOf } from '../failure.ts';
 import { planSuite, runSuite, type SuiteOptions, suiteRun } from './suite.ts';
 
-/** `evenkeel gate accept`: runs the suite and makes its figures the baselines, with the reason and what moved beside them. */
+/** `evenkeel gate accept`: runs the suite and stores its figures as the baselines, with the reason and the changes. */
 export function acceptCommand(): Command {
   return new Command('accept')
     .description('run the gate suite and make its figures the new baselines')
-    .requiredOption('--reason <text>', 'why the figures may change; kept beside them')
+    .requiredOption('--reason <text>', 'why the figures changed; stored with the baselines')
     .action(async (_own: unknown, self: Command) => {
       const options = self.optsWithGlobals<SuiteOptions & { reason: string }>();
       if (options.reason.trim() === '')

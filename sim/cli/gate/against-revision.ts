@@ -53,7 +53,7 @@ export async function againstRevision(
 
 /**
  * What the other revision measured, as a baseline for today's variants. Changed settings and algorithms are the change that is judged.
- * A variant or figure that is new stands against itself, so that only its budgets and checks can fail it.
+ * A new variant or figure is compared with itself, so only its budgets and checks can fail it.
  */
 function baseOf(there: Measurement | undefined, { measurement: head, environment }: ReturnType<typeof suiteRun>) {
   const notes: string[] = [];

@@ -39,7 +39,7 @@ export function gateCommand(): Command {
     )
     .option(
       '--against <revision>',
-      'compare with another revision in place of the baselines: both run here; two revisions of evenkeel itself also race on the wall clock',
+      'run another revision and compare with it instead of the baselines; in a checkout of evenkeel, also compare wall-clock speed',
     )
     .option('--no-wall-clock', 'with --against: compare the figures in virtual time only')
     .option('--json', 'print the result as JSON (schema: reports/gate/result.schema.json)')
@@ -76,7 +76,7 @@ async function writeOutputs(root: string, result: GateResult, options: GateOptio
     for (const line of annotations(result)) process.stderr.write(`${line}\n`);
 }
 
-/** Reports take a second each, and nobody opens those of scenarios where all is as it was. */
+/** Reports take a second each, so unchanged scenarios get none by default. */
 async function reportsOf(
   root: string,
   runs: readonly SuiteTrials[],
@@ -94,11 +94,11 @@ async function reportsOf(
 
 function withSuiteOptions(command: Command): Command {
   return withCacheOptions(command)
-    .option('--suite <dir>', 'folder of the scenarios that are the suite', 'scenarios/gate')
+    .option('--suite <dir>', 'folder of the gate scenarios', 'scenarios/gate')
     .option('--baselines <dir>', 'folder of the baselines', 'reports/baseline')
-    .option('--only <scenarios>', 'only these scenarios of the suite, by commas', parseNames)
-    .option('--merge <folders...>', 'judge what --shard wrote, of all shards, in place of running')
-    .option('--jobs <n>', 'worker threads at the most; one a core by default', parseCount)
+    .option('--only <scenarios>', 'only these scenarios of the suite, comma-separated', parseNames)
+    .option('--merge <folders...>', 'run no trials; read the results from the output folders of all --shard runs')
+    .option('--jobs <n>', 'maximum number of worker threads; one per core by default', parseCount)
     .option('--out <dir>', 'folder for records and reports', 'reports/out/gate')
     .option('--quiet', 'no progress');
 }

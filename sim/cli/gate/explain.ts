@@ -4,7 +4,7 @@ import { findFirstDivergence } from './first-divergence.ts';
 import type { SuiteTrials } from './suite.ts';
 import type { Worktree } from './worktree.ts';
 
-/** More are seldom needed to see what a change did, and each costs seconds. */
+/** Maximum divergences to explain; each costs seconds. */
 const MOST = 3;
 
 /** What a run was compared with, by scenario. */
@@ -27,7 +27,7 @@ export async function explain(
       );
       const base = bases.get(scenario)?.measurement.variants[variant];
       const seed = seeds.find((_, i) => base?.fingerprints[i] !== head.fingerprints[i]);
-      // A defect is in the copies that workers run, and not in the code that is compared here.
+      // A planted defect exists only in the workers' copies, not in the code compared here.
       const isDefective = session.loaded.scenario.variants[variant]?.defect !== undefined;
       if (!isWorse || isDefective || seed === undefined || divergences.length >= MOST) continue;
       const trial = { loaded: session.loaded, variant, seed };

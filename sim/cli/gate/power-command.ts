@@ -31,8 +31,8 @@ export function powerCommand(): Command {
       'measure the gate itself: plant harmless changes and real regressions in copies of the project, and count which of them fail it',
     )
     .option('--runs <n>', 'gate runs to draw for each share of the seeds', parseCount, 400)
-    .option('--only <scenarios>', 'only these scenarios of the suite, by commas', parseNames)
-    .option('--jobs <n>', 'worker threads at the most; one a core by default', parseCount)
+    .option('--only <scenarios>', 'only these scenarios of the suite, comma-separated', parseNames)
+    .option('--jobs <n>', 'maximum number of worker threads; one per core by default', parseCount)
     .option('--json', 'print the result as JSON')
     .option('--write', `put the result into ${RESULT_PLACE.page}`)
     .action(async (_own: unknown, self: Command) => {
@@ -63,7 +63,7 @@ async function measurePower(root: string, options: PowerOptions): Promise<void> 
     );
 }
 
-/** The suite by the code as it is, and by that of each harmless change. */
+/** Measures the suite on the unchanged code, and once with each harmless change. */
 async function harmlessBuilds(root: string, { sessions }: Suite, copying: CopyOptions): Promise<readonly Builds[]> {
   const orders = [undefined, ...HARMLESS].map((change) => ({ change, sessions }));
   const measured = await measureCopies(root, orders, copying);
@@ -73,7 +73,7 @@ async function harmlessBuilds(root: string, { sessions }: Suite, copying: CopyOp
   }));
 }
 
-/** Each regression in the one place where it shows; the rest of that scenario is as it was. */
+/** Measures each regression only where it shows; the rest of that scenario reuses the unchanged results. */
 async function plantedRegressions(
   root: string,
   { sessions }: Suite,
@@ -97,7 +97,7 @@ function sessionOf({ sessions }: Pick<Suite, 'sessions'>, scenario: string): Sui
   return sessions.find(({ loaded }) => loaded.scenario.name === scenario);
 }
 
-/** Prints how far the measuring is, and at the end how long it took. */
+/** Prints progress, and the total time at the end. */
 class PowerProgress {
   readonly #parts: number;
   readonly #isQuiet: boolean;
@@ -105,7 +105,7 @@ class PowerProgress {
   #measured = 0;
   #remembered = 0;
 
-  /** @param parts - Scenarios to be measured, each as often as it is. */
+  /** @param parts - Total number of scenario runs, over all copies. */
   constructor(parts: number, isQuiet: boolean) {
     this.#parts = parts;
     this.#isQuiet = isQuiet;
@@ -115,13 +115,13 @@ class PowerProgress {
     if (!this.#isQuiet) process.stderr.write(`gate power: ${text}\n`);
   }
 
-  /** @param remembered - How many of its trials had been run before. */
+  /** @param remembered - Number of trials that came from the cache. */
   onMeasured(what: string, remembered: number): void {
     this.#remembered += remembered;
     this.note(`${++this.#measured}/${this.#parts} ${what}`);
   }
 
-  /** How long all of it took; '' where a part of the work was done before. */
+  /** The total time; '' if some trials came from the cache. */
   took(cores: number): string {
     return this.#remembered > 0 ? '' : `This took ${formatMs(performance.now() - this.#startedMs)} on ${cores} cores.`;
   }

@@ -10,7 +10,7 @@ import type { PlannedSession } from '../session.ts';
 import type { Change } from './power-changes.ts';
 import type { CopyTask } from './power-worker.ts';
 
-/** Scenarios that are to be measured by a copy of the project with a change in it, or none. */
+/** Scenarios to measure in one copy of the project, with an optional change. */
 export interface CopyOrder {
   readonly change: Change | undefined;
   readonly sessions: readonly PlannedSession[];
@@ -19,11 +19,11 @@ export interface CopyOrder {
 export interface CopyOptions {
   /** Copies at a time. */
   readonly jobs: number;
-  /** Is called for each scenario that was measured, with how many of its trials had been run before. */
+  /** Called after each scenario, with the number of its trials that came from the cache. */
   readonly onMeasured: (what: string, remembered: number) => void;
 }
 
-/** Where trials are kept, so that an interrupted run goes on where it was. */
+/** The trial cache, which lets an interrupted run resume. */
 const FOLDER = 'reports/out/gate-power';
 
 /**

@@ -14,7 +14,7 @@ const ROUNDS = 12;
  * down slows both.
  *
  * @param root head's folder
- * @param there the base's, whose benchmarks are replaced by those of here
+ * @param there base's folder; its benchmarks are replaced by head's
  * @param interrupt ends both
  */
 export async function prepareRace(root: string, there: string, interrupt: AbortSignal): Promise<Race> {
@@ -25,7 +25,7 @@ export async function prepareRace(root: string, there: string, interrupt: AbortS
     await mkdir(dirname(join(there, file)), { recursive: true });
     await copyFile(join(root, file), join(there, file));
   }
-  // One after the other: what compiles beside a warm-up would disturb it.
+  // Start them in turn: one side's compilation would disturb the other's warm-up.
   const base = await Side.start(there, interrupt);
   return new Race(base, await Side.start(root, interrupt, base.ready));
 }

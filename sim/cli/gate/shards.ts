@@ -5,7 +5,7 @@ import { UserError } from '../../experiment/user-error.ts';
 import type { PlannedSession, SessionTrials } from '../session.ts';
 
 /**
- * Gives the trials of the suite's scenarios from what shards left, in place of running them.
+ * Reads the suite's trials from the shards' output folders instead of running them.
  *
  * @throws UserError if they aren't exactly the trials that would run here
  */

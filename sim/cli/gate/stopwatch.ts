@@ -29,8 +29,8 @@ const SAMPLE_MS = 3;
 const WARM_UP_MS = 50;
 
 /**
- * @param rival - What the other side can run. Only that runs here too: code compiled for what else has run can take a third longer, and
- *   would be taken for slower.
+ * @param rival - The other side's tasks. Only these run here: extra tasks change how the JIT compiles shared code, which can make it
+ *   a third slower and look like a regression.
  */
 async function start(rival?: Ready): Promise<void> {
   const tasks = new Map<string, Task>();

@@ -39,7 +39,7 @@ export async function measureThere(
   return measure(trials, Object.keys(session.loaded.scenario.gate));
 }
 
-/** The part of {@link measureThere} that leaves records. Gives their folder, which goes with the revision's. */
+/** The part of {@link measureThere} that writes records. Returns their folder, which is removed with the worktree. */
 export async function runThere(
   root: string,
   { root: there, commit, interrupt }: Worktree,

@@ -27,7 +27,7 @@ export interface SuiteOptions {
   readonly jobs?: number;
   readonly cache: string | false;
   readonly shard?: Shard;
-  /** Folders that shards left, in place of running. */
+  /** Output folders of shards, read instead of running trials. */
   readonly merge?: readonly string[];
   readonly json?: true;
   readonly quiet?: true;
@@ -37,7 +37,7 @@ export interface SuiteOptions {
 export interface Suite {
   /** Names of all its scenarios. */
   readonly names: readonly string[];
-  /** Those that are to run. */
+  /** The scenarios selected to run. */
   readonly sessions: readonly PlannedSession[];
 }
 
@@ -51,7 +51,7 @@ export interface SuiteTrials {
 /**
  * Loads and checks every scenario of the suite before any runs.
  *
- * @throws UserError if one is wrong, or `only` names one that there is not
+ * @throws UserError if a scenario is invalid, or `only` names an unknown one
  */
 export async function planSuite(root: string, { only, ...options }: SuiteOptions): Promise<Suite> {
   const files = await suiteFiles(root, options.suite);
@@ -106,7 +106,7 @@ function withShapes(measurement: Measurement, loaded: LoadedScenario): Measureme
   return { ...measurement, variants: Object.fromEntries(variants) };
 }
 
-/** Runs one part of every scenario of the suite, and judges nothing: that takes all parts. */
+/** Runs one shard of every scenario. The verdict needs all shards, so it comes with the merge. */
 export async function runShard(root: string, { sessions }: Suite, options: SuiteOptions): Promise<void> {
   for (const session of sessions) {
     const trials = await runTrials(root, session, options);
@@ -126,7 +126,7 @@ function nameOf({ loaded }: PlannedSession): string {
   return loaded.scenario.name;
 }
 
-/** Violated checks, and what the scenario says of the variant and did not come true. */
+/** Violated checks and unmet expectations. */
 function violationsOf(record: RunRecord): readonly Violation[] {
   const { scenario, variant, seed, command, checks } = record;
   const unmet = unmetBy(record).map((detail) => ({ ...EXPECTED, verdict: 'violated' as const, evaluated: 1, detail }));

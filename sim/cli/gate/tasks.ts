@@ -16,7 +16,7 @@ export interface TaskGroup {
   readonly load: () => Promise<readonly Task[]>;
 }
 
-/** As in a large cluster: 100 data nodes, of which 3 hold what is asked for. */
+/** A large cluster: 100 data nodes, of which 3 hold the requested block. */
 const NODES = 100;
 const REPLICAS = 3;
 const ZONES = 5;

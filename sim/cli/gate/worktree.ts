@@ -15,7 +15,7 @@ export interface Worktree {
   readonly root: string;
   /** Abbreviated commit. */
   readonly commit: string;
-  /** Ends what runs there after Ctrl-C or SIGTERM. */
+  /** Stops the worktree's processes on Ctrl-C or SIGTERM. */
   readonly interrupt: AbortSignal;
 }
 
@@ -77,7 +77,7 @@ async function commitOf(root: string, revision: string): Promise<string> {
   }
 }
 
-/** The same packages serve both, unless the revision wants others. */
+/** Reuses the installed packages, unless the revision has other dependencies. */
 async function installPackages(root: string, tree: string): Promise<void> {
   const [here, there] = await Promise.all(
     [root, tree].map((folder) => readFile(join(folder, 'package-lock.json'), 'utf8')),

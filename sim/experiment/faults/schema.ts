@@ -21,7 +21,7 @@ export const failureLogSchema = strict({
   timeScale: z
     .union([positive, z.literal('fit')], accepted('a number above 0, or fit'))
     .default(1)
-    .describe('how many times faster than it was recorded; `fit`: as fast as it takes to play all of it'),
+    .describe('speed-up over the recorded time; `fit`: fast enough to play the whole log'),
   repairTime: duration
     .refine((value) => value > 0, 'accepted: more than 0')
     .optional()

@@ -43,7 +43,7 @@ export const clockDrift = defineFault({
       .min(0.5)
       .max(2)
       .refine((rate) => rate !== 1, 'accepted: any but 1')
-      .describe('local ms that pass in a true one: 0.5 to 2'),
+      .describe('local ms per true ms: 0.5 to 2'),
   },
   describe: ({ target, params }) => `clocks of ${target} × ${params.rate}`,
   start: ({ world, targets, params }) => {

@@ -11,7 +11,7 @@ export const delay = defineFault({
   target: 'nodes',
   duration: 'optional',
   params: {
-    byMs: z.number().nonnegative().default(0).describe('every message'),
+    byMs: z.number().nonnegative().default(0).describe('delay added to every message'),
     jitterMs: z.number().nonnegative().default(0).describe('mean of the jitter'),
     tail: z
       .number()

@@ -31,7 +31,10 @@ export const duplicate = defineFault({
   counts: 'messages doubled',
   target: 'nodes',
   duration: 'optional',
-  params: { rate, withinMs: z.number().positive().default(10).describe('the second up to this long after the first') },
+  params: {
+    rate,
+    withinMs: z.number().positive().default(10).describe('maximum delay of the duplicate after the original'),
+  },
   describe: ({ target, params }) => `${percent(params.rate)} of the one-way messages of ${target} twice`,
   start: (context) =>
     touchMessages(context, (delivery) => {

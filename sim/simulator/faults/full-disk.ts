@@ -9,7 +9,7 @@ export const fullDisk = defineFault({
   counts: 'bytes taken',
   target: 'nodes',
   duration: 'optional',
-  params: { freeBytes: z.number().nonnegative().default(0).describe('left to the process, beside what it holds') },
+  params: { freeBytes: z.number().nonnegative().default(0).describe('free space left to the process') },
   describe: ({ target, params }) =>
     `full disk of ${target}${params.freeBytes > 0 ? `, ${params.freeBytes} bytes left` : ''}`,
   start: ({ world, targets, params }) => {

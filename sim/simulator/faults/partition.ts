@@ -29,7 +29,7 @@ export const oneWayPartition = defineFault({
   counts: 'messages cut off',
   target: 'nodes',
   duration: 'optional',
-  params: { other: targetSchema.describe('who is not reached') },
+  params: { other: targetSchema.describe('the nodes that the targets cannot reach') },
   selectors: ['other'],
   describe: ({ target, params }) => `nothing from ${target} reaches ${targetText(params.other)}`,
   start: ({ world, targets, group }) => {

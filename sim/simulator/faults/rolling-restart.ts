@@ -11,7 +11,7 @@ export const rollingRestart = defineFault({
   counts: 'processes restarted',
   target: 'nodes',
   duration: 'required',
-  params: { downMs: z.number().positive().default(200).describe('how long each is away') },
+  params: { downMs: z.number().positive().default(200).describe('downtime of each node') },
   describe: ({ target, params }) => `rolling restart of ${target}, ${params.downMs} ms each`,
   start: ({ world, targets, params, endMs }) => {
     const round = new Round(world, targets, params.downMs);

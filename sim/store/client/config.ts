@@ -13,15 +13,20 @@ export const clientConfigSchema = z.strictObject({
     .number()
     .positive()
     .optional()
-    .describe('extends the deadline of a get or put by the time that its bytes take at this rate; absent: by nothing'),
+    .describe('extends the deadline of a get or put by its transfer time at this rate; absent: no extension'),
   gatewayTimeoutMs: z.number().positive().default(2_500).describe('how long one gateway may take'),
   maxAttempts: z.int().min(1).default(3).describe('attempts at one step of an operation, the first included'),
-  retryBudget: retryBudgetSchema(0.1).describe('how many requests to gateways, and to metadata, may be repeated'),
+  retryBudget: retryBudgetSchema(0.1).describe('limits retries to gateways and to metadata'),
   hedge: z
     .strictObject({
-      quantile: z.number().min(0.5).max(0.999).default(0.95).describe('of recent latencies, after which a get is late'),
-      maxExtra: z.number().min(0).max(1).default(0.05).describe('hedges allowed per get of a block …'),
-      burst: z.number().min(0).default(5).describe('… and how many may be saved up'),
+      quantile: z
+        .number()
+        .min(0.5)
+        .max(0.999)
+        .default(0.95)
+        .describe('quantile of recent latencies after which a get is hedged'),
+      maxExtra: z.number().min(0).max(1).default(0.05).describe('hedges allowed per block read'),
+      burst: z.number().min(0).default(5).describe('hedges that may be saved up'),
     })
     .optional()
     .describe('asks for a late block a second time, through another gateway; absent: never'),
@@ -29,21 +34,18 @@ export const clientConfigSchema = z.strictObject({
     .number()
     .min(0)
     .default(0)
-    .describe('what versions and small bodies of objects may take in memory; 0: nothing is remembered'),
+    .describe('size of the cache for object versions and small bodies; 0: no cache'),
   cachedBodyBytes: z
     .number()
     .min(0)
     .default(256 * 1024)
-    .describe('bodies larger than this are not remembered'),
+    .describe('bodies larger than this are not cached'),
   staleWithinMs: z
     .number()
     .min(0)
     .default(0)
-    .describe('how old a get or head may be by default; 0: it sees all that was acknowledged before'),
-  metadataReads: z
-    .enum(['leader', 'any'])
-    .default('leader')
-    .describe('which members of the metadata service are asked for what changes nothing'),
+    .describe('default maximum staleness of a get or head; 0: reads see every acknowledged write'),
+  metadataReads: z.enum(['leader', 'any']).default('leader').describe('which metadata members serve reads'),
   passiveHealth: passiveHealthSchema(true).describe('leaves out gateways that have just failed'),
   backoffMs: z
     .number()

@@ -10,7 +10,7 @@ const settings = z.strictObject({
   zone: z.string().min(1).describe('failure domain: no two replicas of a partition share one if that can be helped'),
   rack: z.string().min(1),
   host: z.string().min(1).describe('the machine, which may carry several nodes'),
-  weight: z.number().positive().default(1).describe('share of the data beside the other nodes'),
+  weight: z.number().positive().default(1).describe('share of the data, relative to the other nodes'),
   segmentBytes: z
     .int()
     .min(4_096)
@@ -30,15 +30,17 @@ const settings = z.strictObject({
     'how fast segments are rewritten, read and written together',
   ),
   compactionPatienceMs: ms(50).describe('how long requests may put off one step of a compaction'),
-  scrub: z.enum(['on', 'off']).default('on').describe('whether all blocks are read and verified time and again'),
+  scrub: z.enum(['on', 'off']).default('on').describe('whether all blocks are periodically read and verified'),
   scrubBytesPerSecond: rate(1024 * 1024).describe('how fast blocks are verified; as HDFS does by default'),
   scrubWindowBytes: z
     .int()
     .min(1)
     .default(256 * 1024)
     .describe('declared bytes of neighbouring blocks that are verified by one read'),
-  scrubPassMs: ms(60_000).describe('least time between the beginnings of two passes; the first begins at random in it'),
-  scrubCheckpointMs: ms(30_000).describe('time between two notes of how far a pass has come'),
+  scrubPassMs: ms(60_000).describe(
+    'minimum time between the starts of two scrub passes; the first starts at a random point within it',
+  ),
+  scrubCheckpointMs: ms(30_000).describe('interval between checkpoints of scrub progress'),
   scrubPatienceMs: ms(1_000).describe('how long requests may put off one step of the scrub'),
   yieldAboveInFlight: z
     .int()
@@ -69,9 +71,9 @@ const settings = z.strictObject({
     .int()
     .min(1)
     .default(5)
-    .describe('failed operations within failingWindowMs that put a disk in doubt'),
+    .describe('failed operations within failingWindowMs after which a disk counts as failing'),
   failingWindowMs: ms(60_000),
-  unreadableMs: ms(60_000).describe('a block that the disk would not read for so long is given up, and repaired'),
+  unreadableMs: ms(60_000).describe('a block that stays unreadable for this long is given up and repaired'),
   leaseGuards: z
     .enum(['writes', 'reads-and-writes'])
     .default('writes')
@@ -97,11 +99,11 @@ const settings = z.strictObject({
     .default(3)
     .describe('times that all sources are asked for a block before it is given up'),
   transferRetryMs: z.number().positive().default(200).describe('pause between two rounds'),
-  unreachableMs: ms(10_000).describe('how long a peer that a copy could not be fetched of is reported'),
-  leaveEveryMs: ms(1_000).describe('time between two questions of a leaving node whether it may go'),
+  unreachableMs: ms(10_000).describe('how long a peer is reported as unreachable after a failed copy'),
+  leaveEveryMs: ms(1_000).describe('how often a leaving node asks whether it may stop'),
   metadataTimeoutMs: z.number().positive().default(1_000).describe('how long one metadata member may take to answer'),
   metadataBackoffMs: z.number().positive().default(50).describe('first pause before metadata is asked again'),
-  registerTimeoutMs: z.number().positive().default(5_000).describe('after so long a registration starts afresh'),
+  registerTimeoutMs: z.number().positive().default(5_000).describe('timeout after which registration starts again'),
 });
 
 /** Settings of a data node. Durations in ms, sizes in bytes, rates in bytes per second. */

@@ -26,7 +26,7 @@ const middlewareSchema = z.array(layerSchema).superRefine((names, context) => {
 /** Settings of a gateway. Durations in virtual ms. */
 export const gatewayConfigSchema = z.strictObject({
   metadata: peerNames.describe('members of the metadata service'),
-  zone: z.string().describe('where this gateway stands'),
+  zone: z.string().describe('the zone of this gateway'),
   gateways: z
     .array(z.strictObject({ id: z.string(), zone: z.string() }))
     .check(({ value, issues }) => distinct({ value: value.map(({ id }) => id), issues }))
@@ -45,21 +45,25 @@ export const gatewayConfigSchema = z.strictObject({
     .number()
     .positive()
     .default(1_000)
-    .describe('a data node that was silent for so long has timed out, also where its caller gave up before those two'),
+    .describe(
+      'silence after which a data node counts as timed out, even if the caller gave up before attemptTimeoutMs or writeTimeoutMs',
+    ),
   maxAttempts: z.int().min(1).default(3).describe('attempts at a read, the first included'),
-  retryBudget: retryBudgetSchema(0.2).describe('how many requests to data nodes may be repeated'),
+  retryBudget: retryBudgetSchema(0.2).describe('limits retries to data nodes'),
   // No pause by default: the retry goes to another replica, which has not failed.
   retryBackoff: z
     .strictObject({ baseMs: z.number().min(0).default(0), maxMs: z.number().positive().default(100) })
     .prefault({})
-    .describe('longest pause before a read’s first retry, 0 for none, and before any; doubles each time, full jitter'),
+    .describe(
+      'maximum pause before a read’s first retry (0: none), and the cap for later ones; doubles each time, with full jitter',
+    ),
   // A slow node is the balancer's business: leaving it out for its time-outs would hide how well each one copes.
   passiveHealth: passiveHealthSchema(false),
   healthChecks: z
     .boolean()
     .default(true)
     .describe(
-      'false: only a load balancer before equal servers. Requests go to all replicas alike, whatever is known of their health, and nothing is reported of it; passiveHealth, outlierEjection, circuitBreaker, slowStart and panicShare are off',
+      'false: the gateway ignores the health of replicas and reports none; passiveHealth, outlierEjection, circuitBreaker, slowStart and panicShare are off',
     ),
   ...policySettings,
   middleware: middlewareSchema.default(['deadline', 'max-in-flight']).describe('outermost first'),
@@ -75,7 +79,7 @@ export const gatewayConfigSchema = z.strictObject({
     .positive()
     .default(500)
     .describe(
-      'how often late acknowledgements are passed on to metadata; none sooner than this after its write was answered',
+      'how often late acknowledgements are sent to metadata; also their minimum delay after the write was answered',
     ),
 });
 

@@ -3,11 +3,15 @@ import { z } from 'zod';
 const adaptiveConcurrencySchema = z
   .strictObject({
     initialLimit: z.int().min(1).default(100).describe('requests in progress at the start'),
-    minLimit: z.int().min(1).default(20).describe('the limit falls no lower'),
-    maxLimit: z.int().min(1).default(4_096).describe('and rises no higher'),
+    minLimit: z.int().min(1).default(20).describe('lower bound of the concurrency limit'),
+    maxLimit: z.int().min(1).default(4_096).describe('upper bound of the concurrency limit'),
     windowRequests: z.int().min(1).default(50).describe('requests whose mean latency makes one sample'),
     longWindows: z.int().min(1).default(100).describe('samples over which the usual latency is averaged'),
-    tolerance: z.number().min(1).default(1.5).describe('how many times the usual latency is still no queue'),
+    tolerance: z
+      .number()
+      .min(1)
+      .default(1.5)
+      .describe('multiple of the usual latency that is tolerated before the limit falls'),
     smoothing: z.number().gt(0).max(1).default(0.2).describe('share of the way that one sample moves the limit'),
     writeShare: z.number().gt(0).max(1).default(0.8).describe('share of the limit beyond which writes are shed'),
   })
@@ -17,7 +21,7 @@ const adaptiveConcurrencySchema = z
   });
 
 const accessLogSchema = z.strictObject({
-  everyNth: z.int().min(1).default(100).describe('one of so many requests is written down; 1: all'),
+  everyNth: z.int().min(1).default(100).describe('log every n-th request; 1: all'),
   entries: z.int().min(1).max(1_000_000).default(1_024).describe('how many are kept; the oldest go first'),
 });
 
@@ -32,9 +36,13 @@ export const layerSettings = {
     .number()
     .min(0)
     .default(0)
-    .describe('kept back from the time of a caller, so that an answer still reaches it in time'),
+    .describe('subtracted from the caller’s deadline, so that the answer still arrives in time'),
   maxInFlight: z.int().min(1).default(4_096).describe('requests in progress beyond which new ones are shed'),
-  maxInFlightPerClient: z.int().min(1).default(256).describe('requests of one client in progress, likewise'),
+  maxInFlightPerClient: z
+    .int()
+    .min(1)
+    .default(256)
+    .describe('requests in progress per client beyond which its new ones are shed'),
   maxBodyBytes: z.int().min(1).default(67_108_864).describe('declared size of a block beyond which it is refused'),
   adaptiveConcurrency: adaptiveConcurrencySchema.prefault({}).describe('a limit that follows the latency'),
   accessLog: accessLogSchema.prefault({}),

@@ -26,23 +26,21 @@ export const metadataConfigSchema = z
       'which nodes should hold a partition',
     ),
     rebalancer: algorithm<RebalancerDefinition<unknown>>('placement-target').describe(
-      'which partitions move, once the membership is still',
+      'which partitions move once membership is stable',
     ),
     expectedNodes: z
       .int()
       .min(1)
       .optional()
       .describe('nodes that must have registered before the first map; N if absent'),
-    zones: z.array(z.string().min(1)).default([]).describe('zones that a node may name; any where empty'),
+    zones: z.array(z.string().min(1)).default([]).describe('zones that a node may name; empty: any'),
     heartbeatMs: ms(1_000).describe('time between two heartbeats of a data node'),
     leaseMs: ms(4_000).describe('how long a node may serve after its last acknowledged beat; 3 beats or more'),
     suspectAfterMs: ms(3_000).describe('silence after which a node is suspect'),
     downAfterMs: ms(5_000).describe('T1: silence after which a node is down; not below the lease'),
     replaceAfterMs: ms(60_000).describe('T2: time down after which replicas are rebuilt elsewhere; twice T1 or more'),
-    flapHoldMs: ms(5_000).describe(
-      'a node that went down again stays suspect so long after its return, doubling each time',
-    ),
-    flapForgetMs: ms(300_000).describe('a node that was not down for so long is no longer held to have flapped'),
+    flapHoldMs: ms(5_000).describe('how long a flapping node stays suspect after it returns; doubles each time'),
+    flapForgetMs: ms(300_000).describe('time without going down after which a node’s flaps are forgotten'),
     zoneGuard: z
       .strictObject({
         maxFraction: ratio(0.34).describe('largest share of the nodes that may be replaced, or be gray, at once'),
@@ -52,25 +50,27 @@ export const metadataConfigSchema = z
           .describe('whether the last nodes of a zone of several may be replaced, or turn gray, too'),
       })
       .prefault({})
-      .describe('limits to what the service takes out of use by itself'),
+      .describe('limits on how many nodes metadata takes out of service automatically'),
     safeMode: z
       .strictObject({
         share: ratio(0.8).describe(
           'share of the nodes that must report to a new leader before it judges any to be down',
         ),
-        limitMs: ms(30_000).describe('how long it waits for them at most'),
+        limitMs: ms(30_000).describe('maximum duration of safe mode'),
       })
       .prefault({})
-      .describe('after a restart of everything nothing is given up, repaired or collected too early'),
+      .describe(
+        'delays failure detection, repair and garbage collection until enough nodes have reported to a new leader',
+      ),
     suspicion: z
       .strictObject({
         peers: z
           .int()
           .min(1)
           .default(2)
-          .describe('peers that cannot reach a node before it is suspect though it beats'),
-        windowMs: ms(5_000).describe('how long what a peer or gateway reported counts'),
-        holdMs: ms(5_000).describe('how long such a suspect stays one at least, doubling each time'),
+          .describe('number of peers that must report a node unreachable to make it suspect despite its heartbeats'),
+        windowMs: ms(5_000).describe('how long a report from a peer or gateway stays valid'),
+        holdMs: ms(5_000).describe('minimum time that a reported node stays suspect; doubles each time'),
       })
       .prefault({})
       .describe('suspicion by reports of peers'),
@@ -80,8 +80,8 @@ export const metadataConfigSchema = z
           .number()
           .gt(1)
           .default(4)
-          .describe("a median latency so many times the other nodes' is an outlier"),
-        slowLeastMs: ms(20).describe('a median latency below this never is'),
+          .describe("a node is an outlier if its median latency is this multiple of the other nodes'"),
+        slowLeastMs: ms(20).describe('a median latency below this is never an outlier'),
         errorShare: ratio(0.25).describe(
           'share of failed attempts that is an outlier, where the other nodes have half of it at most',
         ),
@@ -95,23 +95,23 @@ export const metadataConfigSchema = z
       'how long the last replicas of a write may take before they count as incomplete',
     ),
     garbageGraceMs: ms(60_000).describe('age at which the blocks of replaced and deleted versions are deleted'),
-    tombstoneMs: ms(600_000).describe('age at which the mark of a deleted key may go, if all its blocks are gone'),
+    tombstoneMs: ms(600_000).describe('age at which a tombstone may be removed, once all its blocks are gone'),
     trafficSettleMs: ms(10_000).describe(
-      'how long a replica that took over is taken to serve what the one before it did, whatever its node reports',
+      'how long a new replica is assumed to carry its predecessor’s traffic, whatever its node reports',
     ),
     dropGraceMs: ms(10_000).describe('how long a former owner keeps its copy after a move'),
     tokenRevisions: z
       .int()
       .min(1)
       .default(65_536)
-      .describe('how many later revisions the answer to a write is remembered'),
+      .describe('number of revisions for which the result of a write is kept for retries'),
     listHistory: z
       .strictObject({
         versions: z.int().min(0).default(16_384).describe('versions kept after they were replaced or deleted'),
         ms: ms(300_000).describe('how long they are kept'),
       })
       .prefault({})
-      .describe('the past that is kept so that listings of many pages can go on at the revision of their first page'),
+      .describe('version history, kept so that a paginated listing can continue at the revision of its first page'),
     orphans: z
       .strictObject({
         graceMs: ms(120_000).describe(
@@ -125,8 +125,8 @@ export const metadataConfigSchema = z
       .prefault({})
       .describe('blocks that nobody refers to, and nodes that hold other blocks than they should'),
     planEveryMs: ms(250).describe('time between two rounds of planning'),
-    settleMs: ms(2_000).describe('how long the membership must be still before partitions are rebalanced'),
-    hysteresisMs: ms(60_000).describe('a partition does not go back so soon to a node that it left for balance'),
+    settleMs: ms(2_000).describe('how long membership must be stable before partitions are rebalanced'),
+    hysteresisMs: ms(60_000).describe('minimum time before a rebalanced partition may return to the node that it left'),
     transfers: z
       .strictObject({
         repairs: z.int().min(0).default(32).describe('repairs open at once'),
@@ -147,12 +147,12 @@ export const metadataConfigSchema = z
           .number()
           .positive()
           .default(1024 * 1024)
-          .describe('how far a transfer is slowed down at most'),
+          .describe('minimum rate of a throttled transfer'),
         increaseBytesPerSecond: z
           .number()
           .positive()
           .default(2 * 1024 * 1024)
-          .describe('what a slowed-down transfer may go faster with each second in which the limit is kept'),
+          .describe('rate that a throttled transfer gains for each second within the latency limit'),
       })
       .prefault({}),
     capacity: z
@@ -161,7 +161,7 @@ export const metadataConfigSchema = z
         noBackfill: ratio(0.9).describe('fullness beyond which a node is no target of moves'),
         readOnly: ratio(0.95).describe('fullness beyond which a data node takes no new blocks'),
         repair: ratio(0.97).describe(
-          'fullness beyond which it takes no repairs either: from readOnly on, their reserve',
+          'fullness beyond which a node also refuses repairs; the space above readOnly is reserved for them',
         ),
       })
       .prefault({}),
@@ -181,7 +181,7 @@ export const metadataConfigSchema = z
       .int()
       .min(1_024)
       .default(8 * 1024 * 1024)
-      .describe('least length of the log before it is cut by a snapshot'),
+      .describe('minimum log size before a snapshot truncates it'),
   })
   .check((context) => {
     const c = context.value;

@@ -10,7 +10,7 @@ export function hashBalanceFactorOption() {
     .refine((factor) => factor === 0 || factor >= 100, '0, or 100 or more')
     .default(0)
     .describe(
-      'Requests in flight that a backend may have, in % of its share of those of all that are eligible; 0: no bound.',
+      'Limit on a backend’s requests in flight, in % of its fair share among the eligible backends; 0: no limit.',
     );
 }
 

@@ -16,7 +16,7 @@ const options = z.strictObject({
     .enum(['jewel', 'hammer', 'firefly', 'bobtail', 'argonaut'])
     .default('jewel')
     .describe(
-      'How a draw that fails is made again: a profile as in `ceph osd crush tunables`. A rule may set each of them for itself.',
+      'Retry behaviour after a failed draw: a profile as in `ceph osd crush tunables`. A rule may override each tunable.',
     ),
   departed: z
     .enum(['out', 'removed'])

@@ -55,7 +55,7 @@ export const customRule = z
   .refine((rule) => isWhole(ruleOver(undefined, rule)), { message: order })
   .default([])
   .describe(
-    'Steps of a rule of your own, as crushtool -d writes them; replicas then stand only as far apart as it says. None: distinct zones, racks, hosts.',
+    'Steps of a custom rule, as crushtool -d writes them; only this rule then separates replicas. Default: distinct zones, racks, hosts.',
   );
 
 /** The rule for the cluster below `root`. */

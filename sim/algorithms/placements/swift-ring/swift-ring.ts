@@ -22,7 +22,7 @@ const options = z.strictObject({
     .min(0)
     .default(100)
     .describe(
-      'By how much a node may be over its weight’s share where that keeps replicas apart. Swift’s own default is 0; the store keeps replicas apart in any case, so the ring had better know.',
+      'How far a node may exceed its share to keep replicas apart. Swift’s default is 0, but the store always keeps replicas apart, so the ring should plan for it.',
     ),
   rebalances: z
     .int()

@@ -48,7 +48,7 @@ function planned(view: RebalanceView, chosen: Options): Layout {
   const moves = changed.flatMap(([{ partition, origin, member }, name]) => {
     return member === origin ? [] : [{ partition: partition.layout, from: origin.node, to: member.node, name }];
   });
-  // The leader judges the moves of each cause by themselves, and these belong together.
+  // The leader evaluates moves separately for each cause. These depend on each other, so they all get the same cause.
   const purpose = moves.some(({ name }) => goalsInOrder[name].purpose === 'load') ? 'load' : 'heat';
   inSafeOrder(layout, moves, purpose, (move) => layout.plan(move, `for the goal ${move.name}`, purpose));
   for (const [{ partition, leads, member }, name] of changed)
@@ -115,7 +115,7 @@ export const goals: RebalancerDefinition<Options> = {
   },
 };
 
-/** Beyond rounding. */
+/** Smaller differences are floating-point error. */
 const tolerance = 1e-9;
 
 /**

@@ -7,9 +7,9 @@ const hard = (what: string) =>
 
 /** The goals' thresholds, with Cruise Control's defaults. */
 export const limits = {
-  minTopicLeaders: z.int().min(0).default(0).describe('Hard: least leaders of each topic on a node.'),
-  maxReplicasPerNode: z.int().min(1).default(10_000).describe('Hard: most replicas on one node.'),
-  diskCapacity: z.number().gt(0).max(1).default(0.8).describe('Hard: most of a disk that may be used.'),
+  minTopicLeaders: z.int().min(0).default(0).describe('Hard: minimum leaders of each topic on a node.'),
+  maxReplicasPerNode: z.int().min(1).default(10_000).describe('Hard: maximum replicas on one node.'),
+  diskCapacity: z.number().gt(0).max(1).default(0.8).describe('Hard: maximum share of a disk in use.'),
   maxWrittenBytesPerS: hard('bytes written'),
   maxReadBytesPerS: hard('bytes read'),
   maxRequestsPerS: hard('requests'),

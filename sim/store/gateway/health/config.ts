@@ -5,7 +5,11 @@ const share = () => z.number().min(0).max(1);
 const outlierEjectionSchema = z.strictObject({
   intervalMs: z.number().positive().default(10_000).describe('how often rates are judged and ejections end'),
   baseEjectionMs: z.number().positive().default(30_000).describe('how long a first ejection lasts'),
-  maxEjectionMs: z.number().positive().default(300_000).describe('how long one lasts at most, however often repeated'),
+  maxEjectionMs: z
+    .number()
+    .positive()
+    .default(300_000)
+    .describe('maximum duration of an ejection, however often it is repeated'),
   maxEjectedShare: share().default(0.1).describe('share of the data nodes beyond which no more are ejected'),
   alwaysEjectOne: z
     .boolean()
@@ -13,50 +17,67 @@ const outlierEjectionSchema = z.strictObject({
     .describe(
       'whether one may be out where that share is less than one node; either value keeps the others strictly within it, as Envoy does since 1.28 (always_eject_one_host, 1.31). By default one more may be out than the share allows, as in gRPC and in Envoy up to 1.27',
     ),
-  consecutiveFaults: z.int().min(0).default(5).describe('faults in a row that eject at once; 0: they do not'),
+  consecutiveFaults: z.int().min(0).default(5).describe('consecutive faults that eject a node at once; 0: off'),
   successRate: z
     .strictObject({
       stdevFactor: z.number().min(0).default(1.9).describe('standard deviations below the mean; 0: not judged'),
-      minimumRequests: z.int().min(1).default(100).describe('in an interval, for a node to be judged'),
-      minimumBackends: z.int().min(2).default(5).describe('nodes with so many requests, for any to be judged'),
+      minimumRequests: z.int().min(1).default(100).describe('minimum requests per interval for a node to be judged'),
+      minimumBackends: z
+        .int()
+        .min(2)
+        .default(5)
+        .describe('minimum number of nodes with minimumRequests; with fewer, none is judged'),
     })
     .prefault({}),
   failureShare: z
     .strictObject({
       threshold: share().default(1).describe('share of failures beyond which a node is ejected; 1: not judged'),
-      minimumRequests: z.int().min(1).default(50).describe('in an interval, for a node to be judged'),
-      minimumBackends: z.int().min(1).default(5).describe('nodes with so many requests, for any to be judged'),
+      minimumRequests: z.int().min(1).default(50).describe('minimum requests per interval for a node to be judged'),
+      minimumBackends: z
+        .int()
+        .min(1)
+        .default(5)
+        .describe('minimum number of nodes with minimumRequests; with fewer, none is judged'),
     })
     .prefault({}),
 });
 
 const circuitBreakerSchema = z
   .strictObject({
-    consecutiveFaults: z.int().min(0).default(5).describe('faults in a row that open a circuit; 0: they do not'),
+    consecutiveFaults: z.int().min(0).default(5).describe('consecutive faults that open a circuit; 0: off'),
     failureShare: z
       .number()
       .gt(0)
       .max(1)
       .default(0.5)
       .describe('share of faults among the last calls that opens it; 1: if all of them failed'),
-    windowCalls: z.int().min(1).max(10_000).default(100).describe('how many calls that share is taken over'),
+    windowCalls: z
+      .int()
+      .min(1)
+      .max(10_000)
+      .default(100)
+      .describe('number of recent calls over which shares are computed'),
     minimumCalls: z
       .int()
       .min(1)
       .default(20)
-      .describe('calls since it closed, for shares to be judged; of probes, no more than there are'),
+      .describe('minimum calls before shares are judged; when half-open, at most the number of probes'),
     slowMs: z.number().positive().default(60_000).describe('a call that takes longer is slow'),
     slowShare: z.number().gt(0).max(1).default(1).describe('share of slow calls among the last ones that opens it'),
-    openMs: z.number().positive().default(5_000).describe('how long nothing is sent before probes are'),
+    openMs: z.number().positive().default(5_000).describe('how long a circuit stays open before it is probed'),
     probes: z
       .int()
       .min(1)
       .max(10_000)
       .default(3)
       .describe(
-        'calls that are let through then: it closes if their shares are below both limits, else it opens again',
+        'calls allowed when half-open; the circuit closes if their failure and slow shares are below the limits, else it reopens',
       ),
-    halfOpenMs: z.number().min(0).default(0).describe('how long it waits for them before it opens again; 0: for ever'),
+    halfOpenMs: z
+      .number()
+      .min(0)
+      .default(0)
+      .describe('how long a half-open circuit waits for its probes before it reopens; 0: no limit'),
   })
   .refine(({ minimumCalls, windowCalls }) => minimumCalls <= windowCalls, {
     path: ['minimumCalls'],
@@ -89,16 +110,16 @@ const slowStartSchema = z.strictObject({
 export const policySettings = {
   outlierEjection: outlierEjectionSchema
     .optional()
-    .describe('takes nodes out of reads that fail more than their peers'),
+    .describe('stops reading from nodes that fail more often than their peers'),
   circuitBreaker: circuitBreakerSchema
     .optional()
     .describe('sends nothing to a node that keeps failing, then probes it'),
-  backendLimits: backendLimitsSchema.optional().describe('how much may be open to one data node'),
+  backendLimits: backendLimitsSchema.optional().describe('limits on open requests per data node'),
   slowStart: slowStartSchema.optional().describe('a node that joins or returns gets its weight little by little'),
   panicShare: share()
     .default(0)
     .describe(
-      'share of sound data nodes below which reads go to all replicas alike, whatever is known of them, but never while 5 of 7 are sound; 0: never',
+      'share of healthy data nodes below which reads ignore health; never applies while 5 of 7 are healthy; 0: off',
     ),
 };
 
