@@ -117,7 +117,7 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
       trials,
       eligible,
       pairsOf(trials, asksForOwn),
-      slos.length > 0 ? ERROR - FITNESS_ERROR : ERROR,
+      slos.length + fitness.unfit.length > 0 ? ERROR - FITNESS_ERROR : ERROR,
       fitness,
     ),
     fitness,
