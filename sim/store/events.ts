@@ -33,12 +33,9 @@ export type StoreEvent =
        * hold; 0 for ranges and operations without a body.
        */
       readonly checksum: number;
-      /** Attempts of the client at the block that took most, through gateways: within its settings. 0 if it sent for none. */
+      /** The most attempts that one block took; 0 if no block was sent or read. */
       readonly attempts: number;
-      /**
-       * How often it asked members of metadata the question that took most: as often as time and the retry budget allow, for
-       * that is how the leader is found. 0 if what it remembered would do.
-       */
+      /** The most attempts that one metadata request took, including the search for the leader; 0 on a cache hit. */
       readonly metadataAttempts: number;
       /** '' when ok. */
       readonly error: string;
@@ -69,8 +66,7 @@ export type StoreEvent =
       readonly latencyMs: number;
       readonly retry: boolean;
     }
-  /** Metadata installed a new epoch. */
-  /** `inherited`: a new leader found this map, and cannot know whether its predecessor reported it. */
+  /** Metadata installed a new epoch. `inherited`: a new leader found this map, and cannot know whether its predecessor reported it. */
   | { readonly kind: 'epoch'; readonly map: ClusterMap; readonly why: string; readonly inherited?: true }
   | {
       readonly kind: 'node-state';

@@ -69,7 +69,7 @@ describe('passive health', () => {
     expect(ids(health(0).sift([a, b], 3))).toBe('ab');
   });
 
-  it('counts time-outs only if it is told to', () => {
+  it('counts time-outs only if configured to', () => {
     const [a, b] = [peer('a'), peer('b')];
     health(1, false).failed(a, 'timeout', 0);
     expect(ids(health().sift([a, b], 1))).toBe('ab');

@@ -74,17 +74,17 @@ describe('a client that keeps bodies', () => {
 
   it('reports to the recorder the same as without, but for the attempts that it spared', () => {
     const [plain, caching] = [rigWith({}), rigWith({ cacheBytes: MIB })];
-    const told = [plain, caching].map((rig) => {
+    const reported = [plain, caching].map((rig) => {
       rig.events.length = 0;
       get(rig);
       get(rig, { startBytes: 3, lengthBytes: 4 });
       return rig.eventsOf('operation').map(({ startedMs: _, latencyMs: __, attempts: ___, ...rest }) => rest);
     });
-    expect(told[0]).toHaveLength(2);
-    expect(told[1]).toEqual(told[0]);
+    expect(reported[0]).toHaveLength(2);
+    expect(reported[1]).toEqual(reported[0]);
   });
 
-  it('keeps nothing unless it is told how much', () => {
+  it('keeps nothing unless it has a size', () => {
     const rig = rigWith({});
     expect(asked(rig, () => get(rig))).toEqual({ lookups: 1, reads: 1 });
     expect(asked(rig, () => get(rig))).toEqual({ lookups: 1, reads: 1 });
@@ -145,7 +145,7 @@ describe('a read that may be old', () => {
     ]);
   });
 
-  it('is told after its call has returned, though all is at hand', () => {
+  it('reports after its call has returned, even on a cache hit', () => {
     const rig = rigWith({ cacheBytes: MIB, staleWithinMs: 10_000 });
     get(rig);
     let returned = false;
@@ -154,9 +154,9 @@ describe('a read that may be old', () => {
         'k',
         undefined,
         {
-          onOutcome: (tag, told) => {
+          onOutcome: (tag, reported) => {
             expect(returned).toBe(true);
-            handler.onOutcome(tag, told);
+            handler.onOutcome(tag, reported);
           },
         },
         0,

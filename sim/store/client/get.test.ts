@@ -74,7 +74,7 @@ describe('a get', () => {
     expect(part).toMatchObject({ checksum: 0, sizeBytes: 5, generation: 1 });
   });
 
-  it('looks again when an overwrite has collected the blocks of the version it was told of', () => {
+  it('looks again when an overwrite has collected the blocks of the version that it looked up', () => {
     const rig = stored(30);
     const old = rig.metadata.objects.get('k');
     overwrite(rig, 40, 'newer');
@@ -135,7 +135,7 @@ describe('a get', () => {
     expect(whole(rig)).toMatchObject({ status: 'failed', error: 'corrupt' });
   });
 
-  it('ends by its deadline, whatever it is told to wait for', () => {
+  it('ends by its deadline, whatever delay an answer asks for', () => {
     const rig = new Rig({ fakeGateways: true, client: { deadlineMs: 200, backoffMs: 1 } });
     const [fake] = rig.fakeGateways;
     if (fake === undefined) throw new Error('no gateway');
@@ -159,7 +159,7 @@ describe('a get', () => {
     expect(rig.data.flatMap(({ deadlinesMs }) => deadlinesMs)).toEqual([startedMs + 70]);
   });
 
-  it('is told of its end once, and never before its call has returned', () => {
+  it('reports its end once, and never before its call has returned', () => {
     const rig = new Rig({ gateways: 2 });
     for (let i = 0; i < 40; i++) {
       const received = new OutcomeLog();

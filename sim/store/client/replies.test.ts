@@ -71,7 +71,7 @@ describe.each(writes)('a %s', (_name, question, begin) => {
     expect(asked.count).toBe(2);
   });
 
-  it('has failed when all that came before the refusal were told that it was not accepted', () => {
+  it('has failed when every attempt before the refusal was rejected', () => {
     const { rig } = scripted(question, [unavailable, unavailable, conflict]);
     expect(rig.perform(begin)).toMatchObject({ status: 'failed', error: conflict.detail });
   });
@@ -83,19 +83,19 @@ describe.each(writes)('a %s', (_name, question, begin) => {
 });
 
 describe('the attempts of an operation', () => {
-  it('are told apart: those at gateways, and those at metadata', () => {
+  it('are counted separately: those at gateways, and those at metadata', () => {
     const { rig } = scripted('object.lookup', [unavailable, unavailable], { gateways: 2 });
     rig.world.crash('gateway-1', { mode: 'process' });
     for (let i = 0; i < 2; i++) rig.perform((client, handler) => client.get('k', undefined, handler, 0));
     rig.perform((client, handler) => client.head('k', handler, 0));
-    const told = rig.eventsOf('operation').map(({ attempts, metadataAttempts }) => [attempts, metadataAttempts]);
-    expect(told.at(-1)).toEqual([0, 1]);
+    const reported = rig.eventsOf('operation').map(({ attempts, metadataAttempts }) => [attempts, metadataAttempts]);
+    expect(reported.at(-1)).toEqual([0, 1]);
     expect(
-      told
+      reported
         .slice(0, 2)
         .map(([attempts]) => attempts)
         .sort(),
     ).toEqual([1, 2]);
-    expect(told.slice(0, 2).map(([, metadata]) => metadata)).toEqual([3, 1]);
+    expect(reported.slice(0, 2).map(([, metadata]) => metadata)).toEqual([3, 1]);
   });
 });

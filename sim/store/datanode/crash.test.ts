@@ -149,8 +149,8 @@ describe('corruption on disk', () => {
       expect(rig.read(block)).toEqual(refused('corrupt'));
       expect(rig.storeEvents('corruption')).toEqual([{ kind: 'corruption', id, partition: 7, found: 'read' }]);
       rig.run(3_000);
-      const told = rig.metadata.beats.flatMap((beat) => beat.corrupt);
-      expect(told).toEqual([{ id, partition: 7 }]);
+      const reported = rig.metadata.beats.flatMap((beat) => beat.corrupt);
+      expect(reported).toEqual([{ id, partition: 7 }]);
       expect(rig.metadata.lastBeat().digests[0]?.[2]).toBe(2);
       expect(isBlock(rig.read(before), before)).toBe(true);
       expect(isBlock(rig.read(after), after)).toBe(true);

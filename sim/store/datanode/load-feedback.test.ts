@@ -21,7 +21,7 @@ describe('the load that a data node reports with its answers', () => {
     });
   });
 
-  it('is told to those only who ask for it', () => {
+  it('is reported only on request', () => {
     const rig = new Rig();
     const block = testBlock('one');
     rig.add(block);

@@ -43,8 +43,10 @@ describe('registration', () => {
     expect(rig.metadata.clusters.length).toBeGreaterThan(5);
     expect(rig.add(testBlock('c.1.2'))).toEqual(refused('fenced'));
     expect(isBlock(rig.read(block), block)).toBe(true);
-    const told = rig.events.filter(({ event }) => event.kind === 'decision');
-    expect(told).toMatchObject([{ node: 'data-1', event: { by: 'registration', why: 'cluster: found cluster-1' } }]);
+    const reported = rig.events.filter(({ event }) => event.kind === 'decision');
+    expect(reported).toMatchObject([
+      { node: 'data-1', event: { by: 'registration', why: 'cluster: found cluster-1' } },
+    ]);
     rig.metadata.refusal = '';
     rig.awaitLease('data-1');
     expect(rig.add(testBlock('c.1.2'))).toMatchObject({ kind: 'block.stored' });

@@ -77,11 +77,11 @@ describe('the order to report the inventory', () => {
     expect(rig.metadata.inventories).toHaveLength(1);
     const [inventory] = rig.metadata.inventories;
     expect(inventory).toMatchObject({ id: 'data-1', incarnation: 1, commandId: 4, partition: 7 });
-    const told = (n: number) => {
+    const reported = (n: number) => {
       const { id, sizeBytes, checksum } = testBlock(`c.1.${n}.`, 40, 500).ref;
       return { id, sizeBytes, checksum, ageMs: expect.any(Number) };
     };
-    expect(inventory?.blocks).toEqual([told(1), told(3)]);
+    expect(inventory?.blocks).toEqual([reported(1), reported(3)]);
     for (const { ageMs } of inventory?.blocks ?? []) {
       expect(ageMs).toBeGreaterThan(5_000);
       expect(ageMs).toBeLessThan(5_000 + 2 * HEARTBEAT_MS);

@@ -41,7 +41,7 @@ function drain(pass: ScrubPass, windowBytes: number, batches = Number.POSITIVE_I
 const ids = (entries: readonly BlockEntry[]): string[] => entries.map(({ id }) => id).sort();
 
 describe('a pass of the scrub', () => {
-  const course = fc.record({
+  const cases = fc.record({
     blocks: fc.integer({ min: 1, max: 23 }),
     first: fc.nat(22),
     batches: fc.nat(12),
@@ -51,7 +51,7 @@ describe('a pass of the scrub', () => {
 
   it('looks at each block once, from wherever it begins, whatever compaction moves and however often it is resumed', () => {
     fc.assert(
-      fc.property(course, ({ blocks, first, batches, windowBytes, moved }) => {
+      fc.property(cases, ({ blocks, first, batches, windowBytes, moved }) => {
         const { log, entries } = logOf(blocks);
         const pass = ScrubPass.begin(log, (bound) => first % bound);
         const before = drain(pass, windowBytes, batches);

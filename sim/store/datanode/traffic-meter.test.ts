@@ -44,13 +44,13 @@ describe('traffic meter', () => {
     run(40, () => {
       for (let i = 0; i < 1_000; i++) meter.onRead(i % 4 === 0 ? 'hot' : `b.${i}`, i % 2, 100);
     });
-    const told = meter.report();
-    expect(told.map(({ partition }) => partition)).toEqual([0, 1]);
-    for (const { requestsPerS, bytesPerS } of told) {
+    const reported = meter.report();
+    expect(reported.map(({ partition }) => partition)).toEqual([0, 1]);
+    for (const { requestsPerS, bytesPerS } of reported) {
       expect(requestsPerS).toBeCloseTo(500, 0);
       expect(bytesPerS).toBeCloseTo(50_000, -2);
     }
-    expect(told[0]?.topKeyPerS).toBeCloseTo(250, -1);
+    expect(reported[0]?.topKeyPerS).toBeCloseTo(250, -1);
   });
 
   it('tells one hot key from many warm ones', () => {
@@ -60,23 +60,23 @@ describe('traffic meter', () => {
       for (let i = 0; i < 100; i++) meter.onRead(i < 60 ? 'hot' : `cold.${next++}`, 1, 100);
       for (let i = 0; i < 100; i++) meter.onRead(`warm.${next++ % 200}`, 2, 100);
     });
-    const told = new Map(meter.report().map((each) => [each.partition, each.topKeyPerS]));
-    expect(told.get(1)).toBeCloseTo(60, -1);
-    expect(told.get(2)).toBeLessThan(5);
+    const reported = new Map(meter.report().map((each) => [each.partition, each.topKeyPerS]));
+    expect(reported.get(1)).toBeCloseTo(60, -1);
+    expect(reported.get(2)).toBeLessThan(5);
   });
 
   it('finds the hottest key where none has most of the reads, and keeps to it', () => {
     const { meter, run } = metered();
     const stream = seededStream(1);
-    const told: number[] = [];
+    const reported: number[] = [];
     run(120, () => {
       for (let i = 0; i < 100; i++) {
         const draw = stream.below(100);
         meter.onRead(draw < 40 ? 'hot' : draw < 65 ? 'warm' : `cold.${draw}`, 1, 100);
       }
-      told.push(meter.report()[0]?.topKeyPerS ?? 0);
+      reported.push(meter.report()[0]?.topKeyPerS ?? 0);
     });
-    for (const perS of told.slice(60)) expect(perS).toBeCloseTo(40, -1.3);
+    for (const perS of reported.slice(60)) expect(perS).toBeCloseTo(40, -1.3);
   });
 
   it('reports no more reads of the hottest key than there were, and at most an eighth of all reads less', () => {
@@ -93,10 +93,10 @@ describe('traffic meter', () => {
             counts.set(read, (counts.get(read) ?? 0) + 1);
           }
         });
-        const told = (meter.report()[0]?.topKeyPerS ?? 0) * 5;
+        const reported = (meter.report()[0]?.topKeyPerS ?? 0) * 5;
         const most = Math.max(...counts.values());
-        expect(told).toBeLessThanOrEqual(most + 1e-9);
-        expect(told).toBeGreaterThanOrEqual(most - reads.length / 8 - 1e-9);
+        expect(reported).toBeLessThanOrEqual(most + 1e-9);
+        expect(reported).toBeGreaterThanOrEqual(most - reads.length / 8 - 1e-9);
       }),
       { seed: 1, numRuns: 200 },
     );
@@ -108,7 +108,7 @@ describe('traffic meter', () => {
       for (let partition = 0; partition < 100; partition++)
         for (let i = 0; i <= partition; i++) meter.onWrite(partition, 1);
     });
-    const told = meter.report().map(({ partition }) => partition);
-    expect(told).toEqual(Array.from({ length: 64 }, (_, i) => 99 - i));
+    const reported = meter.report().map(({ partition }) => partition);
+    expect(reported).toEqual(Array.from({ length: 64 }, (_, i) => 99 - i));
   });
 });

@@ -148,7 +148,7 @@ describe('a gateway', () => {
     expect(new Set(reads().slice(6)).size).toBe(3);
   });
 
-  it('takes over a new map when it is told of one, and follows nodes that join', () => {
+  it('takes over a new map when it is notified of one, and follows nodes that join', () => {
     const rig = new Rig({ nodes: 4 });
     rig.node(4).blocks.set('b1', block);
     rig.changeMap({ partitions: mapOf(4).partitions.map(() => ({ replicas: ['data-4'], joining: [] })) });

@@ -24,7 +24,7 @@ export class FakeMetadata extends ScriptedServer<MetadataRequest, MetadataReply>
     this.map = map;
   }
 
-  /** Tells of the map's epoch, as metadata does after a change. */
+  /** Announces the map's epoch, as metadata does after a change. */
   announce(...to: readonly NodeId[]): void {
     for (const id of to) this.host?.network.send(id, { kind: 'map.changed', epoch: this.map.epoch } as Message);
   }

@@ -3,7 +3,7 @@ import { bareHost } from '../../testdata/data-node-rig.ts';
 import { UpkeepPace } from './upkeep-pace.ts';
 
 /** Takes `steps` turns of 1,000 bytes, and notes when. */
-function course(steps: number, inFlightAt: (ms: number) => number): readonly number[] {
+function turnTimes(steps: number, inFlightAt: (ms: number) => number): readonly number[] {
   const { kernel, host } = bareHost();
   const startMs = kernel.nowMs;
   const workload = {
@@ -27,18 +27,18 @@ function course(steps: number, inFlightAt: (ms: number) => number): readonly num
 
 describe('the pace of upkeep', () => {
   it('is its rate while there is little else to do', () => {
-    expect(course(4, () => 2)).toEqual([0, 100, 200, 300]);
+    expect(turnTimes(4, () => 2)).toEqual([0, 100, 200, 300]);
   });
 
   it('waits while there are many requests, and goes on when there are few', () => {
-    const turns = course(3, (ms) => (ms < 250 ? 3 : 0));
+    const turns = turnTimes(3, (ms) => (ms < 250 ? 3 : 0));
     expect(turns[0]).toBeGreaterThanOrEqual(250);
     expect(turns[0]).toBeLessThan(260);
     expect((turns[1] ?? 0) - (turns[0] ?? 0)).toBeCloseTo(100, 6);
   });
 
   it('takes a step in spite of them once its patience has ended', () => {
-    const turns = course(3, () => 100);
+    const turns = turnTimes(3, () => 100);
     expect(turns).toHaveLength(3);
     for (const [n, atMs] of turns.entries()) {
       const dueMs = n === 0 ? 0 : (turns[n - 1] ?? 0) + 100;
