@@ -32,8 +32,8 @@ export interface CheckerInput {
   readonly sizesBy?: SizesBy;
   /** How long a partition that was moved for balance must stay. 10 s by default. */
   readonly hysteresisMs?: number;
-  /** Whether partitions are moved for other reasons than repair; true by default. */
-  readonly rebalances?: boolean;
+  /** False if the rebalancer leaves replicas in one zone where a repair had to put them. */
+  readonly restoresZones?: boolean;
   /** Whether placement puts replicas into distinct zones as far as there are enough; true by default. */
   readonly keepsZonesApart?: boolean;
   /** Whether replicas are moved only to the nodes that placement chooses; true by default. */

@@ -94,7 +94,7 @@ export class Checker {
         checks.truth.setComplete(event.partition, event.node, event.complete);
         break;
       case 'decision':
-        if (event.by === 'rebalance') checks.rebalance.onPlanned();
+        if (event.by === 'rebalance') checks.rebalance.onPlanned(nodeId, nowMs);
         if (event.by === 'inventory') this.#collectedMs = nowMs;
         if (event.by === 'replacement' && event.chose !== 'wait')
           checks.restraint.onGivenUp(event.subject, nodeId, nowMs);

@@ -79,13 +79,13 @@ function closeZones(
   map: ClusterMap | undefined,
 ): void {
   const { zones, convergence } = checks;
-  const { rebalances, keepsZonesApart } = input;
+  const { restoresZones, keepsZonesApart } = input;
   const hasRoom = (id: NodeId, partition: number) =>
     map?.partitions[partition]?.replicas.includes(id) || fits(checks, input, id, partition);
   const canTake = ({ id, membership, fullness }: MapNode, partition: number) =>
     membership === 'active' && fullness === 'ok' && reach.has(id) && hasRoom(id, partition);
   let early: string | undefined;
-  if (rebalances === false) early = 'nothing is moved in this cluster';
+  if (restoresZones === false) early = 'this rebalancer moves no replica for its zone alone';
   else if (keepsZonesApart === false) early = 'placement follows a rule that allows it';
   else if (!reach.decides || reach.divided) early = 'not all can be reached';
   else if (observedUntilMs < convergence.dueMs) early = 'the run ended before it had to be set right';

@@ -22,4 +22,6 @@ export const FAILED_TRIALS: readonly (TrialKey & { readonly cause: string })[] =
   { seed: 64_000_045, focus: 'small-disks', cause: 'a full cluster was expected to repair' },
   { seed: 64_000_060, focus: 'small-disks', cause: 'the same' },
   { seed: 64_000_094, focus: 'short-timeouts', cause: 'the read-back gave up on keys that it had crowded out itself' },
+  { seed: 63_005_686, cause: 'moves were blamed for writes that came after their plan' },
+  { seed: 63_005_894, cause: 'a rebalancer that never moves data was expected to separate zones again' },
 ];

@@ -69,12 +69,22 @@ describe('I12 rebalance progress', () => {
       );
       return { ...map, nodes: map.nodes.map((node) => ({ ...node, weight: node.id === 'b' ? 2 : 1 })) };
     };
-    check.onPlanned();
+    check.onPlanned('metadata-1', 800);
     check.setMap(reweighted(2, 'aaab'), 900);
-    if (!before) check.onPlanned();
+    if (!before) check.onPlanned('metadata-1', 950);
     move(1_000, 3, 'b', 'a');
     check.setMap(reweighted(3, 'aaaa'), 1_100);
     expect(verdict()).toMatch(expected);
+  });
+
+  it('does not blame a move for what was written after its plan', () => {
+    const { check, sizes, move, map, verdict } = stage();
+    sizes[3] = 0;
+    check.onPlanned('metadata-1', 900);
+    sizes[3] = 20;
+    move(1_000, 3, 'b', 'a');
+    map(1_100, 2, 'aaaa');
+    expect(verdict()).toMatch(/^held/);
   });
 
   it('grants the leader a clock that runs a little fast', () => {

@@ -22,7 +22,7 @@ const MOST_DOUBT = 0.5;
 interface Episode {
   readonly startMs: number;
   readonly before: ClusterMap;
-  /** Smallest and largest size of each partition at the starts and ends of moves. */
+  /** Smallest and largest size of each partition when moves were planned, started and ended. */
   readonly least: number[];
   readonly most: number[];
   lastMs: number;
@@ -50,7 +50,7 @@ export class RebalanceProgressCheck implements Check {
   /** By partition: its last move. */
   readonly #last = new Map<number, Handover>();
   #map: ClusterMap | undefined;
-  #plannedOn: ClusterMap | undefined;
+  #planned: { readonly atMs: number; readonly map: ClusterMap | undefined; readonly sizes: number[] } | undefined;
   #episode: Episode | undefined;
 
   constructor(sizesBy: SizesBy, hysteresisMs: number) {
@@ -70,9 +70,10 @@ export class RebalanceProgressCheck implements Check {
       this.#episode.spoilt = true;
   }
 
-  /** The rebalancer has decided. A change of weights that is already in the log may still precede its moves. */
-  onPlanned(): void {
-    this.#plannedOn = this.#map;
+  /** The rebalancer has decided. Writes and changes of weights that are already in the log still precede its moves. */
+  onPlanned(leader: NodeId, nowMs: number): void {
+    if (this.#planned?.atMs !== nowMs)
+      this.#planned = { atMs: nowMs, map: this.#map, sizes: [...this.#sizesBy(leader)] };
   }
 
   onStarted(move: MoveStarted, node: NodeId, nowMs: number): void {
@@ -92,8 +93,10 @@ export class RebalanceProgressCheck implements Check {
     } else if (forBalance) this.#tally.pass();
     if (this.#map === undefined) return;
     this.#episode ??= { startMs: nowMs, before: this.#map, least: [], most: [], lastMs: nowMs, spoilt: false };
-    if (cause !== 'load' || shapeOf(this.#plannedOn ?? this.#map) !== shapeOf(this.#map)) this.#episode.spoilt = true;
+    if (cause !== 'load' || shapeOf(this.#planned?.map ?? this.#map) !== shapeOf(this.#map))
+      this.#episode.spoilt = true;
     this.#measure(this.#episode, node);
+    this.#measure(this.#episode, node, this.#planned?.sizes);
   }
 
   onEnded({ transferId, outcome }: MoveEnded, node: NodeId, nowMs: number): void {
@@ -149,9 +152,9 @@ export class RebalanceProgressCheck implements Check {
     );
   }
 
-  #measure({ least, most, spoilt }: Episode, leader: NodeId): void {
+  #measure({ least, most, spoilt }: Episode, leader: NodeId, sizes?: readonly number[]): void {
     if (spoilt) return;
-    for (const [partition, bytes] of this.#sizesBy(leader).entries()) {
+    for (const [partition, bytes] of (sizes ?? this.#sizesBy(leader)).entries()) {
       least[partition] = Math.min(least[partition] ?? bytes, bytes);
       most[partition] = Math.max(most[partition] ?? bytes, bytes);
     }

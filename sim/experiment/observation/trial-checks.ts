@@ -21,6 +21,9 @@ import { fastestRate, slowestRate } from './true-time.ts';
 /** Allowance beyond the longest polling interval, for retries of lost messages. */
 const MAP_SLACK_MS = 5_000;
 
+/** The shipped rebalancers that move a replica for its zone alone. */
+const ZONE_RESTORERS = ['placement-target', 'goals'];
+
 /** Derives the checks' limits from the scenario, and gives them access to the cluster. */
 export function checkerInput(scenario: TrialScenario, running: Cluster): CheckerInput {
   const { world } = running;
@@ -53,7 +56,7 @@ export function checkerInput(scenario: TrialScenario, running: Cluster): Checker
     },
     mapWithinMs: pollMs + MAP_SLACK_MS,
     ...(typeof holdMs === 'number' ? { hysteresisMs: holdMs } : {}),
-    rebalances: rebalancer.name !== 'none',
+    restoresZones: typeof rebalancer.name !== 'string' || ZONE_RESTORERS.includes(rebalancer.name),
     keepsZonesApart: placement.setsDomains?.(placementOptions) !== true,
     followsPlacement: rebalancer.name === 'placement-target',
     staleWithinMs:
