@@ -24,4 +24,6 @@ export const FAILED_TRIALS: readonly (TrialKey & { readonly cause: string })[] =
   { seed: 64_000_094, focus: 'short-timeouts', cause: 'the read-back gave up on keys that it had crowded out itself' },
   { seed: 63_005_686, cause: 'moves were blamed for writes that came after their plan' },
   { seed: 63_005_894, cause: 'a rebalancer that never moves data was expected to separate zones again' },
+  { seed: 65_000_025, focus: 'slow-metadata', cause: 'the search drew a time-out shorter than the round trip' },
+  { seed: 65_000_068, focus: 'slow-metadata', cause: 'the same' },
 ];

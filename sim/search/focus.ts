@@ -286,7 +286,9 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     shape: (input) => {
       const latency = { 'cross-zone': { kind: 'fixed' as const, meanMs: 60 } };
       const far = withCluster(quick(input), { zones: ['a', 'b', 'c'], metadata: { count: 3 }, network: { latency } });
-      return withSettings(withSettings(far, 'metadata', LONG_LEASES), 'client', { metadataTimeoutMs: 1_000 });
+      // No read can succeed in less than a round trip.
+      const reachable = withSettings(far, 'gateway', { attemptTimeoutMs: 250 });
+      return withSettings(withSettings(reachable, 'metadata', LONG_LEASES), 'client', { metadataTimeoutMs: 1_000 });
     },
   },
   'lost-blocks': {
