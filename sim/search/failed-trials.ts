@@ -26,4 +26,5 @@ export const FAILED_TRIALS: readonly (TrialKey & { readonly cause: string })[] =
   { seed: 63_005_894, cause: 'a rebalancer that never moves data was expected to separate zones again' },
   { seed: 65_000_025, focus: 'slow-metadata', cause: 'the search drew a time-out shorter than the round trip' },
   { seed: 65_000_068, focus: 'slow-metadata', cause: 'the same' },
+  { seed: 63_008_465, cause: 'the read-back began before a block that a restart had dropped was repaired' },
 ];

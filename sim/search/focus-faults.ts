@@ -93,7 +93,7 @@ export const HUNG_LEADER: FaultSource = {
     kind: 'slow-disk',
     target: 'leader',
     factor: draws.whole(20_000, 40_000),
-    duration: draws.scaled(2_000, 7_000),
+    duration: draws.whole(4_000, 7_000),
   }),
 };
 

@@ -184,6 +184,7 @@ export class Observation implements KernelObserver {
     const state = processState(event);
     const incarnation = event.kind === 'process-started' ? event.incarnation : undefined;
     this.#wholeness.changed();
+    if (event.kind === 'process-started') this.#wholeness.onStarted(node);
     this.#checker.nodeState(node, state, this.#kernel.nowMs, incarnation);
     if (this.#stage === 'recording') this.#recorder?.nodeState(node, state, this.#nowMs);
   }
@@ -192,7 +193,9 @@ export class Observation implements KernelObserver {
     const isData = this.#cluster.world.node(node).spec.role === 'data';
     if (event.kind === 'disk-corrupted') {
       // A metadata member with a corrupt log discards it, so that is not tracked here.
-      if (isData) this.#checker.corrupted(node, event.file, this.#kernel.nowMs);
+      if (!isData) return;
+      this.#wholeness.corruptDisk(node);
+      this.#checker.corrupted(node, event.file, this.#kernel.nowMs);
       return;
     }
     this.#wholeness.loseDisk(node);

@@ -8,6 +8,9 @@ export class Wholeness {
   readonly #lacksBlocks: (node: NodeId) => boolean;
   /** Nodes whose disk loss metadata has not reported yet. */
   readonly #unreportedLosses = new Set<NodeId>();
+  readonly #corrupted = new Set<NodeId>();
+  /** A restart skips corrupt records, and only a later inventory shows metadata what is missing. */
+  readonly #restartedCorrupted = new Set<NodeId>();
   /** Replicas that lack blocks, by partition. */
   readonly #incomplete = new Map<number, Set<NodeId>>();
   #map: ClusterMap | undefined;
@@ -44,6 +47,14 @@ export class Wholeness {
     this.changed();
   }
 
+  corruptDisk(node: NodeId): void {
+    this.#corrupted.add(node);
+  }
+
+  onStarted(node: NodeId): void {
+    if (this.#corrupted.has(node)) this.#restartedCorrupted.add(node);
+  }
+
   /** Invalidates the cached answer. */
   changed(): void {
     this.#verdict = undefined;
@@ -60,6 +71,6 @@ export class Wholeness {
           (id) => this.#world.node(id).state === 'up' && this.#incomplete.get(partition)?.has(id) !== true,
         ),
     );
-    return complete && ![...this.#unreportedLosses].some(this.#lacksBlocks);
+    return complete && ![...this.#unreportedLosses, ...this.#restartedCorrupted].some(this.#lacksBlocks);
   }
 }
