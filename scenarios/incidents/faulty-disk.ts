@@ -40,7 +40,10 @@ export default defineScenario({
   ],
   variants: {
     'copies-unverified': { defect: 'data-repairs-from-unverified', expect: { violates: ['I1'] } },
-    'failed-syncs-ignored': { defect: 'data-goes-on-after-failed-sync', expect: { violates: ['I1'] } },
+    'failed-syncs-ignored': {
+      defect: 'data-goes-on-after-failed-sync',
+      expect: { violates: ['I1', 'I8', 'I8-leftovers'] },
+    },
     'verified-and-fatal': { expect: { figures: { lostPartitions: { max: 0 } } } },
   },
   seeds: 3,
