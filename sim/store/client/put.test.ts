@@ -155,7 +155,7 @@ describe('a put', () => {
 
   it('has failed when metadata took it from nobody all the time', () => {
     const rig = new Rig({ client: { deadlineMs: 300 } });
-    const refused: MetadataReply = { kind: 'metadata.unavailable', detail: 'the log takes no entries now' };
+    const refused: MetadataReply = { kind: 'metadata.unavailable', detail: 'the log is not accepting entries' };
     rig.metadata.script = ({ kind }) => (kind === 'object.commit' ? refused : undefined);
     expect(put(rig)).toMatchObject({ status: 'failed', error: 'metadata-unavailable' });
   });

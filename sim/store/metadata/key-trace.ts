@@ -23,7 +23,7 @@ export function traceKey(
         state: 'absent',
         generation: 0,
         blocks: [],
-        words: [`${key} was never written, or its deletion is forgotten`],
+        words: [`${key} was never written, or its tombstone has expired`],
       };
     const { generation, pendingBlocks, sinceMs } = tombstone;
     const words = [
@@ -56,12 +56,12 @@ function traceBlock(
   ];
   const words = [
     `block ${block.id} is in partition ${partition.number}, by the hash of its name`,
-    `placement would have it on ${placement.join(', ') || 'nobody: too few members'}`,
+    `the placement assigns it to ${placement.join(', ') || 'no node: too few members'}`,
     ...differences(state, partition, placement),
   ];
   const shared = partition.shared.get(block.id);
-  if (shared !== undefined) words.push(`${shared + 1} objects share it, for objects are copied by reference`);
-  if (partition.lost.has(block.id)) words.push('it is stated to be lost: no holder has it');
+  if (shared !== undefined) words.push(`${shared + 1} objects share it, because objects are copied by reference`);
+  if (partition.lost.has(block.id)) words.push('it is marked as lost: no holder has it');
   const move = state.moveIn(partition.number);
   if (move !== undefined)
     words.push(`move ${move.transferId} (${move.cause}) from ${move.from} to ${move.to}: ${move.why}`);
@@ -80,8 +80,8 @@ function traceHolder(
   const how = record === undefined ? 'not known' : `${record.liveness}, ${record.membership}`;
   const dueMs = partition.missing.get(node)?.get(id);
   if (dueMs === undefined) return { node, role, copy: 'held', why: how };
-  if (dueMs > nowMs) return { node, role, copy: 'awaited', why: `${how}; its acknowledgement may yet come` };
-  return { node, role, copy: 'lacking', why: `${how}; it lacks the block for ${seconds(nowMs - dueMs)}` };
+  if (dueMs > nowMs) return { node, role, copy: 'awaited', why: `${how}; its acknowledgement is pending` };
+  return { node, role, copy: 'lacking', why: `${how}; the block has been missing for ${seconds(nowMs - dueMs)}` };
 }
 
 /** Why the replicas are not those of placement. */
@@ -92,19 +92,19 @@ function differences(state: MetadataState, partition: Partition, placement: read
     const record = state.nodes.get(node);
     const why =
       record === undefined || !isMember(record)
-        ? `it is ${record?.replaced ? 'given up' : (record?.membership ?? 'not known')} and waits to be relieved`
-        : 'a repair or a move for balance put it there, or a move away is still to come';
-    words.push(`${node} has it against placement: ${why}`);
+        ? `it is ${record?.replaced ? 'given up' : (record?.membership ?? 'not known')} and its replicas are waiting to be moved`
+        : 'a repair or the rebalancer put it there, or a move is pending';
+    words.push(`${node} holds it although the placement does not assign it: ${why}`);
   }
   for (const node of placement) {
     if (partition.replicas.includes(node) || partition.joining.includes(node)) continue;
     const { liveness, fullness } = state.nodes.get(node) ?? {};
     words.push(
-      `${node} should have it and has not: it is ${liveness ?? 'not known'}, its disk ${fullness ?? 'not known'}`,
+      `${node} is assigned it but does not hold it: the node is ${liveness ?? 'not known'}, its disk ${fullness ?? 'not known'}`,
     );
   }
   if (partition.movedMs !== undefined)
-    words.push(`a replica last changed hands ${seconds(state.timeMs - partition.movedMs)} ago`);
+    words.push(`a replica last moved ${seconds(state.timeMs - partition.movedMs)} ago`);
   return words;
 }
 

@@ -53,7 +53,7 @@ export class MapCache implements MetadataHandler, TimerHandler {
     this.#isStopped = true;
   }
 
-  /** A message has named `epoch`: fetches the map if that is news. */
+  /** A message has named `epoch`: fetches the map if that epoch is newer. */
   noticeEpoch(epoch: number): void {
     if (epoch <= this.epoch || epoch === this.#falseEpoch) return;
     if (epoch > this.#announcedEpoch) this.#announcedEpoch = epoch;

@@ -63,7 +63,7 @@ export class MembershipHandler implements ProposalHandler<undefined>, TimerHandl
   }
 
   onProposalFailed(tag: number, failure: LogFailure): void {
-    const detail = 'leadership was lost meanwhile';
+    const detail = 'leadership was lost during the change';
     this.#answer(tag, { kind: failure === 'unknown' ? 'metadata.unknown' : 'metadata.unavailable', detail });
   }
 

@@ -113,7 +113,7 @@ export class NodeIntake {
     }
   }
 
-  /** A node asks to leave. @returns the command that lets it; undefined if it is on its way already. */
+  /** A node asks to leave. @returns the command that drains it; undefined if it is draining or has left. */
   leave({ id, incarnation }: NodeLeave): Command | 'unknown' | undefined {
     const { state, clock } = this.#leader;
     const known = state.nodes.get(id);
@@ -123,7 +123,7 @@ export class NodeIntake {
     return { kind: 'node.membership', atMs: clock.nowMs(), node: id, membership: 'draining', why, epoch: 'any' };
   }
 
-  /** How far a node's leave is. */
+  /** Reports whether a node has finished leaving. */
   leaving(id: NodeId): MetadataReply {
     return { kind: 'node.leaving', left: this.#leader.state.nodes.get(id)?.membership === 'left' };
   }

@@ -44,7 +44,7 @@ function* nextSteps(leader: Leader, record: NodeRecord): Generator<string, void>
   if (membership === 'joining') yield 'active once it has its share';
   if (gray) yield grayNext(leader, record);
   if (fullness === 'read-only') yield 'takes no new blocks until some are deleted or moved away';
-  else if (fullness === 'no-backfill') yield 'is given no more partitions until it is emptier';
+  else if (fullness === 'no-backfill') yield 'gets no more partitions until it has more free space';
 }
 
 function livenessNext(leader: Leader, record: NodeRecord): string {
@@ -57,21 +57,21 @@ function livenessNext(leader: Leader, record: NodeRecord): string {
       const downInMs = Math.max(0, settings.downAfterMs - silentMs);
       return safeMode.active
         ? `judged after safe mode: ${safeMode.words()}`
-        : `down in ${seconds(downInMs)} unless it beats`;
+        : `down in ${seconds(downInMs)} unless it sends a heartbeat`;
     }
     const heldMs = Math.max(detector.heldMs(record, clock.nowMs()), peers.leftMs(id, host.clock.nowMs()));
     return `up in ${seconds(heldMs)} at the earliest`;
   }
   if (record.replaced) return `${owned(leader, record)} of its partitions are still to be rebuilt elsewhere`;
   const held = blockers.get(id);
-  if (held !== undefined) return `is not given up: ${held}; drain it to rebuild its replicas elsewhere`;
+  if (held !== undefined) return `is not being replaced: ${held}; drain it to rebuild its replicas elsewhere`;
   const dueMs = record.downSinceMs + settings.replaceAfterMs - clock.nowMs();
   return `its replicas are rebuilt elsewhere in ${seconds(Math.max(0, dueMs))} unless it returns`;
 }
 
 function grayNext({ outliers, host }: Leader, { description }: NodeRecord): string {
   const leftMs = outliers.leftMs(description.id, host.clock.nowMs());
-  return `is given data traffic again in ${seconds(leftMs)} at the earliest`;
+  return `gets data traffic again in ${seconds(leftMs)} at the earliest`;
 }
 
 function owned({ state }: Leader, { description }: NodeRecord): number {

@@ -18,7 +18,7 @@ import type { CommandResult } from './state/commands.ts';
 
 const apart = 'all replicas are in distinct zones';
 
-/** Rounds between two of the collector: garbage is never urgent. */
+/** Garbage collection is never urgent, so it skips planning rounds. */
 const roundsPerCollection = 4;
 
 /**

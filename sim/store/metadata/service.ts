@@ -41,7 +41,7 @@ export class MetadataService implements ProposalHandler<CommandResult>, ReadHand
         break;
       case 'node.register': {
         if (this.#leader.state.cluster === '') {
-          exchange.reply(unavailable('the cluster is being founded'));
+          exchange.reply(unavailable('the cluster is bootstrapping'));
           break;
         }
         const command = this.#intake.admit(request.node, request.cluster);
@@ -123,8 +123,8 @@ export class MetadataService implements ProposalHandler<CommandResult>, ReadHand
   #failed(failure: LogFailure): MetadataReply {
     if (failure === 'not-leader') return { kind: 'metadata.not-leader', hint: this.#leader.log.leader };
     return failure === 'unknown'
-      ? { kind: 'metadata.unknown', detail: 'the log lost sight of it' }
-      : unavailable('the log takes no entries now');
+      ? { kind: 'metadata.unknown', detail: 'the outcome of the log entry is unknown' }
+      : unavailable('the log is not accepting entries');
   }
 
   #noMap(): MetadataReply {

@@ -16,6 +16,6 @@ export function whyForeignCluster({ state }: Leader, node: string, cluster: stri
   if (cluster === '' || cluster === state.cluster) return undefined;
   return (
     `cluster: found ${cluster} on the disk of ${node}, accepted: ${state.cluster}, or a new disk; ` +
-    'if this metadata was founded anew, give it back its own disks: what the node holds is not deleted'
+    'if the metadata service started with empty disks, restore its original disks; the node’s blocks are kept'
   );
 }

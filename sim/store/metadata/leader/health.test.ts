@@ -82,7 +82,7 @@ describe('a partly failing node', () => {
     expect(status(made, 'data-1')).toMatchObject({
       gray: true,
       reasons: [expect.stringMatching(/^gray for .* s: reads of its disk fail$/)],
-      next: expect.stringMatching(/^is given data traffic again in .* s at the earliest$/),
+      next: expect.stringMatching(/^gets data traffic again in .* s at the earliest$/),
     });
     if (node !== undefined) node.diskFailing = false;
     made.run(3_000);

@@ -100,7 +100,7 @@ export class Inventories implements ProposalHandler<CommandResult> {
       if (!isGood(partition, present.get(block))) lacking.push({ id: block, partition: number });
     }
     if (held.length + lacking.length > 0) {
-      const why = `its inventory has ${held.length} blocks more and ${lacking.length} less than was thought`;
+      const why = `its inventory has ${held.length} unexpected and ${lacking.length} missing blocks`;
       this.#decide(id, number, 'correct', why);
       this.#leader.propose({ kind: 'node.report', atMs: clock.nowMs(), node: id, held, lacking, dropped: [] });
     }
@@ -144,7 +144,8 @@ export class Inventories implements ProposalHandler<CommandResult> {
   #drop(strays: readonly { readonly partition: number; readonly node: NodeId }[]): void {
     if (strays.length === 0 || this.#dropping) return;
     this.#dropping = true;
-    for (const { partition, node } of strays) this.#decide(node, partition, 'drop', 'it is no holder and has blocks');
+    for (const { partition, node } of strays)
+      this.#decide(node, partition, 'drop', 'the node has blocks of a partition that it does not own');
     this.#leader.propose({ kind: 'orphans.condemn', atMs: this.#leader.clock.nowMs(), blocks: [], strays }, this, 0);
   }
 

@@ -115,7 +115,7 @@ export class Judge implements ProposalHandler<CommandResult> {
       description.id === node ||
       others.some((change) => change.about === 'gray' && change.gray && change.node === description.id);
     const present = nodes.filter(({ membership }) => membership !== 'left');
-    const words = { state: 'down or gray', forbidden: 'so' };
+    const words = { state: 'down or gray', forbidden: 'out of service' };
     const fault = whyGuarded(record, present, isOut, words, settings.zoneGuard);
     if (fault === undefined) {
       outliers.begin(node, nowMs);
@@ -128,7 +128,7 @@ export class Judge implements ProposalHandler<CommandResult> {
 
   #reportGray(node: NodeId, why: string): void {
     const gray = this.#leader.state.nodes.get(node)?.gray === true;
-    const chose = gray ? 'gray: no data traffic where others can serve' : 'data traffic again';
+    const chose = gray ? 'gray: no data traffic where others can serve' : 'resume data traffic';
     this.#leader.decideOnce({ by: 'health', subject: node, chose, why, rejected: [] });
   }
 

@@ -29,7 +29,9 @@ describe('nodes that are gone permanently', () => {
     expect(made.eventsOf('move-started')).toEqual([]);
     const why = '3 of 6 nodes are down, at most 2 may be replaced at once';
     expect(decisions(made, 'replacement')).toMatchObject(Array(3).fill({ chose: 'wait', why }));
-    expect(status(made, 'data-2')?.next).toBe(`is not given up: ${why}; drain it to rebuild its replicas elsewhere`);
+    expect(status(made, 'data-2')?.next).toBe(
+      `is not being replaced: ${why}; drain it to rebuild its replicas elsewhere`,
+    );
     made.world.restart('data-3');
     made.run(30_000);
     expect(made.map().partitions.some(({ replicas }) => replicas.includes('data-1'))).toBe(false);

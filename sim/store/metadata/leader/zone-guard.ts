@@ -3,7 +3,7 @@ import type { NodeRecord } from '../state/node-table.ts';
 
 /**
  * Why metadata must not take a node out of use by itself; undefined if it may. When a whole zone or a large share of the cluster
- * looks ill at once, the network is the likelier cause, and acting on all of it would overload the rest. Then an operator must
+ * looks unhealthy at once, the network is the likelier cause, and acting on all of it would overload the rest. Then an operator must
  * decide (as after the outage of Amazon EBS in April 2011).
  *
  * @param nodes - All members.

@@ -6,7 +6,7 @@ import type { StoreEvent } from '../../events.ts';
 /** A rejected alternative, with the reason. */
 export type Rejection = Extract<StoreEvent, { kind: 'decision' }>['rejected'][number];
 
-/** More would bury what matters. */
+/** Longer lists of alternatives would be hard to read. */
 const MOST_LISTED = 3;
 
 /** Why a planned move is refused; undefined if it is allowed. */
@@ -43,8 +43,8 @@ export class Alternatives {
     const chosen = held.relative(move.to);
     const emptier = others.slice(0, MOST_LISTED).filter(({ id }) => held.relative(id) < chosen);
     return (emptier.length > 0 ? emptier : others.slice(0, 1)).map(({ id }) => {
-      const compared = `${share(held, id)} of its share, ${move.to} at ${share(held, move.to)}`;
-      return { option: id, why: this.#faultOf({ ...move, to: id }) ?? `it could take it, and ends at ${compared}` };
+      const compared = `${share(held, id)} × its share, ${move.to} at ${share(held, move.to)}`;
+      return { option: id, why: this.#faultOf({ ...move, to: id }) ?? `allowed; it ends at ${compared}` };
     });
   }
 
@@ -55,7 +55,7 @@ export class Alternatives {
     if (fullest === undefined || hottest === undefined) return { why: 'there are no nodes', rejected: [] };
     const emptiest = stored.members.filter(({ id, accepts }) => accepts && id !== fullest).slice(0, MOST_LISTED);
     return {
-      why: `${fullest}, the fullest, has ${share(stored.held, fullest)} of its share of the data; ${hottest}, the hottest, serves ${share(served.held, hottest)} of its share`,
+      why: `the fullest node, ${fullest}, holds ${share(stored.held, fullest)} × its share; the hottest, ${hottest}, serves ${share(served.held, hottest)} × its share`,
       rejected: emptiest.map(({ id }) => ({ option: `${fullest} → ${id}`, why: this.#between(fullest, id) })),
     };
   }
@@ -64,8 +64,8 @@ export class Alternatives {
     const owned = this.#view.partitions.filter(({ replicas }) => replicas.includes(from));
     const faults = owned.map(({ number }) => this.#faultOf({ partition: number, from, to, cause: 'load', why: '' }));
     const possible = faults.filter((fault) => fault === undefined).length;
-    if (possible > 0) return `${possible} of ${owned.length} partitions could go: the rebalancer wants none to`;
-    return `none of ${owned.length} partitions may go; what speaks against the first: ${faults[0] ?? 'nothing'}`;
+    if (possible > 0) return `${possible} of ${owned.length} partitions may move, but the rebalancer chose none`;
+    return `none of ${owned.length} partitions may move; the first is refused: ${faults[0] ?? 'nothing'}`;
   }
 
   #stored(): Outcome {

@@ -78,7 +78,7 @@ export class OpenTransfers {
     const owns = state.partition(transfer.partition)?.replicas.includes(transfer.to) === true;
     if (state.nodes.get(transfer.to)?.liveness === 'down')
       this.#endRefill(transfer, 'cancelled', `${transfer.to} is down`);
-    else if (!owns) this.#endRefill(transfer, 'cancelled', `${transfer.to} is no owner any more`);
+    else if (!owns) this.#endRefill(transfer, 'cancelled', `${transfer.to} is no longer an owner`);
     else {
       const outcome = this.#nextRound(transfer);
       if (outcome === 'nothing') this.#endRefill(transfer, 'done', 'has all blocks');

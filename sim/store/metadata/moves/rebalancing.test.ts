@@ -112,7 +112,7 @@ describe('rebalancing waits', () => {
         .eventsOf('decision')
         .filter(({ by, subject }) => by === 'rebalance' && subject === 'plan')
         .map(({ chose }) => chose),
-    ).toEqual(['pause', 'go on']);
+    ).toEqual(['pause', 'resume']);
   });
 
   it('does not hold up repair when only balance is paused, and holds it up when repair is', () => {
@@ -150,17 +150,15 @@ describe('a plan', () => {
     expect(move).toHaveProperty('rejected', [
       {
         option: 'data-5',
-        why: expect.stringMatching(/^it could take it, and ends at 0\.00 of its share, data-\d at \d\.\d\d$/),
+        why: expect.stringMatching(/^allowed; it ends at 0\.00 × its share, data-\d at \d\.\d\d$/),
       },
-      { option: 'data-6', why: expect.stringMatching(/^it could take it/) },
+      { option: 'data-6', why: expect.stringMatching(/^allowed/) },
     ]);
     const rest = reported.filter(({ chose }) => chose === 'move nothing');
     expect(rest.at(-1)).toMatchObject({
-      why: expect.stringMatching(
-        /^data-\d, the fullest, has 1\.\d\d of its share of the data; data-\d, the hottest, serves/,
-      ),
+      why: expect.stringMatching(/^the fullest node, data-\d, holds 1\.\d\d × its share; the hottest, data-\d, serves/),
       rejected: expect.arrayContaining([
-        { option: expect.stringMatching(/^data-\d → data-[56]$/), why: expect.stringMatching(/could go/) },
+        { option: expect.stringMatching(/^data-\d → data-[56]$/), why: expect.stringMatching(/may move, but/) },
       ]),
     });
     expect(rest.length).toBeLessThanOrEqual(3);
@@ -177,7 +175,7 @@ describe('a plan', () => {
     });
     made.run(45_000);
     const reported = made.eventsOf('decision').filter(({ chose }) => chose === 'hold back 1 of 1 moves');
-    expect(new Set(reported.map(({ why }) => why))).toEqual(new Set(['it has moved only lately']));
+    expect(new Set(reported.map(({ why }) => why))).toEqual(new Set(['the partition moved too recently']));
     expect(reported.length).toBeLessThanOrEqual(3);
   });
 

@@ -99,7 +99,7 @@ export class Rebalancing {
     const begun = new Set<number>();
     for (const planned of plan) {
       const { fault, later } = busy.has(planned.partition)
-        ? { later: 'something else moves it' }
+        ? { later: 'the partition is already moving' }
         : this.#check(planned, view, begun, reservations);
       if (fault !== undefined) this.#refuse(planned, fault);
       const why = fault ?? later;
@@ -205,8 +205,8 @@ export class Rebalancing {
     const why = this.#blocker();
     if ((why !== undefined) !== this.#paused) {
       this.#paused = why !== undefined;
-      const chose = this.#paused ? 'pause' : 'go on';
-      this.#leader.decide({ by: 'rebalance', subject: 'plan', chose, why: why ?? 'nothing holds it up', rejected: [] });
+      const chose = this.#paused ? 'pause' : 'resume';
+      this.#leader.decide({ by: 'rebalance', subject: 'plan', chose, why: why ?? 'no blockers remain', rejected: [] });
     }
     return this.#paused;
   }
@@ -222,7 +222,7 @@ export class Rebalancing {
   #check(planned: PlannedMove, view: RebalanceView, begun: ReadonlySet<number>, reservations: Reservations): Check {
     const { partition, from, to, cause } = planned;
     if (begun.has(partition)) return { fault: `the plan moves partition ${partition} twice` };
-    if ((planned.notBeforeMs ?? 0) > view.nowMs) return { later: 'it has moved only lately' };
+    if ((planned.notBeforeMs ?? 0) > view.nowMs) return { later: 'the partition moved too recently' };
     const fault = this.#faultIn(planned, reservations);
     if (fault !== undefined) return { fault };
     return this.#control.hasTokens(cause, from, to) ? fine : { later: 'too many transfers are open' };
@@ -231,7 +231,10 @@ export class Rebalancing {
   #faultIn(planned: PlannedMove, reservations: Reservations): string | undefined {
     const fault = whyMoveRefused(this.#leader, planned, (node) => reservations.bytes(node));
     const { partition, to } = planned;
-    return fault ?? (this.#control.backoffUntil(partition, to) === undefined ? undefined : 'it failed there lately');
+    return (
+      fault ??
+      (this.#control.backoffUntil(partition, to) === undefined ? undefined : 'a recent transfer to this node failed')
+    );
   }
 
   #begin(

@@ -95,7 +95,7 @@ export class Repairs {
     if (partition === undefined) return undefined;
     const source = this.#source(partition, from);
     if (source === undefined) {
-      const why = 'nobody alive has what it had';
+      const why = 'no live node has its blocks';
       this.#leader.decideOnce({ by: 'repair', subject, chose: 'wait', why, rejected: [] });
       return undefined;
     }
@@ -154,7 +154,7 @@ export class Repairs {
 
   #backoff(partition: number, to: NodeId): string | undefined {
     const untilMs = this.#control.backoffUntil(partition, to);
-    return untilMs === undefined ? undefined : 'it failed there lately';
+    return untilMs === undefined ? undefined : 'a recent transfer to this node failed';
   }
 
   /** Placement's choice first, then nodes that keep the zones apart, the one that holds least for its weight first. */

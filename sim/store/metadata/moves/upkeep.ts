@@ -51,7 +51,7 @@ export class Upkeep {
     this.#leader.emit({ kind: 'replica', partition, node, complete });
   }
 
-  /** States which committed blocks no holder has any more. */
+  /** Marks committed blocks as lost when no holder has them. */
   stateLosses(): void {
     const { state, clock } = this.#leader;
     const lost: BlockAt[] = [];

@@ -125,7 +125,7 @@ function earlierAnswer(state: MetadataState, token: string): CommandResult | und
   const earlier = state.tokens.find(token);
   if (earlier !== 'expired') return earlier;
   const bound = state.options.tokenRevisions;
-  const detail = `token: found ${token}, which is older than a write of the same client ${bound} revisions ago, accepted: a newer one; what became of its first attempt is forgotten`;
+  const detail = `token: found ${token}, which is older than a write of the same client ${bound} revisions ago, accepted: a newer one; the result of its first attempt is no longer kept`;
   return { kind: 'object.conflict', detail };
 }
 
