@@ -50,14 +50,17 @@ export class Checker {
         checks.revival.onAccepted(nodeId, event.id);
         return this.disk(nodeId, nowMs, event.kind);
       case 'lease':
-        if (event.untilMs > 0) checks.revival.onServing(nodeId, nowMs);
+        if (event.untilMs > 0) {
+          checks.revival.onServing(nodeId, nowMs);
+          checks.durability.onRegistered(nodeId);
+        }
         return checks.lease.onLease(nodeId, event.untilMs);
       case 'block-removed':
         // Quarantined blocks are kept.
         if (event.why !== 'quarantined') checks.revival.onRemoved(nodeId, event.id);
         return;
       case 'raft-applied':
-        checks.lease.onApplied(event.term);
+        checks.lease.onApplied(event.term, nodeId, nowMs);
         return checks.log.onApplied(event, nodeId, nowMs);
       case 'raft-snapshot':
         return checks.log.onSnapshot(nodeId, event.index);
@@ -72,6 +75,7 @@ export class Checker {
         checks.restraint.onDown(event.node, nodeId, nowMs);
         return checks.lease.onRevoked(event, nodeId, nowMs);
       case 'map-seen': {
+        if (event.map !== undefined) checks.gateway.onMap(event.map, nowMs, nodeId);
         const agrees = event.map === undefined || checks.maps.agrees(event.map);
         return checks.watch.onSeen(nodeId, event.epoch, nowMs, agrees);
       }
@@ -89,9 +93,12 @@ export class Checker {
         return checks.corruption.onScrubbed(nodeId, nowMs);
       case 'epoch':
         this.#onMap(nodeId, event.map, nowMs);
+        // Safe mode waits for the nodes of the inherited map.
+        if (event.inherited) checks.restraint.onElection(nodeId, nowMs);
         break;
       case 'replica':
         checks.truth.setComplete(event.partition, event.node, event.complete);
+        if (event.complete) checks.durability.onComplete(event.partition, event.node);
         break;
       case 'decision':
         if (event.by === 'rebalance') checks.rebalance.onPlanned(nodeId, nowMs);
@@ -186,7 +193,7 @@ export class Checker {
   }
 
   #onMap(nodeId: NodeId, map: ClusterMap, nowMs: number): void {
-    const { rebalance, restraint, truth, oneMap, gateway, watch } = this.#checks;
+    const { rebalance, restraint, truth, durability, oneMap, gateway, watch } = this.#checks;
     if (this.#map === undefined || map.epoch > this.#map.epoch) {
       this.#map = map;
       this.#ownerHistory.onMap(map, nowMs);
@@ -194,6 +201,7 @@ export class Checker {
       restraint.onMap(map);
     }
     truth.setMap(map);
+    durability.onMap();
     oneMap.onMap(nodeId, map, nowMs);
     gateway.onMap(map, nowMs);
     watch.onInstalled(map.epoch, nowMs);

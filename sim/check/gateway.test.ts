@@ -24,6 +24,19 @@ describe('I15 gateways', () => {
     );
   });
 
+  it.each([
+    ['is cut off from metadata', 1, 'gateway-0', 'held'],
+    ['got its map from a follower first', 3, 'gateway-0', 'held'],
+    ['never had that map', 1, 'gateway-1', 'violated'],
+  ])('judges a gateway by its own map if it %s', (_, epoch, holder, expected) => {
+    const { checker, map, finish } = stage();
+    map(0, 2, [ABC, ABC]);
+    checker.onEvent(holder, { kind: 'map-seen', epoch, via: 'refresh', map: mapOf(epoch, [['d'], ABC]) }, 1);
+    const attempt = { backend: 'd', partition: 0, outcome: 'ok', latencyMs: 1, retry: false } as const;
+    checker.onEvent('gateway-0', { kind: 'attempt', ...attempt }, 80_000);
+    expect(finish().get('I15')?.verdict).toBe(expected);
+  });
+
   it('catches attempts and retries beyond their budget, and answers without request', () => {
     const limits = { clientAttempts: 3, retries: { ratio: 0.1, burst: 1 } };
     const greedy = stage({ limits });

@@ -32,6 +32,7 @@ export interface GatewayLimits {
 /** How long a gateway may use a map that was replaced. */
 const STALE_MS = 60_000;
 const MOST_MAPS = 64;
+const METADATA = '';
 
 /**
  * I15: gateways pick only eligible replicas, answer each request once, and keep their attempts within the budgets, where limits
@@ -44,8 +45,9 @@ export class GatewayCheck implements Check {
   readonly kind = 'correctness';
   readonly #tally = new Tally(this);
   readonly #limits: GatewayLimits;
-  /** Newest last. */
-  #maps: { readonly map: ClusterMap; replacedMs: number }[] = [];
+  /** The maps of metadata and of each gateway, newest last. A gateway may be cut off, or get a map from a follower first. */
+  readonly #maps = new Map<NodeId, { readonly map: ClusterMap; replacedMs: number }[]>();
+  #newest: ClusterMap | undefined;
   readonly #attempts = new Map<
     NodeId,
     { first: number; retries: number; processes: number; sinceMs: number; untilMs: number }
@@ -98,36 +100,38 @@ export class GatewayCheck implements Check {
     attempts.untilMs = nowMs;
     if (event.retry) attempts.retries++;
     else attempts.first++;
-    const newest = this.#maps.at(-1);
-    if (newest === undefined) return;
-    if (holds(newest.map, event.partition, event.backend) || this.#heldLately(event.partition, event.backend, nowMs)) {
-      this.#tally.pass();
-    } else {
-      const { backend, partition } = event;
-      this.#tally.fail(
-        (at) =>
-          `${at(nowMs)}: ${gateway} asked ${backend} for partition ${partition}, which it neither holds nor receives`,
-        { timeMs: nowMs, node: gateway, key: `partition ${partition}`, event: 'attempt' },
-      );
-    }
+    if (this.#newest === undefined) return;
+    const { backend, partition } = event;
+    if (holds(this.#newest, partition, backend) || this.#heldLately(gateway, event, nowMs)) return this.#tally.pass();
+    this.#tally.fail(
+      (at) =>
+        `${at(nowMs)}: ${gateway} asked ${backend} for partition ${partition}, which it neither holds nor receives`,
+      { timeMs: nowMs, node: gateway, key: `partition ${partition}`, event: 'attempt' },
+    );
   }
 
   onOperation({ op, key, attempts }: OperationEvent, node: NodeId, nowMs: number): void {
     const most = this.#limits.clientAttempts;
     if (most === undefined || attempts <= most) return this.#tally.pass();
     this.#tally.fail((at) => `${at(nowMs)}: a ${op} of ${key} took ${attempts} attempts; ${most} are allowed`, {
-      ...{ timeMs: nowMs, node, key, event: op },
+      timeMs: nowMs,
+      node,
+      key,
+      event: op,
     });
   }
 
-  onMap(map: ClusterMap, nowMs: number): void {
-    const newest = this.#maps.at(-1);
-    if (newest !== undefined && map.epoch <= newest.map.epoch) return;
-    if (newest !== undefined) newest.replacedMs = nowMs;
+  onMap(map: ClusterMap, nowMs: number, holder: NodeId = METADATA): void {
+    const maps = this.#maps.get(holder) ?? [];
+    const last = maps.at(-1);
+    if (last !== undefined && map.epoch <= last.map.epoch) return;
+    if (last !== undefined) last.replacedMs = nowMs;
+    const usable = maps.filter(({ replacedMs }) => replacedMs > nowMs - STALE_MS);
+    this.#maps.set(holder, [...usable.slice(1 - MOST_MAPS), { map, replacedMs: Number.POSITIVE_INFINITY }]);
+    if (map.epoch <= (this.#newest?.epoch ?? 0)) return;
+    this.#newest = map;
     for (const { replicas, joining, readers = [] } of map.partitions)
       this.#owners = Math.max(this.#owners, replicas.length + joining.length + readers.length);
-    const usable = this.#maps.filter(({ replacedMs }) => replacedMs > nowMs - STALE_MS);
-    this.#maps = [...usable.slice(1 - MOST_MAPS), { map, replacedMs: Number.POSITIVE_INFINITY }];
   }
 
   /** A process answers each request at most once, and its attempts at data nodes are within its limits. */
@@ -162,8 +166,12 @@ export class GatewayCheck implements Check {
     }
   }
 
-  #heldLately(partition: number, node: NodeId, nowMs: number): boolean {
-    return this.#maps.some(({ map, replacedMs }) => replacedMs > nowMs - STALE_MS && holds(map, partition, node));
+  #heldLately(gateway: NodeId, { partition, backend }: Attempt, nowMs: number): boolean {
+    return [gateway, METADATA].some((holder) =>
+      this.#maps
+        .get(holder)
+        ?.some(({ map, replacedMs }) => replacedMs > nowMs - STALE_MS && holds(map, partition, backend)),
+    );
   }
 }
 

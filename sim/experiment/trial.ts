@@ -134,7 +134,7 @@ class TrialRun {
       scenario,
       (node, event) => {
         roles.onEvent(node, event);
-        if (!roles.isOutdated(node, event)) this.#observation.onEvent(node, event);
+        this.#observation.onEvent(node, event);
         watcher.onEvent?.(node, event, this.#kernel.nowMs);
       },
       (host) => (followRequests === undefined ? host : tracedHost(host, causality)),

@@ -1,5 +1,5 @@
 import type { ClusterNode } from '../experiment/cluster/components.ts';
-import { LiveRoles } from '../experiment/cluster/live-roles.ts';
+import { LeaderReports } from '../experiment/observation/leader-reports.ts';
 import type { NodeId } from '../host.ts';
 import type { GaugeSource, NodeGauges } from '../record/cluster/gauges.ts';
 import { Recorder } from '../record/recorder.ts';
@@ -26,7 +26,6 @@ export function liveRecord(
     ...batches.flatMap(({ node, events }) => events.map(([atMs, event]) => ({ node, atMs, event }))),
   ].sort((a, b) => a.atMs - b.atMs);
   const gauges = new StoredBytes();
-  const roles = new LiveRoles();
   const recorder = new Recorder(
     {
       ...simulated,
@@ -37,16 +36,17 @@ export function liveRecord(
     },
     gauges,
   );
+  let atMs = 0;
+  const reports = new LeaderReports((node, event) => {
+    if (atMs > 0 || event.kind === 'epoch') recorder.onEvent(node, event, atMs);
+  });
   for (const entry of entries) {
     const { node } = entry;
-    const atMs = Math.max(0, entry.atMs - originMs);
+    atMs = Math.max(0, entry.atMs - originMs);
     recorder.onTick(atMs);
     if ('storedBytes' in entry) gauges.stored.set(node, entry.storedBytes);
-    else if ('event' in entry) {
-      const { event } = entry;
-      roles.onEvent(node, event);
-      if (atMs > 0 ? !roles.isOutdated(node, event) : event.kind === 'epoch') recorder.onEvent(node, event, atMs);
-    } else if (entry.state === 'lost') recorder.diskDestroyed(node, atMs);
+    else if ('event' in entry) reports.onEvent(node, entry.event);
+    else if (entry.state === 'lost') recorder.diskDestroyed(node, atMs);
     else {
       gauges.states.set(node, entry.state);
       recorder.nodeState(node, entry.state, atMs);

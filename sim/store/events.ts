@@ -66,8 +66,8 @@ export type StoreEvent =
       readonly latencyMs: number;
       readonly retry: boolean;
     }
-  /** Metadata installed a new epoch. `inherited`: a new leader found this map, and cannot know whether its predecessor reported it. */
-  | { readonly kind: 'epoch'; readonly map: ClusterMap; readonly why: string; readonly inherited?: true }
+  /** Metadata installed a new epoch. With `inherited`, a new leader found this map. */
+  | { readonly kind: 'epoch'; readonly map: ClusterMap; readonly why: string; readonly inherited?: Inherited }
   | {
       readonly kind: 'node-state';
       readonly node: NodeId;
@@ -204,4 +204,10 @@ export interface Listing {
 /** The host's trace, narrowed so that the compiler checks each event. */
 export interface EventSink {
   emit(event: StoreEvent): void;
+}
+
+/** The open moves and lost blocks that a new leader finds. It cannot know which of them its predecessor has reported. */
+export interface Inherited {
+  readonly moves: readonly Extract<StoreEvent, { kind: 'move-started' }>[];
+  readonly lost: readonly Extract<StoreEvent, { kind: 'lost' }>[];
 }

@@ -84,4 +84,10 @@ describe('I5 elections', () => {
       'violated: 1 s: m1 began the change of members at entry 13 while the one before it was open',
     );
   });
+
+  it('expects no entries of later terms from a leader whose votes came late', () => {
+    const { check, state } = stage();
+    state('m1', 3, 'm1', { role: 'leader' }, { index: 12, term: 4 });
+    expect(verdictLine(check)).toContain('held');
+  });
 });

@@ -52,6 +52,8 @@ export class ElectionsCheck implements Check {
     this.#members.set(member, { term, vote });
     if (role !== 'leader') return;
     this.onLeader(term, node, nowMs);
+    // Delayed votes may elect a leader of a term that is already over. It can commit nothing.
+    if (term < committed.term) return;
     if (lastIndex >= committed.index && lastTerm >= committed.term) return this.#tally.pass();
     this.#tally.fail(
       (at) =>

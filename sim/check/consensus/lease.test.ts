@@ -7,7 +7,7 @@ function stage() {
   const revoke = (nowMs: number, term = 2, incarnation = 1) =>
     check.onRevoked({ kind: 'lease-revoked', node: 'a', incarnation, term }, 'metadata-1', nowMs);
   check.onStarted('a', 1);
-  check.onApplied(2);
+  check.onApplied(2, 'metadata-1', 0);
   check.onLease('a', 4_000);
   return { check, revoke };
 }
@@ -42,7 +42,7 @@ describe('I13 leases', () => {
 
   it('catches a deposed leader', () => {
     const { check, revoke } = stage();
-    check.onApplied(3);
+    check.onApplied(3, 'metadata-2', 4_500);
     revoke(5_000, 2);
     expect(verdictLine(check)).toBe(
       'violated: 5 s: metadata-1, leader of term 2, revoked the lease of a when term 3 had begun',
@@ -71,5 +71,15 @@ describe('I13 leases', () => {
     restarted.check.onStarted('a', 2);
     restarted.check.onWritten('a', 100);
     expect(verdictLine(restarted.check)).toContain('0.1 s: a acknowledged a write before it was given a lease');
+  });
+
+  it('lets a deposed leader apply a revocation that it had committed, and no other', () => {
+    const { check, revoke } = stage();
+    check.onApplied(3, 'metadata-2', 4_500);
+    check.onApplied(2, 'metadata-1', 5_000);
+    revoke(5_000);
+    expect(verdictLine(check)).not.toContain('violated');
+    revoke(5_001);
+    expect(verdictLine(check)).toContain('violated');
   });
 });

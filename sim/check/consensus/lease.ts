@@ -28,6 +28,8 @@ export class LeaseCheck implements Check {
   readonly #trueMsOf: (node: NodeId, localMs: number) => number;
   readonly #held = new Map<NodeId, Holding>();
   #newestTerm = 0;
+  /** The last entry that a member applied when a later term had already begun. */
+  #appliedLate: { readonly member: NodeId; readonly term: number; readonly atMs: number } | undefined;
 
   /** `trueMs`: converts a time on a node's clock to true time, at its current rate; clocks are exact by default. */
   constructor(trueMs: (node: NodeId, localMs: number) => number = (_, localMs) => localMs) {
@@ -51,9 +53,10 @@ export class LeaseCheck implements Check {
     else holding.untilLocalMs = untilLocalMs;
   }
 
-  /** A leader has applied an entry, which deposes all earlier leaders. */
-  onApplied(term: number): void {
-    if (term > this.#newestTerm) this.#newestTerm = term;
+  /** A member has applied an entry of this term, so all earlier leaders are deposed. */
+  onApplied(term: number, member: NodeId, nowMs: number): void {
+    if (term < this.#newestTerm) this.#appliedLate = { member, term, atMs: nowMs };
+    else this.#newestTerm = term;
   }
 
   onWritten(node: NodeId, nowMs: number): void {
@@ -71,6 +74,9 @@ export class LeaseCheck implements Check {
   }
 
   onRevoked({ node, incarnation, term }: LeaseRevoked, leader: NodeId, nowMs: number): void {
+    // A leader that hung applies late what it had committed. That revocation took effect before its successor led.
+    const late = this.#appliedLate;
+    if (late?.member === leader && late.term === term && late.atMs === nowMs) return;
     const witness = { timeMs: nowMs, node, event: 'lease-revoked' };
     if (term < this.#newestTerm) {
       const newest = this.#newestTerm;

@@ -56,6 +56,22 @@ describe('I1 durability', () => {
     }
   });
 
+  it.each([
+    [false, 'held'],
+    [true, 'violated'],
+  ])('believes that a destroyed replica is restored only if its node has registered: %s', (registered, expected) => {
+    const { checker, put, map, finish } = stage();
+    map(0, 1, [ABC, ABC]);
+    put(100, 1, 11);
+    checker.diskDestroyed('a', 200);
+    if (registered) checker.onEvent('a', { kind: 'lease', untilMs: 5_000 }, 250);
+    checker.onEvent('metadata-0', { kind: 'replica', partition: 1, node: 'a', complete: true }, 300);
+    checker.diskDestroyed('b', 400);
+    checker.onEvent('metadata-0', { kind: 'lost', id: 'x', partition: 1 }, 500);
+    checker.verifyReadBack('k', undefined);
+    expect(finish().get('I1')?.verdict).toBe(expected);
+  });
+
   it('looks for the lost blocks of a copy in the partitions of its source, and waits until the end for the report', () => {
     for (const [op, expected] of [
       ['copy', 'held'],

@@ -47,6 +47,10 @@ export class DurabilityCheck implements Check {
   readonly #layout: BlockLayout;
   /** Partitions of which W replicas were destroyed at one time. */
   readonly #mayBeLost = new Set<number>();
+  /** By node: the replicas that were destroyed with its disk and are not restored yet. */
+  readonly #destroyed = new Map<NodeId, Set<number>>();
+  /** Nodes that have lost their disk and not registered since. A new leader still reports their replicas as complete. */
+  readonly #unregistered = new Set<NodeId>();
   readonly #availability: AvailabilityCheck;
   readonly #resurrection: ResurrectionCheck;
   readonly #unread: Unread[] = [];
@@ -70,9 +74,30 @@ export class DurabilityCheck implements Check {
     this.#layout = layout;
   }
 
-  /** The replicas on a node's disk were destroyed; `truth` is already updated. */
-  onDestroyed(_node: NodeId): void {
-    for (const partition of this.#truth.withDestroyed(this.#writeQuorum)) this.#mayBeLost.add(partition);
+  onDestroyed(node: NodeId): void {
+    const destroyed = new Set<number>();
+    this.#destroyed.set(node, destroyed);
+    this.#unregistered.add(node);
+    for (const [partition, { replicas }] of this.#truth.partitions.entries()) {
+      if (replicas.includes(node)) destroyed.add(partition);
+      if (replicas.filter((id) => this.#destroyed.get(id)?.has(partition)).length >= this.#writeQuorum)
+        this.#mayBeLost.add(partition);
+    }
+  }
+
+  onRegistered(node: NodeId): void {
+    this.#unregistered.delete(node);
+  }
+
+  onComplete(partition: number, node: NodeId): void {
+    if (!this.#unregistered.has(node)) this.#destroyed.get(node)?.delete(partition);
+  }
+
+  /** Forgets the replicas that were rebuilt elsewhere. `truth` already has the new map. */
+  onMap(): void {
+    for (const [node, destroyed] of this.#destroyed)
+      for (const partition of destroyed)
+        if (!this.#truth.partitions[partition]?.replicas.includes(node)) destroyed.delete(partition);
   }
 
   /**

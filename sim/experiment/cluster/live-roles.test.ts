@@ -7,8 +7,6 @@ function election(term: number, leader: string): StoreEvent {
   return { kind: 'election', term, leader };
 }
 
-const replica = { kind: 'replica', partition: 3, node: 'data-3', complete: false };
-
 describe('dynamic targets among data nodes', () => {
   const served = { kind: 'served' };
   const map = (epoch: number, replicas: readonly string[][]) => ({
@@ -46,16 +44,5 @@ describe('the current metadata leader', () => {
     roles.onEvent('metadata-1', election(3, 'metadata-3'));
     roles.onEvent('metadata-1', election(1, 'metadata-1'));
     expect(roles.resolve('leader')).toEqual(['metadata-3']);
-  });
-
-  it('is the only valid source of replica reports: those of a deposed leader are outdated', () => {
-    const roles = new LiveRoles();
-    expect(roles.isOutdated('metadata-1', replica)).toBe(false);
-    roles.onEvent('metadata-1', election(1, 'metadata-1'));
-    expect(roles.isOutdated('metadata-1', replica)).toBe(false);
-    roles.onEvent('metadata-1', election(2, 'metadata-2'));
-    expect(roles.isOutdated('metadata-1', replica)).toBe(true);
-    expect(roles.isOutdated('metadata-2', replica)).toBe(false);
-    expect(roles.isOutdated('data-1', { kind: 'served' })).toBe(false);
   });
 });

@@ -16,7 +16,6 @@ export class LiveRoles implements DynamicTargets {
   #leader: NodeId | undefined;
   #term = 0;
   #epoch = 0;
-  #repeated: TraceEvent | undefined;
   #partitions: readonly PartitionEntry[] = [];
   #answers = 0;
   readonly #answersBy = new Map<NodeId, { answers: number }>();
@@ -29,7 +28,6 @@ export class LiveRoles implements DynamicTargets {
     if (!isAboutRoles(event)) return;
     if (event.kind === 'served') this.#count(node);
     else if (event.kind === 'epoch') {
-      if (event.inherited && event.map.epoch <= this.#epoch) this.#repeated = event;
       if (event.map.epoch < this.#epoch) return;
       this.#epoch = event.map.epoch;
       this.#partitions = event.map.partitions;
@@ -37,13 +35,6 @@ export class LiveRoles implements DynamicTargets {
       this.#term = event.term;
       this.#leader = event.leader;
     }
-  }
-
-  /** Whether the last event says nothing new: a map that was reported before an election, or a deposed leader's replica report. */
-  isOutdated(node: NodeId, event: TraceEvent): boolean {
-    return (
-      event === this.#repeated || (event.kind === 'replica' && this.#leader !== undefined && node !== this.#leader)
-    );
   }
 
   /**

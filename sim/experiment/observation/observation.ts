@@ -21,6 +21,7 @@ import type { ReadBack } from '../workload/stock.ts';
 import { describeTrial } from './describe-trial.ts';
 import { type EndState, endStateOf, lacksBlocks, switchedOffIn } from './end-state.ts';
 import { WorldGauges } from './gauges.ts';
+import { LeaderReports } from './leader-reports.ts';
 import { MembershipBytes } from './membership.ts';
 import { checkerInput } from './trial-checks.ts';
 import { inTrueTime } from './true-time.ts';
@@ -60,7 +61,9 @@ export class Observation implements KernelObserver {
   readonly #wholeness: Wholeness;
   readonly #membership: MembershipBytes;
   readonly #checker: Checker;
+  readonly #reports = new LeaderReports((node, event) => this.#onStoreEvent(node, event));
   #recorder: Recorder | undefined;
+  #faults: FaultInjector | undefined;
   #custom: CustomMeasures | undefined;
   #map: ClusterMap | undefined;
   #election: Extract<StoreEvent, { kind: 'election' }> | undefined;
@@ -96,7 +99,7 @@ export class Observation implements KernelObserver {
     if (this.#stage === 'closed') return;
     if (isWorldEvent(event)) this.#onWorldEvent(node, event);
     else if (isDiskEvent(event)) this.#onDiskEvent(node, event);
-    else this.#onStoreEvent(node, event as StoreEvent);
+    else this.#reports.onEvent(node, event as StoreEvent);
   }
 
   /** Records the end of an operation of a named load. */
@@ -107,6 +110,7 @@ export class Observation implements KernelObserver {
   /** From now on, `originMs` of the kernel and 0 of the scenario, everything is recorded. */
   begin(originMs: number, faults: FaultInjector): void {
     this.#originMs = originMs;
+    this.#faults = faults;
     this.#stage = 'recording';
     this.#membership.begin();
     this.#recorder = new Recorder(
@@ -184,7 +188,11 @@ export class Observation implements KernelObserver {
     const state = processState(event);
     const incarnation = event.kind === 'process-started' ? event.incarnation : undefined;
     this.#wholeness.changed();
-    if (event.kind === 'process-started') this.#wholeness.onStarted(node);
+    if (event.kind === 'process-started') {
+      const lied = this.#faults?.windows().some(({ kind, targets }) => kind === 'lying-sync' && targets.includes(node));
+      if (lied) this.#wholeness.corruptDisk(node);
+      this.#wholeness.onStarted(node);
+    }
     this.#checker.nodeState(node, state, this.#kernel.nowMs, incarnation);
     if (this.#stage === 'recording') this.#recorder?.nodeState(node, state, this.#nowMs);
   }
@@ -209,6 +217,8 @@ export class Observation implements KernelObserver {
         ? inTrueTime(reported, this.#cluster.world.node(node).drift, this.#kernel.nowMs)
         : reported;
     if (event.kind === 'epoch') {
+      // A deposed leader may report an old map late.
+      if (event.map.epoch <= (this.#map?.epoch ?? 0)) return this.#checker.onEvent(node, event, this.#kernel.nowMs);
       this.#map = event.map;
       this.#wholeness.setMap(event.map);
       this.#membership.setMap(event.map);

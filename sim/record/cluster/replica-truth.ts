@@ -91,17 +91,6 @@ export class ReplicaTruth {
     return this.#reportedLost.has(partition);
   }
 
-  /** Partitions with at least `least` replicas that were destroyed and are not yet replaced. */
-  withDestroyed(least: number): number[] {
-    const found: number[] = [];
-    for (const [partition, flaws] of this.#flaws) {
-      let destroyed = 0;
-      for (const flaw of flaws.values()) if (flaw === 'destroyed') destroyed++;
-      if (destroyed >= least) found.push(partition);
-    }
-    return found;
-  }
-
   /** Up to `limit` partitions that are not whole, ascending. */
   notWhole(limit: number): number[] {
     const found: number[] = [];

@@ -1,10 +1,10 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { Host, NodeId } from '../../host.ts';
 import type { StoreEvent } from '../events.ts';
-import type { Command, CommandResult } from './state/commands.ts';
+import type { Command, CommandResult, Move } from './state/commands.ts';
 import type { MetadataState } from './state/state.ts';
 
-/** Reports to the recorder what the log has decided. Only the leader reports, and only what was committed in its term. */
+/** Reports to the recorder what the log has decided. Only the leader reports. */
 export class Announcer {
   readonly #host: Host;
   readonly #state: MetadataState;
@@ -14,6 +14,14 @@ export class Announcer {
     this.#host = host;
     this.#state = state;
     this.#map = state.map;
+  }
+
+  announceInherited(): void {
+    const moves = [...this.#state.moves.values()].map((move) => this.#started(move));
+    const lost = this.#state.partitions.flatMap(({ lost, number }) =>
+      [...lost].map((id) => ({ kind: 'lost' as const, id, partition: number })),
+    );
+    this.#emit({ kind: 'epoch', map: this.#map, why: 'committed during an election', inherited: { moves, lost } });
   }
 
   onCommitted(command: Command, result: CommandResult): void {
@@ -62,10 +70,12 @@ export class Announcer {
     for (const { transferId, outcome, bytes, blocks, why } of ended) {
       this.#emit({ kind: 'move-ended', transferId, outcome, bytes, blocks, why });
     }
-    for (const { transferId, cause, partition, from, to, why } of begun) {
-      const blocks = this.#state.partition(partition)?.needs(to, this.#state.timeMs).length ?? 0;
-      this.#emit({ kind: 'move-started', transferId, cause, partition, from, to, blocks, why });
-    }
+    for (const move of begun) this.#emit(this.#started(move));
+  }
+
+  #started({ transferId, cause, partition, from, to, why }: Move) {
+    const blocks = this.#state.partition(partition)?.needs(to, this.#state.timeMs).length ?? 0;
+    return { kind: 'move-started' as const, transferId, cause, partition, from, to, blocks, why };
   }
 
   #emit(event: StoreEvent): void {

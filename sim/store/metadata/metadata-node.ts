@@ -161,8 +161,7 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
     // A single member refuses calls until its log is recovered.
     if (this.#settings.members.length === 1) this.#host.network.serve(this.#dispatcher);
     this.#emit({ kind: 'election', term, leader: this.#host.id });
-    if (state.created)
-      this.#emit({ kind: 'epoch', map: state.map, why: 'committed during an election', inherited: true });
+    if (state.created) this.#announcer.announceInherited();
     bootstrapIfNew(leader);
     this.#planner.start();
   }

@@ -15,6 +15,7 @@ export class Upkeep {
   readonly #leader: Leader;
   /** Replicas that were reported as incomplete, by partition. */
   readonly #incomplete: Set<NodeId>[] = [];
+  readonly #diskIds = new Map<NodeId, string>();
 
   constructor(leader: Leader) {
     this.#leader = leader;
@@ -27,6 +28,7 @@ export class Upkeep {
   reportReplicas(): void {
     const { state, clock, log } = this.#leader;
     const nowMs = clock.nowMs();
+    this.#reportNewDisks(nowMs);
     const first = this.#incomplete.length === 0 && log.term > 1;
     for (const partition of state.partitions) {
       let reported = this.#incomplete[partition.number];
@@ -42,6 +44,22 @@ export class Upkeep {
       }
       for (const node of reported)
         if (!partition.replicas.includes(node)) this.#report(partition.number, reported, node, true);
+    }
+  }
+
+  /** A replica without blocks is complete as soon as its node has a new disk. No repair will report that. */
+  #reportNewDisks(nowMs: number): void {
+    const { nodes, partitions } = this.#leader.state;
+    for (const { description } of nodes.all()) {
+      const { id: node, diskId } = description;
+      const before = this.#diskIds.get(node);
+      if (before === diskId) continue;
+      this.#diskIds.set(node, diskId);
+      if (before === undefined) continue;
+      for (const partition of partitions) {
+        if (partition.replicas.includes(node) && partition.incompleteSince(node, nowMs) === undefined)
+          this.#leader.emit({ kind: 'replica', partition: partition.number, node, complete: true });
+      }
     }
   }
 
