@@ -7,9 +7,8 @@ import { ElectionsCheck } from './consensus/elections.ts';
 import { FencingCheck } from './consensus/fencing.ts';
 import { LeaseCheck } from './consensus/lease.ts';
 import { LogAgreementCheck } from './consensus/log-agreement.ts';
-import { MapsByEpoch } from './consensus/maps-by-epoch.ts';
 import { OneContentCheck } from './consensus/one-content.ts';
-import { OneMapCheck } from './consensus/one-map.ts';
+import { MapsByEpoch, OneMapCheck } from './consensus/one-map.ts';
 import { WatchCheck } from './consensus/watch.ts';
 import { ConservationCheck } from './conservation.ts';
 import { AvailabilityCheck } from './consistency/availability.ts';
@@ -31,7 +30,7 @@ import { RevivalCheck } from './redundancy/revival.ts';
 import { ZonesCheck } from './redundancy/zones.ts';
 
 /** Maximum number of keys whose history is kept, and that are read back. */
-export const MOST_KEYS = 50_000;
+export const MAX_KEYS = 50_000;
 const MAP_WITHIN_MS = 15_000;
 const HYSTERESIS_MS = 10_000;
 
@@ -71,7 +70,7 @@ export class CheckSet {
   constructor(input: CheckerInput) {
     const { writeQuorum, garbageMs } = input;
     const layout = new BlockLayout(input.partitionOf, input.blockBytes);
-    this.model = new KeyModel(input.mostKeys ?? MOST_KEYS);
+    this.model = new KeyModel(input.mostKeys ?? MAX_KEYS);
     this.stored = new PartitionBytes(layout);
     this.lease = new LeaseCheck(input.trueMs);
     this.needlessCopies = new NeedlessCopiesCheck(

@@ -1,18 +1,22 @@
 import type { NodeId } from '../host.ts';
 import type { CheckResult } from '../record/schema.ts';
-import type { StoreEvent } from '../store/events.ts';
 
 /** An invariant that must hold in every run. */
-export interface Check {
+export abstract class Check {
   /** As `README.md` lists it: "I1" to "I18", or a name. */
-  readonly id: string;
-  readonly statement: string;
-  /** A broken `correctness` check means wrong answers; `liveness`: right answers that don't come in time. */
-  readonly kind: CheckResult['kind'];
-  /** Gets every event, in order of time. */
-  onEvent?(nodeId: NodeId, event: StoreEvent, nowMs: number): void;
+  abstract readonly id: string;
+  abstract readonly statement: string;
+  /** A violated `correctness` check means wrong answers; `liveness`: right answers that come too late. */
+  readonly kind: CheckResult['kind'] = 'correctness';
+  protected readonly tally = new Tally(this);
+
   /** The verdict so far. `originMs` is the scenario's time 0 on the checks' clock. */
-  result(originMs?: number): CheckResult;
+  result(originMs?: number): CheckResult {
+    return this.tally.result(...this.details(), originMs);
+  }
+
+  /** The verdict's text if the check held, and if it was never evaluated. */
+  protected abstract details(): [held: string, notJudged: string];
 }
 
 /** Formats a time as "12.345 s" on the scenario's clock, whose origin is known only once the run has begun. */
@@ -65,6 +69,11 @@ export class Tally {
     this.#evaluated++;
     this.#violations++;
     if (this.#named.length < NAMED) this.#named.push({ what, witness });
+  }
+
+  /** Like {@link fail}, with the time of the witness before the sentence. */
+  failAt(witness: Witness & { readonly timeMs: number }, what: Sentence): void {
+    this.fail((at) => `${at(witness.timeMs)}: ${typeof what === 'string' ? what : what(at)}`, witness);
   }
 
   /** `held`: the detail if there is no violation. A check that was never evaluated is not judged. */

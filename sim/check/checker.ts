@@ -3,7 +3,7 @@ import type { NodeId } from '../host.ts';
 import type { ProcessState } from '../record/cluster/node-table.ts';
 import type { CheckResult } from '../record/schema.ts';
 import type { StoreEvent } from '../store/events.ts';
-import { CheckSet, MOST_KEYS } from './check-set.ts';
+import { CheckSet, MAX_KEYS } from './check-set.ts';
 import type { CheckerInput, RunFacts } from './checker-input.ts';
 import { closeChecks } from './closing.ts';
 import type { Found } from './consistency/durability.ts';
@@ -104,7 +104,7 @@ export class Checker {
         if (event.by === 'rebalance') checks.rebalance.onPlanned(nodeId, nowMs);
         if (event.by === 'inventory') this.#collectedMs = nowMs;
         if (event.by === 'replacement' && event.chose !== 'wait')
-          checks.restraint.onGivenUp(event.subject, nodeId, nowMs);
+          checks.restraint.onReplaced(event.subject, nodeId, nowMs);
         return;
       case 'lost':
         checks.truth.reportLost(event.partition);
@@ -168,7 +168,7 @@ export class Checker {
   }
 
   /** Up to `limit` keys that were acknowledged, evenly over their sorted names, to read back. */
-  keysToVerify(limit: number = MOST_KEYS): string[] {
+  keysToVerify(limit: number = MAX_KEYS): string[] {
     const keys = this.#checks.model.acknowledgedKeys();
     const stride = Math.max(1, keys.length / limit);
     return keys.filter((_, i) => Math.floor(i / stride) !== Math.floor((i - 1) / stride));

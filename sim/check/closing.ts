@@ -87,8 +87,8 @@ function closeZones(
   let early: string | undefined;
   if (restoresZones === false) early = 'this rebalancer moves no replica for its zone alone';
   else if (keepsZonesApart === false) early = 'placement follows a rule that allows it';
-  else if (!reach.decides || reach.divided) early = 'not all can be reached';
-  else if (observedUntilMs < convergence.dueMs) early = 'the run ended before it had to be set right';
+  else if (!reach.decides || reach.divided) early = 'some nodes are unreachable';
+  else if (observedUntilMs < convergence.dueMs) early = 'the run ended before the deadline';
   zones.close(map, canTake, early, observedUntilMs);
 }
 
@@ -100,7 +100,7 @@ function closeLeftovers(
   excuse: string | undefined,
 ): void {
   if (leftovers === undefined) return;
-  const unreached = reach.decides && !reach.divided ? undefined : 'not all can be reached';
+  const unreached = reach.decides && !reach.divided ? undefined : 'some nodes are unreachable';
   const hindered =
     reach.hindrance === undefined ? undefined : `a fault without an end (${reach.hindrance}) is in the way`;
   checks.leftovers.close(leftovers, {

@@ -1,5 +1,4 @@
-import type { CheckResult } from '../record/schema.ts';
-import { type Check, Tally } from './check.ts';
+import { Check } from './check.ts';
 
 /** Two sums of counters that must be equal, or of which the left one is at most the right one. */
 export interface Balance {
@@ -13,24 +12,22 @@ export interface Balance {
 }
 
 /** I18: the simulator neither loses nor invents messages, bytes and the like. */
-export class ConservationCheck implements Check {
+export class ConservationCheck extends Check {
   readonly id = 'I18';
   readonly statement = 'Every named counter balances: input equals output plus drops plus what is still in flight.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   #held = '';
 
   close(balances: readonly Balance[]): void {
     for (const { what, left, right, node, atMost = false } of balances) {
       const where = node === undefined ? '' : `${node}: `;
-      if (atMost ? left <= right : left === right) this.#tally.pass();
+      if (atMost ? left <= right : left === right) this.tally.pass();
       else
-        this.#tally.fail(`${where}${what}: ${left} against ${right}`, { timeMs: null, node, event: 'end of the run' });
+        this.tally.fail(`${where}${what}: ${left} against ${right}`, { timeMs: null, node, event: 'end of the run' });
     }
     this.#held = [...new Set(balances.map(({ what }) => what))].join('; ');
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(this.#held, 'no counters were given', originMs);
+  protected details(): [string, string] {
+    return [this.#held, 'no counters were given'];
   }
 }

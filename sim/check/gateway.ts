@@ -1,9 +1,8 @@
 import type { ClusterMap } from '../algorithms/cluster-map.ts';
 import type { NodeId } from '../host.ts';
 import type { OperationEvent } from '../record/operations.ts';
-import type { CheckResult } from '../record/schema.ts';
 import type { StoreEvent } from '../store/events.ts';
-import { type Check, Tally } from './check.ts';
+import { Check } from './check.ts';
 
 /** A gateway ended one attempt at a data node. */
 export type Attempt = Extract<StoreEvent, { kind: 'attempt' }>;
@@ -31,19 +30,17 @@ export interface GatewayLimits {
 
 /** How long a gateway may use a map that was replaced. */
 const STALE_MS = 60_000;
-const MOST_MAPS = 64;
+const MAX_MAPS = 64;
 const METADATA = '';
 
 /**
  * I15: gateways pick only eligible replicas, answer each request once, and keep their attempts within the budgets, where limits
  * are given.
  */
-export class GatewayCheck implements Check {
+export class GatewayCheck extends Check {
   readonly id = 'I15';
   readonly statement =
     'Each request is answered at most once, and a gateway picks only nodes that hold or receive the partition.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   readonly #limits: GatewayLimits;
   /** The maps of metadata and of each gateway, newest last. A gateway may be cut off, or get a map from a follower first. */
   readonly #maps = new Map<NodeId, { readonly map: ClusterMap; replacedMs: number }[]>();
@@ -56,13 +53,14 @@ export class GatewayCheck implements Check {
   #owners = 0;
 
   constructor(limits: GatewayLimits) {
+    super();
     this.#limits = limits;
   }
 
   /** Requests that the traffic sent, and answers that it received: there must not be more answers than requests. */
   close(sent: number, answered: number, gateways: readonly GatewayCounts[] = []): void {
     if (answered > sent)
-      this.#tally.fail(`${answered} answers came to ${sent} requests`, { timeMs: null, event: 'answer' });
+      this.tally.fail(`${answered} answers came to ${sent} requests`, { timeMs: null, event: 'answer' });
     for (const counts of gateways) this.#closeProcess(counts);
     this.#closeCounts(gateways);
     const { retries: budget } = this.#limits;
@@ -72,12 +70,12 @@ export class GatewayCheck implements Check {
       const bursts = processes + Math.floor((untilMs - sinceMs) / (budget.everyMs ?? Number.POSITIVE_INFINITY));
       const most = Math.floor(budget.ratio * first + bursts * Math.max(1, budget.burst));
       if (retries > most)
-        this.#tally.fail(`${node} made ${retries} retries on ${first} first attempts; its budget allows ${most}`, {
+        this.tally.fail(`${node} made ${retries} retries on ${first} first attempts; its budget allows ${most}`, {
           timeMs: null,
           node,
           event: 'attempt',
         });
-      else this.#tally.pass();
+      else this.tally.pass();
     }
   }
 
@@ -87,8 +85,8 @@ export class GatewayCheck implements Check {
     if (attempts !== undefined) attempts.processes++;
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(`${this.#tally.evaluated} attempts and answers`, 'no attempt was seen', originMs);
+  protected details(): [string, string] {
+    return [`${this.tally.evaluated} attempts and answers`, 'no attempt was seen'];
   }
 
   onAttempt(gateway: NodeId, event: Attempt, nowMs: number): void {
@@ -102,23 +100,20 @@ export class GatewayCheck implements Check {
     else attempts.first++;
     if (this.#newest === undefined) return;
     const { backend, partition } = event;
-    if (holds(this.#newest, partition, backend) || this.#heldLately(gateway, event, nowMs)) return this.#tally.pass();
-    this.#tally.fail(
-      (at) =>
-        `${at(nowMs)}: ${gateway} asked ${backend} for partition ${partition}, which it neither holds nor receives`,
+    if (holds(this.#newest, partition, backend) || this.#heldLately(gateway, event, nowMs)) return this.tally.pass();
+    this.tally.failAt(
       { timeMs: nowMs, node: gateway, key: `partition ${partition}`, event: 'attempt' },
+      `${gateway} asked ${backend} for partition ${partition}, which it neither holds nor receives`,
     );
   }
 
   onOperation({ op, key, attempts }: OperationEvent, node: NodeId, nowMs: number): void {
     const most = this.#limits.clientAttempts;
-    if (most === undefined || attempts <= most) return this.#tally.pass();
-    this.#tally.fail((at) => `${at(nowMs)}: a ${op} of ${key} took ${attempts} attempts; ${most} are allowed`, {
-      timeMs: nowMs,
-      node,
-      key,
-      event: op,
-    });
+    if (most === undefined || attempts <= most) return this.tally.pass();
+    this.tally.failAt(
+      { timeMs: nowMs, node, key, event: op },
+      `a ${op} of ${key} took ${attempts} attempts; ${most} are allowed`,
+    );
   }
 
   onMap(map: ClusterMap, nowMs: number, holder: NodeId = METADATA): void {
@@ -127,7 +122,7 @@ export class GatewayCheck implements Check {
     if (last !== undefined && map.epoch <= last.map.epoch) return;
     if (last !== undefined) last.replacedMs = nowMs;
     const usable = maps.filter(({ replacedMs }) => replacedMs > nowMs - STALE_MS);
-    this.#maps.set(holder, [...usable.slice(1 - MOST_MAPS), { map, replacedMs: Number.POSITIVE_INFINITY }]);
+    this.#maps.set(holder, [...usable.slice(1 - MAX_MAPS), { map, replacedMs: Number.POSITIVE_INFINITY }]);
     if (map.epoch <= (this.#newest?.epoch ?? 0)) return;
     this.#newest = map;
     for (const { replicas, joining, readers = [] } of map.partitions)
@@ -137,11 +132,11 @@ export class GatewayCheck implements Check {
   /** A process answers each request at most once, and its attempts at data nodes are within its limits. */
   #closeProcess({ node, requests, answers, attempts }: GatewayCounts): void {
     const witness = { timeMs: null, node, event: 'end of the run' };
-    if (answers > requests) this.#tally.fail(`${node} gave ${answers} answers to ${requests} requests`, witness);
-    else this.#tally.pass();
+    if (answers > requests) this.tally.fail(`${node} gave ${answers} answers to ${requests} requests`, witness);
+    else this.tally.pass();
     const most = this.#limits.gatewayAttempts?.(this.#owners);
-    if (most === undefined || attempts <= most * requests) return this.#tally.pass();
-    this.#tally.fail(
+    if (most === undefined || attempts <= most * requests) return this.tally.pass();
+    this.tally.fail(
       `${node} made ${attempts} attempts for ${requests} requests; ${most} are allowed for each`,
       witness,
     );
@@ -157,9 +152,9 @@ export class GatewayCheck implements Check {
         counted.retries += counts.retries;
       }
       const { first = 0, retries = 0 } = this.#attempts.get(node) ?? {};
-      if (counted.attempts === first + retries && counted.retries === retries) this.#tally.pass();
+      if (counted.attempts === first + retries && counted.retries === retries) this.tally.pass();
       else
-        this.#tally.fail(
+        this.tally.fail(
           `${node} counted ${counted.attempts} attempts, ${counted.retries} of them retries, and reported ${first + retries} and ${retries}`,
           { timeMs: null, node, event: 'attempt' },
         );

@@ -11,7 +11,7 @@ import type { GatewayCheck } from './gateway.ts';
 import type { CapacityCheck } from './redundancy/capacity.ts';
 import type { PartitionBytes } from './redundancy/partition-bytes.ts';
 
-export interface OperationChecksInput {
+interface OperationChecksInput {
   readonly model: KeyModel;
   readonly stored: PartitionBytes;
   readonly oneContent: OneContentCheck;

@@ -4,7 +4,7 @@ import type { FaultSource, Mode } from './fault-source.ts';
 import { CHANGED_WEIGHT, FAULT_SOURCES } from './fault-sources.ts';
 import { Tolerance } from './tolerance.ts';
 
-const MOST_FAULTS = 12;
+const MAX_FAULTS = 12;
 /** Share of the trial in which faults start. Temporary faults end within the trial. */
 const FIRST = 0.05;
 const LAST = 0.75;
@@ -28,7 +28,7 @@ export function drawFaults(
   const sources = only ?? draws.some(FAULT_SOURCES);
   const mayLast = mode === 'safety' && draws.coin();
   const tolerance = new Tolerance(cluster, mode === 'all' ? 'promise' : mayLast ? 'nothing' : 'no limit');
-  const count = draws.coin(0.1) ? 0 : draws.whole(1, MOST_FAULTS);
+  const count = draws.coin(0.1) ? 0 : draws.whole(1, MAX_FAULTS);
   const times = Array.from({ length: count }, () =>
     Math.round((draws.whole(0, 1_000) / 1_000) * (LAST - FIRST) * durationMs + FIRST * durationMs),
   );
@@ -54,6 +54,6 @@ export function drawFaults(
 function endingForData(fault: FaultInput, leftMs: number): FaultInput {
   if (!('duration' in fault) || fault['duration'] !== undefined) return fault;
   const targets: readonly unknown[] = [fault['target'], fault['other']].flat();
-  const isServant = (target: unknown) => /^(role:)?(metadata|gateway)|^leader$/.test(String(target ?? 'leader'));
-  return targets.every(isServant) ? fault : { ...fault, duration: leftMs };
+  const isService = (target: unknown) => /^(role:)?(metadata|gateway)|^leader$/.test(String(target ?? 'leader'));
+  return targets.every(isService) ? fault : { ...fault, duration: leftMs };
 }

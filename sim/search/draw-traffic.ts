@@ -12,7 +12,7 @@ const EXTRA: readonly ShapeName[] = [
 ];
 
 /** Keys are few, so that operations conflict and the history of every key is checked. */
-const MOST_KEYS = 90;
+const MAX_KEYS = 90;
 
 type Weights = Partial<Record<ShapeName, number>>;
 
@@ -39,7 +39,7 @@ export function drawTraffic(seed: number, durationMs: number, blockWrites: Weigh
     rate: Math.max(1, Math.round((requests * 1_000) / durationMs)),
     ...(draws.coin(0.2) ? { arrivals: { kind: 'constant' as const } } : {}),
     keys: {
-      count: draws.scaled(1, MOST_KEYS),
+      count: draws.scaled(1, MAX_KEYS),
       popularity: draws.coin() ? { kind: 'uniform' } : { kind: 'zipf', exponent: draws.pick([0.9, 1.3]) },
     },
     sizes: draws.coin()

@@ -10,7 +10,7 @@ import {
   sides,
   storage,
   timedFault,
-} from './victims.ts';
+} from './fault-source.ts';
 
 const PROCESS_FAULTS: readonly FaultSource[] = [
   {

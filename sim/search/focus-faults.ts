@@ -1,7 +1,7 @@
 import type { FaultInput } from '../experiment/scenario.ts';
 import type { FaultSource } from './fault-source.ts';
+import { named } from './fault-source.ts';
 import { FAULT_SOURCES } from './fault-sources.ts';
-import { named } from './victims.ts';
 
 /** Operators' actions only, without faults. */
 export const OPERATIONS = kinds('add-nodes', 'drain', 'set-weight', 'pause-moves', 'transfer-leader');
@@ -124,7 +124,7 @@ export const LOST_MEMBER: FaultSource = {
   kind: 'wipe-disk',
   draw: ({ draws, tolerance, leftMs }) => {
     const [victim] = draws.take(tolerance.members, 1);
-    if (victim === undefined || !tolerance.forget(victim)) return undefined;
+    if (victim === undefined || !tolerance.forget()) return undefined;
     return { kind: 'wipe-disk', target: victim, duration: draws.scaled(20, Math.max(20, leftMs >> 2)) };
   },
 };

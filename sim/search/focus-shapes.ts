@@ -18,19 +18,17 @@ export function quick(input: ScenarioInput): ScenarioInput {
 }
 
 /** Many keys that are seldom written, so that a lost write is not overwritten before it is read. */
-export function lasting(input: ScenarioInput): ScenarioInput {
+export function manyKeys(input: ScenarioInput): ScenarioInput {
   return withTraffic(input, { keys: { count: 200 }, rate: 100, mix: { get: 1, put: 6 } });
 }
 
-/**
- * Data nodes with slow syncs, so that a power cut nearly always hits unsynced writes. Reads do not wait for the syncs.
- */
+/** Data nodes with slow syncs, so that a power cut nearly always hits unsynced writes. Reads do not wait for the syncs. */
 export function onSlowDisks(input: ScenarioInput): ScenarioInput {
   return withCluster(input, { data: { ...input.cluster.data, disk: { sync: 50, queueDepth: 16 } } });
 }
 
 /** Replicas follow placement and nothing is written, so the bytes that must move are known exactly. */
-export function onlyRead(input: ScenarioInput): ScenarioInput {
+export function readOnly(input: ScenarioInput): ScenarioInput {
   const still = withCluster(withNodes(input, 6, 3), {
     partitions: 32,
     network: {},

@@ -18,10 +18,10 @@ import {
   STRUCK_MEMBERS,
 } from './focus-faults.ts';
 import {
-  lasting,
-  onlyRead,
+  manyKeys,
   onSlowDisks,
   quick,
+  readOnly,
   withCluster,
   withMix,
   withNodes,
@@ -62,22 +62,22 @@ const SHORT_MEMORY = {
   snapshotBytes: 1_024,
 };
 
+const threeMembers = (input: ScenarioInput) => quick(withCluster(input, { metadata: { count: 3 }, network: {} }));
+
 /** By name, as `evenkeel fuzz --focus` takes it. */
 export const FOCI: Readonly<Record<FocusName, Focus>> = {
   elections: {
-    about: 'a metadata group whose members stop or are cut off, the leader above all, under writes that conflict',
+    about: 'metadata members, mostly the leader, stop or are cut off during conflicting writes',
     faults: [STRUCK_MEMBERS],
-    shape: (input) => quick(withCluster(input, { metadata: { count: 3 }, network: {} })),
+    shape: threeMembers,
   },
   'hung-leaders': {
     about: 'a metadata group whose leader waits for its disk for longer than a lease lasts',
     faults: [HUNG_LEADER],
-    shape: (input) =>
-      withSettings(quick(withCluster(input, { metadata: { count: 3 }, network: {} })), 'metadata', LONG_LEASES),
+    shape: (input) => withSettings(threeMembers(input), 'metadata', LONG_LEASES),
   },
   watches: {
-    about:
-      'a map that changes while members of the metadata group are cut off, and clients that ask all of them for it',
+    about: 'the map changes while metadata members are cut off, and clients ask any member for it',
     faults: [STRUCK_MEMBERS, ...kinds('set-weight', 'add-nodes')],
     shape: (input) => {
       const spread = withNodes(withCluster(quick(input), { metadata: { count: 3 }, network: {} }), 5, 3);
@@ -98,15 +98,14 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     },
   },
   joins: {
-    about:
-      'nodes that join or leave, and nothing else; what is stored is only read, so that it is known what must move',
+    about: 'nodes join or leave under a read-only load, so the bytes that must move are known',
     faults: kinds('add-nodes', 'drain'),
-    shape: onlyRead,
+    shape: readOnly,
   },
   weights: {
-    about: 'weights that change a little, and nothing else: replicas move for the sake of balance, and are only read',
+    about: 'small changes of weight under a read-only load',
     faults: [NUDGED_WEIGHT],
-    shape: onlyRead,
+    shape: readOnly,
   },
   moves: {
     about: 'a single copy of everything, which moves all the time, between nodes that are slow or cut off',
@@ -124,7 +123,7 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     shape: (input) => withCluster(input, { replication: 3, writeQuorum: 2 }),
   },
   'scarce-retries': {
-    about: 'reads from nodes that crash or turn slow, through gateways that may hardly repeat any',
+    about: 'reads from nodes that crash or turn slow, through gateways with a small retry budget',
     faults: kinds('crash', 'crash', 'slow-disk', 'pause'),
     shape: (input) => {
       const retryBudget = { ratio: 0.1, burst: 1 };
@@ -138,9 +137,9 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     shape: (input) => quick(withCluster(input, { metadata: { count: 5 } })),
   },
   'new-machines': {
-    about: 'metadata nodes whose place is taken by machines that know of no earlier start, while others restart',
+    about: 'metadata nodes that are replaced by blank machines, while others restart',
     faults: [...kinds('replace-machine', 'replace-machine'), RESTARTED_MEMBERS, STRUCK_MEMBERS],
-    shape: (input) => quick(withCluster(input, { metadata: { count: 3 }, network: {} })),
+    shape: threeMembers,
   },
   'lone-member': {
     about: 'the only metadata node comes back with an empty disk, and so do data nodes',
@@ -156,24 +155,23 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
   'failing-syncs': {
     about: 'a single copy of everything, on disks whose syncs take long, and fail before the power does',
     faults: [FAILING_SYNCS, POWER_CUT],
-    shape: (input) => onSlowDisks(lasting(withCluster(quick(input), { replication: 1, writeQuorum: 1 }))),
+    shape: (input) => onSlowDisks(manyKeys(withCluster(quick(input), { replication: 1, writeQuorum: 1 }))),
   },
   snapshots: {
-    about:
-      'metadata that makes snapshots all the time and starts from them, under conditional writes that are asked for again',
+    about: 'metadata restarts from frequent snapshots while conditional writes are retried',
     faults: [RESTARTED_MEMBERS, RESTARTED_MEMBERS, STRUCK_MEMBERS, ...kinds('wipe-disk')],
     shape: (input) => {
-      const small = quick(withCluster(input, { metadata: { count: 3 }, network: {} }));
+      const small = threeMembers(input);
       const cut = withSettings(small, 'metadata', { snapshotBytes: 1_024 });
       const mix = { get: 2, put: 2, putIfAbsent: 3, putIfMatch: 2, delete: 3, list: 1, head: 1 };
       return withTraffic(withMix(cut, mix), { rate: 120, keys: { count: 4 } });
     },
   },
   'forgotten-deletes': {
-    about: 'members that miss many deletions, of which nothing is known any more when they are back; all answer reads',
+    about: 'members miss deletes whose tombstones expire before they return; any member answers reads',
     faults: [STRUCK_MEMBERS],
     shape: (input) => {
-      const small = quick(withCluster(input, { metadata: { count: 3 }, network: {} }));
+      const small = threeMembers(input);
       const forgetful = withSettings(withSettings(small, 'metadata', SHORT_MEMORY), 'client', { metadataReads: 'any' });
       return withTraffic(forgetful, { rate: 400, keys: { count: 400 }, mix: { put: 1, delete: 1, head: 1 } });
     },
@@ -194,7 +192,7 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
       const slow = onSlowDisks(withCluster(quick(input), { replication: 1, writeQuorum: 1 }));
       const metadata = { garbageGraceMs: 1_000 };
       const small = withSettings(withSettings(slow, 'metadata', metadata), 'dataNode', SMALL_SEGMENTS);
-      return withMix(lasting(small), { delete: 1 });
+      return withMix(manyKeys(small), { delete: 1 });
     },
   },
   tombstones: {
@@ -216,7 +214,7 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     shape: (input) => {
       const { data } = input.cluster;
       const few = withCluster(quick(input), { network: {}, data: { ...data, count: 3, standby: 0, overrides: {} } });
-      return lasting(few);
+      return manyKeys(few);
     },
   },
   orphans: {
@@ -226,7 +224,7 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
       withSettings(input, 'metadata', { orphans: { graceMs: 12_000, mismatchMs: 300, everyMs: 500, perRound: 32 } }),
   },
   leftovers: {
-    about: 'a store that is watched for a while when all is over: what was replaced or deleted must be gone by then',
+    about: 'a long idle time after the traffic, in which all garbage must be collected',
     faults: kinds('crash', 'drain', 'isolate'),
     shape: (input) => {
       const metadata = { garbageGraceMs: 2_000, orphans: { graceMs: 10_000, mismatchMs: 500, everyMs: 1_000 } };
@@ -270,8 +268,7 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     },
   },
   'short-timeouts': {
-    about:
-      'large objects in many blocks, behind time-outs that the store keeps only while it is not crowded; no faults',
+    about: 'large objects in many blocks, with time-outs that only a lightly loaded store meets; no faults',
     faults: [],
     shape: (input) => {
       const narrow = withCluster(quick(input), { gateways: { count: 1 }, network: {} });
@@ -302,7 +299,7 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     },
   },
   'late-moves': {
-    about: 'moves that go on when all else is over, and copies that are dropped soon after',
+    about: 'moves that outlast the traffic, and copies that are dropped soon after',
     faults: kinds('set-weight', 'add-nodes', 'drain'),
     shape: (input) => {
       const spread = withCluster(withNodes(quick(input), 6, 3), { partitions: 32, replication: 2, network: {} });

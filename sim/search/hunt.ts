@@ -1,13 +1,13 @@
 import { z } from 'zod';
+import { scenarioSchema } from '../experiment/scenario.ts';
 import type { Mutant } from '../mutants/mutant.ts';
 import { mutantProgram } from '../mutants/mutate.ts';
 import { drawTrial, type FuzzTrial } from './fuzz-trial.ts';
 import type { Failure } from './judge.ts';
 import { failuresSchema, MutantProcess } from './mutant-process.ts';
-import { shrinkTrial } from './shrink-trial.ts';
-import { sizeOf, type TrialSize } from './trial-size.ts';
+import { shrinkTrial } from './reductions.ts';
 
-const sizeSchema: z.ZodType<TrialSize> = z.object({ faults: z.number(), nodes: z.number(), requests: z.number() });
+const sizeSchema = z.object({ faults: z.number(), nodes: z.number(), requests: z.number() });
 
 /** The result of searching for one mutant. */
 export const huntSchema = z.object({
@@ -49,7 +49,7 @@ export const TRIAL_LIMIT_MS = 30_000;
 export async function hunt(root: string, healthy: MutantProcess, mutant: Mutant, limits: HuntLimits): Promise<Hunt> {
   const startedMs = Date.now();
   const program = await mutantProgram(root, mutant);
-  const sick = new MutantProcess(root, program.script, TRIAL_LIMIT_MS);
+  const mutated = new MutantProcess(root, program.script, TRIAL_LIMIT_MS);
   const others = new Set<string>();
   const unsound: number[] = [];
   const summary = () => ({ seconds: Math.round((Date.now() - startedMs) / 100) / 10, others: [...others], unsound });
@@ -58,7 +58,7 @@ export async function hunt(root: string, healthy: MutantProcess, mutant: Mutant,
     while (trials < limits.trials && Date.now() - startedMs < limits.timeLimitMs) {
       const trial = drawTrial(limits.firstSeed + trials, mutant.focus);
       trials += 1;
-      const failures = (await sick.judge(trial)) ?? [];
+      const failures = (await mutated.judge(trial)) ?? [];
       const found = failures.filter(({ check }) => mutant.expects.includes(check));
       for (const { check } of failures) if (!mutant.expects.includes(check)) others.add(check);
       if (found.length === 0) continue;
@@ -66,25 +66,25 @@ export async function hunt(root: string, healthy: MutantProcess, mutant: Mutant,
       const [first] = violated;
       if (first !== undefined) {
         const result = { trials, seed: trial.seed, violated, ...summary() };
-        return limits.shrinkRuns === 0 ? result : { ...result, shrunk: await shrunk(sick, trial, first, limits) };
+        return limits.shrinkRuns === 0 ? result : { ...result, shrunk: await shrunk(mutated, trial, first, limits) };
       }
       unsound.push(trial.seed);
     }
     return { trials, violated: [], ...summary() };
   } finally {
-    sick.close();
+    mutated.close();
     await program.remove();
   }
 }
 
 async function shrunk(
-  sick: MutantProcess,
+  mutated: MutantProcess,
   trial: FuzzTrial,
   failure: Failure,
   { shrinkRuns }: HuntLimits,
 ): Promise<Hunt['shrunk']> {
   const judge = async (candidate: FuzzTrial) => {
-    const failures = await sick.judge(candidate);
+    const failures = await mutated.judge(candidate);
     return failures === undefined ? undefined : { failures };
   };
   const { value, runs } = await shrinkTrial(trial, failure, judge, { budget: shrinkRuns });
@@ -93,4 +93,19 @@ async function shrunk(
 
 function without(found: readonly Failure[], own: readonly Failure[]): Failure[] {
   return found.filter(({ check }) => !own.some((other) => other.check === check));
+}
+
+type TrialSize = z.output<typeof sizeSchema>;
+
+function sizeOf({ input }: FuzzTrial): TrialSize {
+  const { cluster, traffic, faults, duration } = scenarioSchema.parse(input);
+  const { data, gateways, metadata, clients } = cluster;
+  const nodes = data.count + data.standby + gateways.count + metadata.count + clients.count;
+  const perSecond = 'rate' in traffic && typeof traffic.rate === 'number' ? traffic.rate : 0;
+  return { faults: faults.length, nodes, requests: Math.round((perSecond * duration) / 1_000) };
+}
+
+/** "3 faults, 12 nodes, 600 requests" */
+export function inWords({ faults, nodes, requests }: TrialSize): string {
+  return `${faults} faults, ${nodes} nodes, ${requests} requests`;
 }

@@ -42,8 +42,12 @@ export async function judgeTrial(root: string, trial: FuzzTrial): Promise<Verdic
 }
 
 function failed({ mode }: FuzzTrial, failure: Failure): Verdict {
-  const counts = mode === 'all' || failure.kind === 'correctness';
-  return { failures: counts ? [failure] : [], requests: 0, faults: {}, checks: {}, fingerprint: '' };
+  return withoutRecord(mode === 'all' || failure.kind === 'correctness' ? [failure] : []);
+}
+
+/** The verdict on a trial that did not run to its end. */
+export function withoutRecord(failures: readonly Failure[]): Verdict {
+  return { failures, requests: 0, faults: {}, checks: {}, fingerprint: '' };
 }
 
 function verdictOf({ checks, faults, operations, fingerprint }: RunRecord, { mode }: FuzzTrial): Verdict {

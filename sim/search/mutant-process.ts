@@ -14,7 +14,7 @@ interface Running {
   readonly child: ChildProcessByStdio<Writable, Readable, Readable>;
   /** Ends with the process. */
   readonly lines: AsyncIterator<string>;
-  complaint: string;
+  stderr: string;
 }
 
 /** A bundled store in a child process, which judges trials one after another. The process is killed if a trial hangs. */
@@ -51,9 +51,9 @@ export class MutantProcess {
       const answer = answerSchema.parse(JSON.parse(line.value));
       return 'failures' in answer ? answer.failures : undefined;
     }
-    const { complaint } = this.#running;
+    const { stderr } = this.#running;
     this.#running = undefined;
-    if (!hangs) throw new Error(`trial ${trial.seed}: ${complaint.trim()}`);
+    if (!hangs) throw new Error(`trial ${trial.seed}: ${stderr.trim()}`);
     return [{ check: 'hang', kind: 'liveness', detail: `no end within ${this.#trialLimitMs / 1_000} s` }];
   }
 
@@ -63,12 +63,12 @@ export class MutantProcess {
   }
 
   #start(): Running {
-    const words = ['--enable-source-maps', this.#script];
-    const child = spawn(process.execPath, words, { cwd: this.#root, stdio: ['pipe', 'pipe', 'pipe'] });
+    const args = ['--enable-source-maps', this.#script];
+    const child = spawn(process.execPath, args, { cwd: this.#root, stdio: ['pipe', 'pipe', 'pipe'] });
     const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
-    const running: Running = { child, lines, complaint: '' };
+    const running: Running = { child, lines, stderr: '' };
     child.stderr.on('data', (chunk) => {
-      running.complaint = (running.complaint + String(chunk)).slice(-4_000);
+      running.stderr = (running.stderr + String(chunk)).slice(-4_000);
     });
     return running;
   }

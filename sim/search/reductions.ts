@@ -1,6 +1,7 @@
 import type { FaultInput, ScenarioInput } from '../experiment/scenario.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';
-import { parts, type Reducer, smallerNumbers } from './shrink.ts';
+import type { Failure, Verdict } from './judge.ts';
+import { parts, type Reducer, type ShrinkLimits, type Shrunk, shrink, smallerNumbers } from './shrink.ts';
 import { withinTolerance } from './tolerance.ts';
 
 type Plain = Readonly<Record<string, unknown>>;
@@ -138,4 +139,29 @@ function put(value: unknown, [key, ...rest]: readonly string[], wanted: unknown)
 
 function isPlain(value: unknown): value is Plain {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** Whether a trial has a failure of the same check and kind. */
+export function failsAlike(failures: readonly Failure[], { check, kind }: Failure): boolean {
+  return failures.some((other) => other.check === check && other.kind === kind);
+}
+
+/**
+ * The smallest trial that can be found within the limits, which fails by the same check as `failure`.
+ *
+ * @param judge - Runs a trial; a trial that can't be run gives no verdict.
+ */
+export function shrinkTrial(
+  trial: FuzzTrial,
+  failure: Failure,
+  judge: (trial: FuzzTrial) => Promise<Pick<Verdict, 'failures'> | undefined>,
+  limits: ShrinkLimits,
+): Promise<Shrunk<FuzzTrial>> {
+  return shrink(
+    trial,
+    REDUCERS,
+    ({ input }) => JSON.stringify(input),
+    async (candidate) => failsAlike((await judge(candidate))?.failures ?? [], failure),
+    limits,
+  );
 }

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { writeWhole } from '../files.ts';
 import type { Mutant } from '../mutants/mutant.ts';
 import type { Hunt, HuntLimits } from './hunt.ts';
-import { inWords } from './trial-size.ts';
+import { inWords } from './hunt.ts';
 
 const BEGIN = '<!-- written by npm run mutants -- --write -->';
 const END = '<!-- end -->';

@@ -7,9 +7,9 @@ import { smallScenario } from '../testdata/trials.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';
 import { drawTrial } from './fuzz-trial.ts';
 import { judgeTrial, type Verdict } from './judge.ts';
+import { shrinkTrial } from './reductions.ts';
 import { replayCommand, writeScenario } from './scenario-file.ts';
-import { shrinkTrial } from './shrink-trial.ts';
-import { Tallies } from './tallies.ts';
+import { Tallies } from './search.ts';
 
 const ROOT = resolve(import.meta.dirname, '../..');
 const folder = mkdtemp(join(tmpdir(), 'evenkeel-fuzz-'));

@@ -1,10 +1,12 @@
 import { setMaxListeners } from 'node:events';
+import { WorkerPool } from '../experiment/sweep/worker-pool.ts';
+import { byName } from '../names.ts';
 import { drawTrial, type FuzzTrial, type TrialKey } from './fuzz-trial.ts';
-import type { Failure, Verdict } from './judge.ts';
-import { Judges } from './judges.ts';
+import { type Failure, type Verdict, withoutRecord } from './judge.ts';
+import { failsAlike, shrinkTrial } from './reductions.ts';
 import { writeScenario } from './scenario-file.ts';
-import { failsAlike, shrinkTrial } from './shrink-trial.ts';
-import { Tallies } from './tallies.ts';
+import { TrialLimit } from './trial-limit.ts';
+import type { FuzzTask, Unrunnable } from './worker.ts';
 
 export interface SearchPlan {
   readonly root: string;
@@ -60,9 +62,21 @@ export async function search(
 ): Promise<SearchResult> {
   // Each open trial listens for the interrupt.
   setMaxListeners(plan.trials.length + plan.jobs + 1, interrupt);
-  const judges = await Judges.call(plan.root, plan.jobs, plan.trialLimitMs, interrupt);
+  const pool = await WorkerPool.of<FuzzTask, Verdict | Unrunnable>('sim/search/worker.ts', plan.jobs);
+  const run: RunTrial = async (trial) => {
+    const limit = new TrialLimit(plan.trialLimitMs);
+    try {
+      return await pool.run({ root: plan.root, trial }, { signal: AbortSignal.any([limit.signal, interrupt]) });
+    } catch (error) {
+      if (interrupt.aborted || !limit.signal.aborted) throw error;
+      const detail = `the trial had not ended after ${plan.trialLimitMs / 1_000} s`;
+      return withoutRecord([{ check: 'hang', kind: 'liveness', detail }]);
+    } finally {
+      limit.lift();
+    }
+  };
   try {
-    const { tallies, failed, complete } = await runTrials(plan, judges, progress, interrupt);
+    const { tallies, failed, complete } = await runTrials(plan, run, progress, interrupt);
     const findings: Finding[] = [];
     // Only the first failure of each kind is shrunk.
     for (const [first, ...others] of byKind(failed)) {
@@ -71,14 +85,16 @@ export async function search(
       if (first === undefined || failure === undefined) continue;
       progress.onShrink(first.key.seed, failure);
       const alike = others.map(({ key }) => key);
-      findings.push({ key: first.key, alike, ...(await reduce(plan, judges, first, failure)) });
+      findings.push({ key: first.key, alike, ...(await reduce(plan, run, first, failure)) });
     }
     progress.onEnd();
     return { tallies, findings, complete };
   } finally {
-    await judges.close();
+    await pool.destroy();
   }
 }
+
+type RunTrial = (trial: FuzzTrial) => Promise<Verdict | Unrunnable>;
 
 interface Failed {
   readonly key: TrialKey;
@@ -86,7 +102,7 @@ interface Failed {
   readonly failures: readonly Failure[];
 }
 
-async function runTrials(plan: SearchPlan, judges: Judges, progress: SearchProgress, interrupt: AbortSignal) {
+async function runTrials(plan: SearchPlan, run: RunTrial, progress: SearchProgress, interrupt: AbortSignal) {
   const tallies = new Tallies();
   const failed: Failed[] = [];
   const endMs = Date.now() + plan.timeLimitMs;
@@ -97,7 +113,7 @@ async function runTrials(plan: SearchPlan, judges: Judges, progress: SearchProgr
       if (key === undefined) return;
       next += 1;
       const trial = drawTrial(key.seed, key.focus);
-      const verdict = await judges.judge(trial);
+      const verdict = await run(trial);
       if ('mistake' in verdict) throw new Error(`trial ${trial.seed} was drawn wrong: ${verdict.mistake}`);
       tallies.add(verdict);
       if (verdict.failures.length > 0) failed.push({ key, trial, failures: verdict.failures });
@@ -127,13 +143,13 @@ function byKind(failed: readonly Failed[]): Failed[][] {
 
 async function reduce(
   plan: SearchPlan,
-  judges: Judges,
+  run: RunTrial,
   { trial, failures }: Failed,
   failure: Failure,
 ): Promise<Omit<Finding, 'key' | 'alike'>> {
   let latest = failures;
   const judge = async (candidate: FuzzTrial): Promise<Verdict | undefined> => {
-    const verdict = await judges.judge(candidate);
+    const verdict = await run(candidate);
     if ('mistake' in verdict) return undefined;
     if (failsAlike(verdict.failures, failure)) latest = verdict.failures;
     return verdict;
@@ -144,4 +160,48 @@ async function reduce(
   });
   const file = await writeScenario(plan.root, plan.outDir, value, latest);
   return { failures: latest, trial: value, runs, minimal, file };
+}
+
+export type Counts = ReadonlyMap<string, number>;
+
+/** Totals over the trials of a search. */
+export class Tallies {
+  trials = 0;
+  failed = 0;
+  requests = 0;
+  readonly #faults = new Map<string, number>();
+  readonly #judged = new Map<string, number>();
+  readonly #violated = new Map<string, number>();
+
+  add({ requests, failures, faults, checks }: Verdict): void {
+    this.trials += 1;
+    this.requests += requests;
+    if (failures.length > 0) this.failed += 1;
+    for (const [kind, count] of Object.entries(faults)) increment(this.#faults, kind, count);
+    for (const [id, verdict] of Object.entries(checks)) increment(this.#judged, id, verdict === 'not-judged' ? 0 : 1);
+    for (const { check } of failures) increment(this.#violated, check, 1);
+  }
+
+  /** Faults that took effect, by kind. */
+  get faults(): Counts {
+    return sorted(this.#faults);
+  }
+
+  /** Trials in which a check had something to judge, by id. */
+  get judged(): Counts {
+    return sorted(this.#judged);
+  }
+
+  /** Trials in which a check was violated, by id; `exception`, `start` and `hang` among them. */
+  get violated(): Counts {
+    return sorted(this.#violated);
+  }
+}
+
+function increment(counts: Map<string, number>, name: string, by: number): void {
+  counts.set(name, (counts.get(name) ?? 0) + by);
+}
+
+function sorted(counts: Counts): Counts {
+  return new Map([...counts].sort(([a], [b]) => byName(a, b)));
 }

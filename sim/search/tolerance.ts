@@ -65,17 +65,15 @@ export class Tolerance {
   }
 
   /** A member of the metadata group loses all or part of its log. If a majority does, the group stops answering. */
-  forget(_member: string): boolean {
+  forget(): boolean {
     if (this.#logLossesLeft < 1) return this.#allowance === 'no limit';
     this.#logLossesLeft -= 1;
     return true;
   }
 
-  /**
-   * A blank machine replaces a member. If a majority is lost too, it cannot learn of the old group and bootstraps a new one.
-   */
-  replace(member: string): boolean {
-    return this.#allowance === 'promise' && this.forget(member);
+  /** A blank machine replaces a member. If a majority is lost too, it cannot learn of the old group and bootstraps a new one. */
+  replace(): boolean {
+    return this.#allowance === 'promise' && this.forget();
   }
 
   /** A node is lost permanently, with its data. */
@@ -123,23 +121,23 @@ export function withinTolerance(input: ScenarioInput): boolean {
 }
 
 /** Charges a fault against the tolerance; undefined if it costs nothing. */
-function take(tolerance: Tolerance, kind: string, forGood: boolean): ((id: string) => boolean) | undefined {
+function take(tolerance: Tolerance, kind: string, isPermanent: boolean): ((id: string) => boolean) | undefined {
   const isData = (id: string) => tolerance.dataNodes.includes(id);
   const isMember = (id: string) => tolerance.members.includes(id);
   switch (kind) {
     case 'crash':
-      return forGood ? (id) => isData(id) && tolerance.lose(id) : undefined;
+      return isPermanent ? (id) => isData(id) && tolerance.lose(id) : undefined;
     case 'drain':
     case 'leave':
       return (id) => isData(id) && tolerance.drain(id);
     case 'replace-machine':
-      return (id) => (isMember(id) ? tolerance.replace(id) : isData(id) && tolerance.destroy(id));
+      return (id) => (isMember(id) ? tolerance.replace() : isData(id) && tolerance.destroy(id));
     case 'wipe-disk':
     case 'foreign-disk':
-      return (id) => (isMember(id) ? tolerance.forget(id) : isData(id) && tolerance.destroy(id));
+      return (id) => (isMember(id) ? tolerance.forget() : isData(id) && tolerance.destroy(id));
     case 'bit-rot':
     case 'misdirected-write':
-      return (id) => (isMember(id) ? tolerance.forget(id) : isData(id) && tolerance.rot(id));
+      return (id) => (isMember(id) ? tolerance.forget() : isData(id) && tolerance.rot(id));
     case 'lying-sync':
       return (id) => isData(id) && tolerance.rot(id);
     default:

@@ -1,5 +1,5 @@
 /** After this many periods without enough processor time the trial counts as hung anyway: it is blocked, not starved. */
-const MOST_ROUNDS = 20;
+const MAX_ROUNDS = 20;
 
 function processorMs(): number {
   const { user, system } = process.cpuUsage();
@@ -20,7 +20,7 @@ export class TrialLimit {
     let rounds = 0;
     this.#timer = setInterval(() => {
       rounds += 1;
-      if (workedMs() - startMs >= limitMs / 2 || rounds === MOST_ROUNDS) this.#passed.abort();
+      if (workedMs() - startMs >= limitMs / 2 || rounds === MAX_ROUNDS) this.#passed.abort();
     }, limitMs);
   }
 

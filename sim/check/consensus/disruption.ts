@@ -1,14 +1,14 @@
 import type { NodeId } from '../../host.ts';
-import type { CheckResult, FaultRecord } from '../../record/schema.ts';
-import { type Check, seconds, Tally } from '../check.ts';
+import type { FaultRecord } from '../../record/schema.ts';
+import { Check, seconds } from '../check.ts';
 
 /** Maximum number of elections; they are judged at the end, when all faults are known. */
-const MOST_ELECTIONS = 1_024;
+const MAX_ELECTIONS = 1_024;
 /** How long a fault counts after its end, while delayed messages arrive and queues drain. */
 const AFTERMATH_MS = 5_000;
 /** Changes by operators: only a transfer of leadership concerns the metadata group. */
 const HANDED_OVER = 'transfer-leader';
-const ELSEWHERE: ReadonlySet<string> = new Set(['add-nodes', 'drain', 'leave', 'set-weight', 'pause-moves']);
+const DATA_OPERATIONS: ReadonlySet<string> = new Set(['add-nodes', 'drain', 'leave', 'set-weight', 'pause-moves']);
 
 interface Election {
   readonly term: number;
@@ -23,11 +23,10 @@ interface Election {
  * I5, without disruption: a member that was cut off does not depose, on its return, a leader that has had its majority all the
  * time (Ongaro's thesis, 2014, §4.2.3 and §9.6: PreVote and CheckQuorum). A violation causes a pause, not wrong answers.
  */
-export class DisruptionCheck implements Check {
+export class DisruptionCheck extends Check {
   readonly id = 'I5-disruption';
   readonly statement = 'The metadata leader is not deposed unless a fault recently struck it or its majority.';
-  readonly kind = 'liveness';
-  readonly #tally = new Tally(this);
+  override readonly kind = 'liveness';
   readonly #elections: Election[] = [];
   #leader: NodeId | undefined;
   #term = 0;
@@ -45,7 +44,7 @@ export class DisruptionCheck implements Check {
   onElection(term: number, leader: NodeId, nowMs: number): void {
     if (term <= this.#term) return;
     const before = this.#leader;
-    if (before !== undefined && this.#elections.length < MOST_ELECTIONS)
+    if (before !== undefined && this.#elections.length < MAX_ELECTIONS)
       this.#elections.push({ term, leader, before, vacantMs: this.#vacantMs ?? nowMs, atMs: nowMs });
     this.#vacantMs = undefined;
     this.#leader = leader;
@@ -59,24 +58,23 @@ export class DisruptionCheck implements Check {
       const near = faults.filter(({ kind, startMs, endMs }) => {
         // A group that lost its quorum may have no leader long after the fault.
         const untilMs = (endMs ?? Number.POSITIVE_INFINITY) + AFTERMATH_MS;
-        return !ELSEWHERE.has(kind) && startMs <= atMs && vacantMs <= untilMs;
+        return !DATA_OPERATIONS.has(kind) && startMs <= atMs && vacantMs <= untilMs;
       });
       const touched = new Set(near.flatMap(({ targets }) => targets));
-      const calm = members.filter((member) => !touched.has(member));
+      const unaffected = members.filter((member) => !touched.has(member));
       const handedOver = near.some(({ kind }) => kind === HANDED_OVER);
-      if (handedOver || touched.has(before) || calm.length * 2 <= members.length) continue;
-      const others = calm.filter((member) => member !== before).join(', ');
-      this.#tally.fail(
-        (at) =>
-          `${at(atMs)}: ${leader} deposed ${before} in term ${term}, though for ${seconds(AFTERMATH_MS)} no fault had touched it, nor ${others}`,
+      if (handedOver || touched.has(before) || unaffected.length * 2 <= members.length) continue;
+      const others = unaffected.filter((member) => member !== before).join(', ');
+      this.tally.failAt(
         { timeMs: atMs, node: leader, event: 'election' },
+        `${leader} deposed ${before} in term ${term}, though for ${seconds(AFTERMATH_MS)} no fault had touched it, nor ${others}`,
       );
     }
-    const judged = this.#elections.length - this.#tally.violations;
-    this.#tally.pass(judged);
+    const judged = this.#elections.length - this.tally.violations;
+    this.tally.pass(judged);
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(`${this.#tally.evaluated} changes of leaders`, 'no leader was deposed', originMs);
+  protected details(): [string, string] {
+    return [`${this.tally.evaluated} changes of leaders`, 'no leader was deposed'];
   }
 }

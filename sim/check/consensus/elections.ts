@@ -1,7 +1,6 @@
 import type { NodeId } from '../../host.ts';
-import type { CheckResult } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import { type Check, Tally } from '../check.ts';
+import { Check } from '../check.ts';
 
 /** A member of the metadata group changed its term, vote or role. */
 export type RaftState = Extract<StoreEvent, { kind: 'raft-state' }>;
@@ -13,12 +12,10 @@ export type RaftMembers = Extract<StoreEvent, { kind: 'raft-members' }>;
 const REMEMBERED = 4_096;
 
 /** I5: election safety and leader completeness (Ongaro and Ousterhout 2014, figure 3), and the rules that they depend on. */
-export class ElectionsCheck implements Check {
+export class ElectionsCheck extends Check {
   readonly id = 'I5';
   readonly statement =
     'At most one leader a term; no member goes back in its term or votes twice in one, across restarts; a leader holds all committed entries, and changes the members one at a time.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   readonly #leaders = new Map<number, NodeId>();
   /** By the id with which they vote, which outlives their processes but not their disks. */
   readonly #members = new Map<NodeId, { term: number; vote: NodeId }>();
@@ -37,28 +34,24 @@ export class ElectionsCheck implements Check {
     const witness = { timeMs: nowMs, node, event: 'raft-state' };
     const before = this.#members.get(member);
     if (before !== undefined && term < before.term) {
-      const from = before.term;
-      this.#tally.fail((at) => `${at(nowMs)}: ${member} went back from term ${from} to ${term}`, witness);
+      this.tally.failAt(witness, `${member} went back from term ${before.term} to ${term}`);
     } else if (before !== undefined && term === before.term && before.vote !== '' && vote !== before.vote) {
-      const first = before.vote;
-      this.#tally.fail(
-        (at) =>
-          `${at(nowMs)}: ${member} voted for ${first} in term ${term}, and then ${vote === '' ? 'for nobody' : `for ${vote}`}`,
+      this.tally.failAt(
         witness,
+        `${member} voted for ${before.vote} in term ${term}, and then ${vote === '' ? 'for nobody' : `for ${vote}`}`,
       );
     } else {
-      this.#tally.pass();
+      this.tally.pass();
     }
     this.#members.set(member, { term, vote });
     if (role !== 'leader') return;
     this.onLeader(term, node, nowMs);
     // Delayed votes may elect a leader of a term that is already over. It can commit nothing.
     if (term < committed.term) return;
-    if (lastIndex >= committed.index && lastTerm >= committed.term) return this.#tally.pass();
-    this.#tally.fail(
-      (at) =>
-        `${at(nowMs)}: ${node} leads term ${term} with a log up to entry ${lastIndex} of term ${lastTerm}; entry ${committed.index} of term ${committed.term} was committed`,
+    if (lastIndex >= committed.index && lastTerm >= committed.term) return this.tally.pass();
+    this.tally.failAt(
       witness,
+      `${node} leads term ${term} with a log up to entry ${lastIndex} of term ${lastTerm}; entry ${committed.index} of term ${committed.term} was committed`,
     );
   }
 
@@ -73,10 +66,10 @@ export class ElectionsCheck implements Check {
     this.#changes.set(node, { term, lastIndex });
     const isOfItsTerm = entryTerm === term;
     if (!isOfItsTerm || before === undefined || before.term !== term || index > before.lastIndex)
-      return this.#tally.pass();
-    this.#tally.fail(
-      (at) => `${at(nowMs)}: ${node} began the change of members at entry ${index} while the one before it was open`,
+      return this.tally.pass();
+    this.tally.failAt(
       { timeMs: nowMs, node, event: 'raft-members' },
+      `${node} began the change of members at entry ${index} while the one before it was open`,
     );
   }
 
@@ -87,15 +80,11 @@ export class ElectionsCheck implements Check {
       this.#leaders.set(term, node);
       if (this.#leaders.size > REMEMBERED) this.#leaders.delete(term - REMEMBERED);
     }
-    if (other === undefined || other === node) return this.#tally.pass();
-    this.#tally.fail((at) => `${at(nowMs)}: ${node} leads term ${term}, and so did ${other}`, {
-      timeMs: nowMs,
-      node,
-      event: 'election',
-    });
+    if (other === undefined || other === node) return this.tally.pass();
+    this.tally.failAt({ timeMs: nowMs, node, event: 'election' }, `${node} leads term ${term}, and so did ${other}`);
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(`${this.#tally.evaluated} changes of members`, 'there was no election', originMs);
+  protected details(): [string, string] {
+    return [`${this.tally.evaluated} changes of members`, 'there was no election'];
   }
 }

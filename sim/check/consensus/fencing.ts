@@ -1,18 +1,15 @@
 import type { NodeId } from '../../host.ts';
-import type { CheckResult } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import { type Check, Tally } from '../check.ts';
+import { Check } from '../check.ts';
 
 /** A data node made a write durable. */
 export type BlockAccepted = Extract<StoreEvent, { kind: 'block-accepted' }>;
 
 /** I6, epochs: a writer with an old map is fenced off as soon as one with a newer map has written. */
-export class FencingCheck implements Check {
+export class FencingCheck extends Check {
   readonly id = 'I6-fencing';
   readonly statement =
     'No replica accepts a write under an older epoch after one under a newer epoch, nor under an epoch that it has not received.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   /** By node: the newest epoch of a write, by partition. */
   readonly #newest = new Map<NodeId, Map<number, number>>();
 
@@ -25,22 +22,14 @@ export class FencingCheck implements Check {
     const before = newest.get(partition) ?? 0;
     if (writerEpoch <= nodeEpoch && writerEpoch >= before) {
       if (writerEpoch > before) newest.set(partition, writerEpoch);
-      return this.#tally.pass();
+      return this.tally.pass();
     }
     const witness = { timeMs: nowMs, node, key: id, event: 'block-accepted' };
-    if (writerEpoch > nodeEpoch) {
-      this.#tally.fail(
-        (at) =>
-          `${at(nowMs)}: ${node} accepted block ${id} under epoch ${writerEpoch}, though it knew no newer one than ${nodeEpoch}`,
-        witness,
-      );
-    } else {
-      this.#tally.fail(
-        (at) =>
-          `${at(nowMs)}: ${node} accepted block ${id} of partition ${partition} under epoch ${writerEpoch} after one under epoch ${before}`,
-        witness,
-      );
-    }
+    const how =
+      writerEpoch > nodeEpoch
+        ? `under epoch ${writerEpoch}, though it knew no newer one than ${nodeEpoch}`
+        : `of partition ${partition} under epoch ${writerEpoch} after one under epoch ${before}`;
+    this.tally.failAt(witness, `${node} accepted block ${id} ${how}`);
   }
 
   /** The disk is gone, and with it the replica that had accepted the writes. */
@@ -48,7 +37,7 @@ export class FencingCheck implements Check {
     this.#newest.delete(node);
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(`${this.#tally.evaluated} writes to replicas`, 'no replica reported a write', originMs);
+  protected details(): [string, string] {
+    return [`${this.tally.evaluated} writes to replicas`, 'no replica reported a write'];
   }
 }

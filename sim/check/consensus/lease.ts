@@ -1,7 +1,6 @@
 import type { NodeId } from '../../host.ts';
-import type { CheckResult } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import { type Check, Tally } from '../check.ts';
+import { Check } from '../check.ts';
 
 export type LeaseRevoked = Extract<StoreEvent, { kind: 'lease-revoked' }>;
 
@@ -19,12 +18,10 @@ interface Holding {
  * I13: while a node believes its lease to be valid, metadata must not believe that it has run out (Gray and Cheriton, "Leases",
  * 1989). The simulator knows true time, which neither of the two does.
  */
-export class LeaseCheck implements Check {
+export class LeaseCheck extends Check {
   readonly id = 'I13';
   readonly statement =
     'No lease is revoked while its holder may still serve by it, in true time, and none by a leader that was deposed; no node acknowledges a write without one.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   readonly #trueMsOf: (node: NodeId, localMs: number) => number;
   readonly #held = new Map<NodeId, Holding>();
   #newestTerm = 0;
@@ -33,6 +30,7 @@ export class LeaseCheck implements Check {
 
   /** `trueMs`: converts a time on a node's clock to true time, at its current rate; clocks are exact by default. */
   constructor(trueMs: (node: NodeId, localMs: number) => number = (_, localMs) => localMs) {
+    super();
     this.#trueMsOf = trueMs;
   }
 
@@ -64,7 +62,7 @@ export class LeaseCheck implements Check {
     if (holding === undefined) return;
     const untilMs = this.#trueMs(node, holding.untilLocalMs);
     if (untilMs + ROUNDING_MS >= nowMs) return;
-    this.#tally.fail(
+    this.tally.fail(
       (at) =>
         untilMs === Number.NEGATIVE_INFINITY
           ? `${at(nowMs)}: ${node} acknowledged a write before it was given a lease`
@@ -79,28 +77,23 @@ export class LeaseCheck implements Check {
     if (late?.member === leader && late.term === term && late.atMs === nowMs) return;
     const witness = { timeMs: nowMs, node, event: 'lease-revoked' };
     if (term < this.#newestTerm) {
-      const newest = this.#newestTerm;
-      return this.#tally.fail(
-        (at) =>
-          `${at(nowMs)}: ${leader}, leader of term ${term}, revoked the lease of ${node} when term ${newest} had begun`,
+      return this.tally.failAt(
         witness,
+        `${leader}, leader of term ${term}, revoked the lease of ${node} when term ${this.#newestTerm} had begun`,
       );
     }
     const holding = this.#held.get(node);
     const same = holding === undefined || holding.incarnation === 0 || holding.incarnation === incarnation;
     const untilMs = this.#trueMs(node, holding?.untilLocalMs ?? Number.NEGATIVE_INFINITY);
-    if (!same || untilMs <= nowMs) return this.#tally.pass();
-    this.#tally.fail(
-      (at) => `${at(nowMs)}: ${leader} revoked the lease of ${node}, which holds it until ${at(untilMs)}`,
-      witness,
-    );
+    if (!same || untilMs <= nowMs) return this.tally.pass();
+    this.tally.failAt(witness, (at) => `${leader} revoked the lease of ${node}, which holds it until ${at(untilMs)}`);
   }
 
   #trueMs(node: NodeId, localMs: number): number {
     return Number.isFinite(localMs) ? this.#trueMsOf(node, localMs) : localMs;
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(`${this.#tally.evaluated} leases revoked`, 'no lease was revoked', originMs);
+  protected details(): [string, string] {
+    return [`${this.tally.evaluated} leases revoked`, 'no lease was revoked'];
   }
 }

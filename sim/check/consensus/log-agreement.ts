@@ -1,16 +1,15 @@
 import type { NodeId } from '../../host.ts';
-import type { CheckResult } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import { type Check, Tally } from '../check.ts';
+import { Check } from '../check.ts';
 
 /** A member of the metadata group applied a committed entry. */
 export type RaftApplied = Extract<StoreEvent, { kind: 'raft-applied' }>;
 
 /** Number of newest entries that are all remembered. A power of two. */
 const WINDOW = 65_536;
-/** Of older entries every n-th is remembered; n doubles each time that there are {@link MOST_MARKS}. */
+/** Of older entries every n-th is remembered; n doubles each time that there are {@link MAX_MARKS}. */
 const FIRST_STRIDE = 256;
-const MOST_MARKS = 4_096;
+const MAX_MARKS = 4_096;
 
 /** The last entry that a member applied, with the digest of all entries up to it; undefined if unknown. */
 interface Position {
@@ -23,12 +22,10 @@ interface Position {
  * entry's digest is folded into a running one, as in a hash chain. So members that agree once agree on everything before, and the
  * memory stays bounded.
  */
-export class LogAgreementCheck implements Check {
+export class LogAgreementCheck extends Check {
   readonly id = 'I4';
   readonly statement =
     'All metadata nodes apply the same entries in the same order, each once, for ever and across restarts; terms never fall along the log.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   readonly #indices = new Float64Array(WINDOW);
   readonly #terms = new Float64Array(WINDOW);
   readonly #digests = new Float64Array(WINDOW);
@@ -49,8 +46,7 @@ export class LogAgreementCheck implements Check {
     const witness = { timeMs: nowMs, node, event: 'raft-applied' };
     const position = this.#positionOf(node, index);
     if (index !== position.index + 1) {
-      const last = position.index;
-      this.#tally.fail((at) => `${at(nowMs)}: ${node} applied entry ${index} after ${last}`, witness);
+      this.tally.failAt(witness, `${node} applied entry ${index} after ${position.index}`);
       position.chain = this.#chainAt(index - 1);
     }
     const chain = position.chain === undefined ? undefined : fold(fold(position.chain, term), digest);
@@ -63,21 +59,20 @@ export class LogAgreementCheck implements Check {
     const slot = index & (WINDOW - 1);
     const [otherTerm, other] = [this.#terms[slot] ?? 0, this.#digests[slot] ?? 0];
     if (this.#indices[slot] === index && (otherTerm !== term || other !== digest)) {
-      return this.#tally.fail(
-        (at) =>
-          `${at(nowMs)}: ${node} applied entry ${index} of term ${term} with digest ${digest}; another member applied one of term ${otherTerm} with digest ${other}`,
+      return this.tally.failAt(
         witness,
+        `${node} applied entry ${index} of term ${term} with digest ${digest}; another member applied one of term ${otherTerm} with digest ${other}`,
       );
     }
     const known = this.#chainAt(index);
     if (known !== undefined && chain !== undefined && known !== chain) {
       position.chain = known;
-      return this.#tally.fail(
-        (at) => `${at(nowMs)}: what ${node} applied up to entry ${index} differs from what another member did`,
+      return this.tally.failAt(
         witness,
+        `what ${node} applied up to entry ${index} differs from what another member did`,
       );
     }
-    this.#tally.pass();
+    this.tally.pass();
   }
 
   /** A member installed a snapshot: it continues after `index`. */
@@ -93,12 +88,11 @@ export class LogAgreementCheck implements Check {
     this.#positions.delete(node);
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(
-      `${this.#tally.evaluated} entries applied, on ${this.#positions.size} members`,
+  protected details(): [string, string] {
+    return [
+      `${this.tally.evaluated} entries applied, on ${this.#positions.size} members`,
       'no entry was applied by a replicated log',
-      originMs,
-    );
+    ];
   }
 
   #positionOf(node: NodeId, index: number): Position {
@@ -124,16 +118,16 @@ export class LogAgreementCheck implements Check {
     this.#digests[slot] = digest;
     this.#chains[slot] = link;
     if (index % this.#stride === 0) this.#mark(index, link);
-    if (term >= lastTerm) return this.#tally.pass();
-    this.#tally.fail(
-      (at) => `${at(nowMs)}: ${node} applied entry ${index} of term ${term} after one of term ${lastTerm}`,
+    if (term >= lastTerm) return this.tally.pass();
+    this.tally.failAt(
       { timeMs: nowMs, node, event: 'raft-applied' },
+      `${node} applied entry ${index} of term ${term} after one of term ${lastTerm}`,
     );
   }
 
   #mark(index: number, chain: number): void {
     this.#marks.set(index, chain);
-    if (this.#marks.size <= MOST_MARKS) return;
+    if (this.#marks.size <= MAX_MARKS) return;
     this.#stride *= 2;
     for (const marked of this.#marks.keys()) if (marked % this.#stride !== 0) this.#marks.delete(marked);
   }

@@ -1,18 +1,15 @@
 import type { NodeId } from '../../host.ts';
 import type { OperationEvent } from '../../record/operations.ts';
-import type { CheckResult } from '../../record/schema.ts';
-import { type Check, Tally } from '../check.ts';
+import { Check } from '../check.ts';
 import type { BlockAccepted } from './fencing.ts';
 
 /** Number of newest generations and blocks that are remembered. A power of two. */
 const REMEMBERED = 8_192;
 
 /** I6, contents: with two leaders that both commit, two writes would get the same generation, and one block two contents. */
-export class OneContentCheck implements Check {
+export class OneContentCheck extends Check {
   readonly id = 'I6';
   readonly statement = 'No generation is given to two writes, and no block has two contents under one generation.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   /** The write of each generation, at the slot of its remainder. */
   readonly #generations = new Float64Array(REMEMBERED);
   readonly #checksums = new Float64Array(REMEMBERED);
@@ -32,11 +29,10 @@ export class OneContentCheck implements Check {
     this.#generations[slot] = generation;
     this.#keys[slot] = key;
     this.#checksums[slot] = checksum;
-    if (!same || (otherKey === key && otherChecksum === checksum)) return this.#tally.pass();
-    this.#tally.fail(
-      (at) =>
-        `${at(nowMs)}: generation ${generation} went to a put of ${key} with checksum ${checksum} and to a put of ${otherKey} with checksum ${otherChecksum}`,
+    if (!same || (otherKey === key && otherChecksum === checksum)) return this.tally.pass();
+    this.tally.failAt(
       { timeMs: nowMs, node, key, event: 'put' },
+      `generation ${generation} went to a put of ${key} with checksum ${checksum} and to a put of ${otherKey} with checksum ${otherChecksum}`,
     );
   }
 
@@ -48,16 +44,15 @@ export class OneContentCheck implements Check {
     this.#blockIds[slot] = id;
     this.#blockGenerations[slot] = generation;
     this.#blockChecksums[slot] = checksum;
-    if (!same || other === checksum) return this.#tally.pass();
-    this.#tally.fail(
-      (at) =>
-        `${at(nowMs)}: ${node} stored block ${id} of partition ${partition}, generation ${generation}, with checksum ${checksum}; another replica of it has ${other}`,
+    if (!same || other === checksum) return this.tally.pass();
+    this.tally.failAt(
       { timeMs: nowMs, node, key: id, event: 'block-accepted' },
+      `${node} stored block ${id} of partition ${partition}, generation ${generation}, with checksum ${checksum}; another replica of it has ${other}`,
     );
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(`${this.#tally.evaluated} writes`, 'no write was acknowledged', originMs);
+  protected details(): [string, string] {
+    return [`${this.tally.evaluated} writes`, 'no write was acknowledged'];
   }
 }
 

@@ -1,40 +1,35 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
+import { murmur3 } from '../../algorithms/hashes/hash.ts';
 import type { NodeId } from '../../host.ts';
-import type { CheckResult } from '../../record/schema.ts';
-import { type Check, Tally } from '../check.ts';
-import type { MapsByEpoch } from './maps-by-epoch.ts';
+import { Check } from '../check.ts';
 
 /** I7: an epoch names one map, and epochs only rise on each node that installs them. I14 covers other processes. */
-export class OneMapCheck implements Check {
+export class OneMapCheck extends Check {
   readonly id = 'I7';
   readonly statement =
     'Each epoch has one cluster map wherever it is installed, and no node goes back to an older epoch.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   readonly #maps: MapsByEpoch;
   readonly #seen = new Map<NodeId, number>();
 
   constructor(maps: MapsByEpoch) {
+    super();
     this.#maps = maps;
   }
 
   onMap(node: NodeId, map: ClusterMap, nowMs: number): void {
     const { epoch } = map;
+    const witness = { timeMs: nowMs, node, event: 'epoch' };
     const last = this.#seen.get(node);
     if (last !== undefined && epoch < last) {
-      this.#tally.fail((at) => `${at(nowMs)}: ${node} went back from epoch ${last} to ${epoch}`, {
-        timeMs: nowMs,
-        node,
-        event: 'epoch',
-      });
+      this.tally.failAt(witness, `${node} went back from epoch ${last} to ${epoch}`);
     } else {
-      this.#tally.pass();
+      this.tally.pass();
     }
     this.#seen.set(node, Math.max(epoch, last ?? epoch));
     if (this.#maps.agrees(map)) return;
-    this.#tally.fail(
-      (at) => `${at(nowMs)}: ${node} installed a map for epoch ${epoch} that differs from an earlier map of that epoch`,
-      { timeMs: nowMs, node, event: 'epoch' },
+    this.tally.failAt(
+      witness,
+      `${node} installed a map for epoch ${epoch} that differs from an earlier map of that epoch`,
     );
   }
 
@@ -43,7 +38,49 @@ export class OneMapCheck implements Check {
     this.#seen.delete(node);
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(`${this.#tally.evaluated} installed maps`, 'no map was installed', originMs);
+  protected details(): [string, string] {
+    return [`${this.tally.evaluated} installed maps`, 'no map was installed'];
   }
+}
+
+/** Epochs whose maps are remembered. */
+const REMEMBERED = 256;
+
+/** Maps never change, and all processes share the same object, so each is digested once. */
+const digests = new WeakMap<ClusterMap, string>();
+
+/** The map of each epoch: the first that any process has shown under its number. */
+export class MapsByEpoch {
+  readonly #digests = new Map<number, string>();
+
+  /** True if the map equals the one that is known for its epoch. */
+  agrees(map: ClusterMap): boolean {
+    const digest = digestOf(map);
+    const known = this.#digests.get(map.epoch);
+    if (known !== undefined) return known === digest;
+    this.#digests.set(map.epoch, digest);
+    if (this.#digests.size > REMEMBERED) this.#digests.delete(Math.min(...this.#digests.keys()));
+    return true;
+  }
+}
+
+function digestOf(map: ClusterMap): string {
+  let digest = digests.get(map);
+  if (digest === undefined) {
+    const text = textOf(map);
+    digest = `${murmur3(text, 1)} ${murmur3(text, 2)} ${text.length}`;
+    digests.set(map, digest);
+  }
+  return digest;
+}
+
+/** The contents of a map in a fixed order: maps from a snapshot have their fields in another order. */
+function textOf({ replication, nodes, partitions }: ClusterMap): string {
+  const places = nodes.map(({ id, zone, rack, host, weight, liveness, membership, gray, fullness }) =>
+    [id, zone, rack, host, weight, liveness, membership, gray, fullness].join(),
+  );
+  const owners = partitions.map(
+    ({ replicas, joining, readers = [] }) => `${replicas.join()}+${joining.join()}+${readers.join()}`,
+  );
+  return `${replication};${places.join(' ')};${owners.join(' ')}`;
 }

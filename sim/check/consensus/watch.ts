@@ -1,11 +1,11 @@
 import type { NodeId } from '../../host.ts';
-import type { CheckResult, FaultRecord } from '../../record/schema.ts';
-import { type Check, seconds, Tally } from '../check.ts';
+import type { FaultRecord } from '../../record/schema.ts';
+import { Check, seconds } from '../check.ts';
 
 /** Epochs whose time is remembered. */
 const REMEMBERED = 4_096;
 /** Maximum number of delays; they are judged at the end, when all faults are known. */
-const MOST_DELAYS = 1_024;
+const MAX_DELAYS = 1_024;
 
 /** Operations of operators, which excuse no delay. */
 const OPERATIONS: ReadonlySet<string> = new Set([
@@ -37,11 +37,9 @@ interface Watcher {
  * later one supersedes are skipped), atomic (each is the whole map of its epoch), and the watch resumes where it was after a
  * restart.
  */
-export class WatchCheck implements Check {
+export class WatchCheck extends Check {
   readonly id = 'I14';
   readonly statement: string;
-  readonly kind = 'correctness';
-  readonly #tally: Tally;
   readonly #withinMs: number;
   readonly #watchers = new Map<NodeId, Watcher>();
   /** When epochs were installed, by epoch, oldest first. */
@@ -51,9 +49,9 @@ export class WatchCheck implements Check {
 
   /** `withinMs`: how long a running process that can be reached may go without a newer map. */
   constructor(withinMs: number) {
+    super();
     this.#withinMs = withinMs;
     this.statement = `Each process sees the epochs of the map in order, each once and whole, none older than before a restart, and within ${seconds(withinMs)} one no older than any that was installed.`;
-    this.#tally = new Tally(this);
   }
 
   onInstalled(epoch: number, nowMs: number): void {
@@ -69,18 +67,14 @@ export class WatchCheck implements Check {
     const watcher = this.#watcherOf(node);
     const witness = { timeMs: nowMs, node, event: 'map-seen' };
     const { epoch: before, newest } = watcher;
-    if (!isWhole)
-      this.#tally.fail((at) => `${at(nowMs)}: ${node} installed another map than that of epoch ${epoch}`, witness);
+    if (!isWhole) this.tally.failAt(witness, `${node} installed another map than that of epoch ${epoch}`);
     if (before > 0 && epoch <= before) {
       const how = epoch === before ? 'again' : `after epoch ${before}`;
-      this.#tally.fail((at) => `${at(nowMs)}: ${node} was given the map of epoch ${epoch} ${how}`, witness);
+      this.tally.failAt(witness, `${node} was given the map of epoch ${epoch} ${how}`);
     } else if (epoch < newest) {
-      this.#tally.fail(
-        (at) => `${at(nowMs)}: ${node} starts with epoch ${epoch}; before its restart it had seen ${newest}`,
-        witness,
-      );
+      this.tally.failAt(witness, `${node} starts with epoch ${epoch}; before its restart it had seen ${newest}`);
     } else {
-      this.#tally.pass();
+      this.tally.pass();
     }
     if (before > 0 && watcher.running) this.#noteDelay(node, watcher, nowMs);
     watcher.epoch = Math.max(before, epoch);
@@ -111,19 +105,15 @@ export class WatchCheck implements Check {
       );
       if (struck) continue;
       const seen = seenMs === Number.POSITIVE_INFINITY ? 'never' : `only ${seconds(seenMs - installedMs)} later`;
-      this.#tally.fail(
-        (at) => `${at(installedMs)}: ${node} received epoch ${epoch} ${seen}; ${seconds(this.#withinMs)} are accepted`,
+      this.tally.failAt(
         { timeMs: installedMs, node, event: 'epoch' },
+        `${node} received epoch ${epoch} ${seen}; ${seconds(this.#withinMs)} are accepted`,
       );
     }
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(
-      `${this.#tally.evaluated} maps at ${this.#watchers.size} processes`,
-      'no process reported its maps',
-      originMs,
-    );
+  protected details(): [string, string] {
+    return [`${this.tally.evaluated} maps at ${this.#watchers.size} processes`, 'no process reported its maps'];
   }
 
   #watcherOf(node: NodeId): Watcher {
@@ -138,7 +128,7 @@ export class WatchCheck implements Check {
   /** Notes a delay if the first epoch that the process had not seen is too old. */
   #noteDelay(node: NodeId, { epoch, sinceMs }: Watcher, nowMs: number, never = false): void {
     const installedMs = this.#installed.get(epoch + 1);
-    if (installedMs === undefined || this.#delays.length >= MOST_DELAYS) return;
+    if (installedMs === undefined || this.#delays.length >= MAX_DELAYS) return;
     const fromMs = Math.max(installedMs, sinceMs);
     if (nowMs - fromMs <= this.#withinMs) return;
     this.#delays.push({

@@ -2,7 +2,7 @@ import type { NodeId } from '../../host.ts';
 import type { ReplicaTruth } from '../../record/cluster/replica-truth.ts';
 import type { CheckResult } from '../../record/schema.ts';
 import type { BlockLayout } from '../block-layout.ts';
-import { type Check, Tally, type Witness } from '../check.ts';
+import { Check, type Witness } from '../check.ts';
 import type { AvailabilityCheck } from './availability.ts';
 import type { KeyModel } from './key-model.ts';
 import type { ResurrectionCheck } from './resurrection.ts';
@@ -35,12 +35,10 @@ interface Unread {
  * I1: acknowledged data is there afterwards, unless so many disks were destroyed that it may be lost. Then the loss must be
  * reported.
  */
-export class DurabilityCheck implements Check {
+export class DurabilityCheck extends Check {
   readonly id = 'I1';
   readonly statement =
     'Every acknowledged version, or a newer one, is readable while fewer than W of its replicas are destroyed; a loss beyond that is reported.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   readonly #model: KeyModel;
   readonly #truth: ReplicaTruth;
   readonly #writeQuorum: number;
@@ -66,6 +64,7 @@ export class DurabilityCheck implements Check {
     writeQuorum: number,
     layout: BlockLayout,
   ) {
+    super();
     this.#model = model;
     this.#availability = availability;
     this.#resurrection = resurrection;
@@ -100,9 +99,7 @@ export class DurabilityCheck implements Check {
         if (!this.#truth.partitions[partition]?.replicas.includes(node)) destroyed.delete(partition);
   }
 
-  /**
-   * `error`: why the key could not be read.
-   */
+  /** `error`: why the key could not be read. */
   verify(key: string, found: Found, error: string): void {
     const history = this.#model.of(key);
     const expected = history?.acknowledged;
@@ -117,13 +114,13 @@ export class DurabilityCheck implements Check {
     this.#availability.answered();
     if (found.generation === 0) {
       if (expected.deleted) this.#resurrection.onSeen(key, 0, expected, 'read-back', '', null);
-      if (expected.deleted || history.mayBeDeleted || this.#excused(key)) this.#tally.pass();
-      else this.#tally.fail(`${key} is missing; last acknowledged: ${wanted}`, readBackOf(key));
+      if (expected.deleted || history.mayBeDeleted || this.#excused(key)) this.tally.pass();
+      else this.tally.fail(`${key} is missing; last acknowledged: ${wanted}`, readBackOf(key));
       return;
     }
     if (expected.deleted) this.#resurrection.onSeen(key, found.generation, expected, 'read-back', '', null);
     if (found.generation < expected.generation) {
-      return this.#tally.fail(
+      return this.tally.fail(
         `${key} is back at generation ${found.generation}; last acknowledged: ${wanted}`,
         readBackOf(key),
       );
@@ -131,9 +128,9 @@ export class DurabilityCheck implements Check {
     const known = history.version(found.generation);
     const right = known === undefined ? history.mayHold(found.checksum) : known.checksum === found.checksum;
     const unknown = known?.checksum === 0 && !known.deleted;
-    if (right || unknown || found.checksum === 0) this.#tally.pass();
+    if (right || unknown || found.checksum === 0) this.tally.pass();
     else
-      this.#tally.fail(
+      this.tally.fail(
         `${key}, generation ${found.generation}, has content that was never written; last acknowledged: ${wanted}`,
         readBackOf(key),
       );
@@ -146,7 +143,7 @@ export class DurabilityCheck implements Check {
   close(obstacle: Obstacle): void {
     for (const { key, wanted, error } of this.#unread) {
       if (this.#excused(key)) {
-        this.#tally.pass();
+        this.tally.pass();
         continue;
       }
       const why = ANSWER.has(error) ? undefined : obstacle(this.#locationsOf(key));
@@ -157,19 +154,22 @@ export class DurabilityCheck implements Check {
         continue;
       }
       const reason = error === '' ? '' : ` (${error})`;
-      this.#tally.fail(`${key} can't be read${reason}; last acknowledged: ${wanted}`, readBackOf(key));
+      this.tally.fail(`${key} can't be read${reason}; last acknowledged: ${wanted}`, readBackOf(key));
     }
   }
 
-  result(originMs?: number): CheckResult {
+  protected details(): [string, string] {
     const sample = this.#model.share < 1 ? `, a sample of ${this.#model.share} of all keys` : '';
     const lost = this.#lost > 0 ? `; ${this.#lost} lost with W replicas and reported so` : '';
-    const held = `${this.#tally.evaluated} keys read back${sample}${lost}`;
-    const result = this.#tally.result(held, 'no key was read back', originMs);
+    return [`${this.tally.evaluated} keys read back${sample}${lost}`, 'no key was read back'];
+  }
+
+  override result(originMs?: number): CheckResult {
+    const result = super.result(originMs);
     if (this.#unanswered === 0) return result;
     const unanswered = `${this.#unanswered} keys can't be judged: nobody answered (${this.#lastError})`;
     if (result.verdict === 'violated') return { ...result, detail: `${result.detail}; ${unanswered}` };
-    return { ...result, verdict: 'not-judged', detail: `${held}; ${unanswered}` };
+    return { ...result, verdict: 'not-judged', detail: `${this.details()[0]}; ${unanswered}` };
   }
 
   #excused(key: string): boolean {

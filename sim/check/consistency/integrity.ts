@@ -1,27 +1,24 @@
 import type { OperationEvent } from '../../record/operations.ts';
-import type { CheckResult } from '../../record/schema.ts';
-import { type Check, Tally, type Violation } from '../check.ts';
+import { Check, type Violation } from '../check.ts';
 import type { KeyHistory } from './key-history.ts';
 import { type ExplainingWrite, PendingReads } from './pending-reads.ts';
 
 /** I11: no client ever gets bytes that no client wrote. */
-export class IntegrityCheck implements Check {
+export class IntegrityCheck extends Check {
   readonly id = 'I11';
   readonly statement =
     'Every body that a client receives has the content of a version that was written under that key.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   readonly #pending = new PendingReads();
   #unjudged = 0;
 
   /** A write ended `ok` or `unknown`. Called before the model is updated. */
   onWrite(event: OperationEvent, write: ExplainingWrite, calledMs: number): void {
-    if (!write.deletes) this.#tally.pass(this.#pending.resolve(event.key, write, calledMs));
+    if (!write.deletes) this.tally.pass(this.#pending.resolve(event.key, write, calledMs));
   }
 
   /** A get ended as most do: `KeyHistory.isPlainGet`. */
   onPlainGet(): void {
-    this.#tally.pass();
+    this.tally.pass();
   }
 
   /** A get ended. Called before the model is updated. */
@@ -30,15 +27,13 @@ export class IntegrityCheck implements Check {
     if (status !== 'ok' || event.missing || checksum === 0) return;
     const known = history.version(generation);
     if (known?.acknowledged && known.checksum !== 0) {
-      if (known.checksum === checksum) return this.#tally.pass();
-      const written = known.checksum;
-      return this.#tally.fail(
-        (at) =>
-          `${at(nowMs)}: a read of ${key}, generation ${generation}, gave bytes with checksum ${checksum}; written was ${written}`,
+      if (known.checksum === checksum) return this.tally.pass();
+      return this.tally.failAt(
         { timeMs: nowMs, node, key, event: 'get' },
+        `a read of ${key}, generation ${generation}, gave bytes with checksum ${checksum}; written was ${known.checksum}`,
       );
     }
-    if (history.mayHold(checksum) || (generation === 0 && history.held(checksum))) return this.#tally.pass();
+    if (history.mayHold(checksum) || (generation === 0 && history.held(checksum))) return this.tally.pass();
     // A copy: no event reports its content, which is known from its first read on.
     if (known !== undefined && known.checksum === 0 && !known.deleted) return this.#skip();
     if (!history.remembers(generation)) return this.#skip();
@@ -55,13 +50,13 @@ export class IntegrityCheck implements Check {
   /** No more operations end; `unfinished` never did. */
   close(unfinished: number): void {
     const unexplained = this.#pending.unexplained();
-    if (unfinished === 0) for (const { what, witness } of unexplained) this.#tally.fail(what, witness);
+    if (unfinished === 0) for (const { what, witness } of unexplained) this.tally.fail(what, witness);
     else this.#unjudged += unexplained.length;
   }
 
-  result(originMs?: number): CheckResult {
+  protected details(): [string, string] {
     const skipped = this.#unjudged > 0 ? `; ${this.#unjudged} not judged` : '';
-    return this.#tally.result(`${this.#tally.evaluated} bodies${skipped}`, `no body was judged${skipped}`, originMs);
+    return [`${this.tally.evaluated} bodies${skipped}`, `no body was judged${skipped}`];
   }
 
   #skip(): void {

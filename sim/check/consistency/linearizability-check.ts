@@ -1,6 +1,5 @@
 import type { OperationEvent } from '../../record/operations.ts';
-import type { CheckResult } from '../../record/schema.ts';
-import { type Check, Tally } from '../check.ts';
+import { Check } from '../check.ts';
 import type { KeyHistory } from './key-history.ts';
 import { storeOpOf } from './store-model.ts';
 import { type KeyChoice, WatchedKeys } from './watched-keys.ts';
@@ -18,20 +17,19 @@ const CHOICES: Readonly<Record<LinearizabilityScope, KeyChoice>> = {
  * That excludes stale reads and reads of the future, lost writes, deleted keys that come back, and clients that see writes in
  * different orders; no check of single reads can find the last of these.
  */
-export class LinearizabilityCheck implements Check {
+export class LinearizabilityCheck extends Check {
   readonly id = 'I2-linearizable';
   readonly statement =
     'The operations on each key are linearizable: all took effect at one instant each, between call and answer, in one order that explains all answers.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   readonly #keys: WatchedKeys;
   #notJudged = 0;
   #unfinished = 0;
 
   constructor(scope: LinearizabilityScope = 'sampled') {
+    super();
     this.#keys = new WatchedKeys(CHOICES[scope], {
-      fits: () => this.#tally.pass(),
-      violated: ({ what, witness }) => this.#tally.fail(what, witness),
+      fits: () => this.tally.pass(),
+      violated: ({ what, witness }) => this.tally.fail(what, witness),
       notJudged: (operations) => {
         this.#notJudged += operations;
       },
@@ -61,13 +59,12 @@ export class LinearizabilityCheck implements Check {
     for (const watch of this.#keys.all()) watch.close(unfinished === 0);
   }
 
-  result(originMs?: number): CheckResult {
+  protected details(): [string, string] {
     const skipped = this.#notJudged > 0 ? `; ${this.#notJudged} not judged` : '';
     const open = this.#unfinished > 0 ? ` (${this.#unfinished} operations never ended)` : '';
-    return this.#tally.result(
-      `${this.#tally.evaluated} operations on ${this.#keys.size} keys${skipped}${open}`,
+    return [
+      `${this.tally.evaluated} operations on ${this.#keys.size} keys${skipped}${open}`,
       `no operation was judged${skipped}`,
-      originMs,
-    );
+    ];
   }
 }

@@ -1,9 +1,8 @@
 import type { NodeId } from '../../host.ts';
 import type { OperationEvent } from '../../record/operations.ts';
-import type { CheckResult } from '../../record/schema.ts';
 import type { Listing } from '../../store/events.ts';
 import { SortedKeys } from '../../store/metadata/state/sorted-keys.ts';
-import { type Check, SAME_INSTANT_MS, type Sentence, Tally } from '../check.ts';
+import { Check, SAME_INSTANT_MS, type Sentence } from '../check.ts';
 import type { KeyHistory } from './key-history.ts';
 import type { KeyModel } from './key-model.ts';
 import type { ResurrectionCheck } from './resurrection.ts';
@@ -11,11 +10,11 @@ import type { ResurrectionCheck } from './resurrection.ts';
 /** How long a page waits for the ends of concurrent writes: longer than the timeout of clients. */
 const WAIT_MS = 15_000;
 /** Maximum number of waiting pages; if there are more, the oldest is judged early. */
-const MOST_PENDING = 200;
+const MAX_PENDING = 200;
 /** Number of pages whose ends are remembered, for the pages that continue them. */
-const MOST_PAGES = 1_024;
+const MAX_PAGES = 1_024;
 /** Maximum number of keys that are looked up to judge one page. */
-const MOST_KEYS = 20_000;
+const MAX_KEYS = 20_000;
 
 interface Page {
   readonly listing: Listing;
@@ -27,12 +26,10 @@ interface Page {
  * I3: a page of a list shows the keys as they were at one revision within its interval, and the pages that continue it show
  * the same. A version's generation is the revision that made it, so the model knows the keys at each revision.
  */
-export class ListingCheck implements Check {
+export class ListingCheck extends Check {
   readonly id = 'I3';
   readonly statement =
     'Each page of a list equals the keys at one revision within its interval, complete and in order, and all pages of one listing show the same revision.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   readonly #model: KeyModel;
   readonly #resurrection: ResurrectionCheck;
   readonly #clock = new RevisionClock();
@@ -45,6 +42,7 @@ export class ListingCheck implements Check {
   #unjudged = 0;
 
   constructor(model: KeyModel, resurrection: ResurrectionCheck) {
+    super();
     this.#model = model;
     this.#resurrection = resurrection;
   }
@@ -54,10 +52,10 @@ export class ListingCheck implements Check {
     const before = this.#clock.before(calledMs);
     this.#clock.note(generation, nowMs);
     if (generation > before) return;
-    this.#tally.fail(
-      (at) =>
-        `${at(nowMs)}: a ${op} of ${key}, called at ${at(calledMs)}, made generation ${generation}, but revision ${before} had been shown before`,
+    this.tally.failAt(
       { timeMs: nowMs, node, key, event: op },
+      (at) =>
+        `a ${op} of ${key}, called at ${at(calledMs)}, made generation ${generation}, but revision ${before} had been shown before`,
     );
   }
 
@@ -70,7 +68,7 @@ export class ListingCheck implements Check {
     if (listing.more) this.#rememberEnd(listing);
     this.#pending.push(page);
     while ((this.#pending[0]?.endMs ?? nowMs) < nowMs - WAIT_MS) this.#judgeNext(true);
-    if (this.#pending.length > MOST_PENDING) this.#judgeNext(false);
+    if (this.#pending.length > MAX_PENDING) this.#judgeNext(false);
   }
 
   /** No more operations end; `unfinished` never did. */
@@ -78,19 +76,15 @@ export class ListingCheck implements Check {
     while (this.#pending.length > 0) this.#judgeNext(unfinished === 0);
   }
 
-  result(originMs?: number): CheckResult {
+  protected details(): [string, string] {
     const skipped = this.#unjudged > 0 ? `; ${this.#unjudged} entries not judged` : '';
-    return this.#tally.result(
-      `${this.#tally.evaluated} judgements of pages and entries${skipped}`,
-      `no keys were listed${skipped}`,
-      originMs,
-    );
+    return [`${this.tally.evaluated} judgements of pages and entries${skipped}`, `no keys were listed${skipped}`];
   }
 
   #judgeRevision({ listing, node, endMs }: Page, calledMs: number): void {
     const { revision, after, continues } = listing;
     const parents = continues ? this.#ends.get(placeOf(listing, after)) : undefined;
-    if (parents?.includes(revision)) return this.#tally.pass();
+    if (parents?.includes(revision)) return this.tally.pass();
     if (parents !== undefined && !this.#endsForgotten) {
       return this.#fail(
         { listing, node, endMs },
@@ -98,7 +92,7 @@ export class ListingCheck implements Check {
       );
     }
     const before = this.#clock.before(calledMs);
-    if (revision >= before || continues) return this.#tally.pass();
+    if (revision >= before || continues) return this.tally.pass();
     this.#fail(
       { listing, node, endMs },
       (at) => `shows revision ${revision}, older than ${before} at its call at ${at(calledMs)}`,
@@ -125,7 +119,7 @@ export class ListingCheck implements Check {
       }
     }
     if (entries.length + prefixes.length > limit) this.#fail(page, `has more than the ${limit} that were asked for`);
-    else this.#tally.pass();
+    else this.tally.pass();
   }
 
   /** `complete`: no operation is still open that may have taken effect before the page. */
@@ -144,7 +138,7 @@ export class ListingCheck implements Check {
     const known = version === 'none' ? 0 : version.generation;
     if (version !== 'none' && version.deleted)
       this.#resurrection.onSeen(key, generation, version, 'list', page.node, page.endMs);
-    if (known === generation && version !== 'none' && !version.deleted) return this.#tally.pass();
+    if (known === generation && version !== 'none' && !version.deleted) return this.tally.pass();
     if (known >= generation) {
       const what = version !== 'none' && version.deleted ? 'deleted it' : 'is newer';
       return this.#fail(
@@ -174,7 +168,7 @@ export class ListingCheck implements Check {
       // The page before ended with this group.
       if (group !== undefined && group === after) continue;
       if (more && (group ?? key) > last) break;
-      if (++looked > MOST_KEYS) return this.#skip();
+      if (++looked > MAX_KEYS) return this.#skip();
       const history = this.#model.known(key);
       if (history === undefined || !isThere(history, revision)) continue;
       if (group !== undefined) groups.add(group);
@@ -183,11 +177,11 @@ export class ListingCheck implements Check {
       else this.#fail(page, `of revision ${revision} lacks ${key}, which was there`, key);
     }
     for (const group of prefixes) {
-      if (groups.has(group)) this.#tally.pass();
+      if (groups.has(group)) this.tally.pass();
       else if (!complete || this.#model.share < 1 || this.#mayHold(group)) this.#skip();
       else this.#fail(page, `of revision ${revision} has the prefix ${group}, where nothing was`, group);
     }
-    this.#tally.pass();
+    this.tally.pass();
   }
 
   /** True if a write of unknown outcome, or a forgotten one, may have created a key under this prefix. */
@@ -214,7 +208,7 @@ export class ListingCheck implements Check {
     const revisions = this.#ends.get(place) ?? [];
     if (!revisions.includes(listing.revision)) revisions.push(listing.revision);
     this.#ends.set(place, revisions);
-    if (this.#ends.size <= MOST_PAGES) return;
+    if (this.#ends.size <= MAX_PAGES) return;
     for (const oldest of this.#ends.keys()) {
       this.#ends.delete(oldest);
       break;
@@ -228,10 +222,9 @@ export class ListingCheck implements Check {
 
   #fail({ listing: { prefix, after }, node, endMs }: Page, what: Sentence, key = prefix): void {
     const from = after === '' ? '' : ` after ${after}`;
-    this.#tally.fail(
-      (at) =>
-        `${at(endMs)}: the list of ${JSON.stringify(prefix)}${from} ${typeof what === 'string' ? what : what(at)}`,
+    this.tally.failAt(
       { timeMs: endMs, node, key, event: 'list' },
+      (at) => `the list of ${JSON.stringify(prefix)}${from} ${typeof what === 'string' ? what : what(at)}`,
     );
   }
 }

@@ -12,9 +12,7 @@ export interface SequentialModel<State, Op> {
   keyOf(state: State): string;
   /** An operation that changes no object, whatever its state. */
   isRead(op: Op): boolean;
-  /**
-   * An operation that overwrites the effect of one of unknown outcome right before it. Saves the search such pairs; optional.
-   */
+  /** An operation that overwrites the effect of one of unknown outcome right before it. Saves the search such pairs; optional. */
   isOverwrite?(op: Op): boolean;
   /** Operations of unknown outcome with the same text have the same effect. */
   effectOf(op: Op): string;

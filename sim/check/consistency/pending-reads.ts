@@ -17,7 +17,7 @@ export interface ExplainingWrite {
   readonly checksum: number;
 }
 
-const MOST_OPEN = 10_000;
+const MAX_OPEN = 10_000;
 
 /** Reads that wait for the end of the write that explains them. */
 export class PendingReads {
@@ -26,7 +26,7 @@ export class PendingReads {
 
   /** Returns false if there are too many. */
   add(read: PendingRead): boolean {
-    if (this.#size >= MOST_OPEN) return false;
+    if (this.#size >= MAX_OPEN) return false;
     this.#size++;
     const same = this.#byKey.get(read.key);
     if (same === undefined) this.#byKey.set(read.key, [read]);

@@ -1,26 +1,23 @@
-import type { CheckResult } from '../../record/schema.ts';
-import { type Check, Tally } from '../check.ts';
+import { Check } from '../check.ts';
 import type { KnownVersion } from './key-history.ts';
 
 /** I16: no replica, repair or late message brings deleted data back. */
-export class ResurrectionCheck implements Check {
+export class ResurrectionCheck extends Check {
   readonly id = 'I16';
   readonly statement =
     'A deleted key stays deleted until it is put again: no read or listing shows a version older than a deletion that was certain before.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
 
   /** A read, a read-back or a listing returned generation `found` (0: none) of a key that `deletion` had deleted. */
   onSeen(key: string, found: number, deletion: KnownVersion, how: string, node: string, nowMs: number | null): void {
-    if (found === 0 || found > deletion.generation) return this.#tally.pass();
-    this.#tally.fail(
+    if (found === 0 || found > deletion.generation) return this.tally.pass();
+    this.tally.fail(
       (at) =>
         `${nowMs === null ? '' : `${at(nowMs)}: `}a ${how} of ${key} gave generation ${found}, which generation ${deletion.generation} had deleted at ${at(deletion.sinceMs)}`,
       { timeMs: nowMs, node, key, event: how },
     );
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(`${this.#tally.evaluated} reads of deleted keys`, 'no deleted key was read', originMs);
+  protected details(): [string, string] {
+    return [`${this.tally.evaluated} reads of deleted keys`, 'no deleted key was read'];
   }
 }

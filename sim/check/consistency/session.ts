@@ -1,6 +1,5 @@
 import type { OperationEvent } from '../../record/operations.ts';
-import type { CheckResult } from '../../record/schema.ts';
-import { type Check, Tally, type Violation } from '../check.ts';
+import { Check, type Violation } from '../check.ts';
 import type { KeyHistory, KnownVersion } from './key-history.ts';
 import { type ExplainingWrite, PendingReads } from './pending-reads.ts';
 
@@ -8,24 +7,22 @@ import { type ExplainingWrite, PendingReads } from './pending-reads.ts';
  * I2, the cheap part: a read sees everything that was certain before it was called. This implies read-your-writes and
  * monotonic reads across all clients.
  */
-export class SessionCheck implements Check {
+export class SessionCheck extends Check {
   readonly id = 'I2';
   readonly statement =
     'A read returns a version no older than any that was acknowledged or read before the read was called; what is there stays until it is deleted.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   readonly #pending = new PendingReads();
   #unjudged = 0;
   #unfinished = 0;
 
   /** A write ended `ok` or `unknown`. */
   onWrite(event: OperationEvent, write: ExplainingWrite, calledMs: number): void {
-    if (write.deletes) this.#tally.pass(this.#pending.resolve(event.key, write, calledMs));
+    if (write.deletes) this.tally.pass(this.#pending.resolve(event.key, write, calledMs));
   }
 
   /** A read ended as most do: `KeyHistory.isPlainGet`. */
   onPlainRead(): void {
-    this.#tally.pass();
+    this.tally.pass();
   }
 
   /** A read ended `ok`. `floor`: the newest version that was certain when it was called. */
@@ -37,10 +34,10 @@ export class SessionCheck implements Check {
     nowMs: number,
   ): void {
     const { op, key, missing, generation } = event;
-    if (floor === 'none') return this.#tally.pass();
+    if (floor === 'none') return this.tally.pass();
     if (floor === 'forgotten') return this.#skip();
     if (missing) {
-      if (floor.deleted || history.mayBeDeleted || history.deletedAfter(floor.generation)) return this.#tally.pass();
+      if (floor.deleted || history.mayBeDeleted || history.deletedAfter(floor.generation)) return this.tally.pass();
       const violation: Violation = {
         what: (at) =>
           `${at(nowMs)}: ${key} was missing, though generation ${floor.generation} was there at ${at(floor.sinceMs)} and nobody deleted it`,
@@ -51,12 +48,12 @@ export class SessionCheck implements Check {
       return;
     }
     if (generation === 0) return this.#skip();
-    if (generation >= floor.generation) return this.#tally.pass();
+    if (generation >= floor.generation) return this.tally.pass();
     const of = floor.deleted ? 'its deletion by generation' : 'generation';
-    this.#tally.fail(
-      (at) =>
-        `${at(nowMs)}: a read of ${key} gave generation ${generation} after ${of} ${floor.generation} was certain at ${at(floor.sinceMs)}`,
+    this.tally.failAt(
       { timeMs: nowMs, node, key, event: op },
+      (at) =>
+        `a read of ${key} gave generation ${generation} after ${of} ${floor.generation} was certain at ${at(floor.sinceMs)}`,
     );
   }
 
@@ -64,18 +61,14 @@ export class SessionCheck implements Check {
   close(unfinished: number): void {
     this.#unfinished = unfinished;
     const unexplained = this.#pending.unexplained();
-    if (unfinished === 0) for (const { what, witness } of unexplained) this.#tally.fail(what, witness);
+    if (unfinished === 0) for (const { what, witness } of unexplained) this.tally.fail(what, witness);
     else this.#unjudged += unexplained.length;
   }
 
-  result(originMs?: number): CheckResult {
+  protected details(): [string, string] {
     const skipped = this.#unjudged > 0 ? `; ${this.#unjudged} not judged` : '';
     const open = this.#unfinished > 0 ? ` (${this.#unfinished} operations never ended)` : '';
-    return this.#tally.result(
-      `${this.#tally.evaluated} reads${skipped}${open}`,
-      `no read was judged${skipped}`,
-      originMs,
-    );
+    return [`${this.tally.evaluated} reads${skipped}${open}`, `no read was judged${skipped}`];
   }
 
   #skip(): void {

@@ -1,7 +1,6 @@
 import type { NodeId } from '../../host.ts';
 import type { OperationEvent } from '../../record/operations.ts';
-import type { CheckResult } from '../../record/schema.ts';
-import { type Check, Tally } from '../check.ts';
+import { Check } from '../check.ts';
 
 export interface DiskFill {
   readonly usedBytes: number;
@@ -11,42 +10,34 @@ export interface DiskFill {
 }
 
 /** I10: no disk holds or has reserved more than its capacity, and data can always be deleted from a full one. */
-export class CapacityCheck implements Check {
+export class CapacityCheck extends Check {
   readonly id = 'I10';
   readonly statement =
     'No disk holds more bytes than its capacity, including reservations, and no delete is refused for lack of space.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   #fullest = 0;
 
   /** @param event - After which the disk was read. */
   onDisk(node: NodeId, { usedBytes, reservedBytes, capacityBytes }: DiskFill, nowMs: number, event = 'look'): void {
     const fullness = usedBytes / capacityBytes;
     if (fullness > this.#fullest) this.#fullest = fullness;
-    if (usedBytes + reservedBytes <= capacityBytes) return this.#tally.pass();
+    if (usedBytes + reservedBytes <= capacityBytes) return this.tally.pass();
     const reserved = reservedBytes === 0 ? '' : ` and has promised room for ${reservedBytes} more`;
-    this.#tally.fail(
-      (at) => `${at(nowMs)}: ${node} holds ${usedBytes} bytes${reserved}; its capacity is ${capacityBytes}`,
+    this.tally.failAt(
       { timeMs: nowMs, node, event },
+      `${node} holds ${usedBytes} bytes${reserved}; its capacity is ${capacityBytes}`,
     );
   }
 
   onDelete({ key, status, error }: OperationEvent, node: NodeId, nowMs: number): void {
-    if (status === 'ok') return this.#tally.pass();
+    if (status === 'ok') return this.tally.pass();
     if (!error.includes('space') && !error.includes('full')) return;
-    this.#tally.fail((at) => `${at(nowMs)}: a delete of ${key} was refused for lack of space (${error})`, {
-      timeMs: nowMs,
-      node,
-      key,
-      event: 'delete',
-    });
+    this.tally.failAt(
+      { timeMs: nowMs, node, key, event: 'delete' },
+      `a delete of ${key} was refused for lack of space (${error})`,
+    );
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(
-      `the fullest disk was ${Math.round(this.#fullest * 1000) / 10} % full`,
-      'no disk was read',
-      originMs,
-    );
+  protected details(): [string, string] {
+    return [`the fullest disk was ${Math.round(this.#fullest * 1000) / 10} % full`, 'no disk was read'];
   }
 }

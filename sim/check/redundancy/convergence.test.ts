@@ -67,7 +67,7 @@ describe('I8 convergence', () => {
       'not-judged: no majority of metadata can be reached to order repairs',
     );
     expect(run(() => {}, forGood('partition', ['gateway-0']))).toBe(
-      'not-judged: a partition without an end may keep replicas from their sources',
+      'not-judged: a partition without an end may block repairs',
     );
     expect(
       run(() => {}, forGood('isolate', ['gateway-0'])),

@@ -1,15 +1,14 @@
 import type { ReplicaTruth } from '../../record/cluster/replica-truth.ts';
-import type { CheckResult, FaultRecord } from '../../record/schema.ts';
-import { type Check, seconds, Tally } from '../check.ts';
+import type { FaultRecord } from '../../record/schema.ts';
+import { Check, seconds } from '../check.ts';
 import type { Reachability } from '../reachability.ts';
 
 /** I8, replicas: after the faults the store restores full redundancy in time. */
-export class ConvergenceCheck implements Check {
+export class ConvergenceCheck extends Check {
   readonly id = 'I8';
   readonly statement =
     'Within the stated time after the last fault and the end of traffic every partition has N complete replicas on running nodes, if there are nodes enough.';
-  readonly kind = 'liveness';
-  readonly #tally = new Tally(this);
+  override readonly kind = 'liveness';
   readonly #truth: ReplicaTruth;
   readonly #graceMs: number;
   #whole = true;
@@ -19,6 +18,7 @@ export class ConvergenceCheck implements Check {
   #dueMs = Number.POSITIVE_INFINITY;
 
   constructor(truth: ReplicaTruth, graceMs: number) {
+    super();
     this.#truth = truth;
     this.#graceMs = graceMs;
   }
@@ -57,7 +57,7 @@ export class ConvergenceCheck implements Check {
     } else if (dataNodes < n) {
       this.#notJudged = `${dataNodes} data nodes are left running and in reach, too few for ${n} replicas`;
     } else if (this.#whole && this.#wholeSinceMs <= dueMs) {
-      this.#tally.pass();
+      this.tally.pass();
       const healedMs = Math.max(0, this.#wholeSinceMs - lastMs);
       this.#detail =
         faults.length === 0
@@ -66,9 +66,9 @@ export class ConvergenceCheck implements Check {
     } else if (!reach.decides) {
       this.#notJudged = 'no majority of metadata can be reached to order repairs';
     } else if (reach.divided) {
-      this.#notJudged = 'a partition without an end may keep replicas from their sources';
+      this.#notJudged = 'a partition without an end may block repairs';
     } else if (reach.hindrance !== undefined) {
-      this.#notJudged = `a fault without an end (${reach.hindrance}) may keep repairs from their end`;
+      this.#notJudged = `a fault without an end (${reach.hindrance}) may block repairs`;
     } else if (excuse !== undefined) {
       this.#notJudged = excuse;
     } else if (this.#truth.lost > 0 && this.#truth.lost === this.#truth.underReplicated) {
@@ -76,20 +76,20 @@ export class ConvergenceCheck implements Check {
     } else if (nowMs < dueMs) {
       this.#notJudged = `the run ended ${seconds(nowMs - lastMs)} after the last fault and the end of traffic; it has ${seconds(this.#graceMs)}`;
     } else if (this.#whole) {
-      this.#tally.fail(
+      this.tally.fail(
         `whole only ${seconds(this.#wholeSinceMs - lastMs)} after the last fault and the end of traffic; ${seconds(this.#graceMs)} are accepted`,
         { timeMs: this.#wholeSinceMs, event: 'replica' },
       );
     } else {
       const some = this.#truth.notWhole(5).join(', ');
-      this.#tally.fail(
+      this.tally.fail(
         `${this.#truth.underReplicated} partitions lack replicas ${seconds(nowMs - lastMs)} after the last fault and the end of traffic (${some} …); ${seconds(this.#graceMs)} are accepted`,
         { timeMs: dueMs, key: `partition ${this.#truth.notWhole(1).join()}`, event: 'replica' },
       );
     }
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(this.#detail, this.#notJudged, originMs);
+  protected details(): [string, string] {
+    return [this.#detail, this.#notJudged];
   }
 }

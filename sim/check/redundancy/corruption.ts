@@ -1,9 +1,9 @@
 import type { NodeId } from '../../host.ts';
-import type { CheckResult, FaultRecord } from '../../record/schema.ts';
-import { type Check, seconds, Tally } from '../check.ts';
+import type { FaultRecord } from '../../record/schema.ts';
+import { Check, seconds } from '../check.ts';
 
 /** Maximum number of corruptions that are tracked at a time. */
-const MOST_OPEN = 10_000;
+const MAX_OPEN = 10_000;
 
 /** The faults that corrupt data. They have no end and do not delay its discovery. */
 const DAMAGE: ReadonlySet<string> = new Set(['bit-rot', 'misdirected-write']);
@@ -22,11 +22,10 @@ interface Injected {
  * scrub. A place without a live block is never read again, so a full pass over all blocks settles it as well. Time that other faults
  * take from the node or its disk is added.
  */
-export class CorruptionCheck implements Check {
+export class CorruptionCheck extends Check {
   readonly id = 'I11-found';
   readonly statement = 'An injected corruption is found within two passes of the scrubber, by the first read.';
-  readonly kind = 'liveness';
-  readonly #tally = new Tally(this);
+  override readonly kind = 'liveness';
   readonly #withinMs: (node: NodeId) => number;
   #open: Injected[] = [];
   /** Settled, but later than allowed without other faults. */
@@ -36,12 +35,13 @@ export class CorruptionCheck implements Check {
 
   /** `withinMs`: longest time for two scrub passes of a node, as full as it is now; Infinity if it does not scrub. */
   constructor(withinMs: (node: NodeId) => number) {
+    super();
     this.#withinMs = withinMs;
   }
 
   onInjected(node: NodeId, file: string, nowMs: number): void {
     this.#injected++;
-    if (this.#open.length < MOST_OPEN) this.#open.push({ node, file, atMs: nowMs, passes: 0 });
+    if (this.#open.length < MAX_OPEN) this.#open.push({ node, file, atMs: nowMs, passes: 0 });
     else this.#unjudged++;
   }
 
@@ -76,32 +76,31 @@ export class CorruptionCheck implements Check {
       limits.set(node, withinMs);
       if (nowMs - atMs <= withinMs + disturbedMs(faults, node, atMs, nowMs) || !isRunning(node)) this.#unjudged++;
       else {
-        this.#tally.fail(
-          (at) => `${at(atMs)}: the damage to ${file} on ${node} was not found in ${seconds(nowMs - atMs)}`,
+        this.tally.failAt(
           { timeMs: atMs, node, event: 'disk-corrupted' },
+          `the damage to ${file} on ${node} was not found in ${seconds(nowMs - atMs)}`,
         );
       }
     }
     for (const { node, file, atMs, foundMs, withinMs } of this.#late) {
       const acceptedMs = withinMs + disturbedMs(faults, node, atMs, foundMs);
-      if (foundMs - atMs <= acceptedMs) this.#tally.pass();
+      if (foundMs - atMs <= acceptedMs) this.tally.pass();
       else {
-        this.#tally.fail(
-          (at) =>
-            `${at(foundMs)}: the damage to ${file} on ${node} of ${at(atMs)} was found only after ${seconds(foundMs - atMs)}; ${seconds(acceptedMs)} are accepted`,
+        this.tally.failAt(
           { timeMs: foundMs, node, event: 'corruption' },
+          (at) =>
+            `the damage to ${file} on ${node} of ${at(atMs)} was found only after ${seconds(foundMs - atMs)}; ${seconds(acceptedMs)} are accepted`,
         );
       }
     }
   }
 
-  result(originMs?: number): CheckResult {
+  protected details(): [string, string] {
     const open = this.#unjudged > 0 ? `; ${this.#unjudged} not judged` : '';
-    return this.#tally.result(
-      `${this.#tally.evaluated} of ${this.#injected} corruptions settled${open}`,
+    return [
+      `${this.tally.evaluated} of ${this.#injected} corruptions settled${open}`,
       this.#injected === 0 ? 'nothing was corrupted' : `no time to find them${open}`,
-      originMs,
-    );
+    ];
   }
 
   /** `isSettled` selects corruptions of one node. */
@@ -114,7 +113,7 @@ export class CorruptionCheck implements Check {
       settled++;
       const { node, atMs } = injected;
       withinMs ??= this.#withinMs(node);
-      if (nowMs - atMs <= withinMs) this.#tally.pass();
+      if (nowMs - atMs <= withinMs) this.tally.pass();
       else this.#late.push({ ...injected, foundMs: nowMs, withinMs });
       return false;
     });

@@ -44,6 +44,6 @@ describe('leftovers', () => {
   });
 
   it('is not judged without a leader', () => {
-    expect(judge({ work: undefined })).toBe('not-judged: no leader of the metadata could be looked at');
+    expect(judge({ work: undefined })).toBe('not-judged: there was no metadata leader to inspect');
   });
 });

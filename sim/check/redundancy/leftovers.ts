@@ -1,6 +1,5 @@
 import type { NodeId } from '../../host.ts';
-import type { CheckResult } from '../../record/schema.ts';
-import { type Check, seconds, Tally } from '../check.ts';
+import { Check, seconds } from '../check.ts';
 
 /** Open work of the metadata leader. */
 export interface OpenWork {
@@ -48,25 +47,24 @@ export interface LeftoversDue {
 }
 
 /** I8, leftovers: repairs and moves come to an end, and blocks without an object are found and deleted. */
-export class LeftoversCheck implements Check {
+export class LeftoversCheck extends Check {
   readonly id = 'I8-leftovers';
   readonly statement: string;
-  readonly kind = 'liveness';
-  readonly #tally: Tally;
+  override readonly kind = 'liveness';
   readonly #orphanWithinMs: number;
   #detail = '';
   #notJudged = 'the cluster was not inspected';
 
   /** `orphanWithinMs`: the grace period of orphans, and the time to find them. */
   constructor(orphanWithinMs: number) {
+    super();
     this.#orphanWithinMs = orphanWithinMs;
     this.statement = `Once the cluster had its time to heal no repair, move or transfer is open, and no data node holds a block older than ${seconds(orphanWithinMs)} that metadata knows nothing of.`;
-    this.#tally = new Tally(this);
   }
 
   close({ work, stocks }: Leftovers, due: LeftoversDue): void {
     if (work === undefined) {
-      this.#notJudged = 'no leader of the metadata could be looked at';
+      this.#notJudged = 'there was no metadata leader to inspect';
       return;
     }
     this.#closeWork(work, due);
@@ -80,33 +78,31 @@ export class LeftoversCheck implements Check {
     this.#detail = `${blocks} blocks on ${stocks.length} nodes, ${young} of them unknown to metadata but not yet due for deletion`;
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(this.#detail, this.#notJudged, originMs);
+  protected details(): [string, string] {
+    return [this.#detail, this.#notJudged];
   }
 
   #closeWork({ leader, repairs, moves, transfers }: OpenWork, { nowMs, workDueMs, obstacle }: LeftoversDue): void {
     const open = `${repairs} repairs, ${moves} moves and ${transfers} transfers`;
-    if (repairs + moves + transfers === 0) return this.#tally.pass();
+    if (repairs + moves + transfers === 0) return this.tally.pass();
     if (obstacle !== undefined) this.#notJudged = `${open} are open, but ${obstacle}`;
     else if (nowMs < workDueMs) this.#notJudged = `${open} are open, but the run ended before they had to be done`;
     else
-      this.#tally.fail((at) => `${at(nowMs)}: ${leader} has ${open} open; by ${at(workDueMs)} there had to be none`, {
-        timeMs: nowMs,
-        node: leader,
-        event: 'end of the run',
-      });
+      this.tally.failAt(
+        { timeMs: nowMs, node: leader, event: 'end of the run' },
+        (at) => `${leader} has ${open} open; by ${at(workDueMs)} there had to be none`,
+      );
   }
 
   /** Returns the number of unknown blocks that are not yet due for deletion. */
   #closeStock({ node, blocks, unknown, hasOrders }: NodeStock, { nowMs, disturbedMs, obstacle }: LeftoversDue): number {
     const calm = obstacle === undefined && nowMs - disturbedMs > this.#orphanWithinMs && !hasOrders;
     const old = calm ? unknown.filter(({ ageMs }) => ageMs > this.#orphanWithinMs) : [];
-    this.#tally.pass(blocks - old.length);
+    this.tally.pass(blocks - old.length);
     for (const { id, partition, ageMs } of old) {
-      this.#tally.fail(
-        (at) =>
-          `${at(nowMs)}: ${node} holds block ${id} of partition ${partition} for ${seconds(ageMs)}, and metadata knows nothing of it; ${seconds(this.#orphanWithinMs)} are accepted`,
+      this.tally.failAt(
         { timeMs: nowMs, node, key: id, event: 'end of the run' },
+        `${node} holds block ${id} of partition ${partition} for ${seconds(ageMs)}, and metadata knows nothing of it; ${seconds(this.#orphanWithinMs)} are accepted`,
       );
     }
     return unknown.length - old.length;

@@ -1,7 +1,7 @@
 import type { Disruption } from '../../algorithms/placements/placement.ts';
-import type { CheckResult, FaultRecord } from '../../record/schema.ts';
+import type { FaultRecord } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import { type Check, Tally } from '../check.ts';
+import { Check } from '../check.ts';
 import type { PartitionBytes } from './partition-bytes.ts';
 
 export type Copied = Extract<StoreEvent, { kind: 'copied' }>;
@@ -20,12 +20,10 @@ const DEVIATIONS = 3;
  * I9: a change of membership moves what it must, and not much more. Only finished moves count. Copies for repairs, and moves that
  * were cancelled, have other causes than a change of membership.
  */
-export class NeedlessCopiesCheck implements Check {
+export class NeedlessCopiesCheck extends Check {
   readonly id = 'I9';
   readonly statement =
     'Nodes that join, are drained or change their weight move hardly more bytes than that demands, or than placement promises.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   readonly #stored: PartitionBytes;
   readonly #garbageMs: number;
   readonly #disruption: Disruption;
@@ -44,6 +42,7 @@ export class NeedlessCopiesCheck implements Check {
    * @param followsPlacement - Whether replicas move only to the nodes that placement chooses; if not, moves for balance are not counted.
    */
   constructor(stored: PartitionBytes, garbageMs = 0, disruption: Disruption = {}, followsPlacement = true) {
+    super();
     this.#stored = stored;
     this.#garbageMs = garbageMs;
     this.#disruption = disruption;
@@ -73,8 +72,8 @@ export class NeedlessCopiesCheck implements Check {
     else this.#judge(leastBytes, faults);
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(this.#detail, this.#notJudged, originMs);
+  protected details(): [string, string] {
+    return [this.#detail, this.#notJudged];
   }
 
   /** Accepted multiple of the minimum, without the allowance for chance. */
@@ -90,9 +89,9 @@ export class NeedlessCopiesCheck implements Check {
     const unseenBytes = this.#unseenBytes(faults, (accepted * leastBytes) / this.#stored.meanBytes);
     const ratio = this.#movedBytes / leastBytes;
     this.#detail = `${ratio.toFixed(2)} times the least of ${leastBytes} bytes`;
-    if (this.#movedBytes <= accepted * leastBytes + unseenBytes) return this.#tally.pass();
+    if (this.#movedBytes <= accepted * leastBytes + unseenBytes) return this.tally.pass();
     const beside = unseenBytes === 0 ? '' : ` and ${unseenBytes} bytes that were written meanwhile or were garbage`;
-    this.#tally.fail(
+    this.tally.fail(
       `${this.#movedBytes} bytes were moved, ${ratio.toFixed(2)} times the least of ${leastBytes}; ${accepted.toFixed(2)} times are accepted${beside}`,
       { timeMs: null, event: 'copied' },
     );

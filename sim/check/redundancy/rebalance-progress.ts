@@ -1,9 +1,8 @@
 import type { ClusterMap, MapNode } from '../../algorithms/cluster-map.ts';
 import { fairShares } from '../../algorithms/rebalancers/shared/fair-shares.ts';
 import type { NodeId } from '../../host.ts';
-import type { CheckResult } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
-import { type Check, MAX_CLOCK_DRIFT, Tally } from '../check.ts';
+import { Check, MAX_CLOCK_DRIFT } from '../check.ts';
 
 export type MoveStarted = Extract<StoreEvent, { kind: 'move-started' }>;
 export type MoveEnded = Extract<StoreEvent, { kind: 'move-ended' }>;
@@ -12,14 +11,14 @@ export type MoveEnded = Extract<StoreEvent, { kind: 'move-ended' }>;
 export type SizesBy = (leader: NodeId) => readonly number[];
 
 /** A round of moves has ended if none has been open for so long. */
-const STILL_MS = 5_000;
+const IDLE_MS = 5_000;
 /** Tolerance for writes between a plan and the start of its moves. */
 const ALLOWANCE = 0.02;
 /** If sizes change by more than this share during a round of moves, it can't be judged. */
-const MOST_DOUBT = 0.5;
+const MAX_UNCERTAINTY = 0.5;
 
 /** A round of moves: from the first one until none has been open for a while. */
-interface Episode {
+interface Round {
   readonly startMs: number;
   readonly before: ClusterMap;
   /** Smallest and largest size of each partition when moves were planned, started and ended. */
@@ -27,7 +26,7 @@ interface Episode {
   readonly most: number[];
   lastMs: number;
   /** True if its effect on the balance can't be judged. */
-  spoilt: boolean;
+  inconclusive: boolean;
 }
 
 /** A replica moved from one node to another. */
@@ -38,12 +37,10 @@ interface Handover {
 }
 
 /** I12: moves for balance do not make it worse, and none reverts a recent one. */
-export class RebalanceProgressCheck implements Check {
+export class RebalanceProgressCheck extends Check {
   readonly id = 'I12';
   readonly statement =
     'Moves made for balance leave the fullest node no fuller than before, and no replica goes from A to B and back within the hysteresis.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   readonly #sizesBy: SizesBy;
   readonly #hysteresisMs: number;
   readonly #open = new Map<number, MoveStarted>();
@@ -51,9 +48,10 @@ export class RebalanceProgressCheck implements Check {
   readonly #last = new Map<number, Handover>();
   #map: ClusterMap | undefined;
   #planned: { readonly atMs: number; readonly map: ClusterMap | undefined; readonly sizes: number[] } | undefined;
-  #episode: Episode | undefined;
+  #round: Round | undefined;
 
   constructor(sizesBy: SizesBy, hysteresisMs: number) {
+    super();
     this.#sizesBy = sizesBy;
     this.#hysteresisMs = hysteresisMs;
   }
@@ -66,8 +64,8 @@ export class RebalanceProgressCheck implements Check {
     const before = this.#map;
     this.#settle(nowMs);
     this.#map = map;
-    if (this.#episode !== undefined && before !== undefined && shapeOf(before) !== shapeOf(map))
-      this.#episode.spoilt = true;
+    if (this.#round !== undefined && before !== undefined && shapeOf(before) !== shapeOf(map))
+      this.#round.inconclusive = true;
   }
 
   /** The rebalancer has decided. Writes and changes of weights that are already in the log still precede its moves. */
@@ -85,27 +83,27 @@ export class RebalanceProgressCheck implements Check {
     const undoes = last !== undefined && last.from === to && last.to === from && forBalance;
     if (undoes && nowMs - last.endMs < this.#hysteresisMs / MAX_CLOCK_DRIFT) {
       const { endMs } = last;
-      this.#tally.fail(
-        (at) =>
-          `${at(nowMs)}: partition ${partition} goes from ${from} back to ${to}, which it left at ${at(endMs)}; ${this.#hysteresisMs / 1_000} s must lie between`,
+      this.tally.failAt(
         { timeMs: nowMs, node, key: `partition ${partition}`, event: 'move-started' },
+        (at) =>
+          `partition ${partition} goes from ${from} back to ${to}, which it left at ${at(endMs)}; ${this.#hysteresisMs / 1_000} s must lie between`,
       );
-    } else if (forBalance) this.#tally.pass();
+    } else if (forBalance) this.tally.pass();
     if (this.#map === undefined) return;
-    this.#episode ??= { startMs: nowMs, before: this.#map, least: [], most: [], lastMs: nowMs, spoilt: false };
+    this.#round ??= { startMs: nowMs, before: this.#map, least: [], most: [], lastMs: nowMs, inconclusive: false };
     if (cause !== 'load' || shapeOf(this.#planned?.map ?? this.#map) !== shapeOf(this.#map))
-      this.#episode.spoilt = true;
-    this.#measure(this.#episode, node);
-    this.#measure(this.#episode, node, this.#planned?.sizes);
+      this.#round.inconclusive = true;
+    this.#measure(this.#round, node);
+    this.#measure(this.#round, node, this.#planned?.sizes);
   }
 
   onEnded({ transferId, outcome }: MoveEnded, node: NodeId, nowMs: number): void {
     const move = this.#open.get(transferId);
     this.#open.delete(transferId);
-    if (this.#episode !== undefined) {
-      this.#episode.lastMs = nowMs;
-      if (outcome !== 'done') this.#episode.spoilt = true;
-      this.#measure(this.#episode, node);
+    if (this.#round !== undefined) {
+      this.#round.lastMs = nowMs;
+      if (outcome !== 'done') this.#round.inconclusive = true;
+      this.#measure(this.#round, node);
     }
     if (move === undefined || outcome !== 'done') return;
     const { partition, from, to, cause } = move;
@@ -113,47 +111,43 @@ export class RebalanceProgressCheck implements Check {
     if (cause !== 'repair') this.#last.set(partition, { from, to, endMs: nowMs });
   }
 
-  /** A new leader may end its predecessor's open moves without an event. */
+  /** A new leader plans anew, so the round cannot be judged. */
   onElection(): void {
     this.#open.clear();
-    if (this.#episode !== undefined) this.#episode.spoilt = true;
+    if (this.#round !== undefined) this.#round.inconclusive = true;
   }
 
   close(): void {
     this.#settle(Number.POSITIVE_INFINITY);
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(
-      `${this.#tally.evaluated} moves and rounds of moves`,
-      'nothing was moved for the sake of balance',
-      originMs,
-    );
+  protected details(): [string, string] {
+    return [`${this.tally.evaluated} moves and rounds of moves`, 'nothing was moved for the sake of balance'];
   }
 
   /** Judges a round of moves when it has ended. */
   #settle(nowMs: number): void {
-    const episode = this.#episode;
-    if (episode === undefined || this.#open.size > 0 || nowMs < episode.lastMs + STILL_MS) return;
-    this.#episode = undefined;
+    const round = this.#round;
+    if (round === undefined || this.#open.size > 0 || nowMs < round.lastMs + IDLE_MS) return;
+    this.#round = undefined;
     const map = this.#map;
-    if (map === undefined || episode.spoilt) return;
-    const { startMs, lastMs, before, least, most } = episode;
+    if (map === undefined || round.inconclusive) return;
+    const { startMs, lastMs, before, least, most } = round;
     const total = most.reduce((sum, bytes) => sum + bytes, 0);
     if (total === 0) return;
     const [was, is] = [fullest(before, most, total), fullest(map, least, total)];
-    const doubt = was - fullest(before, least, total) + fullest(map, most, total) - is;
-    if (doubt > MOST_DOUBT) return;
-    if (is <= was * (1 + ALLOWANCE)) return this.#tally.pass();
-    this.#tally.fail(
-      (at) =>
-        `${at(lastMs)}: moves for balance since ${at(startMs)} raised the fullest node from ${was.toFixed(3)} to ${is.toFixed(3)} of its share`,
+    const uncertainty = was - fullest(before, least, total) + fullest(map, most, total) - is;
+    if (uncertainty > MAX_UNCERTAINTY) return;
+    if (is <= was * (1 + ALLOWANCE)) return this.tally.pass();
+    this.tally.failAt(
       { timeMs: lastMs, event: 'move-ended' },
+      (at) =>
+        `moves for balance since ${at(startMs)} raised the fullest node from ${was.toFixed(3)} to ${is.toFixed(3)} of its share`,
     );
   }
 
-  #measure({ least, most, spoilt }: Episode, leader: NodeId, sizes?: readonly number[]): void {
-    if (spoilt) return;
+  #measure({ least, most, inconclusive }: Round, leader: NodeId, sizes?: readonly number[]): void {
+    if (inconclusive) return;
     for (const [partition, bytes] of (sizes ?? this.#sizesBy(leader)).entries()) {
       least[partition] = Math.min(least[partition] ?? bytes, bytes);
       most[partition] = Math.max(most[partition] ?? bytes, bytes);

@@ -36,15 +36,15 @@ function stage(down: readonly string[] = []) {
 describe('I9 restraint', () => {
   it('lets some nodes be given up, and no more than that at once, nor a zone', () => {
     const few = stage(['a', 'c']);
-    few.check.onGivenUp('a', 'metadata-1', 9_000);
+    few.check.onReplaced('a', 'metadata-1', 9_000);
     expect(few.verdict()).toBe('held: 1 nodes judged or given up');
     const many = stage(['a', 'c', 'd']);
-    many.check.onGivenUp('a', 'metadata-1', 9_000);
+    many.check.onReplaced('a', 'metadata-1', 9_000);
     expect(many.verdict()).toBe(
       'violated: 9 s: metadata-1 gave up a, though 3 of 4 nodes were down, and 2 may be replaced at once',
     );
     const zone = stage(['a', 'b']);
-    zone.check.onGivenUp('a', 'metadata-1', 9_000);
+    zone.check.onReplaced('a', 'metadata-1', 9_000);
     expect(zone.verdict()).toBe('violated: 9 s: metadata-1 gave up a, though all 2 nodes of east were down');
   });
 
@@ -75,7 +75,7 @@ describe('I9 restraint', () => {
 
   it('ignores a leader that does not know that it was deposed', () => {
     const { check, verdict } = stage(['a', 'b', 'c']);
-    check.onGivenUp('a', 'metadata-3', 9_000);
+    check.onReplaced('a', 'metadata-3', 9_000);
     expect(verdict()).toBe('not-judged: no node went down');
   });
 });

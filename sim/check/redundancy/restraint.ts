@@ -1,7 +1,7 @@
 import type { ClusterMap, MapNode } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
-import type { CheckResult, FaultRecord } from '../../record/schema.ts';
-import { type Check, MAX_CLOCK_DRIFT, Tally, type Violation } from '../check.ts';
+import type { FaultRecord } from '../../record/schema.ts';
+import { Check, MAX_CLOCK_DRIFT, type Violation } from '../check.ts';
 import type { ZoneGuard } from './zone-losses.ts';
 
 /** How long a new leader judges no node, unless it has enough of their heartbeats by then. */
@@ -18,8 +18,8 @@ export interface Restraint {
 }
 
 /** Messages of a node may arrive so long after its end, or later if faults delay them. */
-const ON_THE_WAY_MS = 1_000;
-const HOLD_UP: ReadonlySet<string> = new Set(['clog', 'swizzle-clog', 'delay', 'reorder', 'duplicate', 'pause']);
+const IN_FLIGHT_MS = 1_000;
+const DELAYING: ReadonlySet<string> = new Set(['clog', 'swizzle-clog', 'delay', 'reorder', 'duplicate', 'pause']);
 
 /** The nodes that ran when a leader was elected, and those that may have sent it a heartbeat since. */
 interface Election {
@@ -32,22 +32,21 @@ interface Election {
  * I9, restraint: if many nodes stop responding at once, the network or a restart is the likely cause, and copying all their data would
  * overload the other nodes (Amazon EBS, April 2011; the safe mode of HDFS).
  */
-export class RestraintCheck implements Check {
+export class RestraintCheck extends Check {
   readonly id = 'I9-restraint';
   readonly statement =
     'Metadata gives up neither a whole zone nor more than the stated share of the nodes at once, and after an election declares no node down before enough nodes had time to report.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   readonly #limits: Restraint | undefined;
   readonly #running = new Set<NodeId>();
   readonly #endedMs = new Map<NodeId, number>();
   /** Kept until it is known whether a fault delayed heartbeats. */
-  readonly #hasty: (Violation & { readonly sinceMs: number; readonly untilMs: number })[] = [];
+  readonly #premature: (Violation & { readonly sinceMs: number; readonly untilMs: number })[] = [];
   #map: ClusterMap | undefined;
   #leader: NodeId | undefined;
   #election: Election | undefined;
 
   constructor(limits: Restraint | undefined) {
+    super();
     this.#limits = limits;
   }
 
@@ -66,9 +65,9 @@ export class RestraintCheck implements Check {
 
   onElection(leader: NodeId, nowMs: number): void {
     this.#leader = leader;
-    const there = (this.#map?.nodes ?? []).filter(isThere).map(({ id }) => id);
+    const there = (this.#map?.nodes ?? []).filter(isLiveMember).map(({ id }) => id);
     const mayReport = (id: NodeId) =>
-      this.#running.has(id) || nowMs - (this.#endedMs.get(id) ?? Number.NEGATIVE_INFINITY) < ON_THE_WAY_MS;
+      this.#running.has(id) || nowMs - (this.#endedMs.get(id) ?? Number.NEGATIVE_INFINITY) < IN_FLIGHT_MS;
     this.#election = { atMs: nowMs, awaited: new Set(there), reported: new Set(there.filter(mayReport)) };
   }
 
@@ -79,8 +78,8 @@ export class RestraintCheck implements Check {
     const { share, limitMs } = this.#limits.safeMode;
     const { atMs, awaited, reported } = election;
     const most = [...awaited].filter((id) => reported.has(id)).length;
-    if (nowMs - atMs >= limitMs / MAX_CLOCK_DRIFT || most >= share * awaited.size) return this.#tally.pass();
-    this.#hasty.push({
+    if (nowMs - atMs >= limitMs / MAX_CLOCK_DRIFT || most >= share * awaited.size) return this.tally.pass();
+    this.#premature.push({
       what: (at) =>
         `${at(nowMs)}: ${leader}, elected at ${at(atMs)}, declared ${node} down when at most ${most} of ${awaited.size} nodes had reported to it`,
       witness: { timeMs: nowMs, node: leader, event: 'lease-revoked' },
@@ -90,35 +89,31 @@ export class RestraintCheck implements Check {
   }
 
   /** A leader replaces a node: its replicas are rebuilt elsewhere. */
-  onGivenUp(node: NodeId, leader: NodeId, nowMs: number): void {
+  onReplaced(node: NodeId, leader: NodeId, nowMs: number): void {
     const map = this.#map;
     if (this.#limits === undefined || map === undefined || leader !== this.#leader) return;
-    const fault = faultInGivingUp(node, map, this.#limits.zoneGuard);
-    if (fault === undefined) return this.#tally.pass();
-    this.#tally.fail((at) => `${at(nowMs)}: ${leader} gave up ${node}, though ${fault}`, {
-      timeMs: nowMs,
-      node: leader,
-      event: 'decision',
-    });
+    const fault = whyGuarded(node, map, this.#limits.zoneGuard);
+    if (fault === undefined) return this.tally.pass();
+    this.tally.failAt({ timeMs: nowMs, node: leader, event: 'decision' }, `${leader} gave up ${node}, though ${fault}`);
   }
 
   close(faults: readonly FaultRecord[]): void {
-    for (const { what, witness, sinceMs, untilMs } of this.#hasty) {
-      const heldUp = faults.some(
+    for (const { what, witness, sinceMs, untilMs } of this.#premature) {
+      const delayed = faults.some(
         ({ kind, startMs, endMs }) =>
-          HOLD_UP.has(kind) && startMs <= untilMs && (endMs ?? Number.POSITIVE_INFINITY) >= sinceMs,
+          DELAYING.has(kind) && startMs <= untilMs && (endMs ?? Number.POSITIVE_INFINITY) >= sinceMs,
       );
-      if (!heldUp) this.#tally.fail(what, witness);
+      if (!delayed) this.tally.fail(what, witness);
     }
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(`${this.#tally.evaluated} nodes judged or given up`, 'no node went down', originMs);
+  protected details(): [string, string] {
+    return [`${this.tally.evaluated} nodes judged or given up`, 'no node went down'];
   }
 }
 
 /** Nodes whose replicas have all been rebuilt no longer count. */
-function faultInGivingUp(node: NodeId, map: ClusterMap, guard: ZoneGuard): string | undefined {
+function whyGuarded(node: NodeId, map: ClusterMap, guard: ZoneGuard): string | undefined {
   const members = map.nodes.filter(({ membership }) => membership !== 'left');
   const owners = new Set(map.partitions.flatMap(({ replicas }) => replicas));
   const isOut = ({ id, liveness }: MapNode) => liveness === 'down' && owners.has(id);
@@ -131,6 +126,6 @@ function faultInGivingUp(node: NodeId, map: ClusterMap, guard: ZoneGuard): strin
   return dark && !guard.wholeZone ? `all ${neighbours.length} nodes of ${zone} were down` : undefined;
 }
 
-function isThere({ liveness, membership }: MapNode): boolean {
+function isLiveMember({ liveness, membership }: MapNode): boolean {
   return liveness !== 'down' && membership !== 'left';
 }

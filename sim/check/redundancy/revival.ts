@@ -1,9 +1,9 @@
 import type { NodeId } from '../../host.ts';
-import type { CheckResult, FaultRecord } from '../../record/schema.ts';
-import { type Check, Tally } from '../check.ts';
+import type { FaultRecord } from '../../record/schema.ts';
+import { Check } from '../check.ts';
 
 /** Number of newest removals that are remembered per node. */
-const MOST_REMOVED = 20_000;
+const MAX_REMOVED = 20_000;
 
 /** A block that was removed, and existed again when its node started. */
 interface Revived {
@@ -19,20 +19,19 @@ export type BlocksOn = (node: NodeId) => Iterable<string>;
  * I16, blocks: a block that a data node has removed from its log is not there again after a restart. Clients need not notice, since
  * ids are never used twice, but the space is lost, and later code might refer to the block.
  */
-export class RevivalCheck implements Check {
+export class RevivalCheck extends Check {
   readonly id = 'I16-blocks';
   readonly statement = 'A block that a data node has removed does not reappear after a restart.';
-  readonly kind = 'correctness';
-  readonly #tally = new Tally(this);
   readonly #blocksOn: BlocksOn;
   readonly #removed = new Map<NodeId, Set<string>>();
   /** Nodes whose process has not read its log yet. */
   readonly #starting = new Set<NodeId>();
   /** Nodes with corrupted data, which may include tombstones. */
-  readonly #rotten = new Set<NodeId>();
+  readonly #corrupted = new Set<NodeId>();
   readonly #revived: Revived[] = [];
 
   constructor(blocksOn: BlocksOn) {
+    super();
     this.#blocksOn = blocksOn;
   }
 
@@ -43,7 +42,7 @@ export class RevivalCheck implements Check {
       this.#removed.set(node, removed);
     }
     removed.add(id);
-    if (removed.size <= MOST_REMOVED) return;
+    if (removed.size <= MAX_REMOVED) return;
     for (const oldest of removed) {
       removed.delete(oldest);
       return;
@@ -70,8 +69,8 @@ export class RevivalCheck implements Check {
   onServing(node: NodeId, nowMs: number): void {
     if (!this.#starting.delete(node)) return;
     const removed = this.#removed.get(node);
-    if (removed === undefined || removed.size === 0 || this.#rotten.has(node)) return;
-    this.#tally.pass(removed.size);
+    if (removed === undefined || removed.size === 0 || this.#corrupted.has(node)) return;
+    this.tally.pass(removed.size);
     for (const id of this.#blocksOn(node)) if (removed.has(id)) this.#revived.push({ node, id, atMs: nowMs });
   }
 
@@ -80,29 +79,26 @@ export class RevivalCheck implements Check {
     const liars = new Set(faults.flatMap(({ kind, targets }) => (kind === 'lying-sync' ? targets : [])));
     for (const { node, id, atMs } of this.#revived) {
       if (liars.has(node)) continue;
-      this.#tally.fail((at) => `${at(atMs)}: ${node} started and holds block ${id} again, which it had removed`, {
-        timeMs: atMs,
-        node,
-        key: id,
-        event: 'lease',
-      });
+      this.tally.failAt(
+        { timeMs: atMs, node, key: id, event: 'lease' },
+        `${node} started and holds block ${id} again, which it had removed`,
+      );
     }
   }
 
   onCorrupted(node: NodeId): void {
-    this.#rotten.add(node);
+    this.#corrupted.add(node);
   }
 
   onDestroyed(node: NodeId): void {
     this.#removed.delete(node);
-    this.#rotten.delete(node);
+    this.#corrupted.delete(node);
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(
-      `${this.#tally.evaluated} removed blocks were still gone after a start`,
+  protected details(): [string, string] {
+    return [
+      `${this.tally.evaluated} removed blocks were still gone after a start`,
       'no data node started anew after it had removed anything',
-      originMs,
-    );
+    ];
   }
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { mapOf, verdictLine } from '../../testdata/check-events.ts';
 import { ZonesCheck } from './zones.ts';
 
-/** A partition on a and b, another one whose two replicas stand in the same zone. */
+/** A partition on a and b, another one whose two replicas are in the same zone. */
 function verdict(canTake: (id: string) => boolean, early?: string): string {
   const map = mapOf(
     1,
@@ -21,7 +21,7 @@ function verdict(canTake: (id: string) => boolean, early?: string): string {
 describe('I8 zones', () => {
   it('catches replicas in one zone where there are others', () => {
     expect(verdict(() => true)).toBe(
-      'violated: 1 partitions stand in fewer than 2 zones, among them 1: c in zone-c, d in zone-c',
+      'violated: 1 partitions are in fewer than 2 zones, among them 1: c in zone-c, d in zone-c',
     );
   });
 
@@ -31,7 +31,7 @@ describe('I8 zones', () => {
 
   it('does not judge where there was no time to set it right', () => {
     expect(verdict(() => true, 'the run ended')).toBe(
-      'not-judged: 1 partitions stand in fewer than 2 zones, but the run ended',
+      'not-judged: 1 partitions are in fewer than 2 zones, but the run ended',
     );
     const check = new ZonesCheck();
     check.close(undefined, () => true, undefined, 0);

@@ -1,14 +1,12 @@
 import type { ClusterMap, MapNode } from '../../algorithms/cluster-map.ts';
-import type { CheckResult } from '../../record/schema.ts';
-import { type Check, Tally } from '../check.ts';
+import { Check } from '../check.ts';
 
 /** I8, zones: replicas are in distinct zones, since those in one zone fail together. */
-export class ZonesCheck implements Check {
+export class ZonesCheck extends Check {
   readonly id = 'I8-zones';
   readonly statement =
     'Within the stated time after the last fault the replicas of every partition are in distinct zones, as far as there are zones with nodes that can take them.';
-  readonly kind = 'liveness';
-  readonly #tally = new Tally(this);
+  override readonly kind = 'liveness';
   #notJudged = 'the run has not ended';
 
   /**
@@ -37,20 +35,20 @@ export class ZonesCheck implements Check {
       wanted = Math.max(wanted, possible);
       crowded.push(partition);
     }
-    if (crowded.length === 0) return this.#tally.pass(map.partitions.length);
+    if (crowded.length === 0) return this.tally.pass(map.partitions.length);
     if (early !== undefined) {
-      this.#notJudged = `${crowded.length} partitions stand in fewer than ${wanted} zones, but ${early}`;
+      this.#notJudged = `${crowded.length} partitions are in fewer than ${wanted} zones, but ${early}`;
       return;
     }
     const replicas = map.partitions[crowded[0] ?? 0]?.replicas ?? [];
     const where = replicas.map((id) => `${id} in ${zoneOf.get(id)}`).join(', ');
-    this.#tally.fail(
-      `${crowded.length} partitions stand in fewer than ${wanted} zones, among them ${crowded.slice(0, 5).join(', ')}: ${where}`,
+    this.tally.fail(
+      `${crowded.length} partitions are in fewer than ${wanted} zones, among them ${crowded.slice(0, 5).join(', ')}: ${where}`,
       { timeMs: nowMs, key: `partition ${crowded[0]}`, event: 'end of the run' },
     );
   }
 
-  result(originMs?: number): CheckResult {
-    return this.#tally.result(`${this.#tally.evaluated} partitions`, this.#notJudged, originMs);
+  protected details(): [string, string] {
+    return [`${this.tally.evaluated} partitions`, this.#notJudged];
   }
 }
