@@ -76,9 +76,9 @@ export interface Balancer {
    * A chance to send probes while no request comes. Called once there is a first table, and again after as many ms as the last
    * call returned: more than 0, or Infinity for never.
    *
-   * @param sound - The backends that are healthy now, in the order of the table; may be empty.
+   * @param healthy - The backends that are healthy now, in the order of the table; may be empty.
    */
-  refresh?(sound: readonly Backend[]): number;
+  refresh?(healthy: readonly Backend[]): number;
   /** Why the balancer's rule has no effect with the current table; undefined if it has one. */
   readonly offBecause?: string | undefined;
 }

@@ -1,9 +1,8 @@
 import { z } from 'zod';
-import { HashRing } from '../placements/shared/hash-ring.ts';
-import type { Backend, Balancer, BalancerDefinition, PickRequest } from './balancer.ts';
+import type { HashRing } from '../placements/shared/hash-ring.ts';
+import type { Backend, Balancer, BalancerContext, BalancerDefinition } from './balancer.ts';
 import { murmurRing, virtualNodesOption } from './ring-hash.ts';
-import { firstOf } from './shared/eligible.ts';
-import { HashedTable } from './shared/hashed-table.ts';
+import { hashBalancer } from './shared/hashed-table.ts';
 
 const options = z.strictObject({
   balanceFactor: z
@@ -18,7 +17,7 @@ const options = z.strictObject({
     .describe(
       'How a share is counted: as in the paper, or rounded down to a whole number first, as in lafikl/consistent.',
     ),
-  virtualNodes: virtualNodesOption(),
+  virtualNodes: virtualNodesOption,
 });
 
 export type BoundedLoadRingOptions = z.infer<typeof options>;
@@ -58,39 +57,15 @@ export class LoadBound {
  * The owner of the first point clockwise from the key's hash whose backend is eligible and has room for one more. Loads and weights
  * are those of the eligible backends: a bound over the whole table might leave no replica of a key with room. This way one always has room.
  */
-class BoundedLoadRing implements Balancer {
-  readonly #virtualNodes: number;
-  readonly #bound: LoadBound;
-  readonly #table = new HashedTable();
-  #ring = new HashRing<Backend>(
-    [],
-    () => 0,
-    () => [],
+function create(_context: BalancerContext, chosen: BoundedLoadRingOptions): Balancer {
+  const bound = new LoadBound(chosen);
+  return hashBalancer<HashRing<Backend>>(
+    (backends, before) => murmurRing(backends, chosen.virtualNodes, before),
+    (ring, table, eligible, { keyHash }) => {
+      bound.measure(eligible);
+      return table.at(table.nextWithRoom(ring.successor(keyHash), eligible, bound.hasRoom));
+    },
   );
-
-  constructor(chosen: BoundedLoadRingOptions) {
-    this.#virtualNodes = chosen.virtualNodes;
-    this.#bound = new LoadBound(chosen);
-  }
-
-  update(backends: readonly Backend[]): void {
-    this.#table.update(backends, (inOrder) => {
-      this.#ring = murmurRing(inOrder, this.#virtualNodes, this.#ring);
-      return this.#ring.owners;
-    });
-  }
-
-  pick(eligible: readonly Backend[], request: PickRequest): Backend {
-    const first = firstOf(eligible);
-    if (eligible.length === 1) return first;
-    this.#bound.measure(eligible);
-    const start = this.#ring.successor(request.keyHash);
-    return this.#table.at(this.#table.nextWithRoom(start, eligible, this.#bound.hasRoom)) ?? first;
-  }
-
-  onDone(): void {
-    // Loads are read off the backends.
-  }
 }
 
 export const boundedLoadRing: BalancerDefinition<BoundedLoadRingOptions> = {
@@ -102,7 +77,7 @@ export const boundedLoadRing: BalancerDefinition<BoundedLoadRingOptions> = {
   complexity:
     'Pick O(eligible × √virtualNodes), or O(eligible + backends / eligible) where that is less; memory O(backends × virtualNodes); update O(p) for that many points.',
   weakness:
-    'Overflow lands on the next backend of the ring, and cascades; counts this gateway’s requests only; a key moves to and fro while its backend is about full.',
+    'Overflow lands on the next backend of the ring, and cascades; counts this gateway’s requests only; a key moves back and forth while its backend is nearly full.',
   options,
-  create: (_context, chosen) => new BoundedLoadRing(chosen),
+  create,
 };

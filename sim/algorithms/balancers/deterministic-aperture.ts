@@ -14,8 +14,6 @@ const options = z.strictObject({
     .describe('Minimum backends per gateway; rounded up so that each backend is in the same number of apertures.'),
 });
 
-export type DeterministicApertureOptions = z.infer<typeof options>;
-
 /** Arcs that differ by less are the same. */
 const SAME = 1e-4;
 
@@ -33,16 +31,12 @@ class DeterministicAperture implements Balancer {
   readonly #minAperture: number;
   /** By table index. */
   #arcs = new Float64Array(0);
-  #offBecause: string | undefined;
+  offBecause: string | undefined;
 
   constructor(random: RandomStream, seat: Pick<GatewaySeat, 'position' | 'zones'>, minAperture: number) {
     this.#random = random;
     this.#seat = seat;
     this.#minAperture = minAperture;
-  }
-
-  get offBecause(): string | undefined {
-    return this.#offBecause;
   }
 
   update(backends: readonly Backend[]): void {
@@ -55,7 +49,7 @@ class DeterministicAperture implements Balancer {
     const { position, zones } = this.#seat;
     const arcs = apertureArcs(weights, position, zones.length, this.#minAperture);
     const covered = arcs.reduce((sum, arc) => sum + arc, 0);
-    this.#offBecause = covered < 1 - SAME ? undefined : this.#whyAll(backends.length);
+    this.offBecause = covered < 1 - SAME ? undefined : this.#whyAll(backends.length);
     arcs.forEach((arc, place) => {
       const index = inOrder[place]?.index;
       if (index !== undefined) this.#arcs[index] = arc;
@@ -75,13 +69,11 @@ class DeterministicAperture implements Balancer {
     return one.inFlight / oneShare <= other.inFlight / otherShare ? one : other;
   }
 
-  onDone(): void {
-    // Loads are read off the backends.
-  }
+  onDone(): void {}
 
   #whyAll(count: number): string {
     if (count <= this.#minAperture)
-      return `there are ${count} data nodes, and an aperture takes in at least ${this.#minAperture}`;
+      return `there are ${count} data nodes, and an aperture covers at least ${this.#minAperture}`;
     const { length } = this.#seat.zones;
     return length === 1
       ? 'there is one gateway, which has to reach all data nodes'
@@ -109,7 +101,7 @@ class DeterministicAperture implements Balancer {
   }
 }
 
-export const deterministicAperture: BalancerDefinition<DeterministicApertureOptions> = {
+export const deterministicAperture: BalancerDefinition<z.infer<typeof options>> = {
   name: 'deterministic-aperture',
   summary:
     'Each gateway talks to an arc of the backends only, and takes the less loaded of two drawn from it; the arcs of all cover every backend as its weight calls for.',

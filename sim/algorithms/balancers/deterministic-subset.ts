@@ -2,13 +2,7 @@ import { z } from 'zod';
 import { MersenneTwister } from '../hashes/mersenne-twister.ts';
 import { compareIds } from '../placements/shared/hash-ring.ts';
 import type { Backend, Balancer, BalancerContext, BalancerDefinition } from './balancer.ts';
-import { createWithin, type InnerBalancers, Narrowing, withinOptions } from './shared/narrowing.ts';
-
-interface DeterministicSubsetOptions {
-  readonly within: string;
-  readonly withinOptions: Readonly<Record<string, unknown>>;
-  readonly subsetSize: number;
-}
+import { createWithin, type InnerBalancers, Narrowing, type WithinOptions, withinOptions } from './shared/narrowing.ts';
 
 const draws = new MersenneTwister();
 
@@ -45,7 +39,7 @@ class DeterministicSubset extends Narrowing {
   readonly #subsetSize: number;
   /** Whether the backend at each place of the table is in the subset. */
   #isIn = new Uint8Array(0);
-  #offBecause: string | undefined;
+  offBecause: string | undefined;
 
   constructor(client: number, subsetSize: number, inner: Balancer) {
     super(inner);
@@ -53,13 +47,9 @@ class DeterministicSubset extends Narrowing {
     this.#subsetSize = subsetSize;
   }
 
-  get offBecause(): string | undefined {
-    return this.#offBecause;
-  }
-
   override update(backends: readonly Backend[]): void {
     const { length } = backends;
-    this.#offBecause =
+    this.offBecause =
       length > this.#subsetSize
         ? undefined
         : `there are ${length} data nodes, and a subset has room for ${this.#subsetSize}`;
@@ -79,7 +69,9 @@ class DeterministicSubset extends Narrowing {
   }
 }
 
-export function deterministicSubsetOver(inner: InnerBalancers): BalancerDefinition<DeterministicSubsetOptions> {
+export function deterministicSubsetOver(
+  inner: InnerBalancers,
+): BalancerDefinition<WithinOptions & { readonly subsetSize: number }> {
   return {
     name: 'deterministic-subset',
     summary: 'Each gateway talks to a subset of the backends only, dealt so that all backends are in as many subsets.',

@@ -45,9 +45,9 @@ describe('earliest deadline first', () => {
     const random = seededStream(1);
     const starts = weights.map(() => 0);
     for (let i = 0; i < 10_000; i++) {
-      const deadlines = new Deadlines(random);
-      deadlines.update(table, ({ weight }) => weight);
-      const { index } = deadlines.earliest(table);
+      const deadlines = new Deadlines(random, ({ weight }) => weight);
+      deadlines.update(table);
+      const { index } = deadlines.pick(table);
       starts[index] = (starts[index] ?? 0) + 0.01;
     }
     starts.forEach((share, place) => {

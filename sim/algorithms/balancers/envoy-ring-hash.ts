@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import { AlgorithmError } from '../algorithm.ts';
 import { Word64 } from '../hashes/word64.ts';
-import type { Backend, Balancer, BalancerDefinition, PickRequest } from './balancer.ts';
+import type { Backend, Balancer, BalancerContext, BalancerDefinition } from './balancer.ts';
 import { firstOf } from './shared/eligible.ts';
 import { EnvoyBoundedLoad, hashBalanceFactorOption } from './shared/envoy-bounded-load.ts';
-import { HashedTable } from './shared/hashed-table.ts';
+import { hashBalancer } from './shared/hashed-table.ts';
 import { textHashes } from './shared/text-hash.ts';
 import { WideRing } from './shared/wide-ring.ts';
 
@@ -17,7 +17,7 @@ const options = z.strictObject({
     .describe(
       'How backends are hashed onto the ring; the second is Envoy’s MURMUR_HASH_2. Keys are always hashed with XXH64.',
     ),
-  hashBalanceFactor: hashBalanceFactorOption(),
+  hashBalanceFactor: hashBalanceFactorOption,
 });
 
 export type EnvoyRingHashOptions = z.infer<typeof options>;
@@ -61,36 +61,25 @@ export function envoyRing(
  * ring; here each backend that is not eligible costs one. Then the bound on load applies, if there is one. When a host's health
  * changes, Envoy builds a new ring from the others. Here the eligible backends differ from key to key, so the ring stays.
  */
-class EnvoyRingHash implements Balancer {
-  readonly #options: EnvoyRingHashOptions;
-  readonly #bound: EnvoyBoundedLoad;
-  readonly #table = new HashedTable();
-  readonly #hash = new Word64();
-  #ring = new WideRing([], [], () => {});
-
-  constructor(chosen: EnvoyRingHashOptions) {
-    this.#options = chosen;
-    this.#bound = new EnvoyBoundedLoad(chosen.hashBalanceFactor);
-  }
-
-  update(backends: readonly Backend[]): void {
-    this.#table.update(backends, (inOrder) => {
-      this.#ring = envoyRing(inOrder, this.#options);
-      return this.#ring.owners;
+function create(_context: BalancerContext, chosen: EnvoyRingHashOptions): Balancer {
+  const { minRingSize, maxRingSize } = chosen;
+  if (minRingSize > maxRingSize)
+    throw new AlgorithmError({
+      family: 'balancer',
+      algorithm: 'envoy-ring-hash',
+      path: 'options.minRingSize',
+      found: minRingSize,
+      accepted: `at most maxRingSize, ${maxRingSize}`,
     });
-  }
-
-  pick(eligible: readonly Backend[], request: PickRequest): Backend {
-    const first = firstOf(eligible);
-    if (eligible.length === 1) return first;
-    const hash = textHashes.xxh64(request.key, this.#hash);
-    const position = this.#table.next(this.#ring.successor(hash), eligible);
-    return this.#bound.choose(this.#table.at(position) ?? first, hash, eligible);
-  }
-
-  onDone(): void {
-    // Loads are read off the backends.
-  }
+  const bound = new EnvoyBoundedLoad(chosen.hashBalanceFactor);
+  const hash = new Word64();
+  return hashBalancer(
+    (backends) => envoyRing(backends, chosen),
+    (ring, table, eligible, { key }) => {
+      const position = table.next(ring.successor(textHashes.xxh64(key, hash)), eligible);
+      return bound.choose(table.at(position) ?? firstOf(eligible), hash, eligible);
+    },
+  );
 }
 
 export const envoyRingHash: BalancerDefinition<EnvoyRingHashOptions> = {
@@ -103,15 +92,5 @@ export const envoyRingHash: BalancerDefinition<EnvoyRingHashOptions> = {
   weakness:
     'The ring’s size is fixed in all: beyond 1,024 equal backends each has one point, and the shares are as uneven as chance.',
   options,
-  create: (_context, chosen) => {
-    const { minRingSize, maxRingSize } = chosen;
-    if (minRingSize <= maxRingSize) return new EnvoyRingHash(chosen);
-    throw new AlgorithmError({
-      family: 'balancer',
-      algorithm: 'envoy-ring-hash',
-      path: 'options.minRingSize',
-      found: minRingSize,
-      accepted: `at most maxRingSize, ${maxRingSize}`,
-    });
-  },
+  create,
 };

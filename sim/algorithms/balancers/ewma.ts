@@ -1,16 +1,11 @@
 import { z } from 'zod';
 import type { AttemptOutcome, Backend, Balancer, BalancerContext, BalancerDefinition } from './balancer.ts';
-import { DecayingAverages } from './shared/decaying-averages.ts';
+import { DecayingAverages, decayMsOption } from './shared/decaying-averages.ts';
 import { DistinctDraws } from './shared/distinct-draws.ts';
 import { firstOf } from './shared/eligible.ts';
 
 const options = z.strictObject({
-  decayMs: z
-    .number()
-    .positive()
-    .max(3_600_000)
-    .default(10_000)
-    .describe('Time in ms after which a sample’s weight has decayed to 1 / e.'),
+  decayMs: decayMsOption,
   choices: z.int().min(1).max(16).default(2).describe('How many distinct backends are looked at for a pick.'),
 });
 

@@ -1,11 +1,10 @@
 import { z } from 'zod';
 import type { NodeId } from '../../host.ts';
 import { HashRing } from '../placements/shared/hash-ring.ts';
-import type { Backend, Balancer, BalancerDefinition, PickRequest } from './balancer.ts';
-import { firstOf } from './shared/eligible.ts';
+import type { Backend, Balancer, BalancerContext, BalancerDefinition } from './balancer.ts';
+import { wholeWeights } from './shared/eligible.ts';
 import { fullHash, haproxyHashes } from './shared/haproxy.ts';
-import { HashedTable } from './shared/hashed-table.ts';
-import { wholeWeights } from './shared/whole-weights.ts';
+import { type HashedTable, hashBalancer } from './shared/hashed-table.ts';
 
 const options = z.strictObject({
   hash: z.enum(['sdbm', 'djb2', 'wt6', 'crc32']).default('sdbm').describe('How keys are hashed.'),
@@ -41,88 +40,66 @@ function haproxyPoints(serverNumber: number, count: number): readonly number[] {
  * their order. HAProxy also counts requests that are still open to servers that are down, and distributes the last few slots by
  * the weights that it started with.
  */
-class HaproxyConsistent implements Balancer {
-  readonly #options: HaproxyConsistentOptions;
-  readonly #table = new HashedTable();
-  /** Stable server numbers. A new server gets the lowest free one. */
-  #numbers = new Map<NodeId, number>();
-  #ring = new HashRing<Backend>(
-    [],
-    () => 0,
-    () => [],
+function create(_context: BalancerContext, { hash, avalanche, hashBalanceFactor }: HaproxyConsistentOptions): Balancer {
+  let numbers = new Map<NodeId, number>();
+  let limits = new Float64Array(0);
+  const hasSlot = ({ index, inFlight }: Backend) => inFlight < (limits[index] ?? 0);
+  return hashBalancer<HashRing<Backend>>(
+    (backends, before) => {
+      numbers = numbered(backends, numbers);
+      limits = new Float64Array(backends.length);
+      const weights = wholeWeights(backends, LARGEST_WEIGHT);
+      const countOf = ({ index }: Backend) => (weights[index] ?? 1) * POINTS_PER_WEIGHT;
+      return new HashRing(backends, countOf, ({ id }, count) => haproxyPoints(numbers.get(id) ?? 1, count), before);
+    },
+    (ring, table, eligible, { key }) => {
+      const raw = haproxyHashes[hash](key);
+      const position = nearest(ring, table, avalanche ? fullHash(raw) : raw, eligible);
+      if (hashBalanceFactor === 0) return table.at(position);
+      divideSlots(eligible, hashBalanceFactor, limits);
+      return table.at(table.nextWithRoom(position, eligible, hasSlot)) ?? table.at(position);
+    },
   );
-  /** Slots of the eligible backends, by table index. */
-  #slots = new Float64Array(0);
-  readonly #hasSlot = ({ index, inFlight }: Backend): boolean => inFlight < (this.#slots[index] ?? 0);
+}
 
-  constructor(chosen: HaproxyConsistentOptions) {
-    this.#options = chosen;
+/** Position of the eligible point nearest to a hash, on either side. The preceding point wins a tie. */
+function nearest(
+  ring: HashRing<Backend>,
+  table: HashedTable,
+  signedHash: number,
+  eligible: readonly Backend[],
+): number {
+  const hash = signedHash >>> 0;
+  const { points } = ring;
+  const successor = ring.successor(signedHash);
+  const after = table.next(successor, eligible);
+  const before = table.previous(successor, eligible);
+  const backward = (hash - (points[before] ?? 0)) >>> 0;
+  const forward = ((points[after] ?? 0) - hash) >>> 0;
+  return backward <= forward ? before : after;
+}
+
+/** Writes each eligible backend's slots to `limits`. Their total is `factor` % of the requests in flight, including this one. */
+function divideSlots(eligible: readonly Backend[], factor: number, limits: Float64Array): void {
+  let served = 0;
+  let totalWeight = 0;
+  for (const { inFlight, weight } of eligible) {
+    served += inFlight;
+    totalWeight += weight * POINTS_PER_WEIGHT;
   }
-
-  update(backends: readonly Backend[]): void {
-    this.#table.update(backends, (inOrder) => {
-      this.#numbers = numbered(inOrder, this.#numbers);
-      this.#slots = new Float64Array(inOrder.length);
-      const weights = wholeWeights(inOrder, LARGEST_WEIGHT);
-      this.#ring = new HashRing(
-        inOrder,
-        ({ index }) => (weights[index] ?? 1) * POINTS_PER_WEIGHT,
-        ({ id }, count) => haproxyPoints(this.#numbers.get(id) ?? 1, count),
-        this.#ring,
-      );
-      return this.#ring.owners;
-    });
-  }
-
-  pick(eligible: readonly Backend[], request: PickRequest): Backend {
-    const first = firstOf(eligible);
-    if (eligible.length === 1) return first;
-    const { hash, avalanche, hashBalanceFactor } = this.#options;
-    const raw = haproxyHashes[hash](request.key);
-    const nearest = this.#nearest(avalanche ? fullHash(raw) : raw, eligible);
-    if (hashBalanceFactor === 0) return this.#table.at(nearest) ?? first;
-    this.#share(eligible, hashBalanceFactor);
-    const roomy = this.#table.nextWithRoom(nearest, eligible, this.#hasSlot);
-    return this.#table.at(roomy) ?? this.#table.at(nearest) ?? first;
-  }
-
-  onDone(): void {
-    // Loads are read off the backends.
-  }
-
-  /** Position of the nearer of the eligible points before and at or after a hash; the one before where they are as near. */
-  #nearest(signedHash: number, eligible: readonly Backend[]): number {
-    const hash = signedHash >>> 0;
-    const { points } = this.#ring;
-    const successor = this.#ring.successor(signedHash);
-    const after = this.#table.next(successor, eligible);
-    const before = this.#table.previous(successor, eligible);
-    const backward = (hash - (points[before] ?? 0)) >>> 0;
-    const forward = ((points[after] ?? 0) - hash) >>> 0;
-    return backward <= forward ? before : after;
-  }
-
-  /** Divides the slots, of which there are `factor` % of the requests in flight with this one, among the eligible backends. */
-  #share(eligible: readonly Backend[], factor: number): void {
-    let served = 0;
-    let totalWeight = 0;
-    for (const { inFlight, weight } of eligible) {
-      served += inFlight;
-      totalWeight += weight * POINTS_PER_WEIGHT;
-    }
-    const slots = Math.floor(((served + 1) * factor + 99) / 100);
-    const perWeight = Math.floor(slots / totalWeight);
-    const rest = slots - perWeight * totalWeight;
-    let before = 0;
-    for (const { index, weight } of eligible) {
-      const whole = weight * POINTS_PER_WEIGHT;
-      const ofRest = Math.floor(((before + whole) * rest) / totalWeight) - Math.floor((before * rest) / totalWeight);
-      this.#slots[index] = Math.max(1, whole * perWeight + ofRest);
-      before += whole;
-    }
+  const slots = Math.floor(((served + 1) * factor + 99) / 100);
+  const perWeight = Math.floor(slots / totalWeight);
+  const rest = slots - perWeight * totalWeight;
+  let before = 0;
+  for (const { index, weight } of eligible) {
+    const whole = weight * POINTS_PER_WEIGHT;
+    const ofRest = Math.floor(((before + whole) * rest) / totalWeight) - Math.floor((before * rest) / totalWeight);
+    limits[index] = Math.max(1, whole * perWeight + ofRest);
+    before += whole;
   }
 }
 
+/** Servers keep their numbers. A new server gets the lowest free one. */
 function numbered(table: readonly Backend[], before: ReadonlyMap<NodeId, number>): Map<NodeId, number> {
   const kept = table.flatMap(({ id }) => before.get(id) ?? []);
   const taken = new Set(kept);
@@ -149,5 +126,5 @@ export const haproxyConsistent: BalancerDefinition<HaproxyConsistentOptions> = {
   weakness:
     'Points come from the number of a server, so gateways that saw nodes join in another order disagree; 16 points leave shares uneven by a quarter.',
   options,
-  create: (_context, chosen) => new HaproxyConsistent(chosen),
+  create,
 };

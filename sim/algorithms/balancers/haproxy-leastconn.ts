@@ -1,12 +1,7 @@
 import { z } from 'zod';
 import type { Backend, Balancer, BalancerDefinition } from './balancer.ts';
-import { firstOf } from './shared/eligible.ts';
+import { firstOf, wholeWeights } from './shared/eligible.ts';
 import { carryOver, Table } from './shared/table.ts';
-import { wholeWeights } from './shared/whole-weights.ts';
-
-const options = z.strictObject({});
-
-export type HaproxyLeastconnOptions = z.infer<typeof options>;
 
 /** HAProxy's largest weight. Loads are multiplied by it before they are rounded down. */
 const SCALE = 256;
@@ -63,7 +58,7 @@ class HaproxyLeastconn implements Balancer {
   }
 }
 
-export const haproxyLeastconn: BalancerDefinition<HaproxyLeastconnOptions> = {
+export const haproxyLeastconn: BalancerDefinition<unknown> = {
   name: 'haproxy-leastconn',
   summary:
     'Picks the fewest requests per weight, counting the next one. Idle backends come first; ties go to the least recently used.',
@@ -71,6 +66,6 @@ export const haproxyLeastconn: BalancerDefinition<HaproxyLeastconnOptions> = {
   complexity: 'Pick O(eligible); memory O(backends).',
   weakness:
     'Knows this gateway’s requests only, and sends a flood to a backend that fails fast. While all are idle, weights do not count.',
-  options,
+  options: z.strictObject({}),
   create: () => new HaproxyLeastconn(),
 };

@@ -1,9 +1,8 @@
 import { z } from 'zod';
-import type { Backend, Balancer, BalancerDefinition, PickRequest } from './balancer.ts';
-import { firstOf } from './shared/eligible.ts';
+import type { Balancer, BalancerContext, BalancerDefinition } from './balancer.ts';
+import { wholeWeights } from './shared/eligible.ts';
 import { fullHash, haproxyHashes } from './shared/haproxy.ts';
-import { HashedTable } from './shared/hashed-table.ts';
-import { wholeWeights } from './shared/whole-weights.ts';
+import { hashBalancer } from './shared/hashed-table.ts';
 
 const options = z.strictObject({
   hash: z.enum(['sdbm', 'djb2', 'wt6', 'crc32']).default('sdbm').describe('How keys are hashed.'),
@@ -43,35 +42,14 @@ function greatestCommonDivisor(a: number, b: number): number {
  * new map when a server goes down, which moves nearly all keys. Here the eligible backends differ from key to key, and only the
  * keys of the missing one move.
  */
-class HaproxyMap implements Balancer {
-  readonly #options: HaproxyMapOptions;
-  readonly #table = new HashedTable();
-  #slots = 0;
-
-  constructor(chosen: HaproxyMapOptions) {
-    this.#options = chosen;
-  }
-
-  update(backends: readonly Backend[]): void {
-    this.#table.update(backends, (inOrder) => {
-      const map = haproxyMap(wholeWeights(inOrder));
-      this.#slots = map.length;
-      return map;
-    });
-  }
-
-  pick(eligible: readonly Backend[], request: PickRequest): Backend {
-    const first = firstOf(eligible);
-    if (eligible.length === 1) return first;
-    const { hash, avalanche } = this.#options;
-    const raw = haproxyHashes[hash](request.key);
-    const slot = ((avalanche ? fullHash(raw) : raw) >>> 0) % this.#slots;
-    return this.#table.at(this.#table.next(slot, eligible)) ?? first;
-  }
-
-  onDone(): void {
-    // The map knows nothing of load.
-  }
+function create(_context: BalancerContext, { hash, avalanche }: HaproxyMapOptions): Balancer {
+  return hashBalancer(
+    (backends) => ({ owners: haproxyMap(wholeWeights(backends)) }),
+    ({ owners }, table, eligible, { key }) => {
+      const raw = haproxyHashes[hash](key);
+      return table.at(table.next(((avalanche ? fullHash(raw) : raw) >>> 0) % owners.length, eligible));
+    },
+  );
 }
 
 export const haproxyMapBased: BalancerDefinition<HaproxyMapOptions> = {
@@ -82,5 +60,5 @@ export const haproxyMapBased: BalancerDefinition<HaproxyMapOptions> = {
     'Pick O(eligible × √slots), or O(backends / eligible) where that is less; memory O(total weight); update O(backends × total weight).',
   weakness: 'A change of the table moves nearly every key; a slow update where weights have no common divisor.',
   options,
-  create: (_context, chosen) => new HaproxyMap(chosen),
+  create,
 };

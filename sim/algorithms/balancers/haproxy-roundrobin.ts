@@ -1,12 +1,7 @@
 import { z } from 'zod';
 import type { NodeId } from '../../host.ts';
 import type { Backend, Balancer, BalancerDefinition } from './balancer.ts';
-import { firstOf } from './shared/eligible.ts';
-import { wholeWeights } from './shared/whole-weights.ts';
-
-const options = z.strictObject({});
-
-export type HaproxyRoundrobinOptions = z.infer<typeof options>;
+import { firstOf, wholeWeights } from './shared/eligible.ts';
 
 /** HAProxy gives a unit of weight this many turns of a window. */
 const SCALE = 16;
@@ -80,9 +75,7 @@ class HaproxyRoundrobin implements Balancer {
     return picked;
   }
 
-  onDone(): void {
-    // Turns go on whatever the outcome.
-  }
+  onDone(): void {}
 
   #beginWindow(): void {
     this.#window += 2;
@@ -167,13 +160,13 @@ function isHeavier(one: Schedule, other: Schedule): boolean {
   return one.weight > other.weight || (one.weight === other.weight && one.queued < other.queued);
 }
 
-export const haproxyRoundrobin: BalancerDefinition<HaproxyRoundrobinOptions> = {
+export const haproxyRoundrobin: BalancerDefinition<unknown> = {
   name: 'haproxy-roundrobin',
   summary: 'Takes turns in proportion to weight, as HAProxy spreads them: each backend is due again at even distances.',
   source: 'HAProxy 2.6, lb_fwrr.c, `balance roundrobin`; bit-exact for whole weights up to 256.',
   complexity: 'Pick O(eligible), where HAProxy has O(log backends) over a set that is fixed; memory O(backends).',
   weakness:
-    'Counts requests, not work. Where each request has replicas of its own, one busy set of them begins new windows for all, and shares are proportional only about.',
-  options,
+    'Counts requests, not work. Where each request has replicas of its own, one busy set of them begins new windows for all, and shares are only roughly proportional.',
+  options: z.strictObject({}),
   create: () => new HaproxyRoundrobin(),
 };

@@ -11,10 +11,6 @@ import type {
 import { firstOf } from './shared/eligible.ts';
 import { carryOver, Table } from './shared/table.ts';
 
-const options = z.strictObject({});
-
-export type JoinIdleQueueOptions = z.infer<typeof options>;
-
 /** Ticket of a backend that is not in the idle queue. */
 const BUSY = 0;
 
@@ -74,7 +70,7 @@ class JoinIdleQueue implements Balancer {
   }
 }
 
-export const joinIdleQueue: BalancerDefinition<JoinIdleQueueOptions> = {
+export const joinIdleQueue: BalancerDefinition<unknown> = {
   name: 'join-idle-queue',
   summary:
     'Picks the backend that has been idle longest, as the backends say with their answers; if none is, a draw decides.',
@@ -83,6 +79,6 @@ export const joinIdleQueue: BalancerDefinition<JoinIdleQueueOptions> = {
   complexity: 'Pick O(eligible); memory O(backends).',
   weakness:
     'Near saturation no backend is idle and it becomes a blind draw. A backend that fell idle by another gateway’s request waits in that one’s queue only.',
-  options,
+  options: z.strictObject({}),
   create: (context: BalancerContext) => new JoinIdleQueue(context.random),
 };

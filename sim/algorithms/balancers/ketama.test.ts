@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { ketamaPoint, ketamaPointCount } from '../placements/ketama.ts';
+import { ketamaPoint, ketamaPointCount, ketamaRing } from '../placements/ketama.ts';
 import ketama from '../testdata/ketama.json' with { type: 'json' };
 import { requestFor, tableOf } from '../testdata/table.ts';
-import { ketamaRing } from './ketama.ts';
 import { createBalancer } from './registry.ts';
 import { seededStream } from './shared/seeded-stream.ts';
 

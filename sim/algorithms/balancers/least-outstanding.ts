@@ -1,34 +1,16 @@
 import { z } from 'zod';
-import type { AttemptOutcome, Backend, Balancer, BalancerDefinition } from './balancer.ts';
+import type { Backend, BalancerDefinition } from './balancer.ts';
 import { firstOf, isEquallyLoaded, isLessLoaded } from './shared/eligible.ts';
-import { SmoothWeights } from './shared/smooth-weights.ts';
+import { maxFailsOption, SmoothWeights } from './shared/smooth-weights.ts';
 
 const options = z.strictObject({
-  maxFails: z
-    .int()
-    .min(0)
-    .max(1000)
-    .default(1)
-    .describe(
-      'Among equally loaded backends, a failure lowers the effective weight by weight / maxFails; 0: failures cost nothing.',
-    ),
+  maxFails: maxFailsOption.describe(
+    'Among equally loaded backends, a failure lowers the effective weight by weight / maxFails; 0: failures cost nothing.',
+  ),
 });
 
-export type LeastOutstandingOptions = z.infer<typeof options>;
-
-/** Fewest requests in flight per weight; those that tie take turns by smooth weighted round robin. */
-class LeastOutstanding implements Balancer {
-  readonly #ties: SmoothWeights;
-
-  constructor(maxFails: number) {
-    this.#ties = new SmoothWeights(maxFails);
-  }
-
-  update(backends: readonly Backend[]): void {
-    this.#ties.update(backends);
-  }
-
-  pick(eligible: readonly Backend[]): Backend {
+class LeastOutstanding extends SmoothWeights {
+  override pick(eligible: readonly Backend[]): Backend {
     let least = firstOf(eligible);
     let ties = 0;
     for (const backend of eligible) {
@@ -39,15 +21,11 @@ class LeastOutstanding implements Balancer {
         ties++;
       }
     }
-    return ties === 1 ? least : this.#ties.step(eligible, least);
-  }
-
-  onDone(backend: Backend, outcome: AttemptOutcome): void {
-    if (outcome === 'failed' || outcome === 'timeout') this.#ties.fail(backend.id);
+    return ties === 1 ? least : this.step(eligible, least);
   }
 }
 
-export const leastOutstanding: BalancerDefinition<LeastOutstandingOptions> = {
+export const leastOutstanding: BalancerDefinition<z.infer<typeof options>> = {
   name: 'least-outstanding',
   summary:
     'Picks the backend with the fewest requests in flight per weight; ties take turns by smooth weighted round robin.',

@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { isPrime, type MaglevEntrant, maglevTable } from '../hashes/maglev-table.ts';
+import { envoyEntrant, isPrime, type MaglevEntrant, maglevTable } from '../hashes/maglev-table.ts';
 import { Word64 } from '../hashes/word64.ts';
 import { compareIds } from '../placements/shared/hash-ring.ts';
-import type { Backend, Balancer, BalancerDefinition, PickRequest } from './balancer.ts';
+import type { Balancer, BalancerContext, BalancerDefinition } from './balancer.ts';
 import { firstOf } from './shared/eligible.ts';
 import { EnvoyBoundedLoad, hashBalanceFactorOption } from './shared/envoy-bounded-load.ts';
-import { HashedTable } from './shared/hashed-table.ts';
+import { hashBalancer } from './shared/hashed-table.ts';
 import { textHashes } from './shared/text-hash.ts';
 
 const options = z.strictObject({
@@ -22,7 +22,7 @@ const options = z.strictObject({
     .describe(
       'How backends get their permutations: as in Envoy, or as in go-maglev. Keys are always hashed with XXH64.',
     ),
-  hashBalanceFactor: hashBalanceFactorOption(),
+  hashBalanceFactor: hashBalanceFactorOption,
 });
 
 export type MaglevOptions = z.infer<typeof options>;
@@ -35,14 +35,9 @@ export function maglevPermutation(
   size: number,
   kind: MaglevOptions['hash'],
 ): Omit<MaglevEntrant, 'weight'> {
-  if (kind === 'siphash24-maglev') {
-    textHashes[kind](name, hash);
-    return { offset: (hash.high >>> 0) % size, skip: ((hash.low >>> 0) % (size - 1)) + 1 };
-  }
-  return {
-    offset: textHashes.xxh64(name, hash).modulo(size),
-    skip: textHashes['xxh64-1'](name, hash).modulo(size - 1) + 1,
-  };
+  if (kind === 'xxh64') return envoyEntrant(name, 1, size);
+  textHashes[kind](name, hash);
+  return { offset: (hash.high >>> 0) % size, skip: ((hash.low >>> 0) % (size - 1)) + 1 };
 }
 
 /**
@@ -50,43 +45,25 @@ export function maglevPermutation(
  * at random, so the keys of a missing backend spread over all others. Envoy builds a new table instead when a host's health
  * changes, and hashes again for a retry. Here the eligible backends differ from key to key.
  */
-class Maglev implements Balancer {
-  readonly #options: MaglevOptions;
-  readonly #bound: EnvoyBoundedLoad;
-  readonly #table = new HashedTable();
-  readonly #hash = new Word64();
-
-  constructor(chosen: MaglevOptions) {
-    this.#options = chosen;
-    this.#bound = new EnvoyBoundedLoad(chosen.hashBalanceFactor);
-  }
-
-  update(backends: readonly Backend[]): void {
-    const { tableSize, hash: kind } = this.#options;
-    this.#table.update(backends, (inOrder) => {
-      const inTurn = [...inOrder].sort(compareIds);
+function create(_context: BalancerContext, { tableSize, hash: kind, hashBalanceFactor }: MaglevOptions): Balancer {
+  const bound = new EnvoyBoundedLoad(hashBalanceFactor);
+  return hashBalancer(
+    (backends) => {
+      const byId = backends.toSorted(compareIds);
       // Envoy works with shares of the total weight, and their rounding decides some turns.
-      const total = inTurn.reduce((sum, { weight }) => sum + weight, 0);
-      const slots = maglevTable(
-        inTurn.map(({ id, weight }) => ({ ...maglevPermutation(id, tableSize, kind), weight: weight / total })),
-        tableSize,
-      );
-      return slots.map((turn) => inTurn[turn]?.index ?? 0);
-    });
-  }
-
-  pick(eligible: readonly Backend[], request: PickRequest): Backend {
-    const first = firstOf(eligible);
-    if (eligible.length === 1) return first;
-    const key = textHashes.xxh64(request.key, this.#hash);
-    const position = this.#table.next(key.modulo(this.#options.tableSize), eligible);
-    // None is found only where there are more backends than slots.
-    return this.#bound.choose(this.#table.at(position) ?? first, key, eligible);
-  }
-
-  onDone(): void {
-    // Loads are read off the backends.
-  }
+      const total = byId.reduce((sum, { weight }) => sum + weight, 0);
+      const entrants = byId.map(({ id, weight }) => ({
+        ...maglevPermutation(id, tableSize, kind),
+        weight: weight / total,
+      }));
+      return { owners: maglevTable(entrants, tableSize).map((turn) => byId[turn]?.index ?? 0) };
+    },
+    (_slots, table, eligible, { key }) => {
+      const position = table.next(textHashes.xxh64(key, hash).modulo(tableSize), eligible);
+      // The search fails only if there are more backends than slots.
+      return bound.choose(table.at(position) ?? firstOf(eligible), hash, eligible);
+    },
+  );
 }
 
 export const maglev: BalancerDefinition<MaglevOptions> = {
@@ -99,5 +76,5 @@ export const maglev: BalancerDefinition<MaglevOptions> = {
   weakness:
     'Blind to load; a change of the table moves a few keys of backends that stayed; more backends than slots get nothing.',
   options,
-  create: (_context, chosen) => new Maglev(chosen),
+  create,
 };

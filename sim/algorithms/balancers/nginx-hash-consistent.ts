@@ -3,10 +3,9 @@ import { CRC32_START, crc32Byte, crc32Final, crc32OfText, crc32Text } from '../h
 import { HashRing } from '../placements/shared/hash-ring.ts';
 import type { AttemptOutcome, Backend, Balancer, BalancerDefinition, PickRequest } from './balancer.ts';
 import { nginxOptions } from './nginx-hash.ts';
-import { firstOf } from './shared/eligible.ts';
+import { firstOf, wholeWeights } from './shared/eligible.ts';
 import { HashedTable } from './shared/hashed-table.ts';
 import { SmoothWeights } from './shared/smooth-weights.ts';
-import { wholeWeights } from './shared/whole-weights.ts';
 
 const options = z.strictObject(nginxOptions('Points of backends that are not eligible that are passed over'));
 
@@ -73,7 +72,7 @@ class NginxHashConsistent implements Balancer {
   }
 
   onDone(backend: Backend, outcome: AttemptOutcome): void {
-    if (outcome === 'failed' || outcome === 'timeout') this.#turns.fail(backend.id);
+    this.#turns.onDone(backend, outcome);
   }
 }
 
@@ -84,7 +83,7 @@ export const nginxHashConsistent: BalancerDefinition<NginxHashConsistentOptions>
   complexity:
     'Pick O(eligible × √points), or O(backends / eligible) where that is less; memory O(160 × total weight); update O(p) for p points.',
   weakness:
-    'Blind to load; CRC-32 is linear, so keys and points that differ little stand in patterns; with few of many backends eligible many picks end in round robin.',
+    'Blind to load; CRC-32 is linear, so keys and points that differ little form patterns; with few of many backends eligible many picks end in round robin.',
   options,
   create: (_context, chosen) => new NginxHashConsistent(chosen),
 };

@@ -1,10 +1,8 @@
 import { z } from 'zod';
 import { CRC32_START, crc32Byte, crc32Final, crc32Text } from '../hashes/crc32.ts';
 import type { AttemptOutcome, Backend, Balancer, BalancerDefinition, PickRequest } from './balancer.ts';
-import { firstOf } from './shared/eligible.ts';
-import { EligibleMarks } from './shared/eligible-marks.ts';
-import { SmoothWeights } from './shared/smooth-weights.ts';
-import { wholeWeights } from './shared/whole-weights.ts';
+import { EligibleMarks, firstOf, wholeWeights } from './shared/eligible.ts';
+import { maxFailsOption, SmoothWeights } from './shared/smooth-weights.ts';
 
 /** The options of nginx's two hashing balancers for keys whose backend is not eligible. */
 export function nginxOptions(tries: string) {
@@ -15,20 +13,13 @@ export function nginxOptions(tries: string) {
       .max(1_000_000)
       .default(20)
       .describe(`${tries} before smooth weighted round robin takes over.`),
-    maxFails: z
-      .int()
-      .min(0)
-      .max(1000)
-      .default(1)
-      .describe(
-        'In that round robin, a failure lowers the effective weight by weight / maxFails; 0: failures cost nothing.',
-      ),
+    maxFails: maxFailsOption.describe(
+      'In that round robin, a failure lowers the effective weight by weight / maxFails; 0: failures cost nothing.',
+    ),
   };
 }
 
 const options = z.strictObject(nginxOptions('How many backends that are not eligible are passed over'));
-
-export type NginxHashOptions = z.infer<typeof options>;
 
 /**
  * Bits 16 to 30 of the key's CRC-32, modulo the total weight, counted down along the table. Where that backend is not eligible, the
@@ -73,7 +64,7 @@ class NginxHash implements Balancer {
   }
 
   onDone(backend: Backend, outcome: AttemptOutcome): void {
-    if (outcome === 'failed' || outcome === 'timeout') this.#turns.fail(backend.id);
+    this.#turns.onDone(backend, outcome);
   }
 
   /** The first place whose weights and all before it sum up to more than `at`. */
@@ -107,7 +98,7 @@ function scaleOf(tries: number): number {
   return scale;
 }
 
-export const nginxHash: BalancerDefinition<NginxHashOptions> = {
+export const nginxHash: BalancerDefinition<z.infer<typeof options>> = {
   name: 'nginx-hash',
   summary: 'Hash modulo the total weight; a key whose backend can’t answer is hashed again, up to 20 times.',
   source: 'nginx, ngx_http_upstream_hash_module.c, directive `hash`; bit-exact for whole weights.',

@@ -1,19 +1,10 @@
 import { z } from 'zod';
 import type { AttemptOutcome, Backend, Balancer, BalancerContext, BalancerDefinition } from './balancer.ts';
-import { DecayingAverages } from './shared/decaying-averages.ts';
+import { DecayingAverages, decayMsOption } from './shared/decaying-averages.ts';
 import { DistinctDraws } from './shared/distinct-draws.ts';
 import { firstOf } from './shared/eligible.ts';
 
-const options = z.strictObject({
-  decayMs: z
-    .number()
-    .positive()
-    .max(3_600_000)
-    .default(10_000)
-    .describe('Time in ms after which a sample’s weight has decayed to 1 / e.'),
-});
-
-export type PeakEwmaOptions = z.infer<typeof options>;
+const options = z.strictObject({ decayMs: decayMsOption });
 
 /** Load of a backend that has requests in flight and has never answered: beyond any real one. */
 const UNKNOWN = 140_737_488_355_327;
@@ -69,7 +60,7 @@ function loadOf({ inFlight }: Backend, cost: number): number {
   return cost === 0 && inFlight !== 0 ? UNKNOWN + inFlight : cost * (inFlight + 1);
 }
 
-export const peakEwma: BalancerDefinition<PeakEwmaOptions> = {
+export const peakEwma: BalancerDefinition<z.infer<typeof options>> = {
   name: 'peak-ewma',
   summary:
     'Draws two backends and picks the lower product of requests in flight and a latency average that jumps to each peak and fades.',

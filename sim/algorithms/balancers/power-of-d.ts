@@ -11,9 +11,7 @@ const options = z.strictObject({
     .describe('How many distinct backends are looked at for a pick; all of them where there are fewer.'),
 });
 
-export type PowerOfDOptions = z.infer<typeof options>;
-
-export const powerOfD: BalancerDefinition<PowerOfDOptions> = {
+export const powerOfD: BalancerDefinition<z.infer<typeof options>> = {
   name: 'power-of-d',
   summary: 'Draws d distinct eligible backends and picks the one with the fewest requests in flight per weight.',
   source:

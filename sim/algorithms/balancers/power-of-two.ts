@@ -6,9 +6,7 @@ const options = z.strictObject({
   choices: z.int().min(1).max(16).default(2).describe('How many distinct backends are looked at for a pick.'),
 });
 
-export type PowerOfTwoOptions = z.infer<typeof options>;
-
-export const powerOfTwo: BalancerDefinition<PowerOfTwoOptions> = {
+export const powerOfTwo: BalancerDefinition<z.infer<typeof options>> = {
   name: 'power-of-two',
   summary: 'Draws two eligible backends and picks the one with fewer requests in flight per weight.',
   source:

@@ -173,18 +173,18 @@ describe('the pool of answers', () => {
       [1, 7],
       [1, 3],
     ]);
-    pool.thinOut(4);
+    pool.evict(4);
     expect(pooled(pool, 6)).toEqual([1, 2, 3, 4, 5]);
-    pool.thinOut(4);
+    pool.evict(4);
     expect(pooled(pool, 6)).toEqual([1, 3, 4, 5]);
-    pool.thinOut(4);
+    pool.evict(4);
     expect(pooled(pool, 6)).toEqual([3, 4, 5]);
-    pool.thinOut(4);
+    pool.evict(4);
     expect(pooled(pool, 6)).toEqual([4, 5]);
     pool.drop(5);
     pool.add(5, 1, 3, 20, 9);
-    pool.thinOut(4);
-    pool.thinOut(4);
+    pool.evict(4);
+    pool.evict(4);
     expect(pool.size).toBe(0);
   });
 

@@ -65,8 +65,7 @@ class Prequal implements Balancer {
   readonly #pool: ProbePool;
   readonly #rif: RifQuantile;
   readonly #draws: DistinctDraws;
-  /** When probes were sent last. */
-  #askedMs = Number.NEGATIVE_INFINITY;
+  #probedMs = Number.NEGATIVE_INFINITY;
   #probesDue = 0;
   #removalsDue = 0;
 
@@ -92,17 +91,17 @@ class Prequal implements Balancer {
     const picked = this.#best(eligible, threshold) ?? eligible[this.#random.below(eligible.length)] ?? first;
     this.#pool.use(picked.index);
     this.#removalsDue += this.#options.removalsPerRequest;
-    for (; this.#removalsDue >= 1; this.#removalsDue--) this.#pool.thinOut(threshold);
-    this.#askSome(eligible, nowMs);
+    for (; this.#removalsDue >= 1; this.#removalsDue--) this.#pool.evict(threshold);
+    this.#sendProbes(eligible, nowMs);
     return picked;
   }
 
-  refresh(sound: readonly Backend[]): number {
+  refresh(healthy: readonly Backend[]): number {
     if (this.#probe === undefined) return Number.POSITIVE_INFINITY;
     const nowMs = this.#nowMs();
-    const leftMs = this.#askedMs + this.#options.maxIdleMs - nowMs;
+    const leftMs = this.#probedMs + this.#options.maxIdleMs - nowMs;
     if (leftMs > 0) return leftMs;
-    this.#askSome(sound, nowMs);
+    this.#sendProbes(healthy, nowMs);
     return this.#options.maxIdleMs;
   }
 
@@ -151,9 +150,9 @@ class Prequal implements Balancer {
     return answers < LEAST_ANSWERS ? undefined : best;
   }
 
-  #askSome(backends: readonly Backend[], nowMs: number): void {
+  #sendProbes(backends: readonly Backend[], nowMs: number): void {
     if (this.#probe === undefined) return;
-    this.#askedMs = nowMs;
+    this.#probedMs = nowMs;
     this.#probesDue += this.#options.probesPerRequest;
     const probes = Math.trunc(this.#probesDue);
     this.#probesDue -= probes;

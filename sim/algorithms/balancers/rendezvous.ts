@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { Word64 } from '../hashes/word64.ts';
+import { rendezvousScore } from '../placements/rendezvous.ts';
 import type { Backend, Balancer, BalancerDefinition, PickRequest } from './balancer.ts';
 import { firstOf } from './shared/eligible.ts';
 import { textHashes } from './shared/text-hash.ts';
@@ -19,21 +20,15 @@ class Rendezvous implements Balancer {
   readonly #hashOf: (text: string, into: Word64) => Word64;
   readonly #key = new Word64();
   readonly #score = new Word64();
-  #highs = new Int32Array(0);
-  #lows = new Int32Array(0);
+  /** Hash of each backend's id, by table index. */
+  readonly #hashes: Word64[] = [];
 
   constructor(hash: RendezvousOptions['hash']) {
     this.#hashOf = textHashes[hash];
   }
 
   update(backends: readonly Backend[]): void {
-    this.#highs = new Int32Array(backends.length);
-    this.#lows = new Int32Array(backends.length);
-    for (const { id, index } of backends) {
-      const { high, low } = this.#hashOf(id, this.#score);
-      this.#highs[index] = high;
-      this.#lows[index] = low;
-    }
+    for (const { id, index } of backends) this.#hashes[index] = this.#hashOf(id, new Word64());
   }
 
   pick(eligible: readonly Backend[], request: PickRequest): Backend {
@@ -45,7 +40,7 @@ class Rendezvous implements Balancer {
     let bestHigh = -1;
     let bestLow = 0;
     for (const backend of eligible) {
-      const score = this.#scoreOf(backend);
+      const score = rendezvousScore(this.#key, this.#hashes[backend.index] ?? this.#key, this.#score);
       let high = score.high >>> 0;
       let low = score.low >>> 0;
       if (isWeighted) {
@@ -61,17 +56,7 @@ class Rendezvous implements Balancer {
     return best;
   }
 
-  onDone(): void {
-    // A score knows nothing of load.
-  }
-
-  /** The hashes of key and backend together, mixed by one step of S. Vigna's xorshift64*. */
-  #scoreOf({ index }: Backend): Word64 {
-    const score = this.#score.copy(this.#key);
-    score.high ^= this.#highs[index] ?? 0;
-    score.low ^= this.#lows[index] ?? 0;
-    return score.xorShiftRight(12).xorShiftLeft(25).xorShiftRight(27).multiply(0x2545f491, 0x4f6cdd1d);
-  }
+  onDone(): void {}
 }
 
 export const rendezvous: BalancerDefinition<RendezvousOptions> = {

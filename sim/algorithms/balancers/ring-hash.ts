@@ -2,20 +2,16 @@ import { z } from 'zod';
 import { murmurPoints } from '../placements/ring.ts';
 import { HashRing, pointCount } from '../placements/shared/hash-ring.ts';
 import type { Backend, BalancerDefinition } from './balancer.ts';
-import { RingBalancer } from './shared/ring-balancer.ts';
+import { hashBalancer } from './shared/hashed-table.ts';
 
-const options = z.strictObject({ virtualNodes: virtualNodesOption() });
+export const virtualNodesOption = z
+  .int()
+  .min(4)
+  .max(10_000)
+  .default(160)
+  .describe('Ring points of a backend of mean weight; imbalance falls with the square root of this number.');
 
-export function virtualNodesOption() {
-  return z
-    .int()
-    .min(4)
-    .max(10_000)
-    .default(160)
-    .describe('Ring points of a backend of mean weight; imbalance falls with the square root of this number.');
-}
-
-export type RingHashOptions = z.infer<typeof options>;
+const options = z.strictObject({ virtualNodes: virtualNodesOption });
 
 /**
  * The ring of the placement `ring`, on which a key lies at its `keyHash`.
@@ -31,18 +27,18 @@ export function murmurRing(
   return new HashRing(backends, ({ weight }) => pointCount(weight, meanWeight, virtualNodes), murmurPoints, before);
 }
 
-export const ringHash: BalancerDefinition<RingHashOptions> = {
+export const ringHash: BalancerDefinition<z.infer<typeof options>> = {
   name: 'ring-hash',
   summary:
     'Consistent hashing: a key goes to the eligible backend that follows it on a ring, and on to the next when that one fails.',
   source: 'D. Karger et al., "Consistent hashing and random trees" (1997), with MurmurHash3 and 32-bit points.',
   complexity:
     'Pick O(eligible × √virtualNodes), or O(backends / eligible) where that is less; memory O(backends × virtualNodes); update O(p) for p = backends × virtualNodes.',
-  weakness: 'Blind to load: a hot key is one backend’s alone, and shares differ by about 1 / √virtualNodes.',
+  weakness: 'Blind to load: one backend serves all reads of a hot key, and shares differ by about 1 / √virtualNodes.',
   options,
   create: (_context, { virtualNodes }) =>
-    new RingBalancer(
+    hashBalancer<HashRing<Backend>>(
       (backends, before) => murmurRing(backends, virtualNodes, before),
-      ({ keyHash }) => keyHash | 0,
+      (ring, table, eligible, { keyHash }) => table.at(table.next(ring.successor(keyHash | 0), eligible)),
     ),
 };

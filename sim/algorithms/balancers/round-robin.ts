@@ -3,10 +3,6 @@ import type { Backend, Balancer, BalancerDefinition } from './balancer.ts';
 import { firstOf } from './shared/eligible.ts';
 import { carryOver, Table } from './shared/table.ts';
 
-const options = z.strictObject({});
-
-export type RoundRobinOptions = z.infer<typeof options>;
-
 /**
  * The eligible backend whose last turn is longest ago. Where the same backends are eligible every time this is plain round robin;
  * where each request has its own replicas, a cursor over the table would favour the backend after a gap, and a shared counter could
@@ -36,17 +32,15 @@ class RoundRobin implements Balancer {
     return picked;
   }
 
-  onDone(): void {
-    // Turns go on whatever the outcome.
-  }
+  onDone(): void {}
 }
 
-export const roundRobin: BalancerDefinition<RoundRobinOptions> = {
+export const roundRobin: BalancerDefinition<unknown> = {
   name: 'round-robin',
   summary: 'Takes turns: the eligible backend that was picked longest ago, whatever its weight.',
   source: 'The classic; by last turn, not by a cursor, so that it stays fair over changing sets of replicas.',
   complexity: 'Pick O(eligible); memory O(backends).',
   weakness: 'Blind to weight, load and failures: a slow or small backend gets as much as the others.',
-  options,
+  options: z.strictObject({}),
   create: () => new RoundRobin(),
 };

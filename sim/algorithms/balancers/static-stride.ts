@@ -3,10 +3,6 @@ import type { RandomStream } from '../../host.ts';
 import type { Backend, Balancer, BalancerContext, BalancerDefinition } from './balancer.ts';
 import { firstOf } from './shared/eligible.ts';
 
-const options = z.strictObject({});
-
-export type StaticStrideOptions = z.infer<typeof options>;
-
 /** A backend of this weight takes every turn. */
 export const FULL_STRIDE = 65_535;
 
@@ -54,9 +50,7 @@ class StaticStride implements Balancer {
     }
   }
 
-  onDone(): void {
-    // Turns go on whatever the outcome.
-  }
+  onDone(): void {}
 }
 
 function hashOfSet(eligible: readonly Backend[]): number {
@@ -68,7 +62,7 @@ function hashOfSet(eligible: readonly Backend[]): number {
   return hash;
 }
 
-export const staticStride: BalancerDefinition<StaticStrideOptions> = {
+export const staticStride: BalancerDefinition<unknown> = {
   name: 'static-stride',
   summary: 'Round robin in which each backend skips rounds in proportion to how far its weight is below the largest.',
   source:
@@ -77,7 +71,7 @@ export const staticStride: BalancerDefinition<StaticStrideOptions> = {
     'Pick O(largest / mean weight) on average, and O(eligible) where only some are eligible; memory O(backends) and 1,025 counters.',
   weakness:
     'Counts requests, not work, and looks at no load. Weights further than a factor of 10 from the mean are clipped. A backend skips up to 100 rounds.',
-  options,
+  options: z.strictObject({}),
   create: (context: BalancerContext) => new StaticStride(context.random),
 };
 

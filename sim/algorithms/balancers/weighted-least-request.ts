@@ -1,8 +1,7 @@
 import { z } from 'zod';
-import type { RandomStream } from '../../host.ts';
-import type { Backend, Balancer, BalancerContext, BalancerDefinition } from './balancer.ts';
+import type { Balancer, BalancerContext, BalancerDefinition } from './balancer.ts';
 import { Deadlines } from './shared/deadlines.ts';
-import { firstOf, haveOneWeight } from './shared/eligible.ts';
+import { drawUniformly, haveOneWeight } from './shared/eligible.ts';
 
 const options = z.strictObject({
   choiceCount: z
@@ -25,53 +24,31 @@ export type WeightedLeastRequestOptions = z.infer<typeof options>;
  * While all backends have one weight, the one with the fewest requests of a few that are drawn; else earliest deadline
  * first, by weights that requests in flight lower at the moment of the pick.
  */
-class WeightedLeastRequest implements Balancer {
-  readonly #random: RandomStream;
-  readonly #choiceCount: number;
-  readonly #bias: number;
-  readonly #deadlines: Deadlines;
-  readonly #weightOf = (backend: Backend): number => this.#biased(backend);
-  #alike = true;
-
-  constructor(random: RandomStream, { choiceCount, activeRequestBias }: WeightedLeastRequestOptions) {
-    this.#random = random;
-    this.#choiceCount = choiceCount;
-    this.#bias = activeRequestBias;
-    this.#deadlines = new Deadlines(random);
-  }
-
-  update(backends: readonly Backend[]): void {
-    this.#alike = haveOneWeight(backends);
-    this.#deadlines.update(backends, this.#weightOf);
-  }
-
-  pick(eligible: readonly Backend[]): Backend {
-    if (this.#alike) return this.#fewestOfDrawn(eligible);
-    const picked = this.#deadlines.earliest(eligible);
-    this.#deadlines.set(picked, this.#biased(picked));
-    return picked;
-  }
-
-  onDone(): void {
-    // Looks at requests in flight only.
-  }
-
-  #fewestOfDrawn(eligible: readonly Backend[]): Backend {
-    const first = firstOf(eligible);
-    const count = eligible.length;
-    if (count === 1) return first;
-    let fewest = eligible[this.#random.below(count)] ?? first;
-    for (let drawn = 1; drawn < this.#choiceCount; drawn++) {
-      const other = eligible[this.#random.below(count)] ?? first;
-      if (other.inFlight < fewest.inFlight) fewest = other;
-    }
-    return fewest;
-  }
-
-  #biased({ weight, inFlight }: Backend): number {
-    if (this.#bias === 1) return weight / (inFlight + 1);
-    return this.#bias === 0 ? weight : weight / Math.exp(this.#bias * Math.log(inFlight + 1));
-  }
+function create(
+  { random }: BalancerContext,
+  { choiceCount, activeRequestBias: bias }: WeightedLeastRequestOptions,
+): Balancer {
+  const deadlines = new Deadlines(random, ({ weight, inFlight }) => {
+    if (bias === 1) return weight / (inFlight + 1);
+    return bias === 0 ? weight : weight / Math.exp(bias * Math.log(inFlight + 1));
+  });
+  let isUniform = true;
+  return {
+    update(backends) {
+      isUniform = haveOneWeight(backends);
+      deadlines.update(backends);
+    },
+    pick(eligible) {
+      if (!isUniform) return deadlines.pick(eligible);
+      let fewest = drawUniformly(eligible, random);
+      for (let drawn = 1; drawn < choiceCount; drawn++) {
+        const other = drawUniformly(eligible, random);
+        if (other.inFlight < fewest.inFlight) fewest = other;
+      }
+      return fewest;
+    },
+    onDone() {},
+  };
 }
 
 export const weightedLeastRequest: BalancerDefinition<WeightedLeastRequestOptions> = {
@@ -84,5 +61,5 @@ export const weightedLeastRequest: BalancerDefinition<WeightedLeastRequestOption
   weakness:
     'Draws with replacement find one backend twice, so a choice is wasted. By deadlines, load counts when a turn is set, not when it comes: a burst is noticed a turn late.',
   options,
-  create: (context: BalancerContext, chosen) => new WeightedLeastRequest(context.random, chosen),
+  create,
 };

@@ -1,12 +1,10 @@
 import { z } from 'zod';
 import type { RandomStream } from '../../host.ts';
 import type { Backend, Balancer, BalancerContext, BalancerDefinition, GatewaySeat } from './balancer.ts';
-import { createWithin, type InnerBalancers, Narrowing, withinOptions } from './shared/narrowing.ts';
-import { whyZonesIgnored, type ZoneShares, zoneShares } from './shared/zone-shares.ts';
+import { createWithin, type InnerBalancers, Narrowing, type WithinOptions, withinOptions } from './shared/narrowing.ts';
+import { type ZoneShares, zoneShares } from './shared/zone-shares.ts';
 
-interface ZoneAwareOptions {
-  readonly within: string;
-  readonly withinOptions: Readonly<Record<string, unknown>>;
+interface ZoneAwareOptions extends WithinOptions {
   readonly minClusterSize: number;
   readonly routingEnabled: number;
 }
@@ -20,7 +18,7 @@ class ZoneAware extends Narrowing {
   readonly #seat: GatewaySeat;
   readonly #options: ZoneAwareOptions;
   #shares: ZoneShares = { local: undefined, residual: [] };
-  #offBecause: string | undefined;
+  offBecause: string | undefined;
   /** Index of the local zone; −1 if it has no backend. */
   #home = -1;
   /** Zone of each backend, by table index. */
@@ -35,17 +33,13 @@ class ZoneAware extends Narrowing {
     this.#options = chosen;
   }
 
-  get offBecause(): string | undefined {
-    return this.#offBecause;
-  }
-
   override update(backends: readonly Backend[]): void {
     const zones = [...new Set(backends.map(({ zone }) => zone))].sort();
     const { zone: own, zones: gateways } = this.#seat;
     const counts = zones.map((zone) => backends.filter((backend) => backend.zone === zone).length);
     const { minClusterSize } = this.#options;
     this.#shares = zoneShares(zones, counts, gateways, own, minClusterSize);
-    this.#offBecause = whyZonesIgnored(zones, counts, gateways, own, minClusterSize);
+    this.offBecause = this.#shares.offBecause;
     this.#home = zones.indexOf(own);
     this.#zoneOf = new Int32Array(backends.length);
     for (const { index, zone } of backends) this.#zoneOf[index] = zones.indexOf(zone);
@@ -93,7 +87,7 @@ export function zoneAwareOver(inner: InnerBalancers): BalancerDefinition<ZoneAwa
     source: 'Envoy, zone-aware routing, load_balancer_impl.cc: local percentage and residual capacity.',
     complexity: 'Pick O(eligible + zones) and that of the balancer inside; memory O(backends).',
     weakness:
-      'Takes all gateways to have as much traffic, and all backends to be as strong; a hot zone stays hot. Where no zone with an eligible backend has room, zones no longer count.',
+      'Assumes equal traffic on all gateways and equal capacity on all backends; a hot zone stays hot. Where no zone with an eligible backend has room, zones no longer count.',
     options: z.strictObject({
       ...withinOptions(inner, 'random'),
       minClusterSize: z.int().min(1).default(6).describe('With fewer backends, zones are ignored.'),

@@ -1,4 +1,4 @@
-import { writeUtf8 } from './hash.ts';
+import { utf8 } from './hash.ts';
 
 /** The reflected polynomial 0x04C11DB7 of Ethernet, gzip and zip. */
 const polynomial = 0xedb88320;
@@ -44,12 +44,9 @@ export function crc32(bytes: Uint8Array, length = bytes.length): number {
   return crc32Final(crc32Bytes(CRC32_START, bytes, length));
 }
 
-let scratch = new Uint8Array(4096);
-
 function crc32Utf8(register: number, text: string): number {
-  if (scratch.length < text.length * 3) scratch = new Uint8Array(text.length * 6);
-  const length = writeUtf8(text, scratch);
-  return crc32Bytes(register, scratch, length);
+  const { bytes, length } = utf8(text);
+  return crc32Bytes(register, bytes, length);
 }
 
 function crc32Bytes(register: number, bytes: Uint8Array, length: number): number {

@@ -1,10 +1,17 @@
 /**
- * The hash functions of the store: which partition a key belongs to, where a name stands on a ring, and
+ * The hash functions of the store: which partition a key belongs to, where a name lies on a ring, and
  * the checksum of a block. All return unsigned 32-bit numbers and allocate nothing per call.
  */
 
 /** Grows to the longest text hashed so far. */
-let scratch = new Uint8Array(4096);
+const encoded = { bytes: new Uint8Array(4096), length: 0 };
+
+/** Encodes `text` into a shared buffer, which the next call overwrites. */
+export function utf8(text: string): Readonly<typeof encoded> {
+  if (encoded.bytes.length < text.length * 3) encoded.bytes = new Uint8Array(text.length * 6);
+  encoded.length = writeUtf8(text, encoded.bytes);
+  return encoded;
+}
 
 /**
  * Writes `text` as UTF-8 to the start of `target` and returns the number of bytes. A lone surrogate becomes
@@ -73,20 +80,15 @@ export function murmur3(text: string, seed = 0): number {
 
 /** Slow path for non-ASCII text. ASCII keys need no encoding and hash twice as fast. */
 function murmur3Utf8(text: string, seed: number): number {
-  if (scratch.length < text.length * 3) scratch = new Uint8Array(text.length * 6);
-  return murmur3Bytes(scratch, writeUtf8(text, scratch), seed);
+  const { bytes, length } = utf8(text);
+  return murmur3Bytes(bytes, length, seed);
 }
 
 /** MurmurHash3_x86_32 of the first `length` of `bytes`. */
 export function murmur3Bytes(bytes: Uint8Array, length = bytes.length, seed = 0): number {
   const body = length & ~3;
   let hash = seed | 0;
-  for (let i = 0; i < body; i += 4) {
-    hash = mixIn(
-      hash,
-      byteAt(bytes, i) | (byteAt(bytes, i + 1) << 8) | (byteAt(bytes, i + 2) << 16) | (byteAt(bytes, i + 3) << 24),
-    );
-  }
+  for (let i = 0; i < body; i += 4) hash = mixIn(hash, littleEndian32(bytes, i));
   let tail = 0;
   for (let i = length - 1; i >= body; i--) tail = (tail << 8) | byteAt(bytes, i);
   return avalanche(hash ^ scramble(tail) ^ length);
@@ -231,4 +233,9 @@ export function crc32cWord(high: number, low: number, register: number): number 
       slice(slices, high >>> 24)) >>>
     0
   );
+}
+
+/** Four bytes from `at` on as a little-endian number. */
+export function littleEndian32(bytes: Uint8Array, at: number): number {
+  return (bytes[at] ?? 0) | ((bytes[at + 1] ?? 0) << 8) | ((bytes[at + 2] ?? 0) << 16) | ((bytes[at + 3] ?? 0) << 24);
 }

@@ -1,4 +1,5 @@
-import { type Hash64, littleEndian32 } from './hash64.ts';
+import { littleEndian32 } from './hash.ts';
+import type { Hash64 } from './hash64.ts';
 import { Word64 } from './word64.ts';
 
 const multiplierHigh = 0xc6a4a793;

@@ -80,7 +80,7 @@ export class Word64 {
 
   /** The remainder; `divisor` is a whole number from 1 to 2^26. */
   modulo(divisor: number): number {
-    return remainder64(this.high, this.low, divisor);
+    return (((this.high >>> 0) % divisor) * (0x100000000 % divisor) + (this.low >>> 0)) % divisor;
   }
 
   /** Unsigned comparison. */
@@ -91,11 +91,6 @@ export class Word64 {
   toBigInt(): bigint {
     return (BigInt(this.high >>> 0) << 32n) | BigInt(this.low >>> 0);
   }
-}
-
-/** The remainder of the unsigned number in two halves; `divisor` is a whole number from 1 to 2^26. */
-export function remainder64(high: number, low: number, divisor: number): number {
-  return (((high >>> 0) % divisor) * (0x100000000 % divisor) + (low >>> 0)) % divisor;
 }
 
 /** The upper 32 bits of the product of two unsigned 32-bit numbers, from four products of 16 bits each. */

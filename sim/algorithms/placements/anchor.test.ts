@@ -5,7 +5,7 @@ import { splitMix64 } from '../hashes/splitmix64.ts';
 import { Word64, word64 } from '../hashes/word64.ts';
 import { vectors } from '../testdata/vectors.ts';
 import { Anchor, CrcDraws } from './anchor.ts';
-import type { Draws } from './shared/draws.ts';
+import type { Draws } from './shared/partition-hashes.ts';
 
 const recorded = vectors(
   'anchorhash.json',

@@ -4,9 +4,9 @@ import { splitMix64 } from '../hashes/splitmix64.ts';
 import { Word64 } from '../hashes/word64.ts';
 import type { PlacementDefinition } from './placement.ts';
 import { assignBuckets, bucketTable, checkBucketLimit } from './shared/bucket-owners.ts';
-import type { Draws } from './shared/draws.ts';
 import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
-import { placementByHash } from './shared/owners-by-hash.ts';
+import { placementByHash } from './shared/owner-stream.ts';
+import type { Draws } from './shared/partition-hashes.ts';
 
 /**
  * AnchorHash: a fixed set of buckets, the anchor, of which some work. A key that hashes to a removed bucket is hashed again
@@ -125,9 +125,7 @@ const options = z.strictObject({
   unequalWeights,
 });
 
-export type AnchorOptions = z.infer<typeof options>;
-
-export const anchorHash: PlacementDefinition<AnchorOptions> = {
+export const anchorHash: PlacementDefinition<z.infer<typeof options>> = {
   name: 'anchor',
   summary: 'AnchorHash: keys of a bucket without a node are hashed again among those that were left when it went.',
   source:

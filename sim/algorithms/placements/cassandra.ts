@@ -4,15 +4,13 @@ import { murmurPoint, murmurPoints } from './ring.ts';
 import { byName } from './shared/by-name.ts';
 import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
 import { HashRing } from './shared/hash-ring.ts';
-import { placementByRing } from './shared/ring-walk.ts';
+import { placementByRing } from './shared/owner-stream.ts';
 import { type OwnedToken, TokenRing } from './shared/token-ring.ts';
 
 const options = z.strictObject({
   tokens: z.int().min(1).max(1000).default(16).describe('Tokens of a node; num_tokens.'),
   unequalWeights,
 });
-
-export type CassandraOptions = z.infer<typeof options>;
 
 /** The tokens of each node by its place: those that it had, or new ones, in the order of names. */
 function tokensOf(nodes: readonly PlacementNode[], count: number, before?: PlacementTable): (readonly number[])[] {
@@ -37,7 +35,7 @@ function tokensOf(nodes: readonly PlacementNode[], count: number, before?: Place
   return tokens;
 }
 
-export const cassandra: PlacementDefinition<CassandraOptions> = {
+export const cassandra: PlacementDefinition<z.infer<typeof options>> = {
   name: 'cassandra',
   summary: 'A ring with few tokens. A new node’s tokens are placed to relieve the largest owners in its zone.',
   source:

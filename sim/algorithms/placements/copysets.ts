@@ -17,9 +17,7 @@ const options = z.strictObject({
   unequalWeights,
 });
 
-export type CopysetsOptions = z.infer<typeof options>;
-
-export const copysets: PlacementDefinition<CopysetsOptions> = {
+export const copysets: PlacementDefinition<z.infer<typeof options>> = {
   name: 'copysets',
   summary:
     'Few groups of nodes hold all replicas: the first node by hash, the others from one of the groups that it is in.',

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Placement, PlacementDefinition, PlacementNode, PlacementTable, ReplicaSet } from './placement.ts';
+import type { PlacementDefinition } from './placement.ts';
 import { DirectoryTable } from './shared/directory-table.ts';
 import { PreferredFirst } from './shared/preferred-first.ts';
 
@@ -18,35 +18,7 @@ const options = z.strictObject({
     .describe('Replicas that the table names, ideally the store’s; any beyond them are drawn by hash and weight.'),
 });
 
-export type DirectoryOptions = z.infer<typeof options>;
-
-class DirectoryPlacement implements Placement {
-  readonly #options: DirectoryOptions;
-  readonly #table: DirectoryTable;
-  readonly #picker: PreferredFirst;
-  readonly #preferred: Int32Array;
-
-  constructor(nodes: readonly PlacementNode[], chosen: DirectoryOptions, before?: PlacementTable) {
-    this.#options = chosen;
-    this.#table = new DirectoryTable(nodes, chosen.partitions, chosen.replicas, before);
-    this.#picker = new PreferredFirst(nodes);
-    this.#preferred = new Int32Array(this.#table.rows.length);
-  }
-
-  replicas(partition: number, count: number): ReplicaSet {
-    const { rows } = this.#table;
-    for (let row = 0; row < rows.length; row++) {
-      this.#preferred[row] = rows[row]?.[partition % this.#options.partitions] ?? -1;
-    }
-    return this.#picker.pick(partition, this.#preferred, count);
-  }
-
-  table(): PlacementTable {
-    return this.#table.toTable();
-  }
-}
-
-export const directory: PlacementDefinition<DirectoryOptions> = {
+export const directory: PlacementDefinition<z.infer<typeof options>> = {
   name: 'directory',
   summary:
     'An explicit table of owners: each replica is given to the emptiest node that keeps it apart from the others.',
@@ -57,5 +29,17 @@ export const directory: PlacementDefinition<DirectoryOptions> = {
     'The table must be kept and agreed on. Built from scratch for other nodes it moves nearly everything; evolved from the last one it moves the least.',
   disruption: 1.25,
   options,
-  create: (nodes, chosen, before) => new DirectoryPlacement(nodes, chosen, before),
+  create(nodes, { partitions, replicas }, before) {
+    const table = new DirectoryTable(nodes, partitions, replicas, before);
+    const picker = new PreferredFirst(nodes);
+    const preferred = new Int32Array(table.rows.length);
+    return {
+      replicas(partition, count) {
+        for (let row = 0; row < preferred.length; row++)
+          preferred[row] = table.rows[row]?.[partition % partitions] ?? -1;
+        return picker.pick(partition, preferred, count);
+      },
+      table: () => table.toTable(),
+    };
+  },
 };

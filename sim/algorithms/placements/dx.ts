@@ -1,12 +1,10 @@
 import { z } from 'zod';
 import { crc32cWord } from '../hashes/hash.ts';
-import { Word64 } from '../hashes/word64.ts';
 import type { PlacementDefinition } from './placement.ts';
 import { assignBuckets, bucketTable, checkBucketLimit } from './shared/bucket-owners.ts';
-import type { Draws } from './shared/draws.ts';
 import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
-import { type OwnerStream, StreamPlacement } from './shared/owner-stream.ts';
-import { PartitionHashes } from './shared/partition-hashes.ts';
+import { hashesPerNode, StreamPlacement } from './shared/owner-stream.ts';
+import { type Draws, PartitionHashes } from './shared/partition-hashes.ts';
 
 /** Limits a walk. A hash sequence may enter a cycle that misses all working slots; the authors' code would then loop forever. */
 const drawsPerSlot = 64;
@@ -80,9 +78,6 @@ export class DxDraws implements Draws {
   }
 }
 
-/** All but e^−8 of the nodes are met by then. */
-const walkedPerNode = 8;
-
 const options = z.strictObject({
   slots: z
     .int()
@@ -97,37 +92,7 @@ const options = z.strictObject({
   unequalWeights,
 });
 
-export type DxOptions = z.infer<typeof options>;
-
-/** The nodes of the working slots on the partition's walk, in the order of the walk. */
-class DxOwners implements OwnerStream {
-  readonly #slots: DxSlots;
-  readonly #places: Int32Array;
-  readonly #hashes = new PartitionHashes();
-  readonly #hash = new Word64();
-  readonly #draws = new DxDraws();
-  #slot = -1;
-
-  /** @param places - Index in the list of the node of each slot that works. */
-  constructor(slots: DxSlots, places: Int32Array) {
-    this.#slots = slots;
-    this.#places = places;
-  }
-
-  start(partition: number): void {
-    this.#hashes.start(partition);
-    this.#hashes.next(this.#hash);
-    this.#draws.key(this.#hash.low);
-    this.#slot = -1;
-  }
-
-  next(): number {
-    this.#slot = this.#slots.slotOf(this.#draws, this.#slot);
-    return this.#places[this.#slot] ?? 0;
-  }
-}
-
-export const dxHash: PlacementDefinition<DxOptions> = {
+export const dxHash: PlacementDefinition<z.infer<typeof options>> = {
   name: 'dx',
   summary:
     'DxHash: each key has a pseudo-random sequence of slots, and its owners are the first on it that have a node.',
@@ -146,11 +111,19 @@ export const dxHash: PlacementDefinition<DxOptions> = {
     checkBucketLimit('dx', 'slots', chosen, assignment);
     const working = new DxSlots(chosen, places.length);
     for (const slot of vacant) working.remove(slot);
-    const placement = new StreamPlacement(
-      assignment.nodes,
-      new DxOwners(working, places),
-      nodes.length * walkedPerNode,
-    );
+    const hashes = new PartitionHashes();
+    const draws = new DxDraws();
+    let slot = -1;
+    const placement = new StreamPlacement(assignment.nodes, nodes.length * hashesPerNode, {
+      start(partition) {
+        draws.key(hashes.start(partition).next().low);
+        slot = -1;
+      },
+      next() {
+        slot = working.slotOf(draws, slot);
+        return places[slot] ?? 0;
+      },
+    });
     return Object.assign(placement, { table: () => bucketTable(assignment, chosen) });
   },
 };

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { NodeId } from '../../host.ts';
-import type { Placement, PlacementDefinition, PlacementNode, PlacementTable, ReplicaSet } from './placement.ts';
+import type { PlacementDefinition, PlacementNode, PlacementTable } from './placement.ts';
 import { slotCount, slotOfNumber } from './shared/crc16.ts';
 import { PreferredFirst } from './shared/preferred-first.ts';
 import { createSlots, rebalanceSlots } from './shared/redis-slots.ts';
@@ -14,37 +14,15 @@ const options = z.strictObject({
     .describe('Percent by which a node may be off its share before slots are moved; redis-cli’s own is 2.'),
 });
 
-export type HashSlotsOptions = z.infer<typeof options>;
-
-class HashSlotsPlacement implements Placement {
-  readonly #nodes: readonly PlacementNode[];
-  readonly #places: Int32Array;
-  readonly #picker: PreferredFirst;
-  readonly #preferred = new Int32Array(1);
-
-  constructor(ordered: readonly PlacementNode[], owners: readonly NodeId[]) {
-    this.#nodes = ordered;
-    const places = new Map(ordered.map(({ id }, place) => [id, place]));
-    this.#places = Int32Array.from({ length: slotCount }, (_, slot) => places.get(owners[slot] ?? '') ?? -1);
-    this.#picker = new PreferredFirst(ordered);
+/** Run-length encoding of the slots: lengths, then owners. */
+function toTable(nodes: readonly PlacementNode[], places: Int32Array): PlacementTable {
+  const lengths: number[] = [];
+  const owners: number[] = [];
+  for (const place of places) {
+    if (place !== owners.at(-1)) owners.push(place);
+    lengths[owners.length - 1] = (lengths[owners.length - 1] ?? 0) + 1;
   }
-
-  replicas(partition: number, count: number): ReplicaSet {
-    const slot = slotOfNumber(partition);
-    this.#preferred[0] = this.#places[slot] ?? -1;
-    return this.#picker.pick(slot, this.#preferred, count);
-  }
-
-  /** Run-length encoding of the slots: lengths, then owners. */
-  table(): PlacementTable {
-    const lengths: number[] = [];
-    const owners: number[] = [];
-    for (const place of this.#places) {
-      if (place !== owners.at(-1)) owners.push(place);
-      lengths[owners.length - 1] = (lengths[owners.length - 1] ?? 0) + 1;
-    }
-    return { nodes: this.#nodes.map(({ id }) => id), rows: [lengths, owners] };
-  }
+  return { nodes: nodes.map(({ id }) => id), rows: [lengths, owners] };
 }
 
 /** Nodes that have left are emptied first, as masters of weight 0. */
@@ -60,7 +38,7 @@ function rebalanced(
   return rebalanceSlots(owners, [...ordered, ...leaving], threshold);
 }
 
-export const hashSlots: PlacementDefinition<HashSlotsOptions> = {
+export const hashSlots: PlacementDefinition<z.infer<typeof options>> = {
   name: 'hash-slots',
   summary: 'Partitions hash to 16,384 slots, and a table says which node owns each slot.',
   source:
@@ -72,9 +50,16 @@ export const hashSlots: PlacementDefinition<HashSlotsOptions> = {
   options,
   create: (nodes, { threshold }, before) => {
     const even = createSlots(nodes.map(({ id }) => id));
-    return new HashSlotsPlacement(
-      nodes,
-      before === undefined ? rebalanceSlots(even, nodes, threshold) : rebalanced(before, nodes, threshold),
-    );
+    const owners = before === undefined ? rebalanceSlots(even, nodes, threshold) : rebalanced(before, nodes, threshold);
+    const indices = new Map(nodes.map(({ id }, place) => [id, place]));
+    const places = Int32Array.from({ length: slotCount }, (_, slot) => indices.get(owners[slot] ?? '') ?? -1);
+    const picker = new PreferredFirst(nodes);
+    return {
+      replicas(partition, count) {
+        const slot = slotOfNumber(partition);
+        return picker.pick(slot, [places[slot] ?? -1], count);
+      },
+      table: () => toTable(nodes, places),
+    };
   },
 };

@@ -2,11 +2,9 @@ import { z } from 'zod';
 import type { PlacementDefinition, PlacementNode } from './placement.ts';
 import { byName } from './shared/by-name.ts';
 import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
-import { type OwnerStream, StreamPlacement } from './shared/owner-stream.ts';
+import { StreamPlacement } from './shared/owner-stream.ts';
 
 const options = z.strictObject({ unequalWeights });
-
-export type KafkaOptions = z.infer<typeof options>;
 
 /** The first nodes of all zones, then the second ones, and so on: zones by name, nodes by number. */
 function alternated(nodes: readonly PlacementNode[]): PlacementNode[] {
@@ -20,33 +18,7 @@ function alternated(nodes: readonly PlacementNode[]): PlacementNode[] {
   return ranked.map(({ node }) => node);
 }
 
-/** The node whose turn it is, and those behind it, of which more are left out with each round over all nodes. */
-class ShiftedTurns implements OwnerStream {
-  readonly #nodes: number;
-  readonly #zones: number;
-  #first = 0;
-  #shift = 0;
-  #given = 0;
-
-  constructor(nodes: number, zones: number) {
-    this.#nodes = nodes;
-    this.#zones = zones;
-  }
-
-  start(partition: number): void {
-    this.#first = partition % this.#nodes;
-    this.#shift = Math.floor(partition / this.#nodes) * this.#zones;
-    this.#given = 0;
-  }
-
-  next(): number {
-    const behind = this.#given++;
-    if (behind === 0 || this.#nodes === 1) return this.#first;
-    return (this.#first + 1 + ((this.#shift + behind - 1) % (this.#nodes - 1))) % this.#nodes;
-  }
-}
-
-export const kafka: PlacementDefinition<KafkaOptions> = {
+export const kafka: PlacementDefinition<z.infer<typeof options>> = {
   name: 'kafka',
   summary:
     'First replicas go round over nodes of alternating zones, the others follow at a distance that grows with each round.',
@@ -60,6 +32,19 @@ export const kafka: PlacementDefinition<KafkaOptions> = {
   create: (nodes, { unequalWeights: choice }) => {
     checkEqualWeights('kafka', nodes, choice);
     const zones = new Set(nodes.map(({ zone }) => zone)).size;
-    return new StreamPlacement(alternated(nodes), new ShiftedTurns(nodes.length, zones), nodes.length);
+    const { length } = nodes;
+    let partition = 0;
+    let replica = 0;
+    return new StreamPlacement(alternated(nodes), length, {
+      start(number) {
+        partition = number;
+        replica = -1;
+      },
+      next() {
+        if (++replica === 0 || length === 1) return partition % length;
+        const shift = Math.floor(partition / length) * zones;
+        return (partition + 1 + ((shift + replica - 1) % (length - 1))) % length;
+      },
+    });
   },
 };

@@ -1,17 +1,16 @@
 import { z } from 'zod';
-import { writeUtf8 } from '../hashes/hash.ts';
+import { utf8 } from '../hashes/hash.ts';
 import { md5 } from '../hashes/md5.ts';
 import type { PlacementDefinition, PlacementNode } from './placement.ts';
 import { HashRing } from './shared/hash-ring.ts';
-import { placementByRing } from './shared/ring-walk.ts';
+import { placementByRing } from './shared/owner-stream.ts';
 
 const pointsPerDigest = 4;
 const digest = new Uint32Array(pointsPerDigest);
-let scratch = new Uint8Array(4096);
 
 function digestOf(text: string): void {
-  if (scratch.length < text.length * 3) scratch = new Uint8Array(text.length * 6);
-  md5(scratch, writeUtf8(text, scratch), digest);
+  const { bytes, length } = utf8(text);
+  md5(bytes, length, digest);
 }
 
 export interface KetamaCluster {
@@ -50,6 +49,20 @@ export function ketamaPoint(key: string): number {
   return digest[0] ?? 0;
 }
 
+/** libketama's continuum, for the placement and the balancer. */
+export function ketamaRing<Owner extends Pick<PlacementNode, 'id' | 'weight'>>(
+  nodes: readonly Owner[],
+  virtualNodes: number,
+  before?: HashRing<Owner>,
+): HashRing<Owner> {
+  const cluster = {
+    nodes: nodes.length,
+    totalWeight: nodes.reduce((sum, { weight }) => sum + weight, 0),
+    virtualNodes,
+  };
+  return new HashRing(nodes, ({ weight }) => ketamaPointCount(weight, cluster), ketamaPoints, before);
+}
+
 const options = z.strictObject({
   virtualNodes: z
     .int()
@@ -60,9 +73,7 @@ const options = z.strictObject({
     .describe('Points on the ring of a node of mean weight, a multiple of four.'),
 });
 
-export type KetamaOptions = z.infer<typeof options>;
-
-export const ketama: PlacementDefinition<KetamaOptions> = {
+export const ketama: PlacementDefinition<z.infer<typeof options>> = {
   name: 'ketama',
   summary: 'The ring of libketama, point by point: what memcached’s clients agree on.',
   source: 'R. Jones, libketama (2007); a partition’s key is its number in decimal.',
@@ -71,10 +82,6 @@ export const ketama: PlacementDefinition<KetamaOptions> = {
     'As the ring; points are a share of all weight, so that a join of another weight takes or gives a few points of all, and a node of too little weight has none.',
   weightDisruption: 2.5,
   options,
-  create: (nodes, { virtualNodes }) => {
-    const totalWeight = nodes.reduce((sum, node) => sum + node.weight, 0);
-    const cluster = { nodes: nodes.length, totalWeight, virtualNodes };
-    const ring = new HashRing(nodes, ({ weight }) => ketamaPointCount(weight, cluster), ketamaPoints);
-    return placementByRing(nodes, ring, (partition) => ketamaPoint(String(partition)));
-  },
+  create: (nodes, { virtualNodes }) =>
+    placementByRing(nodes, ketamaRing(nodes, virtualNodes), (partition) => ketamaPoint(String(partition))),
 };

@@ -5,7 +5,7 @@ import { fnv1a64 } from '../hashes/fnv1a64.ts';
 import { hashText } from '../hashes/hash64.ts';
 import { envoyEntrant, type MaglevEntrant, maglevTable } from '../hashes/maglev-table.ts';
 import { siphash24 } from '../hashes/siphash24.ts';
-import { remainder64, Word64, word64 } from '../hashes/word64.ts';
+import { Word64, word64 } from '../hashes/word64.ts';
 import { vectors } from '../testdata/vectors.ts';
 import { createPlacement } from './registry.ts';
 
@@ -45,7 +45,11 @@ const siphash = siphash24(word64(0xdeadbeefcafebaben), new Word64());
 /** The order of preference that go-maglev gives a backend. */
 function goMaglevEntrant(name: string, slots: number): MaglevEntrant {
   const hash = hashText(name, siphash, new Word64());
-  return { offset: remainder64(0, hash.high, slots), skip: 1 + remainder64(0, hash.low, slots - 1), weight: 1 };
+  return {
+    offset: new Word64(0, hash.high).modulo(slots),
+    skip: 1 + new Word64(0, hash.low).modulo(slots - 1),
+    weight: 1,
+  };
 }
 
 function countsIn(of: Int32Array): number[] {

@@ -5,7 +5,7 @@ import { jump } from './jump.ts';
 import type { PlacementDefinition } from './placement.ts';
 import { assignBuckets, bucketTable } from './shared/bucket-owners.ts';
 import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
-import { placementByHash } from './shared/owners-by-hash.ts';
+import { placementByHash } from './shared/owner-stream.ts';
 
 interface Replacement {
   /** How many buckets worked right after its removal: those below are where its keys go. */
@@ -92,9 +92,7 @@ function splitMixAgain(hash: Word64, bucket: number, bound: number): number {
 
 const options = z.strictObject({ unequalWeights });
 
-export type MementoOptions = z.infer<typeof options>;
-
-export const mementoHash: PlacementDefinition<MementoOptions> = {
+export const mementoHash: PlacementDefinition<z.infer<typeof options>> = {
   name: 'memento',
   summary: 'MementoHash: jump consistent hash that remembers which buckets have no node, and where their keys went.',
   source:

@@ -4,7 +4,7 @@ import { siphash24 } from '../hashes/siphash24.ts';
 import { Word64 } from '../hashes/word64.ts';
 import type { PlacementDefinition } from './placement.ts';
 import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
-import { type OwnerStream, StreamPlacement } from './shared/owner-stream.ts';
+import { StreamPlacement } from './shared/owner-stream.ts';
 import { PartitionHashes } from './shared/partition-hashes.ts';
 import { ProbeRing } from './shared/probe-ring.ts';
 
@@ -18,43 +18,10 @@ const options = z.strictObject({
   unequalWeights,
 });
 
-export type MultiProbeOptions = z.infer<typeof options>;
-
-/**
- * The nodes by their distance to a partition's probes, which are evenly spaced: the first hash gives the start and the second the
- * distance.
- */
-class NearestNodes implements OwnerStream {
-  readonly #ring: ProbeRing;
-  readonly #probes: number;
-  readonly #hashes = new PartitionHashes();
-  readonly #point = new Word64();
-  readonly #step = new Word64();
-
-  constructor(ring: ProbeRing, probes: number) {
-    this.#ring = ring;
-    this.#probes = probes;
-  }
-
-  start(partition: number): void {
-    this.#hashes.start(partition);
-    this.#hashes.next(this.#point);
-    this.#hashes.next(this.#step);
-    for (let probe = 0; probe < this.#probes; probe++) {
-      this.#ring.probe(probe, this.#point);
-      this.#point.add(this.#step.high, this.#step.low);
-    }
-  }
-
-  next(): number {
-    return this.#ring.nearest();
-  }
-}
-
 /** The hash of a node's name onto the circle, as in go-mpchash. */
 const hashOfName = siphash24(new Word64(), new Word64());
 
-export const multiProbe: PlacementDefinition<MultiProbeOptions> = {
+export const multiProbe: PlacementDefinition<z.infer<typeof options>> = {
   name: 'multi-probe',
   summary: 'Multi-probe consistent hashing: one point a node, many a key, and the nearest nodes own it.',
   source:
@@ -66,7 +33,20 @@ export const multiProbe: PlacementDefinition<MultiProbeOptions> = {
   create: (nodes, { probes, unequalWeights: choice }) => {
     checkEqualWeights('multi-probe', nodes, choice);
     const points = nodes.map(({ id }, place) => ({ point: hashText(id, hashOfName, new Word64()), place }));
-    const limit = probes * nodes.length;
-    return new StreamPlacement(nodes, new NearestNodes(new ProbeRing(points, probes), probes), limit);
+    const ring = new ProbeRing(points, probes);
+    const hashes = new PartitionHashes();
+    const point = new Word64();
+    return new StreamPlacement(nodes, probes * nodes.length, {
+      // Probes are evenly spaced: the first hash gives the start and the second the distance.
+      start(partition) {
+        point.copy(hashes.start(partition).next());
+        const step = hashes.next();
+        for (let probe = 0; probe < probes; probe++) {
+          ring.probe(probe, point);
+          point.add(step.high, step.low);
+        }
+      },
+      next: () => ring.nearest(),
+    });
   },
 };

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { murmur3Word } from '../hashes/hash.ts';
 import type { Placement, PlacementDefinition, PlacementNode, PlacementTable } from './placement.ts';
-import { type OwnerStream, StreamPlacement } from './shared/owner-stream.ts';
+import { StreamPlacement } from './shared/owner-stream.ts';
 import { lineLength, reslice, type Slice } from './shared/slices.ts';
 
 const options = z.strictObject({
@@ -17,42 +17,15 @@ const options = z.strictObject({
 
 export type RandomSlicingOptions = z.infer<typeof options>;
 
-/** The owners of the slices that a partition's points fall into, and after the last point those of the slices behind it. */
-class SliceOwners implements OwnerStream {
-  readonly #draws: number;
-  readonly #starts: Float64Array;
-  readonly #owners: Int32Array;
-  #partition = 0;
-  #drawn = 0;
-  #slice = 0;
-
-  constructor(draws: number, starts: Float64Array, owners: Int32Array) {
-    this.#draws = draws;
-    this.#starts = starts;
-    this.#owners = owners;
+function sliceAt(starts: Float64Array, point: number): number {
+  let low = 0;
+  let high = starts.length;
+  while (high - low > 1) {
+    const middle = (low + high) >>> 1;
+    if ((starts[middle] ?? 0) <= point) low = middle;
+    else high = middle;
   }
-
-  start(partition: number): void {
-    this.#partition = partition;
-    this.#drawn = 0;
-  }
-
-  next(): number {
-    if (this.#drawn < this.#draws) this.#slice = this.#sliceAt(murmur3Word(this.#partition, ++this.#drawn));
-    else this.#slice = (this.#slice + 1) % this.#owners.length;
-    return this.#owners[this.#slice] ?? 0;
-  }
-
-  #sliceAt(point: number): number {
-    let low = 0;
-    let high = this.#starts.length;
-    while (high - low > 1) {
-      const middle = (low + high) >>> 1;
-      if ((this.#starts[middle] ?? 0) <= point) low = middle;
-      else high = middle;
-    }
-    return low;
-  }
+  return low;
 }
 
 function create(nodes: readonly PlacementNode[], { draws }: RandomSlicingOptions, before?: PlacementTable): Placement {
@@ -60,10 +33,22 @@ function create(nodes: readonly PlacementNode[], { draws }: RandomSlicingOptions
   const slices = reslice(before === undefined ? [] : slicesOf(before), nodes);
   const starts = Float64Array.from(slices, ({ start }) => start);
   const owners = Int32Array.from(slices, ({ id }) => places.get(id) ?? 0);
-  const stream = new SliceOwners(draws, starts, owners);
+  let partition = 0;
+  let drawn = 0;
+  let slice = 0;
+  const placement = new StreamPlacement(nodes, draws + slices.length, {
+    start(number) {
+      partition = number;
+      drawn = 0;
+    },
+    next() {
+      slice = drawn < draws ? sliceAt(starts, murmur3Word(partition, ++drawn)) : (slice + 1) % owners.length;
+      return owners[slice] ?? 0;
+    },
+  });
   // Rows: the start of each slice, then its owner.
   const table = () => ({ nodes: nodes.map(({ id }) => id), rows: [[...starts], [...owners]] });
-  return Object.assign(new StreamPlacement(nodes, stream, draws + slices.length), { table });
+  return Object.assign(placement, { table });
 }
 
 function slicesOf({ nodes, rows: [starts = [], owners = []] }: PlacementTable): Slice[] {

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { hashText } from '../hashes/hash64.ts';
 import { Word64 } from '../hashes/word64.ts';
 import { xxh64 } from '../hashes/xxh64.ts';
-import type { Placement, PlacementDefinition, PlacementNode, ReplicaSet } from './placement.ts';
+import type { PlacementDefinition } from './placement.ts';
 import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
 import { FewCheapest, fewFor, type NodeCosts } from './shared/few-cheapest.ts';
 import { PartitionHashes } from './shared/partition-hashes.ts';
@@ -14,9 +14,9 @@ import { type Candidates, Spread } from './shared/spread.ts';
  * Source: D. Gryski, go-rendezvous; the mixer is S. Vigna's, "An experimental exploration of Marsaglia's xorshift
  * generators, scrambled" (2014).
  */
-export function rendezvousScore(key: Word64, node: Word64, score: Word64): void {
+export function rendezvousScore(key: Word64, node: Word64, score: Word64): Word64 {
   score.copy(key).xor(node);
-  score.xorShiftRight(12).xorShiftLeft(25).xorShiftRight(27).multiply(0x2545f491, 0x4f6cdd1d);
+  return score.xorShiftRight(12).xorShiftLeft(25).xorShiftRight(27).multiply(0x2545f491, 0x4f6cdd1d);
 }
 
 /** The nodes of highest score for a key, in descending order; the first of the list wins a tie. */
@@ -57,45 +57,32 @@ export class HighestScores implements Candidates, NodeCosts {
   }
 
   #scoreOf(node: number): Word64 {
-    rendezvousScore(this.#key, this.#nodes[node] ?? this.#key, this.#score);
-    return this.#score;
+    return rendezvousScore(this.#key, this.#nodes[node] ?? this.#key, this.#score);
   }
 }
 
 const options = z.strictObject({ unequalWeights });
 
-export type RendezvousOptions = z.infer<typeof options>;
-
-class Rendezvous implements Placement {
-  readonly #scores: HighestScores;
-  readonly #spread: Spread;
-  readonly #hashes = new PartitionHashes();
-  readonly #hash = new Word64();
-
-  constructor(nodes: readonly PlacementNode[]) {
-    const hash = xxh64();
-    this.#scores = new HighestScores(nodes.map(({ id }) => hashText(id, hash, new Word64())));
-    this.#spread = new Spread(nodes);
-  }
-
-  replicas(partition: number, count: number): ReplicaSet {
-    this.#hashes.start(partition);
-    this.#hashes.next(this.#hash);
-    this.#scores.start(this.#hash, fewFor(count));
-    return this.#spread.pick(this.#scores, count);
-  }
-}
-
-export const rendezvous: PlacementDefinition<RendezvousOptions> = {
+export const rendezvous: PlacementDefinition<z.infer<typeof options>> = {
   name: 'rendezvous',
   summary: 'Highest random weight: every node has a score for the partition, and the highest ones own it.',
   source:
     'D. Thaler, C. Ravishankar, "Using name-based mappings to increase hit rates" (1998); scores as in go-rendezvous.',
   complexity: 'Lookup O(nodes); memory O(nodes).',
-  weakness: 'A lookup asks every node, which is slow for thousands of them. Ignores weights: weighted-rendezvous does.',
+  weakness:
+    'A lookup asks every node, which is slow for thousands of them. Ignores weights; weighted-rendezvous honours them.',
   options,
   create: (nodes, { unequalWeights: choice }) => {
     checkEqualWeights('rendezvous', nodes, choice);
-    return new Rendezvous(nodes);
+    const hash = xxh64();
+    const scores = new HighestScores(nodes.map(({ id }) => hashText(id, hash, new Word64())));
+    const spread = new Spread(nodes);
+    const hashes = new PartitionHashes();
+    return {
+      replicas(partition, count) {
+        scores.start(hashes.start(partition).next(), fewFor(count));
+        return spread.pick(scores, count);
+      },
+    };
   },
 };

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { murmur3, murmur3Word } from '../hashes/hash.ts';
 import type { PlacementDefinition, PlacementNode } from './placement.ts';
 import { HashRing, pointCount } from './shared/hash-ring.ts';
-import { placementByRing } from './shared/ring-walk.ts';
+import { placementByRing } from './shared/owner-stream.ts';
 
 const options = z.strictObject({
   virtualNodes: z
@@ -21,8 +21,6 @@ const options = z.strictObject({
     ),
 });
 
-export type RingOptions = z.infer<typeof options>;
-
 /** Keeps the points of partitions apart from those of nodes. */
 const partitionSeed = murmur3('partition');
 
@@ -38,7 +36,7 @@ export function murmurPoint(partition: number): number {
   return murmur3Word(partition, partitionSeed);
 }
 
-export const ring: PlacementDefinition<RingOptions> = {
+export const ring: PlacementDefinition<z.infer<typeof options>> = {
   name: 'ring',
   summary:
     'Consistent hashing with virtual nodes by weight: the owners are the nodes that follow the partition on a ring.',

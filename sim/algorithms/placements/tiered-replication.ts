@@ -15,9 +15,7 @@ const options = z.strictObject({
   unequalWeights,
 });
 
-export type TieredReplicationOptions = z.infer<typeof options>;
-
-export const tieredReplication: PlacementDefinition<TieredReplicationOptions> = {
+export const tieredReplication: PlacementDefinition<z.infer<typeof options>> = {
   name: 'tiered-replication',
   summary:
     'Copysets made one by one, each for a node that shares data with too few, of those that share with the fewest.',

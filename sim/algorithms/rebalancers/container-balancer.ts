@@ -1,10 +1,8 @@
 import { z } from 'zod';
 import type { NodeId } from '../../host.ts';
-import type { PlannedMove, Rebalancer, RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
-import { evacuate } from './shared/evacuate.ts';
-import { holdMs } from './shared/hold-option.ts';
-import { Layout, type LayoutNode, type LayoutPartition, type Step } from './shared/layout.ts';
-import { standstill } from './shared/standstill.ts';
+import type { RebalancerDefinition, RebalanceView } from './rebalancer.ts';
+import { holdMs, type Layout, type LayoutNode, type LayoutPartition, type Step } from './shared/layout.ts';
+import { layoutRebalancer } from './shared/standstill.ts';
 import { fullBesideMean, fullPercent, meanPercent, sized } from './shared/utilisation.ts';
 
 const GIB = 1024 * 1024 * 1024;
@@ -42,14 +40,6 @@ const options = z.strictObject({
 
 type Options = z.output<typeof options>;
 
-interface Unbalanced {
-  readonly members: readonly LayoutNode[];
-  readonly lower: number;
-  readonly upper: number;
-  readonly over: readonly LayoutNode[];
-  readonly under: readonly LayoutNode[];
-}
-
 /** The sources and targets of open and planned moves. */
 class Iteration {
   readonly leaving = new Map<NodeId, number>();
@@ -73,92 +63,71 @@ class Iteration {
   }
 }
 
-class ContainerBalancer implements Rebalancer {
-  readonly #options: Options;
-
-  constructor(given: Options) {
-    this.#options = given;
-  }
-
-  plan(view: RebalanceView): readonly PlannedMove[] {
-    const layout = new Layout(view, this.#options.holdMs);
-    evacuate(layout);
-    const unbalanced = this.#unbalanced(layout);
-    const { members, over, under } = unbalanced;
-    const most = this.#mostInvolved(members);
-    const iteration = new Iteration(view);
-    const sources = new Set(over);
-    while (sources.size > 0) {
-      const { involved } = iteration;
-      if (involved >= most) for (const node of sources) if (!iteration.leaving.has(node.id)) sources.delete(node);
-      const [from] = fullestFirst([...sources]);
-      if (from === undefined) break;
-      const targets = under.filter(({ id }) => involved + 1 < most || iteration.entering.has(id));
-      const step = this.#stepFrom(from, targets, layout, unbalanced, iteration);
-      if (step === undefined) sources.delete(from);
-      else {
-        iteration.add(from.id, step.to.id, step.partition.bytes);
-        layout.plan(step, `${from.id} is too full, ${step.to.id} is the emptiest that may take it`);
-      }
+function balance(layout: Layout, chosen: Options, view: RebalanceView): void {
+  const unbalanced = classify(layout, chosen);
+  const { maxInvolved, over, under } = unbalanced;
+  const iteration = new Iteration(view);
+  const sources = new Set(over);
+  while (sources.size > 0) {
+    const { involved } = iteration;
+    if (involved >= maxInvolved) for (const node of sources) if (!iteration.leaving.has(node.id)) sources.delete(node);
+    const [from] = fullestFirst([...sources]);
+    if (from === undefined) break;
+    const targets = under.filter(({ id }) => involved + 1 < maxInvolved || iteration.entering.has(id));
+    const step = stepFrom(from, targets, layout, unbalanced, iteration, chosen);
+    if (step === undefined) sources.delete(from);
+    else {
+      iteration.add(from.id, step.to.id, step.partition.bytes);
+      layout.plan(step, `${from.id} is too full, ${step.to.id} is the emptiest that may take it`);
     }
-    return layout.moves;
   }
+}
 
-  whyNone(view: RebalanceView): Standstill {
-    const { thresholdPercent, maxInvolvedPercent } = this.#options;
-    return standstill(
-      view,
-      (layout) => {
-        const { members, over, under } = this.#unbalanced(layout);
-        const mean = `the mean utilisation, ${meanPercent(members).toFixed(1)} %`;
-        if (over.length + under.length === 0) return `every node is within ${thresholdPercent} points of ${mean}`;
-        if (over.length === 0 || under.length === 0)
-          return `data moves only from nodes that are more than ${thresholdPercent} points above ${mean}, to nodes that are as far below it, and no node is so far ${over.length === 0 ? 'above' : 'below'} it`;
-        if (this.#mostInvolved(members) < 2)
-          return `a move involves two nodes, and ${maxInvolvedPercent} % of ${members.length} (maxInvolvedPercent) is less`;
-        return `${over.length} nodes are too full and ${under.length} too empty, but no partition is small enough to move between them, or may go where there is room`;
-      },
-      fullBesideMean,
+function whyNone(layout: Layout, chosen: Options): string {
+  const { thresholdPercent, maxInvolvedPercent } = chosen;
+  const { members, maxInvolved, over, under } = classify(layout, chosen);
+  const mean = `the mean utilisation, ${meanPercent(members).toFixed(1)} %`;
+  if (over.length + under.length === 0) return `every node is within ${thresholdPercent} points of ${mean}`;
+  if (over.length === 0 || under.length === 0)
+    return `data moves only from nodes that are more than ${thresholdPercent} points above ${mean}, to nodes that are as far below it, and no node is so far ${over.length === 0 ? 'above' : 'below'} it`;
+  if (maxInvolved < 2)
+    return `a move involves two nodes, and ${maxInvolvedPercent} % of ${members.length} (maxInvolvedPercent) is less`;
+  return `${over.length} nodes are too full and ${under.length} too empty, but no partition is small enough to move between them, or may go where there is room`;
+}
+
+function classify(layout: Layout, { thresholdPercent, maxInvolvedPercent }: Options) {
+  const members = sized(layout);
+  const mean = meanPercent(members);
+  const lower = mean - thresholdPercent;
+  const upper = mean + thresholdPercent;
+  const over = members.filter((node) => fullPercent(node) > upper);
+  const maxInvolved = Math.floor((maxInvolvedPercent * members.length) / 100);
+  return { members, maxInvolved, lower, upper, over, under: members.filter((node) => fullPercent(node) < lower) };
+}
+
+/** The largest partition that may leave the node, to the emptiest target that may take it. */
+function stepFrom(
+  from: LayoutNode,
+  targets: readonly LayoutNode[],
+  layout: Layout,
+  { lower, upper }: ReturnType<typeof classify>,
+  { leaving, entering, bytes: inFlight }: Iteration,
+  { maxBytes, maxBytesEntering, maxBytesLeaving }: Options,
+): Step | undefined {
+  const takers = fullestFirst(targets).reverse();
+  for (const partition of layout.openOn(from).sort(largestFirst)) {
+    const { bytes } = partition;
+    if (bytes === 0 || inFlight + bytes > maxBytes || fullPercent(from, -bytes) < lower) continue;
+    if ((leaving.get(from.id) ?? 0) + bytes > maxBytesLeaving) continue;
+    const to = takers.find(
+      (node) =>
+        (entering.get(node.id) ?? 0) + bytes <= maxBytesEntering &&
+        fullPercent(node, bytes) <= upper &&
+        layout.allows({ partition, from, to: node }),
     );
+    if (to !== undefined) return { partition, from, to };
   }
-
-  #mostInvolved({ length }: readonly LayoutNode[]): number {
-    return Math.floor((this.#options.maxInvolvedPercent * length) / 100);
-  }
-
-  #unbalanced(layout: Layout): Unbalanced {
-    const members = sized(layout);
-    const mean = meanPercent(members);
-    const lower = mean - this.#options.thresholdPercent;
-    const upper = mean + this.#options.thresholdPercent;
-    const over = members.filter((node) => fullPercent(node) > upper);
-    return { members, lower, upper, over, under: members.filter((node) => fullPercent(node) < lower) };
-  }
-
-  /** The largest partition that may leave the node, to the emptiest target that may take it. */
-  #stepFrom(
-    from: LayoutNode,
-    targets: readonly LayoutNode[],
-    layout: Layout,
-    { lower, upper }: Unbalanced,
-    { leaving, entering, bytes: onTheWay }: Iteration,
-  ): Step | undefined {
-    const { maxBytes, maxBytesEntering, maxBytesLeaving } = this.#options;
-    const takers = fullestFirst(targets).reverse();
-    for (const partition of layout.openOn(from).sort(largestFirst)) {
-      const { bytes } = partition;
-      if (bytes === 0 || onTheWay + bytes > maxBytes || fullPercent(from, -bytes) < lower) continue;
-      if ((leaving.get(from.id) ?? 0) + bytes > maxBytesLeaving) continue;
-      const to = takers.find(
-        (node) =>
-          (entering.get(node.id) ?? 0) + bytes <= maxBytesEntering &&
-          fullPercent(node, bytes) <= upper &&
-          layout.allows({ partition, from, to: node }),
-      );
-      if (to !== undefined) return { partition, from, to };
-    }
-    return undefined;
-  }
+  return undefined;
 }
 
 function fullestFirst(nodes: readonly LayoutNode[]): LayoutNode[] {
@@ -186,5 +155,5 @@ export const containerBalancer: RebalancerDefinition<Options> = {
   weakness:
     'By default it moves nothing in a cluster of fewer than ten nodes, nor where nodes are too full but none is too empty. Knows capacity, not weight.',
   options,
-  create: (_context, chosen) => new ContainerBalancer(chosen),
+  create: layoutRebalancer(balance, whyNone, fullBesideMean),
 };

@@ -1,9 +1,15 @@
 import { z } from 'zod';
-import type { PlannedMove, Rebalancer, RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
-import { evacuate } from './shared/evacuate.ts';
-import { holdMs } from './shared/hold-option.ts';
-import { Layout, type LayoutNode, type LayoutPartition, type Step, zonesAfter, zonesNow } from './shared/layout.ts';
-import { dataBesideShare, replicasBesideShare, standstill } from './shared/standstill.ts';
+import type { RebalancerDefinition } from './rebalancer.ts';
+import {
+  holdMs,
+  type Layout,
+  type LayoutNode,
+  type LayoutPartition,
+  type Step,
+  zonesAfter,
+  zonesNow,
+} from './shared/layout.ts';
+import { dataBesideShare, layoutRebalancer, replicasBesideShare } from './shared/standstill.ts';
 
 const options = z.strictObject({
   maxDeviation: z.number().min(1).default(5).describe('Allowed deviation from a node’s fair share, in replicas.'),
@@ -41,8 +47,7 @@ class Deviations {
 
   /** From the emptiest to the fullest. */
   ordered(): LayoutNode[] {
-    const at = new Map(this.#members.map((node, index) => [node, index]));
-    return [...this.#members].sort((a, b) => this.of(a) - this.of(b) || (at.get(a) ?? 0) - (at.get(b) ?? 0));
+    return this.#members.toSorted((a, b) => this.of(a) - this.of(b));
   }
 
   largest(): number {
@@ -68,90 +73,66 @@ interface Ranks {
   readonly zones: readonly string[];
 }
 
-class GreedyExceptions implements Rebalancer {
-  readonly #options: Options;
-
-  constructor(given: Options) {
-    this.#options = given;
+function balance(layout: Layout, { maxDeviation, maxChanges, retries }: Options): void {
+  const deviations = new Deviations(layout);
+  if (deviations.largest() <= maxDeviation) return;
+  const before = layout.moves.length;
+  let onlyBack = false;
+  for (let changes = 0; changes < maxChanges; changes++) {
+    const ranks = rank(layout, deviations, maxDeviation);
+    if (ranks === undefined) break;
+    const back = backToUnderfull(layout, ranks);
+    const candidates =
+      onlyBack && ranks.underfull.length > 0 ? [back] : [fromOverfull(layout, ranks, deviations), back];
+    const found = firstUseful(candidates, layout, deviations, retries);
+    if (found === 'none' && !onlyBack) break;
+    if (typeof found === 'string') onlyBack = found === 'out-of-retries' && !onlyBack;
+    else layout.plan(found, whyExcepted(found));
   }
+  if (layout.moves.length > before) return;
+  // Ceph's search found nothing, so try the changes that it skips, as long as a node is beyond the limit.
+  for (let changes = 0; changes < maxChanges; changes++) {
+    const step = passedOver(layout, deviations, maxDeviation);
+    if (step === undefined) return;
+    layout.plan(step, whyExcepted(step));
+  }
+}
 
-  plan(view: RebalanceView): readonly PlannedMove[] {
-    const layout = new Layout(view, this.#options.holdMs);
-    evacuate(layout);
-    const deviations = new Deviations(layout);
-    if (deviations.largest() <= this.#options.maxDeviation) return layout.moves;
-    const before = layout.moves.length;
-    let onlyBack = false;
-    for (let changes = 0; changes < this.#options.maxChanges; changes++) {
-      const ranks = this.#rank(layout, deviations);
-      if (ranks === undefined) break;
-      const back = backToUnderfull(layout, ranks);
-      const candidates =
-        onlyBack && ranks.underfull.length > 0 ? [back] : [fromOverfull(layout, ranks, deviations), back];
-      const found = this.#first(candidates, layout, deviations);
-      if (found === 'none' && !onlyBack) break;
-      if (typeof found === 'string') onlyBack = found === 'enough tried' && !onlyBack;
-      else layout.plan(found, whyExcepted(found));
+function whyNone(layout: Layout, { maxDeviation }: Options): string {
+  return new Deviations(layout).largest() > maxDeviation
+    ? `a node is more than ${maxDeviation} replicas off its share, but no move within the rules for zones makes replicas more even`
+    : `every node is within ${maxDeviation} replicas of its share (maxDeviation), and bytes do not count`;
+}
+
+function finding(node: LayoutNode, layout: Layout): string {
+  return `${replicasBesideShare(node.replicas, new Deviations(layout).of(node))}; ${dataBesideShare(node, layout)}`;
+}
+
+function rank(layout: Layout, deviations: Deviations, limit: number): Ranks | undefined {
+  const nodes = deviations.ordered();
+  const beyond = nodes.filter((node) => deviations.of(node) > limit);
+  const underfull = nodes.filter((node) => deviations.of(node) < -limit);
+  if (beyond.length + underfull.length === 0) return undefined;
+  const moreUnderfull = nodes.filter((node) => deviations.of(node) < 0 && !underfull.includes(node));
+  const overfull = beyond.length > 0 ? beyond : nodes.filter((node) => deviations.of(node) > 0);
+  // Ceph sorts by the ids of buckets, which fall, so the newest comes first.
+  const zones = [...new Set(layout.nodes.map(({ zone }) => zone))].reverse();
+  const asked = zones.filter((zone) => underfull.some((node) => node.zone === zone));
+  return { overfull: overfull.reverse(), underfull, moreUnderfull, zones: asked };
+}
+
+/** The first step that helps. A partition that failed once is skipped. */
+function firstUseful(candidates: readonly Iterable<Step>[], layout: Layout, deviations: Deviations, retries: number) {
+  const tried = new Set<LayoutPartition>();
+  for (const some of candidates) {
+    for (const step of some) {
+      if (tried.has(step.partition) || !layout.allows(step)) continue;
+      if (deviations.helps(step)) return step;
+      tried.add(step.partition);
+      if (tried.size === retries) return 'out-of-retries';
     }
-    if (layout.moves.length === before) this.#planPassedOver(layout, deviations);
-    return layout.moves;
   }
-
-  /** Ceph's search has found nothing: makes the changes that it passes over, as long as a node is beyond the limit. */
-  #planPassedOver(layout: Layout, deviations: Deviations): void {
-    const { maxChanges, maxDeviation } = this.#options;
-    for (let changes = 0; changes < maxChanges; changes++) {
-      const step = passedOver(layout, deviations, maxDeviation);
-      if (step === undefined) return;
-      layout.plan(step, whyExcepted(step));
-    }
-  }
-
-  whyNone(view: RebalanceView): Standstill {
-    const { maxDeviation } = this.#options;
-    const beyond = (layout: Layout) => new Deviations(layout).largest() > maxDeviation;
-    return standstill(
-      view,
-      (layout) =>
-        beyond(layout)
-          ? `a node is more than ${maxDeviation} replicas off its share, but no move within the rules for zones makes replicas more even`
-          : `every node is within ${maxDeviation} replicas of its share (maxDeviation), and bytes do not count`,
-      (node, layout) =>
-        `${replicasBesideShare(node.replicas, new Deviations(layout).of(node))}; ${dataBesideShare(node, layout)}`,
-    );
-  }
-
-  #rank(layout: Layout, deviations: Deviations): Ranks | undefined {
-    const limit = this.#options.maxDeviation;
-    const nodes = deviations.ordered();
-    const beyond = nodes.filter((node) => deviations.of(node) > limit);
-    const underfull = nodes.filter((node) => deviations.of(node) < -limit);
-    if (beyond.length + underfull.length === 0) return undefined;
-    const moreUnderfull = nodes.filter((node) => deviations.of(node) < 0 && !underfull.includes(node));
-    const overfull = beyond.length > 0 ? beyond : nodes.filter((node) => deviations.of(node) > 0);
-    // Ceph sorts by the ids of buckets, which fall, so the newest comes first.
-    const zones = [...new Set(layout.nodes.map(({ zone }) => zone))].reverse();
-    const asked = zones.filter((zone) => underfull.some((node) => node.zone === zone));
-    return { overfull: overfull.reverse(), underfull, moreUnderfull, zones: asked };
-  }
-
-  /** The first step that helps. A partition that failed once is skipped. */
-  #first(
-    candidates: readonly Iterable<Step>[],
-    layout: Layout,
-    deviations: Deviations,
-  ): Step | 'none' | 'enough tried' {
-    const tried = new Set<LayoutPartition>();
-    for (const some of candidates) {
-      for (const step of some) {
-        if (tried.has(step.partition) || !layout.allows(step)) continue;
-        if (deviations.helps(step)) return step;
-        tried.add(step.partition);
-        if (tried.size === this.#options.retries) return 'enough tried';
-      }
-    }
-    return 'none';
-  }
+  return 'none';
 }
 
 function whyExcepted({ partition, from, to }: Step): string {
@@ -258,5 +239,5 @@ export const greedyExceptions: RebalancerDefinition<Options> = {
   weakness:
     'Counts replicas: large partitions weigh as much as small ones, and one too many is as bad for a light node as for a heavy one.',
   options,
-  create: (_context, chosen) => new GreedyExceptions(chosen),
+  create: layoutRebalancer(balance, whyNone, finding),
 };

@@ -1,10 +1,8 @@
 import { z } from 'zod';
-import type { PlannedMove, Rebalancer, RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
-import { evacuate } from './shared/evacuate.ts';
-import { holdMs } from './shared/hold-option.ts';
-import { Layout, type LayoutNode } from './shared/layout.ts';
+import type { RebalancerDefinition } from './rebalancer.ts';
+import { holdMs, type Layout, type LayoutNode } from './shared/layout.ts';
 import { heatOf, type Run, runsOf } from './shared/runs.ts';
-import { requestsBesideShare, standstill } from './shared/standstill.ts';
+import { layoutRebalancer, requestsBesideShare } from './shared/standstill.ts';
 
 const options = z.strictObject({
   busy: z
@@ -25,44 +23,26 @@ type Options = z.output<typeof options>;
 /** A part that serves less than this share of its node's requests is not worth a move. */
 const LEAST_SHARE = 0.01;
 
-class HeatSplit implements Rebalancer {
-  readonly #options: Options;
-
-  constructor(given: Options) {
-    this.#options = given;
-  }
-
-  plan(view: RebalanceView): readonly PlannedMove[] {
-    const layout = new Layout(view, this.#options.holdMs);
-    evacuate(layout);
-    const members = layout.members().filter(({ share }) => share > 0);
-    const load = loadAmong(members);
-    const isBusy = (node: LayoutNode) => node.heat > this.#options.leastPerS && load(node) > this.#options.busy;
-    const mayTake = (to: LayoutNode, heat: number) => load(to, heat) <= this.#options.busy;
-    for (const from of members.filter(isBusy).sort((a, b) => load(b) - load(a))) {
-      for (let helped = true; helped && isBusy(from); ) {
-        const coolest = members.filter(({ accepts }) => accepts).sort((a, b) => load(a) - load(b));
-        const hottest = runsOn(layout, from).sort((a, b) => heatOf(b, from) - heatOf(a, from));
-        helped = hottest.some((run) => relieve(layout, from, run, coolest, mayTake));
-      }
+function balance(layout: Layout, { busy, leastPerS }: Options): void {
+  const members = layout.members().filter(({ share }) => share > 0);
+  const load = loadAmong(members);
+  const isBusy = (node: LayoutNode) => node.heat > leastPerS && load(node) > busy;
+  const mayTake = (to: LayoutNode, heat: number) => load(to, heat) <= busy;
+  for (const from of members.filter(isBusy).sort((a, b) => load(b) - load(a))) {
+    for (let helped = true; helped && isBusy(from); ) {
+      const coolest = members.filter(({ accepts }) => accepts).sort((a, b) => load(a) - load(b));
+      const hottest = runsOn(layout, from).sort((a, b) => heatOf(b, from) - heatOf(a, from));
+      helped = hottest.some((run) => relieve(layout, from, run, coolest, mayTake));
     }
-    return layout.moves;
   }
+}
 
-  whyNone(view: RebalanceView): Standstill {
-    const { busy, leastPerS } = this.#options;
-    return standstill(
-      view,
-      (layout) => {
-        const load = loadAmong(layout.members());
-        const hot = layout.members().filter((node) => node.heat > leastPerS && load(node) > busy).length;
-        const limit = `${busy} × its share of the requests`;
-        if (hot === 0) return `no node serves more than ${limit} and ${leastPerS} a second; bytes do not count`;
-        return `${hot} nodes serve more than ${limit}, but no part of their ranges fits on another node`;
-      },
-      requestsBesideShare,
-    );
-  }
+function whyNone(layout: Layout, { busy, leastPerS }: Options): string {
+  const load = loadAmong(layout.members());
+  const hot = layout.members().filter((node) => node.heat > leastPerS && load(node) > busy).length;
+  const limit = `${busy} × its share of the requests`;
+  if (hot === 0) return `no node serves more than ${limit} and ${leastPerS} a second; bytes do not count`;
+  return `${hot} nodes serve more than ${limit}, but no part of their ranges fits on another node`;
 }
 
 /** Returns a function for a node's load relative to its share among `members`, with `more` requests per second added. */
@@ -133,5 +113,5 @@ export const heatSplit: RebalancerDefinition<Options> = {
   complexity: 'O(busy nodes × partitions × (log partitions + nodes)) per plan',
   weakness: 'One hot key stays as hot as it was, ranges are never merged again, and bytes are ignored.',
   options,
-  create: (_context, chosen) => new HeatSplit(chosen),
+  create: layoutRebalancer(balance, whyNone, requestsBesideShare),
 };

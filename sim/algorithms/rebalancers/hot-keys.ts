@@ -9,7 +9,7 @@ import type {
   RebalanceView,
   Standstill,
 } from './rebalancer.ts';
-import { Layout, type LayoutNode } from './shared/layout.ts';
+import { Layout, type LayoutNode, minBy } from './shared/layout.ts';
 
 type Others = AlgorithmRegistry<undefined, Rebalancer>;
 
@@ -105,13 +105,11 @@ function meanHeat(layout: Layout): number {
 
 /** The eligible node with the least load per weight. */
 function coolest(layout: Layout, { replicas, readers = [], bytes }: RebalancePartition): LayoutNode | undefined {
-  let found: LayoutNode | undefined;
-  for (const node of layout.members()) {
+  const candidates = layout.members().filter((node) => {
     const serves = replicas.includes(node.id) || readers.includes(node.id);
-    if (!node.accepts || serves || node.bytes + bytes > node.capacityBytes) continue;
-    if (found === undefined || node.heat / node.weight < found.heat / found.weight) found = node;
-  }
-  return found;
+    return node.accepts && !serves && node.bytes + bytes <= node.capacityBytes;
+  });
+  return minBy(candidates, ({ heat, weight }) => heat / weight);
 }
 
 /**

@@ -1,9 +1,6 @@
 import { z } from 'zod';
-import type { ServingChange } from '../cluster-map.ts';
-import type { PlannedMove, Rebalancer, RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
-import { evacuate } from './shared/evacuate.ts';
-import { holdMs } from './shared/hold-option.ts';
-import { Layout, type LayoutNode, type LayoutPartition } from './shared/layout.ts';
+import type { RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
+import { evacuate, holdMs, Layout, type LayoutNode, type LayoutPartition, minBy } from './shared/layout.ts';
 import { replicasBesideShare, requestsBesideShare, standstill } from './shared/standstill.ts';
 
 const options = z.strictObject({
@@ -66,9 +63,9 @@ class Round {
   }
 
   #transferLease(partition: LayoutPartition, from: LayoutNode): boolean {
-    const heirs = partition.owners.filter((to) => to !== from && to.accepts);
+    const followers = partition.owners.filter((to) => to !== from && to.accepts);
     const moving = (to: LayoutNode) => heatOf(partition) - (partition.heat[partition.owners.indexOf(to)] ?? 0);
-    const to = this.#bestTarget(from, heirs, moving, LEAST_LEASE);
+    const to = this.#bestTarget(from, followers, moving, LEAST_LEASE);
     if (to === undefined || !this.layout.mayPrefer(partition)) return false;
     const why = `${from.id} serves ${from.heat.toFixed(0)} requests a second, ${to.id} ${to.heat.toFixed(0)}`;
     this.layout.prefer(partition, to, why);
@@ -99,7 +96,7 @@ class Round {
     moving: (to: LayoutNode) => number,
     least: number,
   ): LayoutNode | undefined {
-    const to = coolest(candidates);
+    const to = minBy(candidates, ({ heat, share }) => heat / share);
     if (to === undefined || moving(to) < least * from.heat) return undefined;
     const isFar = this.#lead(from, to) - moving(to) >= DIFFERENCE * this.#options.leastDifferencePerS;
     return isFar && this.#isOver(from, 0, [from, ...candidates]) ? to : undefined;
@@ -141,12 +138,6 @@ function sumOf(nodes: readonly LayoutNode[], what: 'heat' | 'share'): number {
   return nodes.reduce((sum, node) => sum + node[what], 0);
 }
 
-function coolest(nodes: readonly LayoutNode[]): LayoutNode | undefined {
-  let found: LayoutNode | undefined;
-  for (const node of nodes) if (found === undefined || node.heat / node.share < found.heat / found.share) found = node;
-  return found;
-}
-
 /**
  * CockroachDB's balancing by load. An overloaded node first hands over leases, which costs nothing: its hottest partitions first,
  * each to the least loaded of the other replicas. If no replica can take a lease, the replica itself moves to the least loaded
@@ -173,13 +164,11 @@ export const leaseholders: RebalancerDefinition<Options> = {
   weakness:
     'A partition that is too hot for any node stays where it is; without a balancer that honours leases half of it is idle.',
   options,
-  create(_context, chosen): Rebalancer {
-    return {
-      plan: (view: RebalanceView): readonly PlannedMove[] => new Round(view, chosen).layout.moves,
-      serve: (view: RebalanceView): readonly ServingChange[] => new Round(view, chosen).layout.transfers,
-      whyNone: (view: RebalanceView): Standstill => whyNone(view, chosen),
-    };
-  },
+  create: (_context, chosen) => ({
+    plan: (view) => new Round(view, chosen).layout.moves,
+    serve: (view) => new Round(view, chosen).layout.transfers,
+    whyNone: (view) => whyNone(view, chosen),
+  }),
 };
 
 /** A node never has too many or too few replicas while it is within this many of its share. */

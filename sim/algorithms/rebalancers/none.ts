@@ -1,8 +1,6 @@
 import { z } from 'zod';
-import type { Rebalancer, RebalancerDefinition } from './rebalancer.ts';
+import type { RebalancerDefinition } from './rebalancer.ts';
 import { dataBesideShare, standstill } from './shared/standstill.ts';
-
-const options = z.strictObject({});
 
 export const none: RebalancerDefinition<unknown> = {
   name: 'none',
@@ -10,11 +8,9 @@ export const none: RebalancerDefinition<unknown> = {
   source: 'the null model',
   complexity: 'O(1)',
   weakness: 'Everything; it shows what rebalancing is worth.',
-  options,
-  create(): Rebalancer {
-    return {
-      plan: () => [],
-      whyNone: (view) => standstill(view, () => 'the rebalancer “none” never moves anything', dataBesideShare),
-    };
-  },
+  options: z.strictObject({}),
+  create: () => ({
+    plan: () => [],
+    whyNone: (view) => standstill(view, () => 'the rebalancer “none” never moves anything', dataBesideShare),
+  }),
 };

@@ -1,8 +1,6 @@
 import { z } from 'zod';
-import type { PlannedMove, Rebalancer, RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
-import { evacuate } from './shared/evacuate.ts';
-import { holdMs } from './shared/hold-option.ts';
-import { Layout, type LayoutNode, type Step } from './shared/layout.ts';
+import type { PlannedMove, RebalancerDefinition, RebalanceView } from './rebalancer.ts';
+import { evacuate, holdMs, Layout, type LayoutNode, type Step } from './shared/layout.ts';
 import { type Limits, relax } from './shared/relaxation.ts';
 import { roundUp, type WholeReplicas } from './shared/rounding.ts';
 import { dataBesideShare, standstill } from './shared/standstill.ts';
@@ -21,75 +19,59 @@ type Options = z.output<typeof options>;
 
 const rounding = 1 + 1e-9;
 
-class Optimal implements Rebalancer {
-  readonly #options: Options;
+function plan(view: RebalanceView, { tolerance, holdMs }: Options): readonly PlannedMove[] {
+  const layout = new Layout(view, holdMs);
+  const limits = limitsOf(layout, tolerance);
+  const missed = miss(layout, limits);
+  if (missed === 0 && layout.partitions.every(({ owners }) => owners.every(({ belongs }) => belongs))) return [];
+  const owners = roundUp(layout, relax(layout, limits).pieces);
+  const steps = stepsTo(owners);
+  for (const step of steps) if (!step.from.belongs) take(layout, step);
+  // Empty partitions cost nothing to move and are not part of the flow.
+  evacuate(layout);
+  const kept = layout.moves.length;
+  takeWithoutRising(
+    layout,
+    steps.filter(({ from }) => from.belongs),
+  );
+  // Whole replicas may not come as close as pieces do: then moves for balance end here.
+  return miss(layout, limits) < missed ? layout.moves : layout.moves.slice(0, kept);
+}
 
-  constructor(given: Options) {
-    this.#options = given;
-  }
+function whyNone(layout: Layout, { tolerance }: Options): string {
+  const margin = `${100 * tolerance} % of its share of the data, one partition aside`;
+  if (miss(layout, limitsOf(layout, tolerance)) === 0) return `every node is within ${margin}`;
+  return `not every node is within ${margin}, but no moves of whole partitions bring them closer`;
+}
 
-  plan(view: RebalanceView): readonly PlannedMove[] {
-    const layout = new Layout(view, this.#options.holdMs);
-    const limits = this.#limits(layout);
-    const missed = miss(layout, limits);
-    if (missed === 0 && layout.partitions.every(({ owners }) => owners.every(({ belongs }) => belongs))) return [];
-    const owners = roundUp(layout, relax(layout, limits).pieces);
-    const steps = stepsTo(owners);
-    const forGood = steps.filter(({ from }) => !from.belongs);
-    for (const step of forGood) this.#take(layout, step);
-    // Empty partitions cost nothing to move and are not part of the flow.
-    evacuate(layout);
-    const kept = layout.moves.length;
-    this.#takeWithoutRising(
-      layout,
-      steps.filter(({ from }) => from.belongs),
-    );
-    // Whole replicas may not come as close as pieces do: then moves for balance end here.
-    return miss(layout, limits) < missed ? layout.moves : layout.moves.slice(0, kept);
-  }
+function limitsOf(layout: Layout, tolerance: number): Limits {
+  const total = layout.nodes.reduce((sum, { bytes }) => sum + bytes, 0);
+  return {
+    lower: ({ share }) => (1 - tolerance) * share * total,
+    upper: ({ share }) => (1 + tolerance) * share * total,
+  };
+}
 
-  whyNone(view: RebalanceView): Standstill {
-    const margin = `${100 * this.#options.tolerance} % of its share of the data, one partition aside`;
-    return standstill(
-      view,
-      (layout) =>
-        miss(layout, this.#limits(layout)) === 0
-          ? `every node is within ${margin}`
-          : `not every node is within ${margin}, but no moves of whole partitions bring them closer`,
-      dataBesideShare,
-    );
-  }
+function take(layout: Layout, step: Step): void {
+  if (!layout.allowsEvacuation(step)) return;
+  layout.plan(step, step.from.belongs ? 'of the fewest bytes that make all even' : `${step.from.id} is leaving`);
+}
 
-  #limits(layout: Layout): Limits {
-    const { tolerance } = this.#options;
-    const total = layout.nodes.reduce((sum, { bytes }) => sum + bytes, 0);
-    return {
-      lower: ({ share }) => (1 - tolerance) * share * total,
-      upper: ({ share }) => (1 + tolerance) * share * total,
-    };
-  }
-
-  #take(layout: Layout, step: Step): void {
-    if (!layout.allowsEvacuation(step)) return;
-    layout.plan(step, step.from.belongs ? 'of the fewest bytes that make all even' : `${step.from.id} is leaving`);
-  }
-
-  /**
-   * In an order in which no node is ever fuller than the fullest was. Steps without a place in such an order are left for later.
-   */
-  #takeWithoutRising(layout: Layout, steps: readonly Step[]): void {
-    const total = layout.nodes.reduce((sum, { bytes }) => sum + bytes, 0);
-    const fullness = ({ bytes, share }: LayoutNode, more = 0) => (bytes + more) / (share * total);
-    const most = layout.members().reduce((max, node) => Math.max(max, fullness(node)), 0) * rounding;
-    let waiting = steps;
-    for (let before = -1; before !== waiting.length; ) {
-      before = waiting.length;
-      waiting = waiting.filter((step) => {
-        if (fullness(step.to, step.partition.bytes) > most || !layout.allows(step)) return step.partition.open;
-        this.#take(layout, step);
-        return false;
-      });
-    }
+/**
+ * In an order in which no node is ever fuller than the fullest was. Steps without a place in such an order are left for later.
+ */
+function takeWithoutRising(layout: Layout, steps: readonly Step[]): void {
+  const total = layout.nodes.reduce((sum, { bytes }) => sum + bytes, 0);
+  const fullness = ({ bytes, share }: LayoutNode, more = 0) => (bytes + more) / (share * total);
+  const most = layout.members().reduce((max, node) => Math.max(max, fullness(node)), 0) * rounding;
+  let waiting = steps;
+  for (let before = -1; before !== waiting.length; ) {
+    before = waiting.length;
+    waiting = waiting.filter((step) => {
+      if (fullness(step.to, step.partition.bytes) > most || !layout.allows(step)) return step.partition.open;
+      take(layout, step);
+      return false;
+    });
   }
 }
 
@@ -133,5 +115,8 @@ export const optimal: RebalancerDefinition<Options> = {
   complexity: 'O(moves × partitions × nodes × log) per plan, and memory for partitions × nodes',
   weakness: 'Slow: seconds for many thousands of partitions. Looks at one moment, so it is optimal only if that lasts.',
   options,
-  create: (_context, chosen) => new Optimal(chosen),
+  create: (_context, chosen) => ({
+    plan: (view) => plan(view, chosen),
+    whyNone: (view) => standstill(view, (layout) => whyNone(layout, chosen), dataBesideShare),
+  }),
 };

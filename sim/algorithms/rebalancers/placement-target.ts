@@ -5,7 +5,6 @@ import type {
   PlannedMove,
   RebalanceNode,
   RebalancePartition,
-  Rebalancer,
   RebalancerDefinition,
   RebalanceView,
   Standstill,
@@ -24,64 +23,56 @@ const options = z.strictObject({
  * Moves each partition towards the owners that placement computes for the current members, one replica at a time.
  * Only replicas outside the target move, so as many bytes move as the placement's own disruption demands.
  */
-class PlacementTarget implements Rebalancer {
-  readonly #holdMs: number;
+function plan(view: RebalanceView, holdMs: number): readonly PlannedMove[] {
+  const nodes = new Map(view.nodes.map((node) => [node.id, node]));
+  const moves = view.partitions
+    .map((partition) => moveIn(partition, nodes, holdMs))
+    .filter((move) => move !== undefined);
+  return [...moves.filter(({ cause }) => cause === 'drain'), ...moves.filter(({ cause }) => cause !== 'drain')];
+}
 
-  constructor(holdMs: number) {
-    this.#holdMs = holdMs;
-  }
+function whyNone(view: RebalanceView): Standstill {
+  const misplaced = new Map<NodeId, number>();
+  for (const { replicas, target } of view.partitions)
+    for (const id of replicas) if (!target.includes(id)) misplaced.set(id, (misplaced.get(id) ?? 0) + 1);
+  return standstill(
+    view,
+    () =>
+      view.nodes.some(({ id }) => misplaced.has(id))
+        ? 'the nodes to which placement gives the remaining partitions take none now, or there are too few nodes'
+        : 'every partition is where placement computes it; neither bytes nor load count',
+    (node, layout) => {
+      const others = misplaced.get(node.id) ?? 0;
+      const where = others === 0 ? 'all where placement wants them' : `${others} of them wanted elsewhere`;
+      return `${node.replicas} replicas, ${where}; ${dataBesideShare(node, layout)}`;
+    },
+  );
+}
 
-  plan(view: RebalanceView): readonly PlannedMove[] {
-    const nodes = new Map(view.nodes.map((node) => [node.id, node]));
-    const drains: PlannedMove[] = [];
-    const others: PlannedMove[] = [];
-    for (const partition of view.partitions) {
-      const move = this.#moveIn(partition, nodes);
-      if (move?.cause === 'drain') drains.push(move);
-      else if (move !== undefined) others.push(move);
+function moveIn(
+  partition: RebalancePartition,
+  nodes: ReadonlyMap<NodeId, RebalanceNode>,
+  holdMs: number,
+): PlannedMove | undefined {
+  const { number, replicas, joining, target, movedMs } = partition;
+  if (joining.length > 0 || target.length === 0) return undefined;
+  const spare = replicas.filter((id) => !target.includes(id));
+  if (spare.length === 0) return undefined;
+  const draining = spare.filter((id) => nodes.get(id)?.membership === 'draining');
+  const wanted = target.filter((id) => !replicas.includes(id) && nodes.get(id)?.accepts === true);
+  let best: { readonly from: NodeId; readonly to: NodeId; readonly zones: number } | undefined;
+  for (const from of draining.length > 0 ? draining : spare) {
+    for (const to of wanted) {
+      const zones = new Set(replicas.map((id) => nodes.get(id === from ? to : id)?.zone)).size;
+      if (best === undefined || zones > best.zones) best = { from, to, zones };
     }
-    return [...drains, ...others];
   }
-
-  whyNone(view: RebalanceView): Standstill {
-    const astray = new Map<NodeId, number>();
-    for (const { replicas, target } of view.partitions)
-      for (const id of replicas) if (!target.includes(id)) astray.set(id, (astray.get(id) ?? 0) + 1);
-    return standstill(
-      view,
-      () =>
-        view.nodes.some(({ id }) => astray.has(id))
-          ? 'the nodes to which placement gives the remaining partitions take none now, or there are too few nodes'
-          : 'every partition is where placement computes it; neither bytes nor load count',
-      (node, layout) => {
-        const others = astray.get(node.id) ?? 0;
-        const where = others === 0 ? 'all where placement wants them' : `${others} of them wanted elsewhere`;
-        return `${node.replicas} replicas, ${where}; ${dataBesideShare(node, layout)}`;
-      },
-    );
-  }
-
-  #moveIn(partition: RebalancePartition, nodes: ReadonlyMap<NodeId, RebalanceNode>): PlannedMove | undefined {
-    const { number, replicas, joining, target, movedMs } = partition;
-    if (joining.length > 0 || target.length === 0) return undefined;
-    const spare = replicas.filter((id) => !target.includes(id));
-    if (spare.length === 0) return undefined;
-    const draining = spare.filter((id) => nodes.get(id)?.membership === 'draining');
-    const wanted = target.filter((id) => !replicas.includes(id) && nodes.get(id)?.accepts === true);
-    let best: { readonly from: NodeId; readonly to: NodeId; readonly zones: number } | undefined;
-    for (const from of draining.length > 0 ? draining : spare) {
-      for (const to of wanted) {
-        const zones = new Set(replicas.map((id) => nodes.get(id === from ? to : id)?.zone)).size;
-        if (best === undefined || zones > best.zones) best = { from, to, zones };
-      }
-    }
-    if (best === undefined) return undefined;
-    const { from, to } = best;
-    const cause = causeOf(nodes.get(from), nodes.get(to));
-    const notBeforeMs = cause === 'drain' ? undefined : movedMs + this.#holdMs;
-    const why = `placement gives partition ${number} to ${target.join(', ')}`;
-    return { partition: number, from, to, cause, notBeforeMs, why };
-  }
+  if (best === undefined) return undefined;
+  const { from, to } = best;
+  const cause = causeOf(nodes.get(from), nodes.get(to));
+  const notBeforeMs = cause === 'drain' ? undefined : movedMs + holdMs;
+  const why = `placement gives partition ${number} to ${target.join(', ')}`;
+  return { partition: number, from, to, cause, notBeforeMs, why };
 }
 
 function causeOf(from: RebalanceNode | undefined, to: RebalanceNode | undefined): MoveCause {
@@ -96,7 +87,7 @@ export const placementTarget: RebalancerDefinition<z.output<typeof options>> = {
     'Moves each partition, one replica at a time, to the owners that placement computes for the current members.',
   source: 'Ceph: CRUSH with backfill (Weil et al., 2006); Cassandra and Dynamo move ranges to their ring owners alike',
   complexity: 'O(partitions × replication²) per plan',
-  weakness: 'Knows no load: it is as even as the placement is, and hot partitions stay where they are.',
+  weakness: 'Ignores load: it is as even as the placement is, and hot partitions stay where they are.',
   options,
-  create: (_context, { holdMs }) => new PlacementTarget(holdMs),
+  create: (_context, { holdMs }) => ({ plan: (view) => plan(view, holdMs), whyNone }),
 };

@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import { murmur3Word } from '../hashes/hash.ts';
-import type { PlannedMove, Rebalancer, RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
-import { holdMs } from './shared/hold-option.ts';
-import { Layout, type LayoutNode, type LayoutPartition, zonesAfter } from './shared/layout.ts';
+import type { PlannedMove, RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
+import { holdMs, Layout, type LayoutNode, type LayoutPartition, occupied, zonesAfter } from './shared/layout.ts';
 import { percent, standstill } from './shared/standstill.ts';
 
 const options = z.strictObject({
@@ -13,53 +12,48 @@ const options = z.strictObject({
 
 type Options = z.output<typeof options>;
 
-class PowerOfTwo implements Rebalancer {
-  readonly #options: Options;
-
-  constructor(given: Options) {
-    this.#options = given;
+function plan(view: RebalanceView, chosen: Options): readonly PlannedMove[] {
+  const layout = new Layout(view, chosen.holdMs);
+  for (const partition of layout.partitions) {
+    const from = partition.owners.find((owner) => !owner.belongs);
+    const to = from === undefined ? undefined : draw(layout, partition, from, chosen);
+    if (from === undefined || to === undefined) continue;
+    layout.plan({ partition, from, to }, `${from.id} is leaving; ${to.id} is the emptiest that was drawn`);
   }
-
-  plan(view: RebalanceView): readonly PlannedMove[] {
-    const layout = new Layout(view, this.#options.holdMs);
-    for (const partition of layout.partitions) {
-      const from = partition.owners.find((owner) => !owner.belongs);
-      const to = from === undefined ? undefined : this.#draw(layout, partition, from);
-      if (from === undefined || to === undefined) continue;
-      layout.plan({ partition, from, to }, `${from.id} is leaving; ${to.id} is the emptiest that was drawn`);
-    }
-    for (const partition of layout.partitions) {
-      const [from] = [...partition.owners].sort((a, b) => fullness(b) - fullness(a));
-      if (view.partitions[partition.number]?.bytes !== 0 || from === undefined || !partition.open) continue;
-      const to = this.#draw(layout, partition, from);
-      if (to === undefined || fullness(to, partition.bytes) >= fullness(from)) continue;
-      layout.plan({ partition, from, to }, `it holds nothing yet, and ${to.id} is emptier than ${from.id}`);
-    }
-    return layout.moves;
+  for (const partition of layout.partitions) {
+    const [from] = [...partition.owners].sort((a, b) => fullness(b) - fullness(a));
+    if (view.partitions[partition.number]?.bytes !== 0 || from === undefined || !partition.open) continue;
+    const to = draw(layout, partition, from, chosen);
+    if (to === undefined || fullness(to, partition.bytes) >= fullness(from)) continue;
+    layout.plan({ partition, from, to }, `it holds nothing yet, and ${to.id} is emptier than ${from.id}`);
   }
+  return layout.moves;
+}
 
-  whyNone(view: RebalanceView): Standstill {
-    return standstill(
-      view,
-      () =>
-        'this rebalancer never moves old data: it places only partitions that hold nothing yet, and replicas of nodes that leave',
-      (node) => `${percent(fullness(node))} full; keeps its replicas (${node.replicas}), and is given only what is new`,
-    );
-  }
+function whyNone(view: RebalanceView): Standstill {
+  return standstill(
+    view,
+    () =>
+      'this rebalancer never moves old data: it places only partitions that hold nothing yet, and replicas of nodes that leave',
+    (node) => `${percent(fullness(node))} full; keeps its replicas (${node.replicas}), and is given only what is new`,
+  );
+}
 
-  /** The emptiest of the nodes drawn from those that keep the replicas in most zones. It may be the same one twice, as in Ozone. */
-  #draw(layout: Layout, partition: LayoutPartition, from: LayoutNode): LayoutNode | undefined {
-    const able = layout.nodes.filter((to) => layout.allowsEvacuation({ partition, from, to }));
-    const zones = able.map((to) => zonesAfter({ partition, from, to }));
-    const best = able.filter((_, at) => zones[at] === Math.max(...zones));
-    const drawn = Array.from({ length: this.#options.draws }, (_, draw) => this.#pick(best, partition.number, draw));
-    return drawn.reduce((first, next) => (first && next && isEmptier(next, first) ? next : first));
-  }
-
-  /** Deterministic in partition and nodes. */
-  #pick(nodes: readonly LayoutNode[], partition: number, draw: number): LayoutNode | undefined {
-    return nodes[murmur3Word(partition, this.#options.draws * this.#options.seed + draw) % nodes.length];
-  }
+/** The emptiest of the nodes drawn from those that keep the replicas in most zones. It may be the same one twice, as in Ozone. */
+function draw(
+  layout: Layout,
+  partition: LayoutPartition,
+  from: LayoutNode,
+  { draws, seed }: Options,
+): LayoutNode | undefined {
+  const able = layout.nodes.filter((to) => layout.allowsEvacuation({ partition, from, to }));
+  const zones = able.map((to) => zonesAfter({ partition, from, to }));
+  const best = able.filter((_, at) => zones[at] === Math.max(...zones));
+  const drawn = Array.from(
+    { length: draws },
+    (_, n) => best[murmur3Word(partition.number, draws * seed + n) % best.length],
+  );
+  return drawn.reduce((first, next) => (first && next && isEmptier(next, first) ? next : first));
 }
 
 /** Shares of disks that differ by less count as one, and the bytes decide. */
@@ -67,16 +61,11 @@ const ALIKE = 1e-6;
 
 function isEmptier(node: LayoutNode, other: LayoutNode): boolean {
   const less = fullness(other) - fullness(node);
-  return Math.abs(less) > ALIKE ? less > 0 : usedOf(node) < usedOf(other);
+  return Math.abs(less) > ALIKE ? less > 0 : occupied(node) < occupied(other);
 }
 
 function fullness(node: LayoutNode, more = 0): number {
-  return (usedOf(node) + more) / node.capacityBytes;
-}
-
-/** Including the bytes that are planned for it. */
-function usedOf({ usedBytes, bytes }: LayoutNode): number {
-  return Math.max(usedBytes, bytes);
+  return (occupied(node) + more) / node.capacityBytes;
 }
 
 /**
@@ -96,5 +85,5 @@ export const powerOfTwo: RebalancerDefinition<Options> = {
   complexity: 'O(new and leaving partitions × nodes) per plan',
   weakness: 'Old data stays uneven forever, and nodes that join get none of it.',
   options,
-  create: (_context, chosen) => new PowerOfTwo(chosen),
+  create: (_context, chosen) => ({ plan: (view) => plan(view, chosen), whyNone }),
 };

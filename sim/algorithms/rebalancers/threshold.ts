@@ -1,9 +1,7 @@
 import { z } from 'zod';
-import type { PlannedMove, Rebalancer, RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
-import { evacuate } from './shared/evacuate.ts';
-import { holdMs } from './shared/hold-option.ts';
-import { Layout, type LayoutNode } from './shared/layout.ts';
-import { standstill } from './shared/standstill.ts';
+import type { RebalancerDefinition } from './rebalancer.ts';
+import { holdMs, type Layout, type LayoutNode } from './shared/layout.ts';
+import { layoutRebalancer } from './shared/standstill.ts';
 import { fullBesideMean, fullPercent, meanPercent, sized } from './shared/utilisation.ts';
 
 const options = z.strictObject({
@@ -34,75 +32,55 @@ type Matcher = (a: LayoutNode, b: LayoutNode) => boolean;
 const matchers: readonly Matcher[] = [(a, b) => a.zone === b.zone && a.rack === b.rack, () => true];
 
 /** Each plan is one iteration of the balancer: pair nodes off, then fill each pair's allowance with partitions. */
-class Threshold implements Rebalancer {
-  readonly #options: Options;
-
-  constructor(given: Options) {
-    this.#options = given;
+function balance(layout: Layout, chosen: Options): void {
+  const members = sized(layout);
+  const mean = meanPercent(members);
+  const over: Party[] = [];
+  const above: Party[] = [];
+  const below: Party[] = [];
+  const under: Party[] = [];
+  for (const node of members) {
+    const difference = fullPercent(node) - mean;
+    const far = Math.abs(difference) > chosen.thresholdPercent;
+    const party = { node, left: allowanceOf(node, difference, chosen) };
+    if (difference > 0) (far ? over : above).push(party);
+    else (far ? under : below).push(party);
   }
-
-  plan(view: RebalanceView): readonly PlannedMove[] {
-    const layout = new Layout(view, this.#options.holdMs);
-    evacuate(layout);
-    const members = sized(layout);
-    const mean = meanPercent(members);
-    const over: Party[] = [];
-    const above: Party[] = [];
-    const below: Party[] = [];
-    const under: Party[] = [];
-    for (const node of members) {
-      const difference = fullPercent(node) - mean;
-      const far = Math.abs(difference) > this.#options.thresholdPercent;
-      const party = { node, left: this.#allowance(node, difference) };
-      if (difference > 0) (far ? over : above).push(party);
-      else (far ? under : below).push(party);
-    }
-    if (over.length + under.length === 0) return layout.moves;
-    for (const matches of matchers) {
-      for (const giver of over) for (const taker of under) this.#exchange(layout, giver, taker, matches);
-      for (const giver of over) for (const taker of below) this.#exchange(layout, giver, taker, matches);
-      for (const taker of under) for (const giver of above) this.#exchange(layout, giver, taker, matches);
-    }
-    return layout.moves;
+  if (over.length + under.length === 0) return;
+  for (const matches of matchers) {
+    for (const giver of over) for (const taker of under) exchange(layout, giver, taker, matches);
+    for (const giver of over) for (const taker of below) exchange(layout, giver, taker, matches);
+    for (const taker of under) for (const giver of above) exchange(layout, giver, taker, matches);
   }
+}
 
-  whyNone(view: RebalanceView): Standstill {
-    const { thresholdPercent } = this.#options;
-    const isFar = (node: LayoutNode, mean: number) => Math.abs(fullPercent(node) - mean) > thresholdPercent;
-    return standstill(
-      view,
-      (layout) => {
-        const mean = meanPercent(sized(layout));
-        const far = sized(layout).filter((node) => isFar(node, mean));
-        const limit = `${thresholdPercent} points of the mean utilisation, ${mean.toFixed(1)} %`;
-        if (far.length === 0) return `every node is within ${limit}`;
-        return `${far.length} nodes are not within ${limit}, but no partition is small enough to move without overshooting it, or may go where there is room`;
-      },
-      fullBesideMean,
-    );
-  }
+function whyNone(layout: Layout, { thresholdPercent }: Options): string {
+  const mean = meanPercent(sized(layout));
+  const far = sized(layout).filter((node) => Math.abs(fullPercent(node) - mean) > thresholdPercent);
+  const limit = `${thresholdPercent} points of the mean utilisation, ${mean.toFixed(1)} %`;
+  if (far.length === 0) return `every node is within ${limit}`;
+  return `${far.length} nodes are not within ${limit}, but no partition is small enough to move without overshooting it, or may go where there is room`;
+}
 
-  #allowance(node: LayoutNode, difference: number): number {
-    const { thresholdPercent, maxBytesPerNode } = this.#options;
-    const bytes = (Math.min(thresholdPercent, Math.abs(difference)) * node.capacityBytes) / 100;
-    const room = difference < 0 ? node.capacityBytes - Math.max(node.bytes, node.usedBytes) : bytes;
-    return Math.min(maxBytesPerNode, room, bytes);
-  }
+function allowanceOf(node: LayoutNode, difference: number, { thresholdPercent, maxBytesPerNode }: Options): number {
+  const bytes = (Math.min(thresholdPercent, Math.abs(difference)) * node.capacityBytes) / 100;
+  const room = difference < 0 ? node.capacityBytes - Math.max(node.bytes, node.usedBytes) : bytes;
+  return Math.min(maxBytesPerNode, room, bytes);
+}
 
-  #exchange(layout: Layout, giver: Party, taker: Party, matches: Matcher): void {
-    let allowance = Math.min(giver.left, taker.left);
-    if (allowance <= 0 || !matches(giver.node, taker.node)) return;
-    const { node: from } = giver;
-    const { node: to } = taker;
-    const why = `${from.id} is fuller than the mean, ${to.id} is emptier`;
-    for (const partition of layout.openOn(from)) {
-      const step = { partition, from, to };
-      if (partition.bytes === 0 || partition.bytes > allowance || !layout.allows(step)) continue;
-      layout.plan(step, why);
-      allowance -= partition.bytes;
-      giver.left -= partition.bytes;
-      taker.left -= partition.bytes;
-    }
+function exchange(layout: Layout, giver: Party, taker: Party, matches: Matcher): void {
+  let allowance = Math.min(giver.left, taker.left);
+  if (allowance <= 0 || !matches(giver.node, taker.node)) return;
+  const { node: from } = giver;
+  const { node: to } = taker;
+  const why = `${from.id} is fuller than the mean, ${to.id} is emptier`;
+  for (const partition of layout.openOn(from)) {
+    const step = { partition, from, to };
+    if (partition.bytes === 0 || partition.bytes > allowance || !layout.allows(step)) continue;
+    layout.plan(step, why);
+    allowance -= partition.bytes;
+    giver.left -= partition.bytes;
+    taker.left -= partition.bytes;
   }
 }
 
@@ -123,5 +101,5 @@ export const threshold: RebalancerDefinition<Options> = {
   weakness:
     'The threshold is in points of capacity: a cluster that is nearly empty counts as balanced. Knows capacity, not weight.',
   options,
-  create: (_context, chosen) => new Threshold(chosen),
+  create: layoutRebalancer(balance, whyNone, fullBesideMean),
 };

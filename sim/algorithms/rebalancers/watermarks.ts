@@ -1,8 +1,15 @@
 import { z } from 'zod';
 import type { PlannedMove, Rebalancer, RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
-import { evacuate } from './shared/evacuate.ts';
-import { holdMs } from './shared/hold-option.ts';
-import { Layout, type LayoutNode, type LayoutPartition, type Step } from './shared/layout.ts';
+import {
+  evacuate,
+  holdMs,
+  Layout,
+  type LayoutNode,
+  type LayoutPartition,
+  minBy,
+  occupied,
+  type Step,
+} from './shared/layout.ts';
 import { percent, standstill } from './shared/standstill.ts';
 
 const share = (fallback: number) => z.number().gt(0).max(1).default(fallback);
@@ -42,29 +49,11 @@ type Options = z.output<typeof options>;
 /** Rounding tolerance at the threshold, where nodes count as balanced. */
 const rounding = 0.001;
 
-/** How heavy nodes and partitions are: in replicas, where bytes have no weight. */
-class Weights {
-  readonly #perReplica: number;
-  readonly #perByte: number;
-
-  constructor({ shardFactor, indexFactor, diskFactor }: Options) {
-    const sum = shardFactor + indexFactor + diskFactor;
-    this.#perReplica = (shardFactor + indexFactor) / sum;
-    this.#perByte = diskFactor / sum;
-  }
-
-  of({ replicas, bytes }: { readonly replicas: number; readonly bytes: number }): number {
-    return this.#perReplica * replicas + this.#perByte * bytes;
-  }
-}
-
 class Watermarks implements Rebalancer {
   readonly #options: Options;
-  readonly #weights: Weights;
 
   constructor(given: Options) {
     this.#options = given;
-    this.#weights = new Weights(given);
   }
 
   plan(view: RebalanceView): readonly PlannedMove[] {
@@ -82,7 +71,7 @@ class Watermarks implements Rebalancer {
       (layout) => {
         const members = layout.members();
         const open = members.filter(isOpen).length;
-        if (open === 0) return 'no node may take a partition, for all disks are over the low watermark';
+        if (open === 0) return 'no node may take a partition, because all disks are over the low watermark';
         if (members.some((node) => node.bytes > this.#high(node)))
           return `a node's partitions are over the high watermark, but none of the ${open} nodes under the low one may take any`;
         return 'no node is over the high watermark, and the nodes are as even in their number of partitions as moves between those under the low one can make them';
@@ -111,7 +100,7 @@ class Watermarks implements Rebalancer {
         const partition = held[index]?.[at];
         if (partition === undefined || from.bytes <= this.#high(from)) continue;
         const takers = members.filter((to) => to !== from && this.#mayTake(layout, { partition, from, to }));
-        const to = this.#lightest(takers);
+        const to = minBy(takers, (node) => this.#weigh(node));
         if (to !== undefined) layout.plan({ partition, from, to }, `${from.id} is over the high watermark`);
       }
     }
@@ -120,10 +109,10 @@ class Watermarks implements Rebalancer {
   /** From the heaviest node to the lightest; where none of its partitions may go there, through a shrinking window of nodes. */
   #balance(layout: Layout): void {
     const members = layout.members();
-    const weigh = (node: LayoutNode) => this.#weights.of(node);
-    const byWeight = () => [...members].sort((a, b) => weigh(a) - weigh(b) || members.indexOf(a) - members.indexOf(b));
+    const weigh = (node: LayoutNode) => this.#weigh(node);
+    const byWeight = () => [...members].sort((a, b) => weigh(a) - weigh(b));
     const largest = layout.partitions.reduce((most, { bytes }) => Math.max(most, bytes), 0);
-    const threshold = this.#options.threshold * this.#weights.of({ replicas: 1, bytes: largest });
+    const threshold = this.#options.threshold * this.#weigh({ replicas: 1, bytes: largest });
     let nodes = byWeight();
     let low = 0;
     let high = nodes.length - 1;
@@ -169,15 +158,12 @@ class Watermarks implements Rebalancer {
     return Math.max(this.#options.high * capacityBytes, capacityBytes - this.#options.highHeadroomBytes);
   }
 
-  #lightest(nodes: readonly LayoutNode[]): LayoutNode | undefined {
-    const weights = nodes.map((node) => this.#weights.of(node));
-    return nodes[weights.indexOf(Math.min(...weights))];
+  /** Counted in replicas, if bytes have no weight. */
+  #weigh({ replicas, bytes }: Pick<LayoutNode, 'replicas' | 'bytes'>): number {
+    const { shardFactor, indexFactor, diskFactor } = this.#options;
+    const sum = shardFactor + indexFactor + diskFactor;
+    return ((shardFactor + indexFactor) / sum) * replicas + (diskFactor / sum) * bytes;
   }
-}
-
-/** Includes partitions that have left and are still on its disk, and data that is planned for it. */
-function occupied({ usedBytes, bytes }: LayoutNode): number {
-  return Math.max(usedBytes, bytes);
 }
 
 /**

@@ -1,9 +1,7 @@
 import { z } from 'zod';
 import { byName } from '../../names.ts';
-import type { PlannedMove, Rebalancer, RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
-import { evacuate } from './shared/evacuate.ts';
-import { holdMs } from './shared/hold-option.ts';
-import { Layout, type LayoutNode, type LayoutPartition, type Step } from './shared/layout.ts';
+import type { RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
+import { evacuate, holdMs, Layout, type LayoutNode, type LayoutPartition } from './shared/layout.ts';
 import { heatOf, type Run, runsOf } from './shared/runs.ts';
 import { dataBesideShare, requestsBesideShare, standstill } from './shared/standstill.ts';
 
@@ -152,9 +150,7 @@ class Plan {
   }
 
   #allows({ slice, from, to }: SliceMove): boolean {
-    return slice.every(
-      (partition) => partition.barredFrom !== to.id && this.layout.allows({ partition, from, to } satisfies Step),
-    );
+    return slice.every((partition) => partition.barredFrom !== to.id && this.layout.allows({ partition, from, to }));
   }
 
   #carryOut({ slice, from, to }: SliceMove, why: string): void {
@@ -225,10 +221,8 @@ export const weightedMove: RebalancerDefinition<Options> = {
   weakness:
     'Sees only the most loaded node: if zones or sizes leave that one no move, the others stay as they are. It has no memory: small slices that went first may come back after a while, once a large one could follow.',
   options,
-  create(_context, chosen): Rebalancer {
-    return {
-      plan: (view: RebalanceView): readonly PlannedMove[] => new Plan(view, chosen).layout.moves,
-      whyNone: (view: RebalanceView): Standstill => whyNone(view, chosen),
-    };
-  },
+  create: (_context, chosen) => ({
+    plan: (view) => new Plan(view, chosen).layout.moves,
+    whyNone: (view) => whyNone(view, chosen),
+  }),
 };

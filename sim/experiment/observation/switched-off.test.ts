@@ -20,8 +20,8 @@ it('a record says which policy did nothing, and why', async () => {
     );
   const off = await record(1);
   expect(off.switchedOff).toEqual([
-    { policy: 'zone-aware', why: 'all gateways stand in one zone', nodes: ['gateway-1'] },
+    { policy: 'zone-aware', why: 'all gateways are in one zone', nodes: ['gateway-1'] },
   ]);
-  expect(switchedOff([off, off])).toEqual(['only: zone-aware switched itself off: all gateways stand in one zone']);
+  expect(switchedOff([off, off])).toEqual(['only: zone-aware switched itself off: all gateways are in one zone']);
   expect((await record(3)).switchedOff).toBeUndefined();
 }, 60_000);

@@ -12,7 +12,7 @@ export class AliasTable {
   readonly #own: Float64Array;
   readonly #alias: Int32Array;
 
-  /** @param weights - Each finite and above 0; at least one. */
+  /** @param weights - Each finite and above 0. */
   constructor(weights: readonly number[]) {
     const count = weights.length;
     const mean = weights.reduce((sum, weight) => sum + weight, 0) / count;

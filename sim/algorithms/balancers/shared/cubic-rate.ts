@@ -61,11 +61,7 @@ export class CubicRate {
   }
 
   answered(nowMs: number): void {
-    this.#receive(nowMs, 1);
-    this.#adapt(nowMs);
-  }
-
-  #adapt(nowMs: number): void {
+    this.#receive(nowMs);
     const rate = this.#sendRate;
     if (rate > this.#receiveRate && nowMs - this.#grewMs > HYSTERESIS_MS) {
       this.#fallRate = rate;
@@ -79,10 +75,10 @@ export class CubicRate {
     }
   }
 
-  #receive(nowMs: number, answers: number): void {
+  #receive(nowMs: number): void {
     const interval = Math.floor(nowMs / INTERVAL_MS);
     const passed = interval - this.#interval;
-    if (passed < 2 || !this.#dropsAfterPause) this.#answers += answers;
+    if (passed < 2 || !this.#dropsAfterPause) this.#answers += 1;
     if (passed === 0) return;
     const share = Math.min(1, passed / INTERVAL_MS);
     this.#receiveRate = share * this.#answers + (1 - share) * this.#receiveRate;

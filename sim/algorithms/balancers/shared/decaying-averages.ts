@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import type { NodeId } from '../../../host.ts';
 import type { Backend } from '../balancer.ts';
 import { carryOver, Table } from './table.ts';
@@ -62,3 +63,10 @@ export class DecayingAverages {
     return sample * (1 - kept) + this.at(index) * kept;
   }
 }
+
+export const decayMsOption = z
+  .number()
+  .positive()
+  .max(3_600_000)
+  .default(10_000)
+  .describe('Time in ms after which a sample’s weight has decayed to 1 / e.');

@@ -3,16 +3,14 @@ import { MersenneTwister } from '../../hashes/mersenne-twister.ts';
 import type { Word64 } from '../../hashes/word64.ts';
 import type { Backend } from '../balancer.ts';
 
-export function hashBalanceFactorOption() {
-  return z
-    .int()
-    .max(10_000)
-    .refine((factor) => factor === 0 || factor >= 100, '0, or 100 or more')
-    .default(0)
-    .describe(
-      'Limit on a backend’s requests in flight, in % of its fair share among the eligible backends; 0: no limit.',
-    );
-}
+export const hashBalanceFactorOption = z
+  .int()
+  .max(10_000)
+  .refine((factor) => factor === 0 || factor >= 100, '0, or 100 or more')
+  .default(0)
+  .describe(
+    'Limit on a backend’s requests in flight, in % of its fair share among the eligible backends; 0: no limit.',
+  );
 
 /**
  * Envoy's consistent hashing with bounded loads. It does not walk the ring: where the backend that the hash chose is overloaded, the
@@ -20,7 +18,7 @@ export function hashBalanceFactorOption() {
  * land on its neighbour. The first one that is not overloaded is picked, or the least overloaded of all.
  *
  * Hosts, loads and weights are those of the eligible backends: they are what Envoy calls the healthy hosts. Like Envoy's, the bound lets in one
- * request more than its paper, for a backend that is exactly full counts as not overloaded.
+ * request more than its paper, because a backend that is exactly full counts as not overloaded.
  *
  * Source: Envoy, `thread_aware_lb_impl.cc`; Mirrokni et al. (2016), and J. Chen et al., "Revisiting consistent hashing with
  * bounded loads" (2019) for the jump. Cost: O(eligible), and the 624 words of a seeded Mersenne Twister where it jumps.

@@ -1,5 +1,5 @@
 import { crc32OfText } from '../../hashes/crc32.ts';
-import { writeUtf8 } from '../../hashes/hash.ts';
+import { utf8 } from '../../hashes/hash.ts';
 
 /**
  * The hash functions of HAProxy's `hash-type`. All give 32 bits as a signed number: larger ones would be allocated.
@@ -8,36 +8,29 @@ import { writeUtf8 } from '../../hashes/hash.ts';
  */
 export const haproxyHashes = { sdbm, djb2, wt6, crc32: (key: string) => crc32OfText(key) | 0 } as const;
 
-let scratch = new Uint8Array(4096);
-
 function sdbm(key: string): number {
-  const length = bytesOf(key);
+  const { bytes, length } = utf8(key);
   let hash = 0;
-  for (let at = 0; at < length; at++) hash = ((scratch[at] ?? 0) + Math.imul(hash, 65_599)) | 0;
+  for (let at = 0; at < length; at++) hash = ((bytes[at] ?? 0) + Math.imul(hash, 65_599)) | 0;
   return hash;
 }
 
 function djb2(key: string): number {
-  const length = bytesOf(key);
+  const { bytes, length } = utf8(key);
   let hash = 5381;
-  for (let at = 0; at < length; at++) hash = ((scratch[at] ?? 0) + Math.imul(hash, 33)) | 0;
+  for (let at = 0; at < length; at++) hash = ((bytes[at] ?? 0) + Math.imul(hash, 33)) | 0;
   return hash;
-}
-
-function bytesOf(key: string): number {
-  if (scratch.length < key.length * 3) scratch = new Uint8Array(key.length * 6);
-  return writeUtf8(key, scratch);
 }
 
 /** W. Tarreau's own: two registers that rotate by what they hold. */
 function wt6(key: string): number {
-  const length = bytesOf(key);
+  const { bytes, length } = utf8(key);
   let a = 0xa53c965a | 0;
   let b = 0x5ca6953a | 0;
   let left = 6;
   let right = 18;
   for (let at = 0; at < length; at++) {
-    const byte = scratch[at] ?? 0;
+    const byte = bytes[at] ?? 0;
     a = ~(a ^ byte);
     b = ~(b + byte);
     const turned = (b << left) | (b >>> (32 - left));

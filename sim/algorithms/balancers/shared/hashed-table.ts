@@ -1,5 +1,5 @@
-import type { Backend } from '../balancer.ts';
-import { EligibleMarks } from './eligible-marks.ts';
+import type { Backend, Balancer, PickRequest } from '../balancer.ts';
+import { EligibleMarks, firstOf } from './eligible.ts';
 
 const NOWHERE = -1;
 
@@ -25,7 +25,7 @@ export class HashedTable {
   #starts = new Int32Array(1);
   readonly #eligible = new EligibleMarks();
   /** Overwritten from the start and never emptied, since that would allocate with each pick. */
-  readonly #roomy: Backend[] = [];
+  readonly #withRoom: Backend[] = [];
 
   /** @param layOut - Returns the table indices around the circle. Called only if ids or weights have changed. */
   update(backends: readonly Backend[], layOut: (inOrder: readonly Backend[]) => Int32Array): void {
@@ -73,9 +73,9 @@ export class HashedTable {
     const owner = this.at(nearest);
     if (owner === undefined || hasRoom(owner)) return nearest;
     let count = 0;
-    for (const backend of candidates) if (hasRoom(backend)) this.#roomy[count++] = backend;
-    this.#roomy.length = count;
-    return this.next(nearest, this.#roomy);
+    for (const backend of candidates) if (hasRoom(backend)) this.#withRoom[count++] = backend;
+    this.#withRoom.length = count;
+    return this.next(nearest, this.#withRoom);
   }
 
   /** Whether a search is cheaper than a walk past the positions of all other backends. */
@@ -135,4 +135,37 @@ export class HashedTable {
     this.#starts = starts;
     this.#positions = positions;
   }
+}
+
+/**
+ * A balancer that hashes keys onto a ring or a lookup table.
+ *
+ * @param layOut - Builds it for the backends in table order, and may reuse the previous one.
+ * @param choose - Returns undefined if no eligible backend has a position; the first one is picked then.
+ */
+export function hashBalancer<Circle extends { readonly owners: Int32Array }>(
+  layOut: (backends: readonly Backend[], before?: Circle) => Circle,
+  choose: (
+    circle: Circle,
+    table: HashedTable,
+    eligible: readonly Backend[],
+    request: PickRequest,
+  ) => Backend | undefined,
+): Balancer {
+  const table = new HashedTable();
+  let circle: Circle | undefined;
+  return {
+    update(backends) {
+      table.update(backends, (inOrder) => {
+        circle = layOut(inOrder, circle);
+        return circle.owners;
+      });
+    },
+    pick(eligible, request) {
+      const first = firstOf(eligible);
+      if (eligible.length === 1 || circle === undefined) return first;
+      return choose(circle, table, eligible, request) ?? first;
+    },
+    onDone() {},
+  };
 }

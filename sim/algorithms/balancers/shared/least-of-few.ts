@@ -13,9 +13,7 @@ export class LeastOfFew implements Balancer {
     this.#draws = new DistinctDraws(random, choices);
   }
 
-  update(): void {
-    // Keeps no state.
-  }
+  update(): void {}
 
   pick(eligible: readonly Backend[]): Backend {
     const first = firstOf(eligible);
@@ -31,7 +29,5 @@ export class LeastOfFew implements Balancer {
     return least;
   }
 
-  onDone(): void {
-    // Keeps no state.
-  }
+  onDone(): void {}
 }

@@ -6,7 +6,7 @@ import type { AttemptOutcome, Backend, Balancer, BalancerContext, LoadFeedback, 
 export abstract class Narrowing implements Balancer {
   /** Exists if the inner balancer has it, since data nodes report their load only then. */
   readonly onFeedback?: (backend: Backend, feedback: LoadFeedback) => void;
-  readonly refresh?: (sound: readonly Backend[]) => number;
+  readonly refresh?: (healthy: readonly Backend[]) => number;
   readonly #inner: Balancer;
   /** Overwritten from the start and never emptied, since that would allocate with each pick. */
   readonly #kept: Backend[] = [];
@@ -15,7 +15,7 @@ export abstract class Narrowing implements Balancer {
     this.#inner = inner;
     if (inner.onFeedback !== undefined) this.onFeedback = (backend, feedback) => inner.onFeedback?.(backend, feedback);
     if (inner.refresh !== undefined)
-      this.refresh = (sound) => inner.refresh?.(this.#among(sound)) ?? Number.POSITIVE_INFINITY;
+      this.refresh = (healthy) => inner.refresh?.(this.#among(healthy)) ?? Number.POSITIVE_INFINITY;
   }
 
   update(backends: readonly Backend[]): void {
@@ -52,11 +52,9 @@ export function withinOptions(inner: InnerBalancers, fallback: string) {
   };
 }
 
-/** Builds the balancer inside. @throws AlgorithmError for options that it refuses. */
-export function createWithin(
-  inner: InnerBalancers,
-  chosen: { readonly within: string; readonly withinOptions: Readonly<Record<string, unknown>> },
-  context: BalancerContext,
-): Balancer {
+export type WithinOptions = z.output<z.ZodObject<ReturnType<typeof withinOptions>>>;
+
+/** Builds the inner balancer. @throws AlgorithmError for options that it refuses. */
+export function createWithin(inner: InnerBalancers, chosen: WithinOptions, context: BalancerContext): Balancer {
   return createAlgorithm('balancer', inner, chosen.within, chosen.withinOptions, context);
 }

@@ -55,7 +55,7 @@ export class ProbePool {
   }
 
   /** The answer of a backend that is not older than allowed by {@link expire}; undefined if there is none. */
-  of(index: number): Readonly<Probe> | undefined {
+  of(index: number): Probe | undefined {
     const place = this.#placeOf[index] ?? 0;
     return place === 0 ? undefined : this.#probes[place - 1];
   }
@@ -75,8 +75,7 @@ export class ProbePool {
 
   /** Counts a request against the backend's answer: one more in flight, one use fewer. */
   use(index: number): void {
-    const place = this.#placeOf[index] ?? 0;
-    const probe = place === 0 ? undefined : this.#probes[place - 1];
+    const probe = this.of(index);
     if (probe === undefined) return;
     probe.inFlight += 1;
     probe.usesLeft -= 1;
@@ -93,7 +92,7 @@ export class ProbePool {
   }
 
   /** Throws one answer out: the oldest and the worst by turns. Worst is the hot one with the most requests, else the slowest. */
-  thinOut(threshold: number): void {
+  evict(threshold: number): void {
     if (this.#size === 0) return;
     this.#remove(this.#takesOldest ? 0 : this.#worst(threshold));
     this.#takesOldest = !this.#takesOldest;

@@ -1,5 +1,5 @@
-import type { NodeId } from '../../../host.ts';
-import type { Backend } from '../balancer.ts';
+import { z } from 'zod';
+import type { AttemptOutcome, Backend, Balancer } from '../balancer.ts';
 import { firstOf, isEquallyLoaded } from './eligible.ts';
 import { carryOver, Table } from './table.ts';
 
@@ -13,7 +13,7 @@ import { carryOver, Table } from './table.ts';
  *
  * Source: I. Sysoev, M. Dounin, nginx, `ngx_http_upstream_round_robin.c`.
  */
-export class SmoothWeights {
+export class SmoothWeights implements Balancer {
   readonly #table = new Table();
   readonly #maxFails: number;
   /** Earned and not yet spent. */
@@ -33,13 +33,17 @@ export class SmoothWeights {
     const stayed = origins.reduce((count, origin) => (origin < 0 ? count : count + 1), 0);
     this.#credit = carryOver(this.#credit, origins);
     this.#penalty = carryOver(this.#penalty, origins);
-    this.#weight = Float64Array.from(origins, () => 0);
+    this.#weight = new Float64Array(origins.length);
     for (const { index, weight } of backends) {
       this.#weight[index] = weight;
       // Never below 0, so a lowered weight is soon earned back.
       this.#penalty[index] = Math.min(weight, this.#penalty[index] ?? 0);
     }
     if (stayed < before) this.#settle(origins);
+  }
+
+  pick(eligible: readonly Backend[]): Backend {
+    return this.step(eligible);
   }
 
   /** Picks one of `eligible`; with `peer`, one of those that are as loaded as `peer`. */
@@ -66,8 +70,8 @@ export class SmoothWeights {
     return picked;
   }
 
-  /** An attempt on this backend failed. A backend that has left the table is ignored. */
-  fail(id: NodeId): void {
+  onDone({ id }: Backend, outcome: AttemptOutcome): void {
+    if (outcome !== 'failed' && outcome !== 'timeout') return;
     const index = this.#table.indexOf(id);
     if (index === undefined || this.#maxFails === 0) return;
     const weight = this.#weight[index] ?? 0;
@@ -95,3 +99,5 @@ export class SmoothWeights {
     });
   }
 }
+
+export const maxFailsOption = z.int().min(0).max(1000).default(1);

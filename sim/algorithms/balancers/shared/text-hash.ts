@@ -15,8 +15,6 @@ function ofText(hash: Hash64): TextHash64 {
 /** The 64-bit hashes by name, as the balancers that offer a choice list them. */
 export const textHashes = {
   xxh64: ofText(xxh64()),
-  /** With the seed 1, for a second number from the same text. */
-  'xxh64-1': ofText(xxh64(1)),
   /** With the seed that Envoy calls MURMUR_HASH_2. */
   'murmur64a-envoy': ofText(murmur64A(0xc70f6907)),
   'fnv1a-64': ofText(fnv1a64),

@@ -32,9 +32,9 @@ describe('zone shares', () => {
   });
 
   it.each([
-    ['there are 5 data nodes, and it takes 6', { a: 3, b: 2 }, ['a', 'b']],
-    ['all gateways stand in one zone', { a: 4, b: 4, c: 3 }, ['a']],
-    ['all data nodes stand in one zone', { a: 9 }, ['a', 'b']],
+    ['there are 5 data nodes, and zone routing needs 6', { a: 3, b: 2 }, ['a', 'b']],
+    ['all gateways are in one zone', { a: 4, b: 4, c: 3 }, ['a']],
+    ['all data nodes are in one zone', { a: 9 }, ['a', 'b']],
     [undefined, { a: 4, b: 4 }, ['a', 'b']],
   ])('explain why they are ignored: %s', (why, counts, gatewayZones) => {
     const seat = { zone: 'a', position: 0, zones: gatewayZones };
@@ -141,7 +141,7 @@ describe('deterministic subset', () => {
 it.each([
   ['deterministic-subset', {}, 2, 'there are 12 data nodes, and a subset has room for 20'],
   ['deterministic-subset', { subsetSize: 11 }, 2, undefined],
-  ['deterministic-aperture', {}, 2, 'there are 12 data nodes, and an aperture takes in at least 12'],
+  ['deterministic-aperture', {}, 2, 'there are 12 data nodes, and an aperture covers at least 12'],
   ['deterministic-aperture', { minAperture: 4 }, 1, 'there is one gateway, which has to reach all data nodes'],
   [
     'deterministic-aperture',

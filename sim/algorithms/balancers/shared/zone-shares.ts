@@ -4,10 +4,10 @@ export interface ZoneShares {
   readonly local: number | undefined;
   /** Spare capacity of each zone beyond its local traffic, in 1/10,000 of the total; 0 for the local zone. */
   readonly residual: readonly number[];
+  readonly offBecause?: string;
 }
 
 const WHOLE = 10_000;
-const blind: ZoneShares = { local: undefined, residual: [] };
 
 /**
  * Envoy's zone-aware routing. A zone with at least as large a share of the backends as of the gateways keeps all its requests; one with a
@@ -29,8 +29,12 @@ export function zoneShares(
   own: string,
   minClusterSize: number,
 ): ZoneShares {
-  if (whyZonesIgnored(zones, backends, gateways, own, minClusterSize) !== undefined) return blind;
-  const total = sum(backends);
+  const total = backends.reduce((sum, count) => sum + count, 0);
+  const off = (offBecause: string) => ({ local: undefined, residual: [], offBecause });
+  if (zones.length < 2) return off('all data nodes are in one zone');
+  if (new Set(gateways).size < 2) return off('all gateways are in one zone');
+  if (!gateways.includes(own)) return off('the zone of the gateway is not among those of the gateways');
+  if (total < minClusterSize) return off(`there are ${total} data nodes, and zone routing needs ${minClusterSize}`);
   const upstream = backends.map((count) => Math.floor((WHOLE * count) / total));
   const local = zones.map((zone) =>
     Math.floor((WHOLE * gateways.filter((other) => other === zone).length) / gateways.length),
@@ -40,23 +44,4 @@ export function zoneShares(
   const residual = zones.map((_, i) => (i === home ? 0 : Math.max(0, (upstream[i] ?? 0) - (local[i] ?? 0))));
   if (home >= 0 && here > 0 && here >= wanted) return { local: WHOLE, residual };
   return { local: wanted > 0 ? Math.floor((here * WHOLE) / wanted) : 0, residual };
-}
-
-/** Why zones are ignored, for the arguments of {@link zoneShares}; undefined if they are not. */
-export function whyZonesIgnored(
-  zones: readonly string[],
-  backends: readonly number[],
-  gateways: readonly string[],
-  own: string,
-  minClusterSize: number,
-): string | undefined {
-  if (zones.length < 2) return 'all data nodes stand in one zone';
-  if (new Set(gateways).size < 2) return 'all gateways stand in one zone';
-  if (!gateways.includes(own)) return 'the zone of the gateway is not among those of the gateways';
-  const total = sum(backends);
-  return total < minClusterSize ? `there are ${total} data nodes, and it takes ${minClusterSize}` : undefined;
-}
-
-function sum(counts: readonly number[]): number {
-  return counts.reduce((total, count) => total + count, 0);
 }

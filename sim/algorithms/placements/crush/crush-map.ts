@@ -81,15 +81,17 @@ export type CrushStep =
   | { readonly op: 'emit' };
 
 /** Replaces a tunable for the steps after it. */
-export type CrushKnob =
-  | 'set_choose_tries'
-  | 'set_chooseleaf_tries'
-  | 'set_choose_local_tries'
-  | 'set_choose_local_fallback_tries'
-  | 'set_chooseleaf_vary_r'
-  | 'set_chooseleaf_stable'
-  | 'set_msr_descents'
-  | 'set_msr_collision_tries';
+export const crushKnobs = [
+  'set_choose_tries',
+  'set_chooseleaf_tries',
+  'set_choose_local_tries',
+  'set_choose_local_fallback_tries',
+  'set_chooseleaf_vary_r',
+  'set_chooseleaf_stable',
+  'set_msr_descents',
+  'set_msr_collision_tries',
+] as const;
+export type CrushKnob = (typeof crushKnobs)[number];
 
 export type CrushRule = readonly CrushStep[];
 

@@ -6,13 +6,13 @@ import {
   type CrushTunables,
   tunableProfiles,
 } from './crush-map.ts';
-import type { CrushSearch } from './descent.ts';
+import { CrushSearch } from './descent.ts';
 import { Firstn } from './firstn.ts';
 import { Indep } from './indep.ts';
 import { MultiStepRetry } from './multi-step-retry.ts';
 
 /**
- * Runs rules over trees of straw2 buckets, bit-exact with `crushtool` does. Left out: the bucket types before straw2, and weight sets
+ * Runs rules over trees of straw2 buckets, bit-exact with `crushtool`. Left out: the bucket types before straw2, and weight sets
  * (`choose_args`), by which Ceph's older balancer corrected imbalance.
  *
  * Source: Ceph, `crush_do_rule`; S. Weil et al., "CRUSH: controlled, scalable, decentralized placement of replicated data" (SC 2006).
@@ -21,10 +21,10 @@ export class CrushMapper {
   readonly #tunables: CrushTunables;
   /** By id, for rules that go on from the buckets of a step before. */
   readonly #buckets = new Map<number, CrushBucket>();
-  readonly #search: CrushSearch;
-  readonly #firstn: Firstn;
-  readonly #indep: Indep;
-  readonly #retry: MultiStepRetry;
+  readonly #search = new CrushSearch();
+  readonly #firstn = new Firstn(this.#search);
+  readonly #indep = new Indep(this.#search);
+  readonly #retry = new MultiStepRetry(this.#search);
   /** As a rule sets it; 0 if it doesn't. */
   #leafTries = 0;
   #taken: Int32Array;
@@ -37,19 +37,6 @@ export class CrushMapper {
    */
   constructor(roots: readonly CrushBucket[], most: number, tunables: CrushTunables = tunableProfiles.jewel) {
     this.#tunables = tunables;
-    this.#search = {
-      x: 0,
-      tries: 0,
-      leafTries: 0,
-      localTries: 0,
-      fallbackTries: 0,
-      varyR: 0,
-      stable: false,
-      reweight: undefined,
-    };
-    this.#firstn = new Firstn(this.#search);
-    this.#indep = new Indep(this.#search);
-    this.#retry = new MultiStepRetry(this.#search);
     this.#taken = new Int32Array(most);
     this.#chosen = new Int32Array(most);
     this.#leaves = new Int32Array(most);
@@ -103,7 +90,7 @@ export class CrushMapper {
 
   /** Appends what is taken to the result, or what `choosemsr` finds below it; returns how many are written then. */
   #emit(taken: number, size: number, result: Int32Array, before: number): number {
-    const root = this.#retry.isAsked ? this.#buckets.get(this.#taken[0] ?? 0) : undefined;
+    const root = this.#retry.hasSteps ? this.#buckets.get(this.#taken[0] ?? 0) : undefined;
     if (root !== undefined) return this.#retry.emit(root, size, result, before);
     let written = before;
     for (let at = 0; at < taken && written < size; at++) result[written++] = this.#taken[at] ?? 0;

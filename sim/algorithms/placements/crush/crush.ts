@@ -47,8 +47,8 @@ class CrushPlacement implements Placement, Candidates {
   readonly #mapper: CrushMapper;
   readonly #reweight: CrushReweight | undefined;
   readonly #spread: Spread;
-  readonly #own: CrushRule;
-  readonly #inquiries = new Map<number, readonly RuleQuery[]>();
+  readonly #customRule: CrushRule;
+  readonly #queries = new Map<number, readonly RuleQuery[]>();
   readonly #devices: Int32Array;
   /** Number of the last lookup that met the node. */
   readonly #met: Float64Array;
@@ -66,7 +66,7 @@ class CrushPlacement implements Placement, Candidates {
     this.#tree = tree;
     this.#reweight = tree.out === 0 ? undefined : (device) => (tree.places.has(device) ? 0x10000 : 0);
     this.#mapper = new CrushMapper([this.#tree.root], nodes.length, tunableProfiles[chosen.tunables]);
-    this.#own = ruleOver(this.#tree.root, chosen.rule);
+    this.#customRule = ruleOver(this.#tree.root, chosen.rule);
     this.#spread = new Spread(nodes);
     this.#devices = new Int32Array(nodes.length);
     this.#met = new Float64Array(nodes.length);
@@ -75,12 +75,12 @@ class CrushPlacement implements Placement, Candidates {
   replicas(partition: number, count: number): ReplicaSet {
     this.#lookUp++;
     this.#partition = partition;
-    this.#current = this.#inquiriesFor(count);
+    this.#current = this.#queriesFor(count);
     this.#asked = 0;
     this.#found = 0;
     this.#at = 0;
     this.#last = 0;
-    return this.#own.length === 0 ? this.#spread.pick(this, count) : this.#spread.takeInOrder(this, count);
+    return this.#customRule.length === 0 ? this.#spread.pick(this, count) : this.#spread.takeInOrder(this, count);
   }
 
   table(): PlacementTable {
@@ -94,9 +94,9 @@ class CrushPlacement implements Placement, Candidates {
         const place = this.#tree.places.get(this.#devices[this.#at++] ?? noItem);
         if (place !== undefined && this.#meet(place)) return place;
       }
-      const inquiry = this.#current[this.#asked++];
-      if (inquiry === undefined) break;
-      this.#found = this.#mapper.map(inquiry.rule, this.#partition, inquiry.size, this.#devices, this.#reweight);
+      const query = this.#current[this.#asked++];
+      if (query === undefined) break;
+      this.#found = this.#mapper.map(query.rule, this.#partition, query.size, this.#devices, this.#reweight);
       this.#at = 0;
     }
     while (this.#last < this.#met.length) if (this.#meet(this.#last++)) return this.#last - 1;
@@ -110,13 +110,13 @@ class CrushPlacement implements Placement, Candidates {
     return true;
   }
 
-  #inquiriesFor(count: number): readonly RuleQuery[] {
-    const known = this.#inquiries.get(count);
+  #queriesFor(count: number): readonly RuleQuery[] {
+    const known = this.#queries.get(count);
     if (known !== undefined) return known;
     const builtIn = spreadRules(this.#tree, count).map((rule) => ({ rule, size: this.#devices.length }));
-    const inquiries = this.#own.length === 0 ? builtIn : [{ rule: this.#own, size: count }, ...builtIn];
-    this.#inquiries.set(count, inquiries);
-    return inquiries;
+    const queries = this.#customRule.length === 0 ? builtIn : [{ rule: this.#customRule, size: count }, ...builtIn];
+    this.#queries.set(count, queries);
+    return queries;
   }
 }
 
@@ -141,7 +141,7 @@ export const crush: PlacementDefinition<CrushOptions> = {
     'S. Weil et al., "CRUSH" (SC 2006); Ceph’s straw2 and tunables, bit-exact with crushtool 16.2.15. Numbers of nodes and buckets are hashes of their names.',
   complexity: 'Lookup O(replicas × (zones + racks of a zone + hosts of a rack + nodes of a host)); memory O(nodes).',
   weakness:
-    'As uneven as chance, which is why Ceph corrects it by upmaps; a join or a change of weight moves 2 to 3 times the least, because it changes all levels above; few zones of unlike weight get unlike shares.',
+    'As uneven as chance, which is why Ceph corrects it by upmaps; a join or a change of weight moves 2 to 3 times the least, because it changes all levels above; few zones of unequal weight get uneven shares.',
   disruption: 2.5,
   options,
   create: (nodes, chosen, before) => new CrushPlacement(nodes, chosen, before),

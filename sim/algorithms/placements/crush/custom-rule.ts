@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { crushTypes } from './cluster-tree.ts';
-import type { CrushBucket, CrushKnob, CrushRule, CrushStep, CrushType } from './crush-map.ts';
+import { type CrushBucket, type CrushRule, type CrushStep, type CrushType, crushKnobs } from './crush-map.ts';
 
 interface CrushNames {
   bucket(name: string): CrushBucket | undefined;
@@ -9,16 +9,6 @@ interface CrushNames {
 
 const choice = /^(choose|chooseleaf) (firstn|indep) (-?\d+) type (\S+)$/;
 const setting = /^(set_\w+) (\d+)$/;
-const knobs: ReadonlySet<string> = new Set<CrushKnob>([
-  'set_choose_tries',
-  'set_chooseleaf_tries',
-  'set_choose_local_tries',
-  'set_choose_local_fallback_tries',
-  'set_chooseleaf_vary_r',
-  'set_chooseleaf_stable',
-  'set_msr_descents',
-  'set_msr_collision_tries',
-]);
 const retriedChoice = /^choosemsr (\d+) type (\S+)$/;
 const take = /^take (\S+)$/;
 
@@ -32,15 +22,12 @@ export function parseStep(text: string, names: CrushNames): CrushStep | undefine
   const [, retried, retriedType = ''] = retriedChoice.exec(text) ?? [];
   const typeOfRetried = names.type(retriedType);
   if (typeOfRetried !== undefined) return { op: 'choosemsr', count: Number(retried), type: typeOfRetried };
-  const [, knob = '', value] = setting.exec(text) ?? [];
-  if (isKnob(knob)) return { op: knob, value: Number(value) };
+  const [, word, value] = setting.exec(text) ?? [];
+  const knob = crushKnobs.find((known) => known === word);
+  if (knob !== undefined) return { op: knob, value: Number(value) };
   const bucket = names.bucket(take.exec(text)?.[1] ?? '');
   if (bucket !== undefined) return { op: 'take', bucket };
   return text === 'emit' ? { op: 'emit' } : undefined;
-}
-
-function isKnob(word: string): word is CrushKnob {
-  return knobs.has(word);
 }
 
 const steps =
@@ -63,12 +50,7 @@ export function ruleOver(root: CrushBucket | undefined, rule: readonly string[])
   return rule.flatMap((text) => stepOver(root, text) ?? []);
 }
 
-const levels = new Map<string, number>([
-  ['zone', crushTypes.zone],
-  ['rack', crushTypes.rack],
-  ['host', crushTypes.host],
-  ['device', crushTypes.device],
-]);
+const levels = new Map(Object.entries(crushTypes).filter(([name]) => name !== 'root'));
 
 /** Stands for any root when only the syntax is checked. */
 const anyRoot: CrushBucket = {

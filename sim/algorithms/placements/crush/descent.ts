@@ -3,20 +3,20 @@ import { rjenkins2, rjenkins3 } from './rjenkins.ts';
 import { straw2 } from './straw2.ts';
 
 /** Parameters shared by all searches of one rule step. */
-export interface CrushSearch {
+export class CrushSearch {
   /** CRUSH's input value. */
-  x: number;
-  tries: number;
-  leafTries: number;
-  localTries: number;
-  fallbackTries: number;
-  varyR: number;
-  stable: boolean;
+  x = 0;
+  tries = 0;
+  leafTries = 0;
+  localTries = 0;
+  fallbackTries = 0;
+  varyR = 0;
+  stable = false;
   reweight: CrushReweight | undefined;
 }
 
 /** How one draw ended: at an item of the wanted type, in a bucket above it, or at one that has none of that type below it. */
-export type Drawn = 'arrived' | 'above' | 'astray';
+export type Drawn = 'arrived' | 'above' | 'dead-end';
 
 /** One walk down the tree; kept and used again, so that a search allocates nothing. */
 export class Descent {
@@ -36,7 +36,7 @@ export class Descent {
     this.item = bucket.items[place] ?? noItem;
     this.bucket = bucket.children[place];
     if ((this.bucket?.type ?? 0) === type) return 'arrived';
-    return this.bucket === undefined ? 'astray' : 'above';
+    return this.bucket === undefined ? 'dead-end' : 'above';
   }
 }
 

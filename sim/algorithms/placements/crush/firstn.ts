@@ -57,7 +57,7 @@ export class Firstn {
       let collides = false;
       if (from.items.length > 0) {
         const drawn = descent.draw(from, this.#search, r, type, localFailures);
-        if (drawn === 'astray') return false;
+        if (drawn === 'dead-end') return false;
         const { item, bucket: below } = descent;
         if (drawn === 'above' && below !== undefined) {
           from = below;

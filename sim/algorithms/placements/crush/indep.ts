@@ -83,7 +83,7 @@ export class Indep {
     for (;;) {
       if (bucket.items.length === 0) return undecided;
       const drawn = descent.draw(bucket, this.#search, r, type);
-      if (drawn === 'astray') return noItem;
+      if (drawn === 'dead-end') return noItem;
       const { item, bucket: below } = descent;
       if (drawn === 'above' && below !== undefined) {
         bucket = below;

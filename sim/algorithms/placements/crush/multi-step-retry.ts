@@ -42,7 +42,7 @@ export class MultiStepRetry {
   }
 
   /** Whether the block has steps of this kind. */
-  get isAsked(): boolean {
+  get hasSteps(): boolean {
     return this.#steps.length > 0;
   }
 

@@ -1,22 +1,10 @@
 import type { PlacementNode } from '../placement.ts';
 import { compareIds } from './hash-ring.ts';
 
-/** A node with the number at the end of its id, and the text before it. */
-interface Named {
-  readonly node: PlacementNode;
-  readonly text: string;
-  readonly number: number;
-}
-
-function named(node: PlacementNode): Named {
-  const { id } = node;
-  let start = id.length;
-  while (start > 0 && isDigit(id.charCodeAt(start - 1))) start--;
-  return { node, text: id.slice(0, start), number: start === id.length ? -1 : Number(id.slice(start)) };
-}
-
-function isDigit(unit: number): boolean {
-  return unit >= 0x30 && unit <= 0x39;
+/** Splits a node's id into its trailing number and the text before it. */
+function named(node: PlacementNode) {
+  const start = node.id.search(/\d*$/);
+  return { node, text: node.id.slice(0, start), number: start === node.id.length ? -1 : Number(node.id.slice(start)) };
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../host.ts';
 import { murmur3, murmur3Word } from '../../hashes/hash.ts';
 import type { PlacementNode, PlacementTable } from '../placement.ts';
-import { Overlap } from './overlap.ts';
+import { Overlap } from './domains.ts';
 
 const unassigned = -1;
 

@@ -19,3 +19,39 @@ function numbered(names: readonly string[]): Domains {
     return number;
   });
 }
+
+/**
+ * Scores the failure-domain overlap of a further replica, by the rules of `Spread`, for tables that are filled one replica at a time.
+ * First it counts whether the zone is new, or else the rack, or else the host; then how many replicas the zone has.
+ */
+export class Overlap {
+  /** For zones, racks and hosts: the domain of each node, and the replicas in each domain. */
+  readonly #levels: readonly { readonly domains: Int32Array; readonly counts: Int32Array }[];
+
+  constructor(nodes: readonly PlacementNode[]) {
+    this.#levels = domainsOf(nodes).map((domains) => ({ domains, counts: new Int32Array(nodes.length) }));
+  }
+
+  clear(): void {
+    for (const { counts } of this.#levels) counts.fill(0);
+  }
+
+  /** Adds a replica on the node at `place`; −1 removes it. */
+  count(place: number, by: 1 | -1 = 1): void {
+    for (const { domains, counts } of this.#levels) {
+      const domain = domains[place] ?? 0;
+      counts[domain] = (counts[domain] ?? 0) + by;
+    }
+  }
+
+  /** Lower is better; 0 means a new zone. */
+  cost(place: number): number {
+    let cost = 0;
+    for (const { domains, counts } of this.#levels) {
+      const replicas = counts[domains[place] ?? 0] ?? 0;
+      if (replicas === 0) break;
+      cost += 0x100000 + (cost === 0 ? replicas : 0);
+    }
+    return cost;
+  }
+}

@@ -21,6 +21,6 @@ export function checkEqualWeights(
     algorithm,
     path: `node ${other.id}: weight`,
     found: other.weight,
-    accepted: `${weight}, as of the other nodes: the algorithm knows no weights (unequalWeights: ignore gives all equal shares)`,
+    accepted: `${weight}, like the other nodes: the algorithm ignores weights (unequalWeights: ignore gives all equal shares)`,
   });
 }

@@ -40,7 +40,7 @@ export class GreedyCopysets implements Copysets {
     this.#widths = new Int32Array(nodes.length);
     const [[made = 0] = [], ...rows] = kept?.rows ?? [];
     this.#made = made;
-    const sets = kept === undefined ? [] : this.#mended(kept.nodes, rows);
+    const sets = kept === undefined ? [] : this.#repaired(kept.nodes, rows);
     this.#grow(sets, this.#wanted(counts, scatterWidth));
     this.sets = sets;
   }
@@ -61,7 +61,7 @@ export class GreedyCopysets implements Copysets {
     });
   }
 
-  #mended(ids: readonly NodeId[], rows: readonly (readonly number[])[]): Copyset[] {
+  #repaired(ids: readonly NodeId[], rows: readonly (readonly number[])[]): Copyset[] {
     const places = new Map<NodeId, number>(this.nodes.map(({ id }, place) => [id, place]));
     const left = rows.map(([number = 0, ...members]) => ({
       number,

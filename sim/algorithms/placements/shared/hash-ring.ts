@@ -79,7 +79,7 @@ export class HashRing<Owner extends { readonly id: NodeId }> {
 }
 
 /** How many points come before each bucket. */
-function startsOfBuckets(points: Uint32Array, shift: number): Int32Array {
+export function startsOfBuckets(points: Uint32Array, shift: number): Int32Array {
   const starts = new Int32Array((0xffffffff >>> shift) + 2);
   for (let i = 0; i < points.length; i++) {
     const next = ((points[i] ?? 0) >>> shift) + 1;

@@ -8,12 +8,24 @@ import { Word64 } from '../../hashes/word64.ts';
  */
 export class PartitionHashes {
   readonly #state = new Word64();
+  readonly #hash = new Word64();
 
-  start(partition: number): void {
+  start(partition: number): this {
     this.#state.set(partition, 0x9d39247e);
+    return this;
   }
 
-  next(out: Word64): void {
-    splitMix64(this.#state, out);
+  /** The next call overwrites the result. */
+  next(): Word64 {
+    splitMix64(this.#state, this.#hash);
+    return this.#hash;
   }
+}
+
+/** A key's sequence of bounded hashes, for algorithms that rehash. */
+export interface Draws {
+  /** The first one, 0 to `bound` − 1. */
+  first(bound: number): number;
+  /** The next one, after the previous one hit the removed `bucket`. */
+  again(bucket: number, bound: number): number;
 }

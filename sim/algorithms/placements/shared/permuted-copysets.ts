@@ -2,7 +2,7 @@ import type { NodeId } from '../../../host.ts';
 import { murmur3, murmur3Word } from '../../hashes/hash.ts';
 import type { PlacementNode, PlacementTable } from '../placement.ts';
 import type { Copyset, Copysets } from './copyset-placement.ts';
-import { Overlap } from './overlap.ts';
+import { Overlap } from './domains.ts';
 
 /** Copysets cut from permutations of all nodes. */
 export class PermutedCopysets implements Copysets {

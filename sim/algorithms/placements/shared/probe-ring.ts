@@ -1,4 +1,5 @@
 import type { Word64 } from '../../hashes/word64.ts';
+import { startsOfBuckets } from './hash-ring.ts';
 
 /** A node's one point on the circle of unsigned 64-bit numbers. */
 export interface ProbePoint {
@@ -23,8 +24,8 @@ export class ProbeRing {
   readonly #partShift: number;
   /** For each probe, the next unvisited point clockwise and its distance. */
   readonly #next: Int32Array;
-  readonly #wayHigh: Uint32Array;
-  readonly #wayLow: Uint32Array;
+  readonly #distanceHigh: Uint32Array;
+  readonly #distanceLow: Uint32Array;
   readonly #probeHigh: Uint32Array;
   readonly #probeLow: Uint32Array;
 
@@ -38,10 +39,10 @@ export class ProbeRing {
     this.#high = Uint32Array.from(sorted, ({ point }) => point.high >>> 0);
     this.#low = Uint32Array.from(sorted, ({ point }) => point.low >>> 0);
     this.#partShift = Math.min(31, Math.clz32(sorted.length));
-    this.#partStarts = partStarts(this.#high, this.#partShift);
+    this.#partStarts = startsOfBuckets(this.#high, this.#partShift);
     this.#next = new Int32Array(probes);
-    this.#wayHigh = new Uint32Array(probes);
-    this.#wayLow = new Uint32Array(probes);
+    this.#distanceHigh = new Uint32Array(probes);
+    this.#distanceLow = new Uint32Array(probes);
     this.#probeHigh = new Uint32Array(probes);
     this.#probeLow = new Uint32Array(probes);
   }
@@ -50,20 +51,20 @@ export class ProbeRing {
   probe(index: number, point: Word64): void {
     this.#probeHigh[index] = point.high;
     this.#probeLow[index] = point.low;
-    this.#stand(index, this.#after(point.high >>> 0, point.low >>> 0));
+    this.#advance(index, this.#after(point.high >>> 0, point.low >>> 0));
   }
 
   /** The node of the nearest unvisited point over all probes. A node may repeat. */
   nearest(): number {
     let best = 0;
     for (let probe = 1; probe < this.#next.length; probe++) {
-      const high = this.#wayHigh[probe] ?? 0;
-      const bestHigh = this.#wayHigh[best] ?? 0;
-      if (high < bestHigh || (high === bestHigh && (this.#wayLow[probe] ?? 0) < (this.#wayLow[best] ?? 0)))
+      const high = this.#distanceHigh[probe] ?? 0;
+      const bestHigh = this.#distanceHigh[best] ?? 0;
+      if (high < bestHigh || (high === bestHigh && (this.#distanceLow[probe] ?? 0) < (this.#distanceLow[best] ?? 0)))
         best = probe;
     }
     const position = this.#next[best] ?? 0;
-    this.#stand(best, position + 1 === this.#places.length ? 0 : position + 1);
+    this.#advance(best, position + 1 === this.#places.length ? 0 : position + 1);
     return this.#places[position] ?? 0;
   }
 
@@ -79,21 +80,11 @@ export class ProbeRing {
     return pointHigh > high || (pointHigh === high && (this.#low[position] ?? 0) > low);
   }
 
-  #stand(probe: number, position: number): void {
+  #advance(probe: number, position: number): void {
     const low = this.#low[position] ?? 0;
     const probeLow = this.#probeLow[probe] ?? 0;
     this.#next[probe] = position;
-    this.#wayLow[probe] = low - probeLow;
-    this.#wayHigh[probe] = (this.#high[position] ?? 0) - (this.#probeHigh[probe] ?? 0) - (low < probeLow ? 1 : 0);
+    this.#distanceLow[probe] = low - probeLow;
+    this.#distanceHigh[probe] = (this.#high[position] ?? 0) - (this.#probeHigh[probe] ?? 0) - (low < probeLow ? 1 : 0);
   }
-}
-
-function partStarts(high: Uint32Array, shift: number): Int32Array {
-  const starts = new Int32Array((0xffffffff >>> shift) + 1);
-  let position = 0;
-  for (let part = 0; part < starts.length; part++) {
-    while (position < high.length && (high[position] ?? 0) >>> shift < part) position++;
-    starts[part] = position;
-  }
-  return starts;
 }

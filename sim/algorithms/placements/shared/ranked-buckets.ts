@@ -4,11 +4,9 @@ import type { Word64 } from '../../hashes/word64.ts';
 import type { PlacementDefinition } from '../placement.ts';
 import { ranksOf } from './bucket-owners.ts';
 import { checkEqualWeights, unequalWeights } from './equal-weights.ts';
-import { placementByHash } from './owners-by-hash.ts';
+import { placementByHash } from './owner-stream.ts';
 
 const options = z.strictObject({ unequalWeights });
-
-export type RankedBucketOptions = z.infer<typeof options>;
 
 export const lastInFirstOut =
   'Only the last bucket can be removed. If another node leaves, the last one takes its bucket, which moves twice the minimum.';
@@ -23,7 +21,7 @@ export const lastInFirstOut =
 export function rankedBuckets(
   info: AlgorithmInfo,
   bucketOf: (hash: Word64, buckets: number) => number,
-): PlacementDefinition<RankedBucketOptions> {
+): PlacementDefinition<z.infer<typeof options>> {
   return {
     ...info,
     disruption: 3,

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { murmur3, murmur3Word } from '../../hashes/hash.ts';
-import type { Placement, PlacementDefinition, PlacementNode, PlacementTable, ReplicaSet } from '../placement.ts';
+import type { Placement, PlacementDefinition, PlacementNode, PlacementTable } from '../placement.ts';
 import { PreferredFirst } from '../shared/preferred-first.ts';
-import { type Ring, type RingBefore, rebalance } from './ring-builder.ts';
+import { type RingBefore, rebalance } from './ring-builder.ts';
 
 const options = z.strictObject({
   partPower: z
@@ -44,39 +44,29 @@ export type SwiftRingOptions = z.infer<typeof options>;
  */
 const turnSeed = murmur3('turn');
 
-class SwiftRing implements Placement {
-  readonly #ring: Ring;
-  readonly #picker: PreferredFirst;
-  readonly #preferred: Int32Array;
-
-  constructor(nodes: readonly PlacementNode[], chosen: SwiftRingOptions, before?: PlacementTable) {
-    const replicas = Math.min(chosen.replicas, nodes.length);
-    const next = (ring: RingBefore | undefined) => {
-      const seed = chosen.seed + (ring?.version ?? 0);
-      return rebalance(nodes, { ...chosen, seed, replicas, minPartHours: 0 }, ring);
-    };
-    let ring = next(before && ringOf(before));
-    for (let more = 1; more < chosen.rebalances && ring.changedParts > 0; more++) ring = next(ring);
-    this.#ring = ring;
-    this.#picker = new PreferredFirst(nodes);
-    this.#preferred = new Int32Array(replicas);
-  }
-
-  replicas(partition: number, count: number): ReplicaSet {
-    const { rows, parts } = this.#ring.state;
-    const first = murmur3Word(partition, turnSeed) % rows.length;
-    for (let row = 0; row < rows.length; row++) {
-      this.#preferred[row] = rows[(first + row) % rows.length]?.[partition % parts] ?? -1;
-    }
-    return this.#picker.pick(partition, this.#preferred, count);
-  }
-
-  /** The ring's version and where it gathers next, then its rows. */
-  table(): PlacementTable {
-    const { version, gatherStart, state } = this.#ring;
-    const rows = state.rows.map((row) => [...row]);
-    return { nodes: state.devices.map(({ node }) => node.id), rows: [[version, gatherStart], ...rows] };
-  }
+function create(nodes: readonly PlacementNode[], chosen: SwiftRingOptions, before?: PlacementTable): Placement {
+  const replicas = Math.min(chosen.replicas, nodes.length);
+  const next = (ring: RingBefore | undefined) => {
+    const seed = chosen.seed + (ring?.version ?? 0);
+    return rebalance(nodes, { ...chosen, seed, replicas, minPartHours: 0 }, ring);
+  };
+  let ring = next(before && ringOf(before));
+  for (let more = 1; more < chosen.rebalances && ring.changedParts > 0; more++) ring = next(ring);
+  const { rows, parts } = ring.state;
+  const picker = new PreferredFirst(nodes);
+  const preferred = new Int32Array(replicas);
+  return {
+    replicas(partition, count) {
+      const first = murmur3Word(partition, turnSeed) % replicas;
+      for (let row = 0; row < replicas; row++)
+        preferred[row] = rows[(first + row) % replicas]?.[partition % parts] ?? -1;
+      return picker.pick(partition, preferred, count);
+    },
+    table: () => ({
+      nodes: nodes.map(({ id }) => id),
+      rows: [[ring.version, ring.gatherStart], ...rows.map((row) => [...row])],
+    }),
+  };
 }
 
 function ringOf({ nodes, rows: [[version = 0, gatherStart = 0] = [], ...rows] }: PlacementTable): RingBefore {
@@ -95,5 +85,5 @@ export const swiftRing: PlacementDefinition<SwiftRingOptions> = {
     'The ring must be kept and agreed on. Built from scratch for other nodes it moves nearly everything; evolved it moves little, but each rebalance only one replica of a partition.',
   disruption: 3,
   options,
-  create: (nodes, chosen, before) => new SwiftRing(nodes, chosen, before),
+  create,
 };

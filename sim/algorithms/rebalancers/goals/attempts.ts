@@ -1,16 +1,47 @@
-import { type Action, firstOf, type Judge } from './action.ts';
-import type { Cluster, Member, Partition, Replica } from './cluster.ts';
+import { type Cluster, type Member, ofLeaders, type Partition, type Replica, type Resource } from './cluster.ts';
+
+/** An action of a goal: move a replica, transfer leadership, or swap two replicas. */
+export type Action =
+  | { readonly kind: 'move'; readonly replica: Replica; readonly from: Member; readonly to: Member }
+  /** `replica` leads until now, the one on `to` from now on. */
+  | { readonly kind: 'lead'; readonly replica: Replica; readonly from: Member; readonly to: Member }
+  /** `other` comes back from `to`. */
+  | {
+      readonly kind: 'swap';
+      readonly replica: Replica;
+      readonly other: Replica;
+      readonly from: Member;
+      readonly to: Member;
+    };
+
+/** A goal or a rule that may refuse the actions of later goals. */
+interface Constraint {
+  /** Whether the action makes nothing worse. */
+  accepts(action: Action): boolean;
+}
+
+/** The net amount of a resource that an action moves from `from` to `to`. For a leader, all transferable load counts. */
+export function flowOf(action: Action, resource: Resource): number {
+  const load = action.replica.load[resource];
+  if (action.kind === 'swap') return load - action.other.load[resource];
+  return action.kind === 'move' || ofLeaders.has(resource) ? load : 0;
+}
+
+/** Which of the two replicas of a swap has to move first, since they move one by one: the one that goes to the emptier disk. */
+export function firstOf({ replica, other, from, to }: Extract<Action, { kind: 'swap' }>): Replica {
+  return to.usage('disk') <= from.usage('disk') ? replica : other;
+}
 
 /** One of several prioritized goals. It can veto the actions of later ones. */
-export interface Goal extends Judge {
+export interface Goal extends Constraint {
   /** Brings the cluster closer to the goal, by actions that `attempts` lets through. */
   optimise(attempts: Attempts): void;
-  /** Whether the action serves the goal while it is optimised. */
-  wants(action: Action): boolean;
+  /** Whether the action serves the goal while it is optimised; the same as `accepts` if absent. */
+  wants?(action: Action): boolean;
 }
 
 /** Conditions on actions beside the goals. */
-export interface Rules extends Judge {
+export interface Rules extends Constraint {
   /** Whether the replica may be moved at all. */
   mayMove(replica: Replica): boolean;
   /** Whether leadership of the partition may be handed over. */
@@ -22,7 +53,7 @@ export class Attempts {
   readonly #cluster: Cluster;
   readonly #rules: Rules;
   readonly #goal: Goal;
-  readonly #judges: readonly Judge[];
+  readonly #constraints: readonly Constraint[];
   readonly #onChanged: (replica: Replica) => void;
 
   /**
@@ -38,7 +69,7 @@ export class Attempts {
     this.#cluster = cluster;
     this.#rules = rules;
     this.#goal = goal;
-    this.#judges = [...earlier, rules];
+    this.#constraints = [...earlier, rules];
     this.#onChanged = onChanged;
   }
 
@@ -49,7 +80,7 @@ export class Attempts {
     const to = candidates.find((candidate) => {
       if (!this.#mayReceive(replica, candidate) || !isPossible(replica, candidate)) return false;
       const action: Action = { kind: 'move', replica, from, to: candidate };
-      return this.#goal.wants(action) && this.#isAccepted(action);
+      return this.#wants(action) && this.#isAccepted(action);
     });
     if (to !== undefined) this.#carryOut(replica, to);
     return to;
@@ -65,7 +96,7 @@ export class Attempts {
       const newLeader = partition.on(to);
       if (newLeader === undefined || newLeader === leader || !this.#mayReceive(leader, to)) continue;
       const action: Action = { kind: 'lead', replica: leader, from, to };
-      if (!this.#goal.wants(action) || !this.#isAccepted(action)) continue;
+      if (!this.#wants(action) || !this.#isAccepted(action)) continue;
       this.#cluster.lead(newLeader);
       this.#onChanged(newLeader);
       return to;
@@ -82,7 +113,7 @@ export class Attempts {
       if (!this.#maySwap(replica, other) || other.partition.on(from) !== undefined) continue;
       const action: Action = { kind: 'swap', replica, other, from, to };
       // The candidates are sorted, so the goal would reject all later ones too.
-      if (!this.#goal.wants(action)) return undefined;
+      if (!this.#wants(action)) return undefined;
       if (!isPossible(other, from) || !this.#rules.mayMove(other) || !this.#isAccepted(action)) continue;
       const isFirst = firstOf(action) === replica;
       if (isFirst) this.#carryOut(replica, to);
@@ -106,8 +137,12 @@ export class Attempts {
     return to.node.joining && other.origin === from;
   }
 
+  #wants(action: Action): boolean {
+    return this.#goal.wants?.(action) ?? this.#goal.accepts(action);
+  }
+
   #isAccepted(action: Action): boolean {
-    return this.#judges.every((judge) => judge.accepts(action));
+    return this.#constraints.every((constraint) => constraint.accepts(action));
   }
 
   #carryOut(replica: Replica, to: Member): void {

@@ -62,12 +62,12 @@ export class Replica {
     return this.partition.replicas[0] === this;
   }
 
-  /** Whether another replica of the partition stands in the member's zone. */
+  /** Whether another replica of the partition is in the member's zone. */
   sharesZone({ node }: Member): boolean {
     return this.partition.replicas.some((each) => each !== this && each.member.node.zone === node.zone);
   }
 
-  /** Whether the partition would are in no fewer zones if this one went there. */
+  /** Whether the partition would span no fewer zones if this replica moved there. */
   keepsZones(to: Member): boolean {
     return !this.sharesZone(to) || this.sharesZone(this.member);
   }
@@ -92,6 +92,10 @@ export class Partition {
     this.layout = layout;
     this.topic = topicSize === 0 ? 0 : Math.floor(layout.number / topicSize);
     this.place = topicSize === 0 ? layout.number : layout.number % topicSize;
+  }
+
+  followers(): Member[] {
+    return this.replicas.slice(1).map(({ member }) => member);
   }
 
   on(member: Member): Replica | undefined {

@@ -5,8 +5,7 @@ import { Layout } from '../shared/layout.ts';
 import type { Rules } from './attempts.ts';
 import { Cluster } from './cluster.ts';
 import { goals } from './goals.ts';
-import { goalsInOrder } from './in-order.ts';
-import { optimise } from './optimise.ts';
+import { goalsInOrder, optimise } from './optimise.ts';
 
 type Recorded = (typeof recorded.cases)[number];
 

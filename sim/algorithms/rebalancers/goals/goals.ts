@@ -1,13 +1,10 @@
 import { z } from 'zod';
 import type { Rebalancer, RebalancerDefinition, RebalanceView } from '../rebalancer.ts';
-import { evacuate } from '../shared/evacuate.ts';
-import { holdMs } from '../shared/hold-option.ts';
-import { Layout, type LayoutNode, type Step } from '../shared/layout.ts';
+import { evacuate, holdMs, Layout, type LayoutNode, type Step } from '../shared/layout.ts';
 import { dataBesideShare, requestsBesideShare, standstill } from '../shared/standstill.ts';
 import { Cluster } from './cluster.ts';
-import { type GoalName, goalsInOrder } from './in-order.ts';
 import { limits } from './limits.ts';
-import { optimise } from './optimise.ts';
+import { type GoalName, goalsInOrder, optimise } from './optimise.ts';
 import { StoreRules } from './store-rules.ts';
 
 const names = Object.keys(goalsInOrder) as GoalName[];

@@ -1,5 +1,4 @@
-import { type Action, firstOf, flowOf } from './action.ts';
-import type { Rules } from './attempts.ts';
+import { type Action, firstOf, flowOf, type Rules } from './attempts.ts';
 import type { Cluster, Member, Partition, Replica, Resource } from './cluster.ts';
 
 /**

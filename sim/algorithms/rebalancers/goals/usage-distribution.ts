@@ -1,5 +1,4 @@
-import { type Action, flowOf } from './action.ts';
-import type { Attempts, Goal } from './attempts.ts';
+import { type Action, type Attempts, flowOf, type Goal } from './attempts.ts';
 import { type Cluster, type Member, ofLeaders, type Replica, type Resource } from './cluster.ts';
 import { around } from './limits.ts';
 import { exchange, give, ranked, type Scale, take } from './transfers.ts';

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../host.ts';
 import type { PlannedMove, RebalanceView } from '../rebalancer.ts';
 import { fairShares } from './fair-shares.ts';
-import { ownersOf } from './owners.ts';
+import { ownersOf } from './layout.ts';
 
 /** Evenness over the members, in units of their fair shares. */
 export interface Balance {
@@ -47,6 +47,12 @@ export abstract class Distribution {
       squares += (relative - 1) * (relative - 1);
     }
     return { max, deviation: Math.sqrt(squares / this.#shares.size) };
+  }
+
+  predict(moves: readonly PlannedMove[]): Prediction {
+    const before = this.balance();
+    for (const move of moves) this.carryOut(move);
+    return { before, after: this.balance() };
   }
 
   protected add(id: NodeId, amount: number): void {
@@ -129,16 +135,10 @@ export function balanceOnDisk(view: RebalanceView): Balance {
 
 /** The balance of bytes now and after `moves`. */
 export function predictBalance(view: RebalanceView, moves: readonly PlannedMove[]): Prediction {
-  return predict(new Holdings(view), moves);
+  return new Holdings(view).predict(moves);
 }
 
 /** The balance of requests now and after `moves`. */
 export function predictHeat(view: RebalanceView, moves: readonly PlannedMove[]): Prediction {
-  return predict(new Heat(view), moves);
-}
-
-function predict(distribution: Distribution, moves: readonly PlannedMove[]): Prediction {
-  const before = distribution.balance();
-  for (const move of moves) distribution.carryOut(move);
-  return { before, after: distribution.balance() };
+  return new Heat(view).predict(moves);
 }

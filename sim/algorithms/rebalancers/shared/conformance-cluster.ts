@@ -86,8 +86,7 @@ function withUsage(view: RebalanceView): RebalanceView {
   return { ...view, nodes: view.nodes.map((node) => ({ ...node, usedBytes: used(node.id) })) };
 }
 
-/** A copy with unlimited capacity. */
-export function roomy(view: RebalanceView): RebalanceView {
+export function withSpareCapacity(view: RebalanceView): RebalanceView {
   return { ...view, nodes: view.nodes.map((node) => ({ ...node, capacityBytes: 10 * node.capacityBytes })) };
 }
 

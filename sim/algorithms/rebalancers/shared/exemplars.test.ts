@@ -236,7 +236,7 @@ describe('why nothing moves', () => {
     const seen = view(pair, { full: [90, 5], empty: [87] });
     const marks = { lowHeadroomBytes: 1_000, highHeadroomBytes: 1_000 };
     expect(whyNone('watermarks', seen, marks)).toEqual([
-      'no node may take a partition, for all disks are over the low watermark',
+      'no node may take a partition, because all disks are over the low watermark',
       'full: 95.0 % used, over the high watermark (90.0 %): takes nothing; holds 2 partitions, 95.0 % of the disk',
       'empty: 87.0 % used, over the low watermark (85.0 %): takes nothing; holds 1 partition, 87.0 % of the disk',
     ]);

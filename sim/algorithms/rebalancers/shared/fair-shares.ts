@@ -38,16 +38,16 @@ export function fairShares(nodes: readonly WeightedNode[], replication: number):
   return shares;
 }
 
-interface Vessel {
+interface Bin {
   readonly id: string;
   readonly weight: number;
   readonly cap: number;
 }
 
-/** Pours `amount` into vessels in proportion to weight, never over a vessel's cap. */
-function fill(vessels: readonly Vessel[], amount: number): Map<string, number> {
-  const shares = new Map<string, number>(vessels.map(({ id }) => [id, 0]));
-  let open = vessels.filter(({ weight }) => weight > 0);
+/** Water filling: divides `amount` among bins in proportion to weight, up to each bin's cap. */
+function fill(bins: readonly Bin[], amount: number): Map<string, number> {
+  const shares = new Map<string, number>(bins.map(({ id }) => [id, 0]));
+  let open = bins.filter(({ weight }) => weight > 0);
   let left = amount;
   for (;;) {
     const total = open.reduce((sum, { weight }) => sum + weight, 0);
@@ -57,7 +57,7 @@ function fill(vessels: readonly Vessel[], amount: number): Map<string, number> {
       return shares;
     }
     for (const { id, cap } of over) shares.set(id, cap);
-    open = open.filter((vessel) => !over.includes(vessel));
+    open = open.filter((bin) => !over.includes(bin));
     left = Math.max(0, left - over.reduce((sum, { cap }) => sum + cap, 0));
   }
 }

@@ -1,8 +1,8 @@
+import { z } from 'zod';
 import type { NodeId } from '../../../host.ts';
 import type { MoveCause, ServingChange } from '../../cluster-map.ts';
-import type { PlannedMove, RebalanceNode, RebalanceView } from '../rebalancer.ts';
+import type { PlannedMove, RebalanceNode, RebalancePartition, RebalanceView } from '../rebalancer.ts';
 import { fairShares } from './fair-shares.ts';
-import { ownersOf } from './owners.ts';
 
 export interface LayoutNode {
   readonly id: NodeId;
@@ -99,12 +99,13 @@ export class Layout {
 
   /** Whether the step keeps the contract: towards a node that accepts and has room, and into no fewer zones. */
   allows(step: Step): boolean {
-    return this.#fits(step) && zonesAfter(step) >= zonesNow(step.partition);
+    return this.allowsEvacuation(step) && zonesAfter(step) >= zonesNow(step.partition);
   }
 
   /** Like `allows`, for replicas that must leave their node whatever that does to the spread over zones. */
-  allowsEvacuation(step: Step): boolean {
-    return this.#fits(step);
+  allowsEvacuation({ partition, to }: Step): boolean {
+    if (!partition.open || !to.accepts || !to.belongs || partition.owners.includes(to)) return false;
+    return to.bytes + partition.bytes <= to.capacityBytes;
   }
 
   /** Whether the preferred replica may change. That takes effect at once, so it is refused during the hold time. */
@@ -137,14 +138,9 @@ export class Layout {
     partition.owners[at] = to;
     partition.open = false;
     const cause = causeOf(step, purpose);
-    const forGood = cause === 'drain' || cause === 'leave';
-    const notBeforeMs = forGood ? undefined : partition.movedMs + this.#holdMs;
+    const isEvacuation = cause === 'drain' || cause === 'leave';
+    const notBeforeMs = isEvacuation ? undefined : partition.movedMs + this.#holdMs;
     this.moves.push({ partition: partition.number, from: from.id, to: to.id, cause, notBeforeMs, why });
-  }
-
-  #fits({ partition, to }: Step): boolean {
-    if (!partition.open || !to.accepts || !to.belongs || partition.owners.includes(to)) return false;
-    return to.bytes + partition.bytes <= to.capacityBytes;
   }
 }
 
@@ -181,4 +177,57 @@ function departed(id: NodeId): LayoutNode {
 function causeOf({ from, to }: Step, purpose: MoveCause): MoveCause {
   if (!from.belongs) return from.weight > 0 ? 'drain' : 'leave';
   return to.joining ? 'join' : purpose;
+}
+
+export const holdMs = z
+  .number()
+  .min(0)
+  .default(10_000)
+  .describe('A partition that moved less than this ago is left alone, unless it has to leave its node.');
+
+/** The owners of a partition once its open move is done. A new owner has the position of the one that it replaces. */
+export function ownersOf({ replicas, joining, leaving }: RebalancePartition): readonly NodeId[] {
+  if (joining.length === 0) return replicas;
+  const [to] = joining;
+  if (leaving === undefined || to === undefined) return [...replicas, ...joining];
+  return replicas.map((id) => (id === leaving ? to : id));
+}
+
+/**
+ * Plans the replicas that must leave nodes that no longer belong, before any move for balance. Each goes to the node that keeps
+ * it in most zones and, of those, would be least full for its share.
+ */
+export function evacuate(layout: Layout): void {
+  for (const partition of layout.partitions) {
+    const from = partition.owners.find((owner) => !owner.belongs);
+    if (from === undefined || !partition.open) continue;
+    const to = evacuationTarget(layout, partition, from);
+    if (to !== undefined) layout.plan({ partition, from, to }, `${from.id} is leaving`);
+  }
+}
+
+function evacuationTarget(layout: Layout, partition: LayoutPartition, from: LayoutNode): LayoutNode | undefined {
+  let best: { readonly to: LayoutNode; readonly zones: number; readonly fullness: number } | undefined;
+  for (const to of layout.nodes) {
+    const step = { partition, from, to };
+    if (!layout.allowsEvacuation(step)) continue;
+    const zones = zonesAfter(step);
+    const fullness = (to.bytes + partition.bytes) / to.share;
+    const better = best === undefined || zones > best.zones || (zones === best.zones && fullness < best.fullness);
+    if (better) best = { to, zones, fullness };
+  }
+  return best?.to;
+}
+
+/** Includes partitions that have left but are still on its disk, and data that is planned for it. */
+export function occupied({ usedBytes, bytes }: LayoutNode): number {
+  return Math.max(usedBytes, bytes);
+}
+
+/** The item with the lowest score; the first wins a tie. */
+export function minBy<T>(items: readonly T[], score: (item: T) => number): T | undefined {
+  return items.reduce<T | undefined>(
+    (best, item) => (best === undefined || score(item) < score(best) ? item : best),
+    undefined,
+  );
 }

@@ -1,19 +1,36 @@
-import type { RebalanceView, Standstill } from '../rebalancer.ts';
-import { Layout, type LayoutNode } from './layout.ts';
+import type { RebalancerDefinition, RebalanceView, Standstill } from '../rebalancer.ts';
+import { evacuate, Layout, type LayoutNode } from './layout.ts';
 
 type Finding = (node: LayoutNode, layout: Layout) => string;
 
-/** A verdict with a finding for each node that belongs, in the order of the view. */
+/** Explains an empty plan by its rule and a finding for each member, in the order of the view. */
 export function standstill(view: RebalanceView, rule: (layout: Layout) => string, finding: Finding): Standstill {
   const layout = new Layout(view, 0);
   const nodes = layout.members().map((node) => {
-    const closed = node.accepts ? '' : '; closed to new replicas now, for its health or its fullness';
+    const closed = node.accepts ? '' : '; takes no new replicas now, because it is unhealthy or too full';
     return { node: node.id, why: `${finding(node, layout)}${closed}` };
   });
   return { rule: rule(layout), nodes };
 }
 
-/** How many replicas a node has beside its share of them: `62 replicas, 1.3 fewer than its share`. */
+/** A rebalancer that first empties leaving nodes, then adds its own moves to the layout. */
+export function layoutRebalancer<Options extends { readonly holdMs: number }>(
+  balance: (layout: Layout, options: Options, view: RebalanceView) => void,
+  whyNone: (layout: Layout, options: Options) => string,
+  finding: Finding,
+): RebalancerDefinition<Options>['create'] {
+  return (_context, options) => ({
+    plan(view) {
+      const layout = new Layout(view, options.holdMs);
+      evacuate(layout);
+      balance(layout, options, view);
+      return layout.moves;
+    },
+    whyNone: (view) => standstill(view, (layout) => whyNone(layout, options), finding),
+  });
+}
+
+/** Formats a node's replicas relative to its share: `62 replicas, 1.3 fewer than its share`. */
 export function replicasBesideShare(replicas: number, beyond: number): string {
   const count = `${replicas} replica${replicas === 1 ? '' : 's'}`;
   if (Math.abs(beyond) < 0.05) return `${count}, just its share`;
