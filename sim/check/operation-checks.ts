@@ -58,8 +58,8 @@ export class OperationChecks {
   }
 
   /** A version was stored without an operation. */
-  preload(key: string, generation: number, checksum: number): void {
-    this.#input.model.preload(key, generation, checksum);
+  preload(key: string, generation: number, checksum: number, sizeBytes: number): void {
+    this.#input.model.preload(key, generation, checksum, sizeBytes);
     this.linearizability?.preload(key, generation, checksum);
   }
 

@@ -138,7 +138,7 @@ function scaleGroup(name: string, keys: number, requests: number): BenchmarkGrou
     alone: true,
     nodeOptions: [...NURSERY, '--expose-gc', '--max-old-space-size=8192'],
     run: async () => {
-      process.stderr.write(`  filling ${keys} keys, which takes minutes\n`);
+      process.stderr.write(`  filling ${keys} keys\n`);
       return memoryTable(await memory({ ...HUGE, keys }, marks, showProgress));
     },
   };
@@ -278,7 +278,7 @@ function tracesTable(rows: readonly LargeLogFigures[]): string {
       row.describeSeconds.toFixed(1),
       row.profileSeconds.toFixed(1),
       ratio(secondsOf(row), rows[0] && secondsOf(rows[0])),
-      (row.peakBytes / 2 ** 20).toFixed(0),
+      (row.peakBytes / (1024 * 1024)).toFixed(0),
     ]);
   }
   return table.toString();

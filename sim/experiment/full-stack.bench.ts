@@ -8,7 +8,7 @@ import { type ResolvedVariant, resolveVariant } from './load.ts';
 import { type Scenario, type ScenarioInput, scenarioSchema } from './scenario.ts';
 import { playTrial, trafficOf } from './trial.ts';
 import { TrafficDriver } from './workload/driver.ts';
-import { fillStore } from './workload/stock.ts';
+import { fill } from './workload/fill.ts';
 
 /** A cluster of the full-stack benchmark, without faults. */
 export interface FullStackCluster {
@@ -64,7 +64,7 @@ export const HUGE: FullStackCluster = {
 const SHORT_CYCLES: Scenario['cluster']['settings'] = {
   client: {},
   gateway: {},
-  dataNode: { segmentBytes: 4 * 1024 * 1024 },
+  dataNode: { segmentBytes: 4 * 1024 * 1024, compactionLiveShare: 0.9 },
   metadata: { snapshotBytes: 256 * 1024, tokenRevisions: 1_024, garbageGraceMs: 5_000 },
 };
 
@@ -128,9 +128,7 @@ export class FullStack {
     const cluster = new Cluster(kernel, scenario, () => {});
     cluster.start();
     kernel.runUntil(() => cluster.ready, START_MS);
-    const fill = fillStore(cluster.clients, this.#plan.keySpace);
-    fill.start();
-    kernel.runUntil(() => fill.done, Number.POSITIVE_INFINITY);
+    fill(cluster, scenario, this.#plan, (isDone) => kernel.runUntil(isDone, Number.POSITIVE_INFINITY));
     kernel.run(kernel.nowMs + SETTLE_MS);
     const originMs = kernel.nowMs;
     const loads = this.#plan.loads((purpose) => kernel.stream(purpose));

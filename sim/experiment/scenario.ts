@@ -248,6 +248,10 @@ export const scenarioSchema = strict({
       'the figures that answer the question, the most important first; a variant for which one of them has no end wins nothing',
     ),
   slo: z.record(z.string(), limits).default({}).describe('by figure'),
+  fill: z
+    .enum(['clients', 'bulk'])
+    .optional()
+    .describe('how objects are stored before time 0: by puts, or faster, past clients and gateways'),
   followRequests: z
     .int()
     .min(1)

@@ -6,7 +6,7 @@ import { openTraffic } from '../traffic/open.ts';
 import type { TrafficPlan } from '../traffic/plan.ts';
 import { Cluster } from './cluster/cluster.ts';
 import { LiveRoles } from './cluster/live-roles.ts';
-import { customParts } from './custom/load-parts.ts';
+import { hasCustomLayer } from './custom/load-parts.ts';
 import { faultSpecs } from './faults/faults.ts';
 import { faultRegistry } from './faults/operations.ts';
 import { inStep } from './faults/scaled-repair.ts';
@@ -17,11 +17,11 @@ import { Observation } from './observation/observation.ts';
 import type { TrialStage, TrialWatcher } from './observation/watcher.ts';
 import type { Trial } from './trial-input.ts';
 import { UserError } from './user-error.ts';
-import type { BulkRun } from './workload/bulk.ts';
 import { Causality } from './workload/causality.ts';
 import { TrafficDriver } from './workload/driver.ts';
+import { fill } from './workload/fill.ts';
 import { RequestSampler } from './workload/request-sampler.ts';
-import { abandonReadBack, fillStore, type ReadBack, readBack } from './workload/stock.ts';
+import { abandonReadBack, type ReadBack, readBack } from './workload/stock.ts';
 import { tracedHost } from './workload/traced-host.ts';
 
 /** A lower rate per second is assumed to be a mistake, such as a typo or an unscaled trace. */
@@ -41,7 +41,7 @@ const LINGER_MS = 15_000;
 /**
  * Runs a trial in virtual time and returns its record.
  *
- * It starts all processes, fills the store through the clients, and plays traffic and faults from time 0. Then it waits until the
+ * It starts all processes, fills the store, and plays traffic and faults from time 0. Then it waits until the
  * cluster is whole again, or its time for that is over, and reads back everything that was acknowledged.
  *
  * @throws UserError or TrafficError if something in the scenario can't be run.
@@ -90,7 +90,7 @@ export async function checkTrial(root: string, variant: ResolvedVariant): Promis
   }
   const run = new TrialRun({ root, variant, seed: 1, command: '' }, plan, {});
   // Only workers run a custom layer: they can be ended if it hangs.
-  if (!customParts(variant.scenario).some(({ kind }) => kind === 'layer')) run.boot();
+  if (!hasCustomLayer(variant.scenario)) run.boot();
 }
 
 /**
@@ -157,11 +157,8 @@ class TrialRun {
     this.#pass('built');
     this.boot();
     this.#await(() => this.#cluster.ready, START_LIMIT_MS, 'the cluster did not come up');
-    this.#complete(
-      fillStore(this.#cluster.clients, this.#plan.keySpace),
-      FILL_LIMIT_MS,
-      'the store could not be filled',
-    );
+    const runUntil = (isDone: () => boolean) => this.#await(isDone, FILL_LIMIT_MS, 'the store could not be filled');
+    fill(this.#cluster, scenario, this.#plan, runUntil, (object) => this.#observation.preload(object));
 
     // From here on time counts, from a multiple of the record's bucket width, where the kernel's ticks fall.
     const { everyMs } = this.#observation;
@@ -216,11 +213,6 @@ class TrialRun {
     const state = { kernel: this.#kernel, cluster: this.#cluster, readBack };
     this.#watcher.onStage?.(stage, state);
     this.#watcher.onStation?.(stage, state);
-  }
-
-  #complete<Item>(run: BulkRun<Item>, limitMs: number, failure: string): void {
-    run.start();
-    this.#await(() => run.done, limitMs, failure);
   }
 
   #await(condition: () => boolean, limitMs: number, failure: string): void {

@@ -48,9 +48,12 @@ export class KeyModel {
   }
 
   /** A version existed before the first operation. */
-  preload(key: string, generation: number, checksum: number): void {
+  preload(key: string, generation: number, checksum: number, sizeBytes = 0): void {
+    const history = this.of(key);
+    if (history === undefined) return;
+    history.mostBytes = sizeBytes;
     const sinceMs = Number.NEGATIVE_INFINITY;
-    this.of(key)?.learn({ generation, checksum, deleted: false, sinceMs, acknowledged: true });
+    history.learn({ generation, checksum, deleted: false, sinceMs, acknowledged: true });
   }
 
   /** Updates the history of a key after a write. */

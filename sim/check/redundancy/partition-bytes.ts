@@ -54,7 +54,7 @@ export class PartitionBytes {
   }
 
   /** A write was acknowledged that made a generation. */
-  onWrite({ op, key, sizeBytes }: OperationEvent, nowMs = 0): void {
+  onWrite({ op, key, sizeBytes }: Pick<OperationEvent, 'op' | 'key' | 'sizeBytes'>, nowMs = 0): void {
     const stored = op === 'delete' ? undefined : sizeBytes;
     const before = this.#sizes.get(key);
     if (op === 'copy') this.#hasCopies = true;

@@ -147,3 +147,7 @@ function isLoaded(part: unknown): part is { readonly origin: PartOrigin } {
 export function customFiles(scenario: TrialScenario): readonly string[] {
   return customParts(scenario).map(({ file }) => file);
 }
+
+export function hasCustomLayer(scenario: TrialScenario): boolean {
+  return customParts(scenario).some(({ kind }) => kind === 'layer');
+}

@@ -24,6 +24,13 @@ async function lose(outages: ScenarioInput['outages'], metadata: Record<string, 
 }
 
 describe('a store scaled to a failure log', { timeout: TIMEOUT_MS }, () => {
+  it('runs the same without observers', async () => {
+    const outages = { timeScale: TIME_SCALE, repairTime: '1h' };
+    const scenario = smallScenario({ duration: '1s', outages, checks: { determinism: true } });
+    const { checks } = await runTrial(trialOf(variantOf(scenario, 'only'), 1));
+    expect(checks.find(({ id }) => id === 'I17')?.verdict).toBe('held');
+  });
+
   it('restores redundancy in the stated repair time', async () => {
     for (const stated of [1, 4]) {
       const { hours } = await lose({ timeScale: TIME_SCALE, repairTime: `${stated}h` });

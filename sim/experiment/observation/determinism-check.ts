@@ -7,9 +7,10 @@ import { Cluster } from '../cluster/cluster.ts';
 import { LiveRoles } from '../cluster/live-roles.ts';
 import { faultSpecs } from '../faults/faults.ts';
 import { faultRegistry } from '../faults/operations.ts';
+import { inStep } from '../faults/scaled-repair.ts';
 import type { Trial } from '../trial-input.ts';
 import { TrafficDriver } from '../workload/driver.ts';
-import { fillStore } from '../workload/stock.ts';
+import { fill } from '../workload/fill.ts';
 import type { TrialWatcher } from './watcher.ts';
 
 /** Plays a trial, on traffic that was opened before. */
@@ -60,7 +61,7 @@ function firstDifference(first: string, second: string): readonly [string, strin
 
 /** The fingerprint of a trial at the end of its traffic, played without observers. */
 export function unwatchedFingerprint(trial: Trial, plan: TrafficPlan, originMs: number): string {
-  const { scenario } = trial.variant;
+  const scenario = inStep(trial.variant.scenario, plan.keySpace);
   const kernel = new Kernel(String(trial.seed));
   // A fault may strike the leader, whichever node that is.
   const roles = new LiveRoles();
@@ -70,9 +71,7 @@ export function unwatchedFingerprint(trial: Trial, plan: TrafficPlan, originMs: 
   const faults = new FaultInjector(cluster.world, registry, specs, { dynamic: roles });
   cluster.start();
   kernel.runUntil(() => cluster.ready, originMs);
-  const filling = fillStore(cluster.clients, plan.keySpace);
-  filling.start();
-  kernel.runUntil(() => filling.done, originMs);
+  fill(cluster, scenario, plan, (isDone) => kernel.runUntil(isDone, originMs));
   kernel.run(originMs);
   const loads = plan.loads((purpose) => kernel.stream(purpose));
   new TrafficDriver(kernel, cluster.clients, loads, originMs).start();

@@ -16,6 +16,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { CustomMeasures } from '../custom/measures.ts';
 import { outageNotes } from '../faults/scaled-repair.ts';
 import type { Trial } from '../trial-input.ts';
+import type { LoadedObject } from '../workload/bulk-fill.ts';
 import type { OpenWrite } from '../workload/driver.ts';
 import type { ReadBack } from '../workload/stock.ts';
 import { describeTrial } from './describe-trial.ts';
@@ -100,6 +101,11 @@ export class Observation implements KernelObserver {
     if (isWorldEvent(event)) this.#onWorldEvent(node, event);
     else if (isDiskEvent(event)) this.#onDiskEvent(node, event);
     else this.#reports.onEvent(node, event as StoreEvent);
+  }
+
+  /** An object was stored without a client. */
+  preload({ key, generation, checksum, sizeBytes }: LoadedObject): void {
+    this.#checker.preload(key, generation, checksum, sizeBytes, this.#kernel.nowMs);
   }
 
   /** Records the end of an operation of a named load. */

@@ -1,6 +1,8 @@
 import type { Boot, Host } from '../../host.ts';
 import { changeSettings } from '../change-settings.ts';
+import type { BlockRef } from '../model.ts';
 import { BlockService } from './block-service.ts';
+import { type LoadHandler, loadBlock } from './bulk-load.ts';
 import { Compactor } from './compactor.ts';
 import { type DataNodeConfig, READ_AT_START } from './config.ts';
 import { ClusterMark } from './disk/cluster-mark.ts';
@@ -58,6 +60,12 @@ export class DataNode {
   get stay(): Stay {
     if (this.#agent?.departure.state === 'released') return 'released';
     return this.#leaves ? 'leaving' : 'staying';
+  }
+
+  /** Stores a block of the initial fill. */
+  load(block: BlockRef, bytes: Uint8Array, handler: LoadHandler): void {
+    if (this.#log === undefined) handler.onRefused(this.#host.id, block.id);
+    else loadBlock(this.#log, block, bytes, handler);
   }
 
   /** Everything that is here; nothing until the disk is open. Changes nothing. */

@@ -1,0 +1,78 @@
+import { describe, expect, it } from 'vitest';
+import type { RunRecord } from '../../record/schema.ts';
+import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
+import { runTrial } from '../trial.ts';
+
+const { cluster, traffic } = smallScenario();
+const keysOf = (count: number) => ({ ...traffic, rate: 30, keys: { count } });
+
+/** The record, the puts before time 0, and by node the durable blocks at time 0. */
+async function run(changes: object) {
+  let blocks: object | undefined;
+  let puts = 0;
+  const record = await runTrial(trialOf(variantOf(smallScenario(changes), 'only'), 1), {
+    onEvent(_node, { kind }) {
+      if (blocks === undefined && kind === 'operation') puts++;
+    },
+    onStage(stage, state) {
+      if (stage !== 'filled') return;
+      blocks = [...state.cluster.dataNodes.values()].map((node) =>
+        [...node.inventory()].map((block) => [block.partition, block.sizeBytes, block.checksum, block.durable]).sort(),
+      );
+    },
+  });
+  return { record, puts, blocks };
+}
+
+const violations = ({ checks }: RunRecord) => checks.filter(({ verdict }) => verdict === 'violated');
+const readBack = ({ checks }: RunRecord) => checks.find(({ id }) => id === 'I1')?.detail;
+
+describe('a bulk fill', () => {
+  it.each([
+    ['more keys than one batch', { traffic: keysOf(1_100) }],
+    ['objects of several blocks', { cluster: { ...cluster, settings: { client: { blockBytes: 3_000 } } } }],
+    ['replicated metadata', { cluster: { ...cluster, metadata: { count: 3 } } }],
+  ])('stores the same blocks on the same nodes as the clients do: %s', async (_, changes) => {
+    const common = { duration: '1s', traffic: keysOf(100), ...changes };
+    const [put, loaded] = [await run(common), await run({ ...common, fill: 'bulk' })];
+    expect([put.puts, loaded.puts]).toEqual([common.traffic.keys.count, 0]);
+    expect(loaded.blocks).toEqual(put.blocks);
+    expect(readBack(loaded.record)).toBe(readBack(put.record));
+    expect(violations(loaded.record)).toEqual([]);
+  });
+
+  it('survives a power cut of all nodes', async () => {
+    const targets = ['metadata-1', ...[1, 2, 3, 4, 5, 6].map((n) => `data-${n}`)];
+    const faults = targets.map((target) => ({ kind: 'crash', mode: 'machine', target, at: 0, duration: '1s' }));
+    const { record } = await run({ fill: 'bulk', faults, traffic: keysOf(100), checks: { determinism: true } });
+    expect(readBack(record)).toBe('100 keys read back');
+    expect(violations(record)).toEqual([]);
+  });
+
+  it('commits with a write quorum where one disk is full', async () => {
+    const data = { count: 6, overrides: { 'data-1': { disk: { capacity: '200kb' } } } };
+    const { puts, record } = await run({ fill: 'bulk', cluster: { ...cluster, data }, traffic: keysOf(100) });
+    expect(puts).toBe(0);
+    expect(readBack(record)).toBe('100 keys read back');
+  });
+
+  it('says which object does not fit', async () => {
+    const data = { count: 6, disk: { capacity: '200kb' } };
+    await expect(run({ fill: 'bulk', cluster: { ...cluster, data } })).rejects.toThrow(/could not be stored \(.*space/);
+  });
+
+  it.each([
+    [20_001, {}, 'blocks'],
+    [20_000, {}, 'requests'],
+    [20_001, { client: { cacheBytes: 1_000 } }, 'requests'],
+  ])('of %i keys with %j is by default made of %s', async (count, settings, expected) => {
+    const scenario = smallScenario({ traffic: keysOf(count), cluster: { ...cluster, settings } });
+    const stopAtFirstWrites = (_node: string, event: { kind: string; index?: number }) => {
+      if (event.kind === 'served') throw new Error('requests');
+      if (event.kind === 'raft-applied' && event.index === 100) throw new Error('blocks');
+    };
+    await expect(runTrial(trialOf(variantOf(scenario, 'only'), 1), { onEvent: stopAtFirstWrites })).rejects.toThrow(
+      expected,
+    );
+  });
+});
