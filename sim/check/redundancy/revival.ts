@@ -2,8 +2,8 @@ import type { NodeId } from '../../host.ts';
 import type { FaultRecord } from '../../record/schema.ts';
 import { Check } from '../check.ts';
 
-/** Number of newest removals that are remembered per node. */
-const MAX_REMOVED = 20_000;
+/** Number of newest removals that are remembered, shared evenly among the nodes. */
+const MAX_REMOVED = 240_000;
 
 /** A block that was removed, and existed again when its node started. */
 interface Revived {
@@ -42,7 +42,7 @@ export class RevivalCheck extends Check {
       this.#removed.set(node, removed);
     }
     removed.add(id);
-    if (removed.size <= MAX_REMOVED) return;
+    if (removed.size <= MAX_REMOVED / this.#removed.size) return;
     for (const oldest of removed) {
       removed.delete(oldest);
       return;

@@ -5,7 +5,7 @@ import type { Garbage, Partition } from '../state/partition.ts';
 import type { Leader } from './leader.ts';
 
 const mostPerCommand = 256;
-const mostPerRound = 1_024;
+const mostPerEntry = 1_024;
 
 /**
  * Has data nodes delete what is no longer needed: blocks of replaced and deleted versions once they are old enough, and copies of
@@ -14,8 +14,8 @@ const mostPerRound = 1_024;
  */
 export class Collector {
   readonly #leader: Leader;
-  /** By node: garbage that it has confirmed to have deleted. */
-  readonly #confirmed = new Map<NodeId, Set<string>>();
+  /** By block: the nodes that have confirmed its deletion. */
+  readonly #confirmed = new Map<string, NodeId[]>();
 
   constructor(leader: Leader) {
     this.#leader = leader;
@@ -31,18 +31,13 @@ export class Collector {
   onDone(node: NodeId, command: NodeCommand): number | undefined {
     if (command.kind === 'drop-partition') return command.partition;
     if (command.kind !== 'delete-blocks' || command.why === 'orphan') return undefined;
-    let confirmed = this.#confirmed.get(node);
-    if (confirmed === undefined) {
-      confirmed = new Set();
-      this.#confirmed.set(node, confirmed);
-    }
-    for (const { id } of command.blocks) confirmed.add(id);
+    for (const { id } of command.blocks) this.#confirmed.set(id, [...(this.#confirmed.get(id) ?? []), node]);
     return undefined;
   }
 
   /** Whether the node has reported to this leader that the garbage is deleted there. */
   hasConfirmed(node: NodeId, id: string): boolean {
-    return this.#confirmed.get(node)?.has(id) === true;
+    return this.#confirmed.get(id)?.includes(node) === true;
   }
 
   #orderDrops(): void {
@@ -78,7 +73,7 @@ export class Collector {
     const blocks: BlockAt[] = [];
     for (const { partition, garbage } of this.#due()) {
       const everywhere = partition.holders().every((node) => this.hasConfirmed(node, garbage.id));
-      if (everywhere && blocks.length < mostPerRound) blocks.push({ id: garbage.id, partition: partition.number });
+      if (everywhere) blocks.push({ id: garbage.id, partition: partition.number });
     }
     const [oldest] = state.objects.tombstones.values();
     const toBury =
@@ -86,8 +81,11 @@ export class Collector {
       oldest.pendingBlocks <= 0 &&
       clock.nowMs() - oldest.sinceMs > this.#leader.settings.tombstoneMs;
     if (blocks.length === 0 && !toBury) return;
-    for (const { id } of blocks) for (const confirmed of this.#confirmed.values()) confirmed.delete(id);
-    this.#leader.propose({ kind: 'garbage.collected', atMs: clock.nowMs(), blocks });
+    for (const { id } of blocks) this.#confirmed.delete(id);
+    // One entry a round would fall behind the writes of a large cluster.
+    do {
+      this.#leader.propose({ kind: 'garbage.collected', atMs: clock.nowMs(), blocks: blocks.splice(0, mostPerEntry) });
+    } while (blocks.length > 0);
   }
 
   /** Garbage is kept in the order in which it arose, so the first that is too young ends the search. */
