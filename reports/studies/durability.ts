@@ -25,6 +25,7 @@ interface Log extends Numbers<'outages' | 'destructive' | 'machines' | 'periodMs
   readonly hasEnds: boolean;
   readonly share: number;
   readonly isShareAssumed: boolean;
+  readonly isRateReplaced: boolean;
   readonly byRule: readonly { readonly rule: string; readonly count: number }[];
   readonly guessedCauses: readonly { readonly cause: string; readonly count: number }[];
   readonly bursts: readonly Numbers<'size' | 'count'>[];
@@ -106,9 +107,10 @@ function sentenceOf(base: Row, { cluster, log }: Assumptions): string {
       : '';
   if (base.probability === null)
     return `${answer}; no outage in the log counts as destroying data, so this is an upper bound${fleet}`;
-  const premise = log
-    ? `if ${log.share < 1 ? `about ${formatNumber(log.share * log.destructive, 2)}` : whole(log.destructive)} of the log’s ${counted(log.outages, 'outage')} destroyed data`
-    : 'if the assumed failure rates hold';
+  const premise =
+    log && !log.isRateReplaced
+      ? `if ${log.share < 1 ? `about ${formatNumber(log.share * log.destructive, 2)}` : whole(log.destructive)} of the log’s ${counted(log.outages, 'outage')} destroyed data`
+      : 'if the assumed failure rates hold';
   const caveat = log?.closePairs.isTooMany
     ? '; the log’s failures cluster more than the model’s, so plan with the upper end'
     : '';
@@ -147,8 +149,9 @@ function ageNote({ source, shape, hazard }: NonNullable<Assumptions['survival']>
 function logNotes(log: Log): readonly string[] {
   const { bursts, closePairs } = log;
   const rules = log.byRule.map(({ rule, count }) => `${rule}: ${whole(count)}`).join(', ');
-  const rate =
-    log.destructive === 0
+  const rate = log.isRateReplaced
+    ? `Its annual failure rate of ${formatPercent(log.perMachineYear, 3)} is replaced by that of --afr or --age, so that no drive counts twice; only its bursts are added`
+    : log.destructive === 0
       ? 'The rate is taken as the highest that such a log allows'
       : `That gives an annual failure rate of ${formatPercent(log.perMachineYear, 3)}`;
   const within = `within ${formatMs(log.burstMs)}`;

@@ -46,6 +46,13 @@ describe('evenkeel durability', () => {
     expect(result.sentence).toContain('at most 7.6e-6');
   });
 
+  it.each(['--afr 2%', '--each disk --age 3'])('counts the logged drives once with %s', async (rate) => {
+    const result = JSON.parse((await durability(`${PAIR} ${YEAR} ${rate}`)).stdout);
+    const [{ probability, afr }] = result.durability;
+    expect(failuresAt(probability)).toBeCloseTo(100 * afr, 1);
+    expect(result.notes.join()).toContain('failure rate of 1 % is replaced');
+  });
+
   it('credits published rates, and repairs more slowly where a node has fewer peers', async () => {
     const result = JSON.parse(
       (await durability('--nodes 24 --zones 3 --replicas 3 --repair-speed 1mb --node-data 16gb')).stdout,

@@ -67,7 +67,7 @@ function assess(question: Question, design: Design, sets: Model['sets'], { years
     const fit = log && bound === 'high' ? cautiousFit(log, repairMs) : log;
     const logged = log && fit ? logHazards(fit, log.unit, countDomains(nodes, log.unit), bound) : [];
     const hazards = [
-      ...logged,
+      ...(log?.isRateReplaced ? logged.filter(({ scope }) => scope === 'cluster') : logged),
       independent('drive failure', 'node', afrOf(question, design, bound)),
       ...outageHazards(outages),
     ];
@@ -75,7 +75,7 @@ function assess(question: Question, design: Design, sets: Model['sets'], { years
   };
   const estimate = (model: Model) => estimateLoss(model, years, seed);
   // A log without a destructive outage bounds the rate from above only.
-  const isBound = log?.destructive.length === 0;
+  const isBound = log?.destructive.length === 0 && !log.isRateReplaced;
   const model = modelAt(isBound ? 'high' : undefined);
   const middle = estimate(model);
   const hasUncertainRates = log !== undefined || design.ageYears !== null;

@@ -34,6 +34,8 @@ export interface DurabilityOptions extends LogOptions {
 interface Log extends LogFit {
   readonly unit: Hazard['unit'];
   readonly machinesFrom: 'option' | 'cluster' | 'log';
+  /** `--afr` or `--age` gives the rate of the drives that the log covers, so only its bursts count. */
+  readonly isRateReplaced: boolean;
 }
 
 /** The options with their files read and their defaults filled in. */
@@ -41,7 +43,7 @@ export interface Question {
   readonly base: Design;
   /** Each differs from the base in one respect. */
   readonly alternatives: readonly Design[];
-  /** Failures a year of each node, beside those of the log. */
+  /** Failures a year of each node; 0 if the log gives the rate. */
   readonly afr: number;
   /** Replaces `afr` for designs with an age. */
   readonly survival: Survival;
@@ -76,10 +78,16 @@ export async function questionOf(options: DurabilityOptions, root: string): Prom
     throw new UserError('--afr: found 0 % and no outages, so nothing fails; accepted: a rate above 0');
   const survival =
     options.survival === undefined ? BACKBLAZE_SURVIVAL : await readSurvival(root, options.survival, options.model);
-  return { ...designsOf(hardwares, count, options, root), afr, survival, outages, log };
+  const designs = designsOf(hardwares, count, options, root);
+  const isRateReplaced = logHasDrives && (afr > 0 || designs.base.ageYears !== null);
+  return { ...designs, afr, survival, outages, log: log && { ...log, isRateReplaced } };
 }
 
-function logOf(all: readonly Failure[], imported: Hardware | undefined, options: DurabilityOptions): Log {
+function logOf(
+  all: readonly Failure[],
+  imported: Hardware | undefined,
+  options: DurabilityOptions,
+): Omit<Log, 'isRateReplaced'> {
   const { only = '' } = options;
   if (all[0] === undefined)
     throw new UserError(`--failures: found no outage in ${options.failures}; accepted: at least one`);
