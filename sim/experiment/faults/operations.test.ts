@@ -3,8 +3,7 @@ import type { RunRecord } from '../../record/schema.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import type { TrialState } from '../observation/watcher.ts';
-import type { FaultInput, ScenarioInput } from '../scenario.ts';
-import { scenarioSchema } from '../scenario.ts';
+import { type FaultInput, type ScenarioInput, scenarioSchema } from '../scenario.ts';
 import { runTrial } from '../trial.ts';
 
 const TIMEOUT_MS = 60_000;
@@ -126,6 +125,16 @@ describe("an operator's query", { timeout: TIMEOUT_MS }, () => {
     });
     expect(about('status')?.why).toContain('5 of 6 data nodes are as they should be');
     expect(about('data-2')).toMatchObject({ chose: 'down, active', why: expect.stringContaining('unless it returns') });
+  });
+
+  it('keeps other data on the disks apart from the share of the store', async () => {
+    const data = { count: 6, disk: { capacity: '10gb', used: '6gb' } };
+    const { record } = await play([{ kind: 'ask-plan', at: '2s' }], {
+      cluster: { ...cluster, data, rebalancer: 'threshold' },
+    });
+    expect(record.decisions.entries.find(({ subject }) => subject === 'plan')?.why).toMatch(
+      /× its share by the map; the fullest disk is 60 % full, other data included$/,
+    );
   });
 });
 

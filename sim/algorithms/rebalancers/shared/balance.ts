@@ -118,21 +118,6 @@ export class Heat extends Distribution {
   }
 }
 
-/** Everything on the disks, including copies that have left the map and are not deleted yet. */
-class Disks extends Distribution {
-  constructor(view: RebalanceView) {
-    super(view);
-    for (const { id, usedBytes } of view.nodes) this.add(id, usedBytes);
-  }
-
-  carryOut(): void {}
-}
-
-/** How evenly disks are filled now, which lags behind the map. */
-export function balanceOnDisk(view: RebalanceView): Balance {
-  return new Disks(view).balance();
-}
-
 /** The balance of bytes now and after `moves`. */
 export function predictBalance(view: RebalanceView, moves: readonly PlannedMove[]): Prediction {
   return new Holdings(view).predict(moves);

@@ -6,12 +6,7 @@ import type {
   RebalanceView,
 } from '../../../algorithms/rebalancers/rebalancer.ts';
 import { createRebalancer } from '../../../algorithms/rebalancers/registry.ts';
-import {
-  balanceOnDisk,
-  type Prediction,
-  predictBalance,
-  predictHeat,
-} from '../../../algorithms/rebalancers/shared/balance.ts';
+import { type Prediction, predictBalance, predictHeat } from '../../../algorithms/rebalancers/shared/balance.ts';
 import { risingMoves } from '../../../algorithms/rebalancers/shared/rising-moves.ts';
 import type { NodeId } from '../../../host.ts';
 import type { AdminPlanned } from '../../messages/admin.ts';
@@ -122,9 +117,11 @@ export class Rebalancing {
   #whyNone(view: RebalanceView, alternatives: Alternatives): NonNullable<AdminPlanned['whyNone']> {
     const standstill = this.#rebalancer.whyNone?.(view);
     if (standstill === undefined) return alternatives.none();
-    const [byMap, onDisk] = [predictBalance(view, []).before.max, balanceOnDisk(view).max];
+    const byMap = predictBalance(view, []).before.max;
+    // Nodes report the usage of the whole disk, so it can't be compared with a share of the store's data.
+    const fill = Math.max(0, ...view.nodes.map((node) => node.usedBytes / node.capacityBytes || 0));
     return {
-      why: `${standstill.rule}; the fullest node has ${byMap.toFixed(2)} × its share by the map, ${onDisk.toFixed(2)} × on disk`,
+      why: `${standstill.rule}; the fullest node has ${byMap.toFixed(2)} × its share by the map; the fullest disk is ${(100 * fill).toFixed(0)} % full, other data included`,
       rejected: standstill.nodes.slice(0, MOST_NODES).map(({ node, why }) => ({ option: node, why })),
     };
   }
