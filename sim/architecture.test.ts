@@ -29,6 +29,7 @@ const product = sources.filter(
  */
 const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])[] = [
   ['sim/host.ts', []],
+  ['sim/collections.ts', []],
   ['sim/files.ts', []],
   ['sim/installation.ts', []],
   ['sim/names.ts', []],
@@ -40,7 +41,7 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
   ['sim/live', ['sim/host.ts', 'sim/names.ts']],
   ['sim/s3', ['sim/names.ts', 'sim/algorithms/hashes', 'sim/store/client', 'sim/store/messages', 'sim/store/model.ts']],
   ['sim/traffic', ['sim/host.ts', 'sim/installation.ts', 'sim/names.ts', 'sim/input']],
-  ['sim/record', ['sim/host.ts', 'sim/files.ts', 'sim/names.ts', 'sim/algorithms', 'sim/store']],
+  ['sim/record', ['sim/collections.ts', 'sim/host.ts', 'sim/files.ts', 'sim/names.ts', 'sim/algorithms', 'sim/store']],
   ['sim/check', ['sim/host.ts', 'sim/algorithms', 'sim/store', 'sim/record']],
   ['sim/mutants', []],
   [
@@ -80,6 +81,7 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
   [
     'sim/durability',
     [
+      'sim/collections.ts',
       'sim/host.ts',
       'sim/names.ts',
       'sim/input',
@@ -89,7 +91,7 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
       'sim/experiment',
     ],
   ],
-  ['reports', ['sim/files.ts', 'sim/installation.ts', 'sim/record/schema.ts', 'sim/record/histogram.ts']],
+  ['reports', ['sim/collections.ts', 'sim/files.ts', 'sim/installation.ts', 'sim/names.ts', 'sim/record/schema.ts']],
   ['scenarios', []],
 ];
 

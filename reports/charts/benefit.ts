@@ -3,20 +3,23 @@ import type { Change } from '../compare/rebalancing.ts';
 import { causeLegend, causesOf } from './causes.ts';
 import { type Chart, type Row, variantSwitch } from './chart.ts';
 import {
-  AXIS_PX,
-  bandLabelLayers,
+  bandLabelLayer,
   bandLabels,
   bandLayer,
   bandRows,
-  COARSE_LOG_TICKS,
+  CAPTION,
   config,
   hoverLayer,
   type Layer,
+  levelLayer,
+  lineMark,
   MARGIN_PX,
-  MS_LABEL,
+  MS_AXIS,
   middle,
+  quantity,
   timeParameters,
   timeX,
+  Y_AXIS,
 } from './frame.ts';
 import type { PageData, VariantData } from './model.ts';
 import { moveBars, moveColumns } from './moves.ts';
@@ -39,15 +42,14 @@ export const benefit: Chart = {
   drawable: (page) => causesOf(page).length > 0,
   table: {
     from: 'lines',
-    columns: [
-      { field: 't', label: 'time' },
-      { field: 'p99', label: 'p99, ms' },
-      { field: 'stored', label: 'disk usage, peak to mean' },
-      { field: 'requests', label: 'requests, peak to mean' },
-    ],
+    columns: { t: 'time', p99: 'p99, ms', stored: 'disk usage, peak to mean', requests: 'requests, peak to mean' },
   },
   spec: (page) => {
-    const ratio = { axis: { tickCount: 2, format: '.3~r' }, scale: { zero: false, nice: false, padding: 3 } } as const;
+    const even = levelLayer('even', quantity('y'), 'muted');
+    const ratio = {
+      axis: { ...Y_AXIS, tickCount: 2, format: '.3~r' },
+      scale: { zero: false, nice: false, padding: 3 },
+    };
     return {
       config: { ...config, concat: { spacing: 24 } },
       params: timeParameters(page),
@@ -55,25 +57,14 @@ export const benefit: Chart = {
       vconcat: [
         panel(page, 'moved', [
           { data: { name: 'moved' }, ...moveBars(page) },
-          ...bandLabelLayers(page, true, undefined, 21),
+          bandLabelLayer(page, true, undefined, 21),
         ]),
         panel(page, 'p99', [
-          {
-            data: { name: 'usual' },
-            mark: { type: 'rule', stroke: 'var(--base)', strokeDash: [4, 3] },
-            encoding: { y: { field: 'p99', type: 'quantitative' } },
-          },
-          line(page, 'p99', {
-            scale: { type: 'log', nice: false, padding: 3 },
-            axis: {
-              values: COARSE_LOG_TICKS,
-              labelOverlap: 'greedy',
-              labelExpr: MS_LABEL,
-            },
-          }),
+          levelLayer('usual', quantity('p99'), 'base', [4, 3]),
+          line(page, 'p99', { scale: { type: 'log', nice: false, padding: 3 }, axis: MS_AXIS }),
         ]),
-        panel(page, 'stored', [evenLayer, line(page, 'stored', ratio)]),
-        panel(page, 'requests', [evenLayer, line(page, 'requests', ratio)]),
+        panel(page, 'stored', [even, line(page, 'stored', ratio)]),
+        panel(page, 'requests', [even, line(page, 'requests', ratio)]),
       ],
     };
   },
@@ -81,7 +72,7 @@ export const benefit: Chart = {
     const variant = page.variants[choice.variant];
     const still = variant?.rebalancing.p99Ms.still ?? null;
     return {
-      moved: moveColumns(page, choice.variant),
+      moved: variant === undefined ? [] : moveColumns(page, variant),
       lines: page.time.starts.map((_, i) => ({
         t: middle(page.time, i),
         p99: variant?.operations['all']?.p99[i] ?? null,
@@ -97,37 +88,17 @@ export const benefit: Chart = {
   },
 };
 
-const AXIS = { title: null, minExtent: AXIS_PX, maxExtent: AXIS_PX } as const;
-
-const evenLayer: Layer = {
-  data: { name: 'even' },
-  mark: { type: 'rule', stroke: 'var(--muted)' },
-  encoding: { y: { field: 'y', type: 'quantitative' } },
-};
-
 function line(page: PageData, field: string, y: { readonly axis: object; readonly scale: object }): Layer {
   return {
     data: { name: 'lines' },
-    mark: { type: 'line', clip: true, stroke: 'var(--accent)', strokeWidth: 1.6, invalid: 'break-paths-show-domains' },
-    encoding: {
-      x: timeX(page, 't'),
-      y: { field, type: 'quantitative', scale: y.scale, axis: { ...AXIS, ...y.axis } },
-    },
+    mark: lineMark('accent', 1.6),
+    encoding: { x: timeX(page, 't'), y: { ...quantity(field), ...y } },
   };
 }
 
 function panel(page: PageData, name: string, layers: readonly Layer[]) {
-  const layer: Layer[] = [
-    bandLayer(page, true, name === 'requests'),
-    ...layers,
-    hoverLayer,
-    {
-      data: { name: 'captions' },
-      transform: [{ filter: `datum.panel === '${name}'` }],
-      mark: { type: 'text', align: 'left', baseline: 'bottom', x: 0, y: -4, fontWeight: 600 },
-      encoding: { text: { field: 'caption', type: 'nominal' } },
-    },
-  ];
+  const caption = { data: { name: 'captions' }, transform: [{ filter: `datum.panel === '${name}'` }], ...CAPTION };
+  const layer = [bandLayer(page, true, name === 'requests'), ...layers, hoverLayer, caption];
   return { width: 600, height: PANEL_PX, layer };
 }
 

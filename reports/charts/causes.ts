@@ -6,12 +6,7 @@ const CAUSES = ['repair', 'join', 'leave', 'drain', 'load', 'heat'];
 
 /** The causes for which anything moved under any variant, in their order. */
 export function causesOf(page: PageData): string[] {
-  const present = new Set(
-    page.variants.flatMap((variant) =>
-      Object.entries(variant.moved).flatMap(([cause, series]) => (series.some((v) => v > 0) ? [cause] : [])),
-    ),
-  );
-  return CAUSES.filter((cause) => present.has(cause));
+  return CAUSES.filter((cause) => page.variants.some(({ moved }) => moved[cause]?.some((bytes) => bytes > 0)));
 }
 
 export function causeColour(cause: string): string {

@@ -20,7 +20,7 @@ export interface Chart {
   readonly timed: boolean;
   /** Whether it shows the chosen window of time although its x axis is another. */
   readonly windowed?: true;
-  /** Room left and right of the plotting area together, px. */
+  /** The sum of the left and right margins. */
   readonly marginPx: number;
   /** Switches of {@link Choice} that it follows, and what they offer. */
   switches(page: PageData): readonly Switch[];
@@ -30,11 +30,8 @@ export interface Chart {
   readonly absent: string;
   spec(page: PageData): TopLevelSpec;
   data(page: PageData, choice: Choice): DataSets;
-  /** The data set that the table behind the chart shows, with its columns. */
-  readonly table: {
-    readonly from: string;
-    readonly columns: readonly { readonly field: string; readonly label: string }[];
-  };
+  /** The data set that the table behind the chart shows, and the column title of each field. */
+  readonly table: { readonly from: string; readonly columns: Readonly<Record<string, string>> };
 }
 
 /** `colour` names a CSS custom property, such as `accent`. */
@@ -53,14 +50,8 @@ export interface Switch {
 
 /** The switch between variants; empty where there is only one. */
 export function variantSwitch(page: PageData): Switch[] {
-  if (page.variants.length < 2) return [];
-  return [
-    {
-      name: 'variant',
-      label: 'Variant',
-      options: page.variants.map(({ name }, i) => ({ value: String(i), label: name })),
-    },
-  ];
+  const options = page.variants.map(({ name }, i) => ({ value: String(i), label: name }));
+  return options.length < 2 ? [] : [{ name: 'variant', label: 'Variant', options }];
 }
 
 /** The switch between operations; empty where there is only one. */

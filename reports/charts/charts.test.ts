@@ -38,7 +38,7 @@ describe.each(CHARTS.map((chart) => ({ id: chart.id, chart })))('chart $id', ({ 
     const rows = chart.data(typical, defaultChoice(typical, 900))[chart.table.from] ?? [];
     const shown = rows.filter((row) => !('kind' in row) || row['kind'] === 'point');
     expect(shown.length).toBeGreaterThan(0);
-    for (const { field } of chart.table.columns)
+    for (const field of Object.keys(chart.table.columns))
       expect(
         shown.some((row) => row[field] !== undefined && row[field] !== null),
         field,

@@ -1,6 +1,5 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
 import { stateSpans } from './heat-rows.ts';
-import type { ClusterStates } from './model.ts';
 import { naturalOrder } from './names.ts';
 import { binsFor, filled, keepMax, rounded } from './thin.ts';
 
@@ -12,12 +11,12 @@ const MOST_MILESTONES = 200;
 const ROLES = ['metadata', 'gateway', 'data'] as const;
 
 /**
- * All nodes of one run over time, and what else makes up the cluster at an instant.
+ * The state of the cluster over time. Times are in units of the axis, and nodes are indexes of `nodes`.
  *
- * @param cells about how many pairs of node and instant there may be; time is thinned to fit
- * @param variants how many runs share the room for moves
+ * @param cells - The approximate limit of nodes × instants; time is thinned to fit.
+ * @param variants - The number of runs that share the limit of moves.
  */
-export function clusterStates(record: RunRecord, cells: number, variants: number, msPerUnit: number): ClusterStates {
+export function clusterStates(record: RunRecord, cells: number, variants: number, msPerUnit: number) {
   const nodes = ROLES.flatMap((role) =>
     record.nodes
       .filter((node) => node.role === role)
@@ -34,13 +33,12 @@ export function clusterStates(record: RunRecord, cells: number, variants: number
   return {
     nodes: nodes.map(({ id, zone, role }) => ({ id, zone, role })),
     width: (bins.merged * record.buckets.widthMs) / msPerUnit,
+    /** The highest utilisation in each bin, in per cent. */
     busy: nodes.map(({ series }) => filled(keepMax(series.utilisation, bins)).map((share) => Math.round(share * 100))),
     stored: nodes.map(({ series }) => rounded(filled(keepMax(series.storedBytes, bins)), 2)),
-    states: nodes.flatMap((node, row) => stateSpans(node, bins).map((span) => ({ row, ...span }))),
-    epochs: record.epochs.map(({ atMs, epoch }) => [time(atMs), epoch]),
-    leaders: record.decisions.entries
-      .filter(({ by, why }) => by === 'metadata' && why === 'elected leader')
-      .map(({ atMs, chose }) => [time(atMs), index.get(chose) ?? -1]),
+    states: stateSpans(nodes, bins),
+    epochs: record.epochs.map(({ atMs, epoch }) => [time(atMs), epoch] as const),
+    leaders: elections(record).map(({ atMs, chose }) => [time(atMs), index.get(chose) ?? -1] as const),
     moves: moves.map(({ startMs, endMs, from, to, cause }) => ({
       start: time(startMs),
       end: time(endMs ?? end),
@@ -48,6 +46,7 @@ export function clusterStates(record: RunRecord, cells: number, variants: number
       to: index.get(to) ?? -1,
       cause,
     })),
+    /** Later moves are missing; null if none is. */
     movesUntil:
       record.ledger.omitted + record.ledger.entries.length > moves.length ? time(moves.at(-1)?.startMs ?? 0) : null,
     milestones: milestones(record).map(({ atMs, text }) => ({ at: time(atMs), text })),
@@ -59,11 +58,8 @@ function milestones(record: RunRecord): { readonly atMs: number; readonly text: 
   const moved = record.ledger.entries;
   return [
     ...record.faults.flatMap(({ kind, targets, startMs, endMs }) => {
-      const what = [
-        kind,
-        ...targets.slice(0, 2),
-        ...(targets.length > 2 ? [`and ${targets.length - 2} more`] : []),
-      ].join(' ');
+      const more = targets.length > 2 ? [`and ${targets.length - 2} more`] : [];
+      const what = [kind, ...targets.slice(0, 2), ...more].join(' ');
       return [
         { atMs: startMs, text: `${what} begins` },
         ...(endMs === null ? [] : [{ atMs: endMs, text: `${what} ends` }]),
@@ -72,13 +68,15 @@ function milestones(record: RunRecord): { readonly atMs: number; readonly text: 
     ...record.hotspots
       .filter(({ subject }) => subject === 'node')
       .map(({ id, startMs }) => ({ atMs: startMs, text: `${id} becomes hot` })),
-    ...record.decisions.entries
-      .filter(({ by, why }) => by === 'metadata' && why === 'elected leader')
-      .map(({ atMs, chose }) => ({ atMs, text: `${chose} is elected` })),
+    ...elections(record).map(({ atMs, chose }) => ({ atMs, text: `${chose} is elected` })),
     ...record.durability.spans.map(({ level, startMs }) => ({ atMs: startMs, text: `data becomes ${level}` })),
     ...(moved[0] === undefined ? [] : [{ atMs: moved[0].startMs, text: 'the first move begins' }]),
   ]
     .filter(({ atMs }) => atMs < record.scenario.durationMs)
     .sort((a, b) => a.atMs - b.atMs)
     .slice(0, MOST_MILESTONES);
+}
+
+function elections({ decisions }: RunRecord) {
+  return decisions.entries.filter(({ by, why }) => by === 'metadata' && why === 'elected leader');
 }

@@ -1,12 +1,11 @@
-import { formatBytes, formatMs, formatNumber, shorten } from '../compare/format.ts';
+import { counted, formatBytes, formatMs, shorten } from '../compare/format.ts';
 import { causeColour } from './causes.ts';
 import { type Chart, type Row, variantSwitch } from './chart.ts';
-import { config } from './frame.ts';
+import { config, nominal, pixels } from './frame.ts';
 import { HEAT_STEPS, STATE_FILL } from './heatmap.ts';
 import type { ClusterStates } from './model.ts';
 import { zoneName } from './names.ts';
 
-/** Blocks of zones beside each other, and the least width of one. */
 const BLOCK_GAP_PX = 28;
 const LEAST_BLOCK_PX = 150;
 const HEADING_PX = 24;
@@ -21,69 +20,59 @@ export const cluster: Chart = {
   title: (page, choice) => `What did the cluster look like at ${formatMs(choice.at * page.time.msPerUnit)}?`,
   look: (page, choice) => {
     const states = page.variants[choice.variant]?.cluster;
-    return `${states === undefined ? '' : `${inWords(states, choice.at)} `}Colour shows how busy a node is, and the bar below it how much it stores. Lines are transfers, towards the dot.`;
+    return `${states === undefined ? '' : `${describeInstant(states, choice.at)} `}Colour shows how busy a node is, and the bar below it how much it stores. Lines are transfers, towards the dot.`;
   },
   switches: variantSwitch,
   drawable: (page) => page.variants.some((variant) => variant.cluster.nodes.length > 0),
   table: {
     from: 'nodes',
-    columns: [
-      { field: 'node', label: 'node' },
-      { field: 'zone', label: 'zone' },
-      { field: 'state', label: 'state' },
-      { field: 'busy', label: 'busy, %' },
-      { field: 'stored', label: 'bytes stored' },
+    columns: { node: 'node', zone: 'zone', state: 'state', busy: 'busy, %', stored: 'bytes stored' },
+  },
+  spec: () => ({
+    config: { ...config, padding: 2 },
+    width: 600,
+    height: 20,
+    datasets: { nodes: [], zones: [], moves: [] },
+    layer: [
+      {
+        data: { name: 'nodes' },
+        mark: {
+          type: 'rect',
+          fill: { expr: 'datum.fill' },
+          stroke: { expr: "datum.leads ? 'var(--accent)' : 'var(--rule)'" },
+          strokeWidth: { expr: 'datum.leads ? 2.5 : 1' },
+        },
+        encoding: { x: pixels('x'), x2: { field: 'x2' }, y: pixels('y'), y2: { field: 'y2' } },
+      },
+      {
+        data: { name: 'nodes' },
+        transform: [{ filter: 'datum.stored > 0' }],
+        mark: { type: 'rect', fill: 'var(--muted)' },
+        encoding: { x: pixels('x'), x2: { field: 'full' }, y: pixels('bar'), y2: { field: 'bar2' } },
+      },
+      {
+        data: { name: 'nodes' },
+        mark: { type: 'text', align: 'left', baseline: 'bottom', dy: -2, fontSize: 10, fill: 'var(--muted)' },
+        encoding: { x: pixels('x'), y: pixels('y'), text: nominal('label') },
+      },
+      {
+        data: { name: 'zones' },
+        mark: { type: 'text', align: 'left', baseline: 'top', fontWeight: 600 },
+        encoding: { x: pixels('x'), y: pixels('y'), text: nominal('label') },
+      },
+      {
+        data: { name: 'moves' },
+        mark: { type: 'line', interpolate: 'basis', strokeWidth: 1.4, stroke: { expr: 'datum.colour' } },
+        encoding: { x: pixels('x'), y: pixels('y'), detail: nominal('move'), order: { field: 'step' } },
+      },
+      {
+        data: { name: 'moves' },
+        transform: [{ filter: 'datum.step === 2' }],
+        mark: { type: 'circle', size: 26, opacity: 1, fill: { expr: 'datum.colour' } },
+        encoding: { x: pixels('x'), y: pixels('y') },
+      },
     ],
-  },
-  spec: () => {
-    // Places are px, given by the data; the picture grows with what is in it.
-    const px = (field: string) => ({ field, type: 'quantitative', scale: null, axis: null }) as const;
-    return {
-      config: { ...config, padding: 2 },
-      width: 600,
-      height: 20,
-      datasets: { nodes: [], zones: [], moves: [] },
-      layer: [
-        {
-          data: { name: 'nodes' },
-          mark: {
-            type: 'rect',
-            fill: { expr: 'datum.fill' },
-            stroke: { expr: "datum.leads ? 'var(--accent)' : 'var(--rule)'" },
-            strokeWidth: { expr: 'datum.leads ? 2.5 : 1' },
-          },
-          encoding: { x: px('x'), x2: { field: 'x2' }, y: px('y'), y2: { field: 'y2' } },
-        },
-        {
-          data: { name: 'nodes' },
-          transform: [{ filter: 'datum.stored > 0' }],
-          mark: { type: 'rect', fill: 'var(--muted)' },
-          encoding: { x: px('x'), x2: { field: 'full' }, y: px('bar'), y2: { field: 'bar2' } },
-        },
-        {
-          data: { name: 'nodes' },
-          mark: { type: 'text', align: 'left', baseline: 'bottom', dy: -2, fontSize: 10, fill: 'var(--muted)' },
-          encoding: { x: px('x'), y: px('y'), text: { field: 'label', type: 'nominal' } },
-        },
-        {
-          data: { name: 'zones' },
-          mark: { type: 'text', align: 'left', baseline: 'top', fontWeight: 600 },
-          encoding: { x: px('x'), y: px('y'), text: { field: 'label', type: 'nominal' } },
-        },
-        {
-          data: { name: 'moves' },
-          mark: { type: 'line', interpolate: 'basis', strokeWidth: 1.4, stroke: { expr: 'datum.colour' } },
-          encoding: { x: px('x'), y: px('y'), detail: { field: 'move', type: 'nominal' }, order: { field: 'step' } },
-        },
-        {
-          data: { name: 'moves' },
-          transform: [{ filter: 'datum.step === 2' }],
-          mark: { type: 'circle', size: 26, opacity: 1, fill: { expr: 'datum.colour' } },
-          encoding: { x: px('x'), y: px('y') },
-        },
-      ],
-    };
-  },
+  }),
   data: (page, choice) => {
     const states = page.variants[choice.variant]?.cluster;
     if (states === undefined) return { nodes: [], zones: [], moves: [] };
@@ -119,14 +108,10 @@ export const cluster: Chart = {
 /** A curve between two tiles. Longer curves arch higher, so that they don't overlap. */
 function arc(from: Place | undefined, to: Place | undefined, row: Row): Row[] {
   if (from === undefined || to === undefined) return [];
-  const [a, b] = [from, to].map(({ x, y, width }) => ({ x: x + width / 2, y: y + 3 }));
-  if (a === undefined || b === undefined) return [];
-  const rise = 10 + 0.22 * Math.abs(b.x - a.x);
-  return [a, { x: (a.x + b.x) / 2, y: Math.min(a.y, b.y) - rise }, b].map((place, step) => ({
-    ...row,
-    step,
-    ...place,
-  }));
+  const top = ({ x, y, width }: Place) => ({ x: x + width / 2, y: y + 3 });
+  const [a, b] = [top(from), top(to)];
+  const apex = { x: (a.x + b.x) / 2, y: Math.min(a.y, b.y) - (10 + 0.22 * Math.abs(b.x - a.x)) };
+  return [a, apex, b].map((place, step) => ({ ...row, step, ...place }));
 }
 
 interface Place {
@@ -137,14 +122,14 @@ interface Place {
   readonly named: boolean;
 }
 
-/** Zones as blocks beside each other, in each its nodes in rows: roles apart, tiles the smaller the more there are. */
+/** Lays out each zone as a block, with rows of tiles for each role. Larger clusters get smaller tiles. */
 function layout({ nodes }: ClusterStates, widthPx: number): { places: Place[]; zones: Row[] } {
   const zones = [...new Set(nodes.map(({ zone }) => zone))].sort();
-  const abreast = Math.max(
+  const perRow = Math.max(
     1,
     Math.min(zones.length, Math.floor((widthPx + BLOCK_GAP_PX) / (LEAST_BLOCK_PX + BLOCK_GAP_PX))),
   );
-  const blockPx = (widthPx - BLOCK_GAP_PX * (abreast - 1)) / abreast;
+  const blockPx = (widthPx - BLOCK_GAP_PX * (perRow - 1)) / perRow;
   const largest = Math.max(...zones.map((name) => nodes.filter(({ zone }) => zone === name).length));
   const named = largest <= 40;
   const tile = largest <= 16 ? 66 : named ? 46 : 14;
@@ -154,9 +139,9 @@ function layout({ nodes }: ClusterStates, widthPx: number): { places: Place[]; z
   const places: Place[] = Array.from({ length: nodes.length });
   const headings: Row[] = [];
   let top = 0;
-  for (let first = 0; first < zones.length; first += abreast) {
+  for (let first = 0; first < zones.length; first += perRow) {
     let bottom = top;
-    for (const [i, zone] of zones.slice(first, first + abreast).entries()) {
+    for (const [i, zone] of zones.slice(first, first + perRow).entries()) {
       const left = i * (blockPx + BLOCK_GAP_PX);
       headings.push({ x: left, y: top, label: shorten(zoneName(zone), 24) });
       let y = top + HEADING_PX + (named ? 12 : 0);
@@ -176,12 +161,12 @@ function layout({ nodes }: ClusterStates, widthPx: number): { places: Place[]; z
 }
 
 /** `Epoch 14, metadata-1 leads, 5 moves under way; data-3 down.` */
-function inWords(states: ClusterStates, at: number): string {
+function describeInstant(states: ClusterStates, at: number): string {
   const epoch = latest(states.epochs, at);
   const leader = states.nodes[latest(states.leaders, at) ?? -1]?.id;
   const moving = movesAt(states, at).length;
   const bin = binAt(states, at);
-  const unwell = states.nodes.flatMap(({ id }, i) => {
+  const notUp = states.nodes.flatMap(({ id }, i) => {
     const state = stateAt(states, i, bin);
     return state === 'up' || state === 'absent' ? [] : [`${shorten(id, 24)} ${state}`];
   });
@@ -192,9 +177,9 @@ function inWords(states: ClusterStates, at: number): string {
     `${formatBytes(stored)} stored`,
     states.movesUntil !== null && at > states.movesUntil
       ? 'moves under way unknown, the record lists only the first'
-      : `${formatNumber(moving, 9)} move${moving === 1 ? '' : 's'} under way`,
-    ...unwell.slice(0, 4),
-    ...(unwell.length > 4 ? [`${unwell.length - 4} more not up`] : []),
+      : `${counted(moving, 'move')} under way`,
+    ...notUp.slice(0, 4),
+    ...(notUp.length > 4 ? [`${notUp.length - 4} more not up`] : []),
   ].join(', ');
   return `${facts.charAt(0).toUpperCase()}${facts.slice(1)}.`;
 }

@@ -1,6 +1,6 @@
 import { shorten } from '../compare/format.ts';
 import type { Chart } from './chart.ts';
-import { config, RIGHT_PX } from './frame.ts';
+import { config, nominal, quantity, RIGHT_PX } from './frame.ts';
 import type { PageData } from './model.ts';
 
 /** Room for the names of variants. */
@@ -33,20 +33,12 @@ export const differences: Chart = {
   drawable: (page) => page.differences.length > 0,
   table: {
     from: 'ratios',
-    columns: [
-      { field: 'figure', label: 'figure' },
-      { field: 'variant', label: 'variant' },
-      { field: 'ratio', label: 'ratio' },
-      { field: 'low', label: 'low' },
-      { field: 'high', label: 'high' },
-      { field: 'judgement', label: 'judgement' },
-    ],
+    columns: { figure: 'figure', variant: 'variant', ratio: 'ratio', low: 'low', high: 'high', judgement: 'judgement' },
   },
   spec: (page) => {
     const figures = [...new Set(page.differences.map((row) => row.figure))];
     const y = {
-      field: 'variant',
-      type: 'nominal',
+      ...nominal('variant'),
       sort: page.variants.map(({ name }) => name),
       scale: { padding: 0.4 },
       axis: { title: null, grid: false, minExtent: NAMES_PX, maxExtent: NAMES_PX, labelLimit: NAMES_PX - 8 },
@@ -60,8 +52,7 @@ export const differences: Chart = {
       data: { name: 'ratios' },
       facet: {
         row: {
-          field: 'figure',
-          type: 'nominal',
+          ...nominal('figure'),
           sort: figures,
           header: {
             title: null,
@@ -88,8 +79,7 @@ export const differences: Chart = {
             mark: { type: 'rule', strokeWidth: 2, stroke: fill },
             encoding: {
               x: {
-                field: 'low',
-                type: 'quantitative',
+                ...quantity('low'),
                 scale: { type: 'log', nice: false, padding: 12 },
                 axis: {
                   title: null,
@@ -106,7 +96,7 @@ export const differences: Chart = {
           },
           {
             mark: { type: 'circle', size: 46, opacity: 1, fill },
-            encoding: { x: { field: 'ratio', type: 'quantitative' }, y },
+            encoding: { x: quantity('ratio'), y },
           },
         ],
       },

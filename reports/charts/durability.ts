@@ -1,14 +1,11 @@
 import { shorten } from '../compare/format.ts';
 import type { Chart, Row } from './chart.ts';
-import { AXIS_PX, bandRows, MARGIN_PX, timeX } from './frame.ts';
-import { DURABILITY_LEVELS, type PageData } from './model.ts';
-import { stripFrame, stripsSpec } from './strips.ts';
+import { MARGIN_PX, ofKind, quantity, timeX, Y_AXIS } from './frame.ts';
+import { DURABILITY_LEVELS, type PageData, type VariantData } from './model.ts';
+import { stripData, stripsSpec } from './strips.ts';
+import { runsOf } from './thin.ts';
 
-const COLOURS: Readonly<Record<(typeof DURABILITY_LEVELS)[number], string>> = {
-  'under-replicated': 'warn',
-  unavailable: 'bad',
-  lost: 'ink',
-};
+const COLOURS = { 'under-replicated': 'warn', unavailable: 'bad', lost: 'ink' };
 
 /** How many partitions lacked redundancy, when, and how badly. */
 export const durability: Chart = {
@@ -21,82 +18,49 @@ export const durability: Chart = {
     'Partitions with fewer replicas than configured. Look at how long this lasts: a second failure in that time is more dangerous.',
   legend: () => DURABILITY_LEVELS.map((level) => ['area', COLOURS[level], level]),
   switches: () => [],
-  drawable: (page) =>
-    page.variants.some((variant) =>
-      DURABILITY_LEVELS.some((level) => variant.durability[level].some((value) => value > 0)),
-    ),
+  drawable: (page) => page.variants.some((variant) => spans(page, variant).length > 0),
   table: {
     from: 'strips',
-    columns: [
-      { field: 'variant', label: 'variant' },
-      { field: 'level', label: 'level' },
-      { field: 't0', label: 'from' },
-      { field: 't1', label: 'to' },
-      { field: 'partitions', label: 'partitions' },
-    ],
+    columns: { variant: 'variant', level: 'level', t0: 'from', t1: 'to', partitions: 'partitions' },
   },
   spec: (page) =>
     stripsSpec(
       page,
       [
         {
-          transform: [{ filter: "datum.kind === 'point'" }],
+          transform: ofKind('point'),
           mark: { type: 'rect', clip: true, fill: { expr: 'datum.colour' } },
           encoding: {
             x: timeX(page, 't0'),
             x2: { field: 't1' },
-            y: {
-              field: 'partitions',
-              type: 'quantitative',
-              axis: { title: null, tickCount: 2, minExtent: AXIS_PX, maxExtent: AXIS_PX },
-            },
+            y: { ...quantity('partitions'), axis: { ...Y_AXIS, tickCount: 2 } },
             y2: { datum: 0 },
           },
         },
       ],
       { readout: "datum.level + ': ' + datum.partitions", height: page.variants.length > 3 ? 36 : 52 },
     ),
-  data: (page, choice) => ({
-    strips: [
-      ...page.variants.flatMap((_, v) => spans(page, v)),
-      ...stripFrame(page, choice, (v) => `${shorten(page.variants[v]?.name ?? '', 32)}  ·  ${peak(page, v)}`),
-    ],
-    bands: bandRows(page, page.variants[0]?.bands ?? []),
-  }),
+  data: (page, choice) => {
+    const rows = page.variants.flatMap((variant) => spans(page, variant));
+    return stripData(page, choice, rows, caption);
+  },
 };
 
 /** Neighbouring bins with the same count as one rectangle, worst level last so that it lies on top. */
-function spans(page: PageData, v: number): Row[] {
-  const variant = page.variants[v];
-  if (variant === undefined) return [];
-  const { starts, width } = page.time;
-  return DURABILITY_LEVELS.flatMap((level) => {
-    const values = variant.durability[level];
-    const rows: Row[] = [];
-    for (let i = 0; i < values.length; ) {
-      let end = i + 1;
-      while (end < values.length && values[end] === values[i]) end += 1;
-      const t0 = starts[i] ?? 0;
-      const t1 = (starts[end - 1] ?? 0) + width;
-      if ((values[i] ?? 0) > 0)
-        rows.push({
-          kind: 'point',
-          variant: variant.name,
-          level,
-          colour: `var(--${COLOURS[level]})`,
-          t: (t0 + t1) / 2,
-          t0,
-          t1,
-          partitions: values[i] ?? 0,
-        });
-      i = end;
-    }
-    return rows;
-  });
+function spans({ time }: PageData, { name, durability }: VariantData): Row[] {
+  return DURABILITY_LEVELS.flatMap((level) =>
+    runsOf(durability[level])
+      .filter(({ value }) => value > 0)
+      .map(({ value, from, to }) => {
+        const [t0, t1] = [time.starts[from] ?? 0, (time.starts[to - 1] ?? 0) + time.width];
+        const colour = `var(--${COLOURS[level]})`;
+        return { kind: 'point', variant: name, level, colour, t: (t0 + t1) / 2, t0, t1, partitions: value };
+      }),
+  );
 }
 
 /** The caption gives no duration: whole bins would add up to more than the scorecard's figure. */
-function peak(page: PageData, v: number): string {
-  const most = Math.max(0, ...(page.variants[v]?.durability['under-replicated'] ?? []));
-  return most > 0 ? `up to ${most}` : 'none';
+function caption({ name, durability }: VariantData): string {
+  const most = Math.max(0, ...durability['under-replicated']);
+  return `${shorten(name, 32)}  ·  ${most > 0 ? `up to ${most}` : 'none'}`;
 }

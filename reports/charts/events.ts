@@ -1,9 +1,8 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { formatBytes, formatNumber, formatPercent, shorten } from '../compare/format.ts';
+import { counted, formatBytes, formatNumber, formatPercent, shorten } from '../compare/format.ts';
 
 /** Something that happened in a run, in words. */
 export interface RunEvent {
-  /** When it began, ms. */
   readonly atMs: number;
   readonly kind: 'fault' | 'move' | 'hotspot' | 'decision' | 'epoch' | 'redundancy' | 'violation';
   readonly nodes: readonly string[];
@@ -13,47 +12,26 @@ export interface RunEvent {
 /** Everything that happened, in order of time: at most `most`, and how many more there are in the record. */
 export function eventsOf(record: RunRecord, most: number): { events: RunEvent[]; omitted: number } {
   const ids = new Set(record.nodes.map(({ id }) => id));
-  const named = (...names: readonly string[]): string[] => names.filter((name) => ids.has(name));
-  const event = (atMs: number, kind: RunEvent['kind'], nodes: readonly string[], text: string): RunEvent => ({
-    ...{ atMs: Math.round(atMs), kind, nodes },
-    text: shorten(text, 240),
-  });
-  const all = [
-    ...record.faults.map(({ startMs, targets, line }) => event(startMs, 'fault', named(...targets), line)),
-    ...record.checks.flatMap(({ id, verdict, witness, detail }) =>
-      verdict === 'violated' && witness
-        ? [event(Math.max(0, witness.timeMs ?? 0), 'violation', named(witness.node), `${id}: ${detail}`)]
-        : [],
-    ),
-    ...record.hotspots.map(({ startMs, subject, id, peakFactor, keys }) =>
-      event(
-        startMs,
-        'hotspot',
-        named(id),
-        `${subject} ${id} at ${formatNumber(peakFactor)} × its share${keys.map(({ key, share }) => `, ${key} ${formatPercent(share)}`).join('')}`,
-      ),
-    ),
-    ...record.durability.spans.map(({ startMs, level, peakPartitions }) =>
-      event(startMs, 'redundancy', [], `${peakPartitions} partition${peakPartitions === 1 ? '' : 's'} ${level}`),
-    ),
-    ...record.epochs.map(({ atMs, epoch, why }) => event(atMs, 'epoch', [], `epoch ${epoch}: ${why}`)),
-    ...record.decisions.entries.map(({ atMs, by, subject, chose, why }) =>
-      event(
-        atMs,
-        'decision',
-        named(subject, chose),
-        `${by}${subject === 'balance' ? '' : `, ${subject}`}: ${chose}; ${why}`,
-      ),
-    ),
-    ...record.ledger.entries.map(({ startMs, cause, partition, from, to, bytes, outcome, why }) =>
-      event(
-        startMs,
-        'move',
-        named(from, to),
-        `partition ${partition}, ${formatBytes(bytes)} from ${from} to ${to} for ${cause}, ${outcome}: ${why}`,
-      ),
-    ),
-  ];
+  const all: RunEvent[] = [];
+  const add = (atMs: number, kind: RunEvent['kind'], names: readonly string[], text: string) =>
+    all.push({ atMs: Math.round(atMs), kind, nodes: names.filter((name) => ids.has(name)), text: shorten(text, 240) });
+  for (const { startMs, targets, line } of record.faults) add(startMs, 'fault', targets, line);
+  for (const { id, verdict, witness, detail } of record.checks)
+    if (verdict === 'violated' && witness)
+      add(Math.max(0, witness.timeMs ?? 0), 'violation', [witness.node], `${id}: ${detail}`);
+  for (const { startMs, subject, id, peakFactor, keys } of record.hotspots) {
+    const shares = keys.map(({ key, share }) => `, ${key} ${formatPercent(share)}`).join('');
+    add(startMs, 'hotspot', [id], `${subject} ${id} at ${formatNumber(peakFactor)} × its share${shares}`);
+  }
+  for (const { startMs, level, peakPartitions } of record.durability.spans)
+    add(startMs, 'redundancy', [], `${counted(peakPartitions, 'partition')} ${level}`);
+  for (const { atMs, epoch, why } of record.epochs) add(atMs, 'epoch', [], `epoch ${epoch}: ${why}`);
+  for (const { atMs, by, subject, chose, why } of record.decisions.entries)
+    add(atMs, 'decision', [subject, chose], `${by}${subject === 'balance' ? '' : `, ${subject}`}: ${chose}; ${why}`);
+  for (const { startMs, cause, partition, from, to, bytes, outcome, why } of record.ledger.entries) {
+    const move = `partition ${partition}, ${formatBytes(bytes)} from ${from} to ${to}`;
+    add(startMs, 'move', [from, to], `${move} for ${cause}, ${outcome}: ${why}`);
+  }
   const left = record.decisions.omitted + record.ledger.omitted;
   // If there are too many events, rare kinds are kept first.
   return {
@@ -63,7 +41,7 @@ export function eventsOf(record: RunRecord, most: number): { events: RunEvent[];
 }
 
 /**
- * Selects the events that a reader's words pick: `node:data-7`, or `node:7` for short, `kind:move`, and any other word or "quoted
+ * Parses a filter of events: `node:data-7`, or `node:7` for short, `kind:move`, and any other word or "quoted
  * words" that the text must contain.
  */
 export function eventFilter(words: string): (event: RunEvent) => boolean {

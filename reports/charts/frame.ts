@@ -14,11 +14,9 @@ export type Layer = LayerSpec<Field> | UnitSpec<Field>;
 
 /** Width of the static pictures, in px: the text column of the page at its widest. */
 export const STATIC_WIDTH_PX = 1024;
-/** Room for the y axis, in px; equal in every chart. */
+/** The width of the y axis in every chart. */
 export const AXIS_PX = 74;
-/** Room right of the plot, in px. */
 export const RIGHT_PX = 18;
-/** What a chart with that axis and that room leaves for its plotting area. */
 export const MARGIN_PX = AXIS_PX + RIGHT_PX + 2;
 
 const FONT = 'system-ui, sans-serif';
@@ -46,6 +44,45 @@ export const config: Config = {
   facet: { spacing: 26 },
 };
 
+export const Y_AXIS = { title: null, minExtent: AXIS_PX, maxExtent: AXIS_PX } as const;
+
+/** A logarithmic axis of latency, with two ticks a decade. Ticks outside the data are not drawn. */
+export const MS_AXIS = {
+  ...Y_AXIS,
+  values: [0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30, 100, 300, 1e3, 3e3, 1e4, 3e4, 1e5, 3e5, 1e6],
+  labelExpr: "datum.value >= 1000 ? format(datum.value / 1000, '.3~r') + ' s' : format(datum.value, '.3~r') + ' ms'",
+  labelOverlap: 'greedy' as const,
+};
+
+export const quantity = (field: string) => ({ field, type: 'quantitative' }) as const;
+export const nominal = (field: string) => ({ field, type: 'nominal' }) as const;
+/** A position that the data gives in px. The picture grows with its content. */
+export const pixels = (field: string) => ({ ...quantity(field), scale: null, axis: null });
+export const ofKind = (kind: string) => [{ filter: `datum.kind === '${kind}'` }];
+
+/** The bold line above a strip or panel. */
+export const CAPTION = {
+  mark: { type: 'text', align: 'left', baseline: 'bottom', x: 0, y: -4, fontWeight: 600 },
+  encoding: { text: nominal('caption') },
+} as const;
+
+/** A line over time, with gaps where there is no sample. */
+export function lineMark(colour: string, strokeWidth: number) {
+  return {
+    type: 'line',
+    clip: true,
+    stroke: `var(--${colour})`,
+    strokeWidth,
+    invalid: 'break-paths-show-domains',
+  } as const;
+}
+
+/** A horizontal line for each row of a data set. */
+export function levelLayer(name: string, y: PositionDef<Field>, colour: string, strokeDash?: number[]): Layer {
+  const mark = { type: 'rule', stroke: `var(--${colour})`, ...(strokeDash && { strokeDash }) } as const;
+  return { data: { name }, mark, encoding: { y } };
+}
+
 /** Signals that the page sets: the window of time and the instant under the pointer. */
 export function timeParameters(page: PageData): TopLevelParameter[] {
   return [
@@ -57,15 +94,13 @@ export function timeParameters(page: PageData): TopLevelParameter[] {
 
 /** Encodes virtual time on x; `windowed` follows the reader's zoom. Without `labels` a plot leaves them to the one below it. */
 export function timeX(page: PageData, field: string, windowed = true, labels = true): PositionDef<Field> {
-  const { unit } = page.time;
   return {
-    field,
-    type: 'quantitative',
+    ...quantity(field),
     scale: { domain: windowed ? [{ expr: 'from' }, { expr: 'to' }] : [0, page.time.end], nice: false, zero: false },
     axis: {
       title: null,
       grid: false,
-      labelExpr: `datum.label + ' ${unit}'`,
+      labelExpr: `datum.label + ' ${page.time.unit}'`,
       labelOverlap: 'greedy',
       labelSeparation: 16,
       labelFlush: true,
@@ -84,16 +119,14 @@ export function bandLayer(page: PageData, windowed = true, labels = true): Layer
 }
 
 /** Names of fault windows above the plot, in lanes. Rows come from {@link bandLabels}. */
-export function bandLabelLayers(page: PageData, windowed = true, filter?: string, abovePx = 5): Layer[] {
+export function bandLabelLayer(page: PageData, windowed = true, filter?: string, abovePx = 5): Layer {
   const source = filter === undefined ? { data: { name: 'bandLabels' } } : { transform: [{ filter }] };
   const y = { expr: `-${abovePx} - 13 * datum.lane` };
-  return [
-    {
-      ...source,
-      mark: { type: 'text', align: 'left', baseline: 'bottom', dx: 1, y, fill: 'var(--fault)', fontSize: 10.5 },
-      encoding: { x: timeX(page, 'x', windowed), text: { field: 'label', type: 'nominal' } },
-    },
-  ];
+  return {
+    ...source,
+    mark: { type: 'text', align: 'left', baseline: 'bottom', dx: 1, y, fill: 'var(--fault)', fontSize: 10.5 },
+    encoding: { x: timeX(page, 'x', windowed), text: nominal('label') },
+  };
 }
 
 /** The instant under the pointer, in every chart at once. */
@@ -121,7 +154,7 @@ export function bandRows({ time }: PageData, bands: readonly Band[]): Row[] {
 export const CHARACTER_PX = 5.6;
 const LANES = 4;
 
-/** Rows for {@link bandLabelLayers}: one a fault in the window, each in the first lane where it fits; the rest is counted. */
+/** Rows for {@link bandLabelLayer}: one for each fault in the window, in the first lane where it fits. The rest are counted. */
 export function bandLabels(bands: readonly Band[], choice: Choice): Row[] {
   const span = choice.to - choice.from;
   const perPx = span / Math.max(1, choice.widthPx);
@@ -146,24 +179,9 @@ export function bandLabels(bands: readonly Band[], choice: Choice): Row[] {
   return rows;
 }
 
-export const MS_LABEL =
-  "datum.value >= 1000 ? format(datum.value / 1000, '.3~r') + ' s' : format(datum.value, '.3~r') + ' ms'";
-
-/** Ticks for a logarithmic axis of ms with little room: two a decade. Those outside the data are not drawn. */
-export const COARSE_LOG_TICKS = [0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30, 100, 300, 1e3, 3e3, 1e4, 3e4, 1e5, 3e5, 1e6];
-/** The same with three a decade. */
-export const FINE_LOG_TICKS = [
-  0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1e3, 2e3, 5e3, 1e4, 2e4, 5e4, 1e5, 2e5, 5e5, 1e6,
-];
-
 /** Middle of bin `i`. */
 export function middle(time: TimeAxis, i: number): number {
   return (time.starts[i] ?? 0) + time.width / 2;
-}
-
-/** Height of one of `count` small multiples, px. */
-export function stripHeight(count: number): number {
-  return count <= 1 ? 170 : count <= 3 ? 104 : count <= 6 ? 72 : 54;
 }
 
 export function variantColour(i: number): string {

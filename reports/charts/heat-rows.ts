@@ -1,7 +1,10 @@
+import { sumSimple } from 'simple-statistics';
+import { recordOf } from '../../sim/collections.ts';
+import { byName } from '../../sim/names.ts';
 import { NODE_STATES, type NodeRecord, type RunRecord } from '../../sim/record/schema.ts';
-import { HEAT_METRICS, type HeatMetric, type HeatRows } from './model.ts';
+import { HEAT_METRICS, type HeatMetric } from './model.ts';
 import { naturalOrder, zoneName } from './names.ts';
-import { type Bins, binsFor, filled, keepMax, rounded } from './thin.ts';
+import { type Bins, binStarts, binsFor, filled, grouped, keepMax, rounded, runsOf } from './thin.ts';
 
 /** With more nodes than this, the busiest are shown, and quantiles for the rest. */
 const MOST_NODES = 58;
@@ -18,7 +21,7 @@ const UP = NODE_STATES.indexOf('up');
  *
  * @param cells about how many cells the picture may have; time is thinned to fit
  */
-export function heatRows(record: RunRecord, role: NodeRecord['role'], cells: number, msPerUnit: number): HeatRows {
+export function heatRows(record: RunRecord, role: NodeRecord['role'], cells: number, msPerUnit: number) {
   const most = Math.max(LEAST_NODES, Math.min(MOST_NODES, Math.floor(cells / 100)));
   const all = record.nodes.filter((node) => node.role === role);
   const struck = new Set(record.faults.flatMap((fault) => fault.targets));
@@ -39,49 +42,37 @@ export function heatRows(record: RunRecord, role: NodeRecord['role'], cells: num
     );
   };
 
-  const rows = chosen.map((node) => ({
-    id: node.id,
-    zone: zoneName(node.zone),
-  }));
-  const metrics = (metric: HeatMetric): number[][] => chosen.map((node) => read(node, metric));
-  const table: Record<HeatMetric, number[][]> = {
-    utilisation: metrics('utilisation'),
-    queue: metrics('queue'),
-    requests: metrics('requests'),
-    bytes: metrics('bytes'),
-  };
-  if (chosen.length < all.length) {
-    for (const q of QUANTILES)
-      rows.push({ id: q === 1 ? 'highest' : q === 0 ? 'lowest' : `p${q * 100}`, zone: `all ${all.length}` });
-    for (const metric of HEAT_METRICS) table[metric].push(...quantileRows(all, bins, (node) => read(node, metric)));
-  }
+  const quantiles = chosen.length < all.length ? QUANTILES : [];
+  const nameOf = (q: number) => (q === 1 ? 'highest' : q === 0 ? 'lowest' : `p${q * 100}`);
+  const table = (metric: HeatMetric) => [
+    ...chosen.map((node) => read(node, metric)),
+    ...(quantiles.length === 0 ? [] : quantileRows(all, bins, (node) => read(node, metric))),
+  ];
   return {
-    rows,
-    metrics: table,
-    states: chosen.flatMap((node, row) => stateSpans(node, bins).map((span) => ({ row, ...span }))),
+    rows: [
+      ...chosen.map(({ id, zone }) => ({ id, zone: zoneName(zone) })),
+      ...quantiles.map((q) => ({ id: nameOf(q), zone: `all ${all.length}` })),
+    ],
+    metrics: recordOf(HEAT_METRICS, table),
+    states: stateSpans(chosen, bins),
     nodes: all.length,
     shown: chosen.length,
-    starts: Array.from({ length: bins.count }, (_, i) =>
-      Number(((i * bins.merged * record.buckets.widthMs) / msPerUnit).toPrecision(8)),
-    ),
-    width: (bins.merged * record.buckets.widthMs) / msPerUnit,
+    ...binStarts(bins, record.buckets.widthMs, msPerUnit),
   };
 }
 
 function choose(nodes: readonly NodeRecord[], struck: ReadonlySet<string>, most: number): NodeRecord[] {
-  const byName = (a: NodeRecord, b: NodeRecord): number => naturalOrder(a.id, b.id);
-  const byZone = (a: NodeRecord, b: NodeRecord): number => (a.zone < b.zone ? -1 : a.zone > b.zone ? 1 : byName(a, b));
+  const byZone = (a: NodeRecord, b: NodeRecord) => byName(a.zone, b.zone) || naturalOrder(a.id, b.id);
   if (nodes.length <= most) return [...nodes].sort(byZone);
   const eventful = (node: NodeRecord): number =>
     struck.has(node.id) ? 2 : node.series.state.some((state) => state !== UP) ? 1 : 0;
-  const heat = (node: NodeRecord): number =>
-    node.series.requests.reduce((sum, value) => sum + value, 0) / Math.max(node.weight, 1e-9);
+  const heat = (node: NodeRecord): number => sumSimple(node.series.requests) / Math.max(node.weight, 1e-9);
   // A rolling restart touches every node; then being touched must not push the busiest out.
   const touched = nodes.filter((node) => eventful(node) > 0).length;
   const rank = (node: NodeRecord): number => (touched <= most / 2 ? eventful(node) : 0);
   return nodes
     .map((node) => ({ node, rank: rank(node), heat: heat(node) }))
-    .sort((a, b) => b.rank - a.rank || b.heat - a.heat || byName(a.node, b.node))
+    .sort((a, b) => b.rank - a.rank || b.heat - a.heat || naturalOrder(a.node.id, b.node.id))
     .slice(0, most)
     .map(({ node }) => node)
     .sort(byZone);
@@ -95,25 +86,14 @@ function quantileRows(nodes: readonly NodeRecord[], bins: Bins, read: (node: Nod
   return QUANTILES.map((q) => columns.map((column) => column[Math.round(q * (column.length - 1))] ?? 0));
 }
 
-/** Spans of bins in which a node was anything but up; a bin shows the least healthy state of its buckets. */
-export function stateSpans(node: NodeRecord, bins: Bins): { from: number; to: number; state: string }[] {
+/** Spans of bins in which a node was not up. A bin shows the least healthy state of its buckets. */
+export function stateSpans(nodes: readonly NodeRecord[], bins: Bins) {
   const severity = ['up', 'draining', 'paused', 'absent', 'left', 'down'];
-  const states = Array.from({ length: bins.count }, (_, i) => {
-    const inBin = node.series.state
-      .slice(i * bins.merged, (i + 1) * bins.merged)
-      .map((index) => NODE_STATES[index] ?? 'up');
-    return inBin.reduce<string>(
-      (worst, state) => (severity.indexOf(state) > severity.indexOf(worst) ? state : worst),
-      'up',
-    );
-  });
-  const spans: { from: number; to: number; state: string }[] = [];
-  for (let i = 0; i < states.length; ) {
-    const state = states[i] ?? 'up';
-    let to = i + 1;
-    while (to < states.length && states[to] === state) to += 1;
-    if (state !== 'up') spans.push({ from: i, to, state });
-    i = to;
-  }
-  return spans;
+  const worst = (states: readonly number[]) =>
+    severity.findLast((state) => states.some((index) => NODE_STATES[index] === state)) ?? 'up';
+  return nodes.flatMap(({ series }, row) =>
+    runsOf(grouped(series.state, bins, worst))
+      .filter(({ value }) => value !== 'up')
+      .map(({ value, from, to }) => ({ row, from, to, state: value })),
+  );
 }

@@ -1,25 +1,30 @@
+import { meanOf } from '../../sim/collections.ts';
 import { formatBytes, formatNumber } from '../compare/format.ts';
-import type { Chart, Row } from './chart.ts';
-import { variantSwitch } from './chart.ts';
-import { AXIS_PX, bandLabelLayers, bandLabels, config, hoverLayer, MARGIN_PX, timeParameters, timeX } from './frame.ts';
+import { type Chart, type Row, variantSwitch } from './chart.ts';
+import {
+  bandLabelLayer,
+  bandLabels,
+  config,
+  hoverLayer,
+  MARGIN_PX,
+  nominal,
+  timeParameters,
+  timeX,
+  Y_AXIS,
+} from './frame.ts';
 import { type Choice, HEAT_METRICS, type HeatMetric, type HeatRows, type PageData } from './model.ts';
+import { runsOf } from './thin.ts';
 
 /** Steps of colour. With few steps, a row is a few runs of equal colour and not hundreds of cells. */
 export const HEAT_STEPS = 9;
 
-const LABELS: Readonly<Record<HeatMetric, string>> = {
-  utilisation: 'utilisation',
-  queue: 'queue',
-  requests: 'requests',
-  bytes: 'bytes',
-};
 const UNITS: Readonly<Record<HeatMetric, string>> = {
   utilisation: 'busy share of the busier of CPU and disk',
   queue: 'requests waiting or in service, mean',
   requests: 'requests per second',
   bytes: 'wire bytes per second, in and out',
 };
-/** How a node is painted that is not simply up. */
+/** The fill of a node that is not up. */
 export const STATE_FILL: Readonly<Record<string, string>> = {
   down: 'url(#state-down)',
   paused: 'url(#state-paused)',
@@ -34,26 +39,18 @@ export const heatmap: Chart = {
   timed: true,
   marginPx: MARGIN_PX,
   absent: 'The records hold no loads of nodes.',
-  title: (_page, choice) => `Which node is hot, and when? (${LABELS[choice.heat]})`,
+  title: (_page, choice) => `Which node is hot, and when? (${choice.heat})`,
   look: (_page, choice) =>
     `Look for a row that stands out from its neighbours for long, and for what the neighbours of a dying node get. Colour: ${UNITS[choice.heat]}.`,
   switches: (page) => [
     ...variantSwitch(page),
-    { name: 'heat', label: 'Load', options: HEAT_METRICS.map((metric) => ({ value: metric, label: LABELS[metric] })) },
+    { name: 'heat', label: 'Load', options: HEAT_METRICS.map((metric) => ({ value: metric, label: metric })) },
     ...(page.roles.length > 1
       ? [{ name: 'role' as const, label: 'Nodes', options: page.roles.map((role) => ({ value: role, label: role })) }]
       : []),
   ],
   drawable: (page) => page.roles.length > 0,
-  table: {
-    from: 'cells',
-    columns: [
-      { field: 'node', label: 'node' },
-      { field: 'from', label: 'from' },
-      { field: 'to', label: 'to' },
-      { field: 'value', label: 'mean load' },
-    ],
-  },
+  table: { from: 'cells', columns: { node: 'node', from: 'from', to: 'to', value: 'mean load' } },
   spec: (page) => ({
     config,
     width: 600,
@@ -71,15 +68,12 @@ export const heatmap: Chart = {
         },
         encoding: {
           y: {
-            field: 'node',
-            type: 'nominal',
+            ...nominal('node'),
             sort: null,
             scale: { paddingInner: 0.1, paddingOuter: 0 },
             axis: {
-              title: null,
+              ...Y_AXIS,
               grid: false,
-              minExtent: AXIS_PX,
-              maxExtent: AXIS_PX,
               labelLimit: 68,
               labelOverlap: rowHeight(page) < 10 ? 'greedy' : false,
               labelFontSize: rowHeight(page) < 12 ? 9 : 10.5,
@@ -96,9 +90,7 @@ export const heatmap: Chart = {
         data: { name: 'cells' },
         mark: { type: 'rect', clip: true },
         encoding: {
-          x: timeX(page, 'from'),
-          x2: { field: 'to' },
-          y: { field: 'node', type: 'nominal', sort: null },
+          ...cell(page),
           fill: {
             field: 'level',
             type: 'ordinal',
@@ -119,12 +111,12 @@ export const heatmap: Chart = {
           stroke: { expr: 'datum.stroke' },
           strokeWidth: 1,
         },
-        encoding: { x: timeX(page, 'from'), x2: { field: 'to' }, y: { field: 'node', type: 'nominal', sort: null } },
+        encoding: cell(page),
       },
       {
         data: { name: 'episodes' },
         mark: { type: 'rect', clip: true, fill: 'none', stroke: 'var(--ink)', strokeWidth: 1.5 },
-        encoding: { x: timeX(page, 'from'), x2: { field: 'to' }, y: { field: 'node', type: 'nominal', sort: null } },
+        encoding: cell(page),
       },
       {
         data: { name: 'bands' },
@@ -132,7 +124,7 @@ export const heatmap: Chart = {
         encoding: { x: timeX(page, 'edge') },
       },
       hoverLayer,
-      ...bandLabelLayers(page),
+      bandLabelLayer(page),
     ],
   }),
   data: (page, choice) => {
@@ -165,18 +157,19 @@ export const heatmap: Chart = {
   },
 };
 
+function cell(page: PageData) {
+  return { x: timeX(page, 'from'), x2: { field: 'to' }, y: { ...nominal('node'), sort: null } };
+}
+
 /** Height of a row, px, by the most rows any variant or role has. */
 function rowHeight(page: PageData): number {
-  const most = Math.max(
-    1,
-    ...page.variants.flatMap((variant) => page.roles.map((role) => withZones(variant.heat[role]).length)),
-  );
+  const tables = page.variants.flatMap(({ heat }) => Object.values(heat));
+  const most = Math.max(...tables.map((heat) => withZones(heat).length));
   return most <= 20 ? 19 : most <= 40 ? 13 : 9;
 }
 
-/** One row a node, with a heading row before each zone where there is more than one. An en space marks a heading. */
-function withZones(heat: HeatRows | undefined): Row[] {
-  const rows = heat?.rows ?? [];
+/** One row for each node, with a heading row before each zone where there is more than one. An en space marks a heading. */
+function withZones({ rows }: HeatRows): Row[] {
   const several = new Set(rows.map((row) => row.zone)).size > 1;
   return rows.flatMap((row, i) =>
     several && row.zone !== rows[i - 1]?.zone ? [{ node: `\u2002${row.zone}` }, { node: row.id }] : [{ node: row.id }],
@@ -230,33 +223,12 @@ function runs(heat: HeatRows, metric: HeatMetric, steps: readonly number[]): Row
   return heat.metrics[metric].flatMap((values, row) => {
     const node = heat.rows[row]?.id ?? '';
     const gone = heat.states.filter((span) => span.row === row && span.state !== 'draining' && span.state !== 'paused');
-    const out: Row[] = [];
-    for (let i = 0; i < values.length; ) {
-      const inside = gone.find((span) => i >= span.from && i < span.to);
-      if (inside) {
-        i = inside.to;
-        continue;
-      }
-      const level = heatLevel(values[i] ?? 0, steps);
-      let end = i;
-      let sum = 0;
-      while (
-        end < values.length &&
-        heatLevel(values[end] ?? 0, steps) === level &&
-        !gone.some((span) => span.from === end)
-      ) {
-        sum += values[end] ?? 0;
-        end += 1;
-      }
-      out.push({
-        node,
-        from: heat.starts[i] ?? 0,
-        to: (heat.starts[end - 1] ?? 0) + heat.width,
-        level,
-        value: Number((sum / (end - i)).toPrecision(4)),
-      });
-      i = end;
-    }
-    return out;
+    const levels: (number | null)[] = values.map((value) => heatLevel(value, steps));
+    for (const { from, to } of gone) levels.fill(null, from, to);
+    return runsOf(levels).flatMap(({ value: level, from, to }) => {
+      const value = Number(meanOf(values.slice(from, to))?.toPrecision(4));
+      const span = { from: heat.starts[from] ?? 0, to: (heat.starts[to - 1] ?? 0) + heat.width };
+      return level === null ? [] : { node, ...span, level, value };
+    });
   });
 }

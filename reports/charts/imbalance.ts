@@ -1,37 +1,37 @@
-import { formatNumber, shorten } from '../compare/format.ts';
-import type { Chart, Row } from './chart.ts';
-import { entryIf } from './chart.ts';
-import { AXIS_PX, bandRows, MARGIN_PX, middle, timeX } from './frame.ts';
-import { IMBALANCE_METRICS, type ImbalanceMetric, type PageData } from './model.ts';
+import { formatNumber, formatValue } from '../compare/format.ts';
+import { type Chart, entryIf, type Row } from './chart.ts';
+import { type Layer, lineMark, MARGIN_PX, middle, nominal, ofKind, quantity, timeX, Y_AXIS } from './frame.ts';
+import { IMBALANCE_METRICS, type ImbalanceMetric, type PageData, type VariantData } from './model.ts';
 import { objectivesOn } from './objectives.ts';
-import { stripFrame, stripsSpec } from './strips.ts';
+import { stripData, stripName, stripsSpec } from './strips.ts';
+import { runsOf } from './thin.ts';
 
 const NAMES: Readonly<
-  Record<ImbalanceMetric, { label: string; optimum: number; says: string; figures: readonly string[] }>
+  Record<ImbalanceMetric, { label: string; optimum: number; description: string; figures: readonly string[] }>
 > = {
   peakToMean: {
     label: 'peak-to-mean',
     optimum: 1,
-    says: 'requests of the busiest data node over the mean, in proportion to weight',
+    description: 'requests of the busiest data node over the mean, in proportion to weight',
     figures: ['peakToMean', 'worstPeakToMean'],
   },
   cov: {
     label: 'variation',
     optimum: 0,
-    says: 'coefficient of variation of requests over data nodes',
+    description: 'coefficient of variation of requests over data nodes',
     figures: ['cov'],
   },
   jain: {
     label: 'Jain',
     optimum: 1,
-    says: 'Jain’s fairness index of requests: 1 is even, 1/n is all on one node',
+    description: 'Jain’s fairness index of requests: 1 is even, 1/n is all on one node',
     figures: [],
   },
-  gini: { label: 'Gini', optimum: 0, says: 'Gini coefficient of requests: 0 is even', figures: [] },
+  gini: { label: 'Gini', optimum: 0, description: 'Gini coefficient of requests: 0 is even', figures: [] },
   storedPeakToMean: {
     label: 'disk usage',
     optimum: 1,
-    says: 'disk usage of the fullest data node over the mean, in proportion to weight',
+    description: 'disk usage of the fullest data node over the mean, in proportion to weight',
     figures: ['storedPeakToMean'],
   },
 };
@@ -44,7 +44,7 @@ export const imbalance: Chart = {
   absent: 'No load was measured on the data nodes, so there is no imbalance to show.',
   title: () => 'How evenly is the load spread?',
   look: (page, choice) =>
-    `Shows ${NAMES[choice.imbalance].says}. Look at how soon a line recovers after a fault.${topOf(page, choice.imbalance) < Number.POSITIVE_INFINITY ? ' ▲ marks values above the axis.' : ''}`,
+    `Shows ${NAMES[choice.imbalance].description}. Look at how soon a line recovers after a fault.${topOf(page, choice.imbalance) < Number.POSITIVE_INFINITY ? ' ▲ marks values above the axis.' : ''}`,
   legend: (page, { imbalance: metric }) => [
     ['line', 'accent', `${NAMES[metric].label} (optimum ${NAMES[metric].optimum})`],
     ...entryIf(page.variants.length > 1, 'line', 'base', 'baseline'),
@@ -60,15 +60,7 @@ export const imbalance: Chart = {
     },
   ],
   drawable: (page) => page.variants.some((variant) => variant.imbalance.peakToMean.some((value) => value !== null)),
-  table: {
-    from: 'strips',
-    columns: [
-      { field: 'variant', label: 'variant' },
-      { field: 't', label: 'time' },
-      { field: 'value', label: 'value' },
-      { field: 'random', label: 'random' },
-    ],
-  },
+  table: { from: 'strips', columns: { variant: 'variant', t: 'time', value: 'value', random: 'random' } },
   spec: (page) =>
     stripsSpec(
       page,
@@ -83,36 +75,15 @@ export const imbalance: Chart = {
           },
           encoding: {
             y: {
-              field: 'y',
-              type: 'quantitative',
+              ...quantity('y'),
               scale: { type: 'sqrt', zero: false, nice: false, padding: 2 },
-              axis: { title: null, tickCount: 3, minExtent: AXIS_PX, maxExtent: AXIS_PX, format: '.3~r' },
+              axis: { ...Y_AXIS, tickCount: 3, format: '.3~r' },
             },
           },
         },
-        ...(['random', 'base'] as const).map((field) => ({
-          transform: [{ filter: "datum.kind === 'point'" }],
-          mark: {
-            type: 'line' as const,
-            clip: true,
-            invalid: 'break-paths-show-domains' as const,
-            stroke: 'var(--base)',
-            strokeWidth: field === 'base' ? 1.2 : 1,
-            strokeDash: field === 'base' ? [1, 0] : [4, 3],
-          },
-          encoding: { x: timeX(page, 't'), y: { field, type: 'quantitative' as const } },
-        })),
-        {
-          transform: [{ filter: "datum.kind === 'point'" }],
-          mark: {
-            type: 'line',
-            clip: true,
-            invalid: 'break-paths-show-domains',
-            stroke: 'var(--accent)',
-            strokeWidth: 1.6,
-          },
-          encoding: { x: timeX(page, 't'), y: { field: 'drawn', type: 'quantitative' } },
-        },
+        line(page, 'random', { ...lineMark('base', 1), strokeDash: [4, 3] }),
+        line(page, 'base', { ...lineMark('base', 1.2), strokeDash: [1, 0] }),
+        line(page, 'drawn', lineMark('accent', 1.6)),
         {
           // Filtered and not clipped: a label outside the window would push the axes of the strips aside.
           transform: [{ filter: "datum.kind === 'over' && datum.t >= from && datum.t <= to" }],
@@ -124,11 +95,7 @@ export const imbalance: Chart = {
             fontSize: 10,
             fontWeight: 700,
           },
-          encoding: {
-            x: timeX(page, 't'),
-            y: { field: 'drawn', type: 'quantitative' },
-            text: { field: 'label', type: 'nominal' },
-          },
+          encoding: { x: timeX(page, 't'), y: quantity('drawn'), text: nominal('label') },
         },
       ],
       { readout: "format(datum.value, '.3~g')", extra: { references: [] } },
@@ -153,11 +120,9 @@ export const imbalance: Chart = {
     const references: Row[] = [{ kind: 'optimum', y: NAMES[metric].optimum }];
     if (metric === 'peakToMean') references.push({ kind: 'hotspot', y: page.hotspotFactor });
     references.push(...objectivesOn(page, NAMES[metric].figures).rows.map(({ y }) => ({ kind: 'objective', y })));
-    return {
-      strips: [...points, ...spikes(page, metric, top), ...stripFrame(page, choice, (v) => caption(page, v, metric))],
-      references,
-      bands: bandRows(page, page.variants[0]?.bands ?? []),
-    };
+    const caption = (variant: VariantData) =>
+      `${stripName(page, variant, 32)}  ·  mean ${formatValue(variant.meanImbalance[metric], 'ratio')}`;
+    return { ...stripData(page, choice, [...points, ...spikes(page, metric, top)], caption), references };
   },
 };
 
@@ -184,35 +149,21 @@ function below(value: number | null | undefined, top: number): number | null {
 function spikes(page: PageData, metric: ImbalanceMetric, top: number): Row[] {
   return page.variants.flatMap((variant) => {
     const values = variant.imbalance[metric].map((value) => value ?? 0);
-    const rows: Row[] = [];
-    for (let i = 0; i < values.length; i++) {
-      if ((values[i] ?? 0) <= top) continue;
-      let peak = i;
-      while (i + 1 < values.length && (values[i + 1] ?? 0) > top) {
-        i += 1;
-        if ((values[i] ?? 0) > (values[peak] ?? 0)) peak = i;
-      }
-      rows.push({
-        kind: 'over',
-        variant: variant.name,
-        t: middle(page.time, peak),
-        drawn: top,
-        peak: values[peak] ?? 0,
-        label: `▲${formatNumber(values[peak] ?? 0)}`,
+    const rows = runsOf(values.map((value) => value > top))
+      .filter(({ value }) => value)
+      .map(({ from, to }) => {
+        const peak = Math.max(...values.slice(from, to));
+        const t = middle(page.time, values.indexOf(peak, from));
+        return { kind: 'over', variant: variant.name, t, drawn: top, peak, label: `▲${formatNumber(peak)}` };
       });
-    }
-    // The worst few that have room for a label; the table behind the chart has all.
-    const room = page.time.end * 0.15;
+    // Only the worst few get a label; the table behind the chart has all.
     return rows
-      .sort((a, b) => Number(b['peak']) - Number(a['peak']))
-      .filter((row, i, all) => !all.slice(0, i).some((worse) => Math.abs(Number(worse['t']) - Number(row['t'])) < room))
+      .sort((a, b) => b.peak - a.peak)
+      .filter((row, i) => !rows.slice(0, i).some((worse) => Math.abs(worse.t - row.t) < page.time.end * 0.15))
       .slice(0, 3);
   });
 }
 
-function caption(page: PageData, v: number, metric: ImbalanceMetric): string {
-  const variant = page.variants[v];
-  const mean = variant?.meanImbalance[metric] ?? null;
-  const role = v === page.baseline && page.variants.length > 1 ? ', baseline' : '';
-  return `${shorten(variant?.name ?? '', 32)}${role}  ·  mean ${mean === null ? 'no sample' : formatNumber(mean)}`;
+function line(page: PageData, field: string, mark: ReturnType<typeof lineMark> & { strokeDash?: number[] }): Layer {
+  return { transform: ofKind('point'), mark, encoding: { x: timeX(page, 't'), y: quantity(field) } };
 }

@@ -1,6 +1,6 @@
 import { shorten } from '../compare/format.ts';
 import { type Chart, operationSwitch, type Row } from './chart.ts';
-import { AXIS_PX, config, FINE_LOG_TICKS, MS_LABEL, variantColour } from './frame.ts';
+import { AXIS_PX, config, levelLayer, MS_AXIS, nominal, quantity, variantColour } from './frame.ts';
 import type { Choice, PageData, VariantData } from './model.ts';
 import { timeoutLegend, timeoutsReached } from './timeouts.ts';
 
@@ -8,6 +8,10 @@ const HEIGHT_PX = 300;
 const LABEL_STEP_PX = 14;
 /** Room for the names at the ends of the lines. */
 const LABELS_PX = 118;
+/** Three ticks a decade. */
+const FINE_LOG_TICKS = [
+  0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1e3, 2e3, 5e3, 1e4, 2e4, 5e4, 1e5, 2e5, 5e5, 1e6,
+];
 
 /** Latency by percentile on an axis of nines, where the tail has as much room as the middle (after Tene's HDR plots). */
 export const latencyByPercentile: Chart = {
@@ -23,13 +27,7 @@ export const latencyByPercentile: Chart = {
   drawable: (page) => page.variants.some((variant) => Object.values(variant.quantiles).some((list) => list.length > 0)),
   table: {
     from: 'quantiles',
-    columns: [
-      { field: 'variant', label: 'variant' },
-      { field: 'quantile', label: 'quantile' },
-      { field: 'ms', label: 'latency, ms' },
-      { field: 'least', label: 'least of any seed' },
-      { field: 'most', label: 'most' },
-    ],
+    columns: { variant: 'variant', quantile: 'quantile', ms: 'latency, ms', least: 'least of any seed', most: 'most' },
   },
   spec: (page) => ({
     config: { ...config, padding: { left: 0, right: 4, top: 6, bottom: 2 } },
@@ -41,17 +39,13 @@ export const latencyByPercentile: Chart = {
         data: { name: 'quantiles' },
         mark: { type: 'area', opacity: 0.13, interpolate: 'monotone' },
         encoding: {
-          x: { field: 'nines', type: 'quantitative' },
-          y: { field: 'least', type: 'quantitative' },
+          x: quantity('nines'),
+          y: quantity('least'),
           y2: { field: 'most' },
-          fill: { ...colour(page) },
+          fill: colour(page),
         },
       },
-      {
-        data: { name: 'timeouts' },
-        mark: { type: 'rule', stroke: 'var(--muted)', strokeDash: [5, 3] },
-        encoding: { y: { field: 'ms', type: 'quantitative' } },
-      },
+      levelLayer('timeouts', quantity('ms'), 'muted', [5, 3]),
       {
         data: { name: 'quantiles' },
         mark: {
@@ -62,8 +56,7 @@ export const latencyByPercentile: Chart = {
         },
         encoding: {
           x: {
-            field: 'nines',
-            type: 'quantitative',
+            ...quantity('nines'),
             scale: { nice: false },
             axis: {
               title: null,
@@ -73,20 +66,8 @@ export const latencyByPercentile: Chart = {
               labelFlush: true,
             },
           },
-          y: {
-            field: 'ms',
-            type: 'quantitative',
-            scale: { type: 'log', nice: false },
-            axis: {
-              title: null,
-              values: FINE_LOG_TICKS,
-              minExtent: AXIS_PX,
-              maxExtent: AXIS_PX,
-              labelExpr: MS_LABEL,
-              labelOverlap: 'greedy',
-            },
-          },
-          stroke: { ...colour(page) },
+          y: { ...quantity('ms'), scale: { type: 'log', nice: false }, axis: { ...MS_AXIS, values: FINE_LOG_TICKS } },
+          stroke: colour(page),
         },
       },
       {
@@ -101,7 +82,7 @@ export const latencyByPercentile: Chart = {
           fontWeight: 500,
           fill: { expr: 'datum.colour' },
         },
-        encoding: { text: { field: 'label', type: 'nominal' } },
+        encoding: { text: nominal('label') },
       },
     ],
   }),
@@ -152,15 +133,9 @@ function endLabels(page: PageData, choice: Choice): Row[] {
   const labels = page.variants
     .flatMap((variant, i) => {
       const last = variant.quantiles[choice.operation]?.at(-1);
-      return last
-        ? [
-            {
-              i,
-              label: shorten(variant.name, 18),
-              y: HEIGHT_PX * (1 - (Math.log(Math.max(last[1], 0.01)) - low) / span),
-            },
-          ]
-        : [];
+      if (last === undefined) return [];
+      const y = HEIGHT_PX * (1 - (Math.log(Math.max(last[1], 0.01)) - low) / span);
+      return { i, label: shorten(variant.name, 18), y };
     })
     .sort((a, b) => a.y - b.y || a.i - b.i);
   let previous = Number.NEGATIVE_INFINITY;

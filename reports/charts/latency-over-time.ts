@@ -1,12 +1,12 @@
-import { shorten } from '../compare/format.ts';
 import { type Chart, entryIf, operationSwitch, type Row } from './chart.ts';
-import { AXIS_PX, bandRows, COARSE_LOG_TICKS, MARGIN_PX, MS_LABEL, middle, timeX } from './frame.ts';
-import type { Choice, PageData, VariantData } from './model.ts';
+import { type Layer, levelLayer, lineMark, MARGIN_PX, MS_AXIS, middle, ofKind, quantity, timeX } from './frame.ts';
+import type { Choice, VariantData } from './model.ts';
 import { objectivesOn } from './objectives.ts';
-import { stripFrame, stripsSpec } from './strips.ts';
+import { stripData, stripName, stripsSpec } from './strips.ts';
+import { filled } from './thin.ts';
 import { timeoutLegend, timeoutsReached } from './timeouts.ts';
 
-/** Median and 99th percentile over time, one strip a variant. */
+/** Median and 99th percentile over time, with one strip for each variant. */
 export const latencyOverTime: Chart = {
   id: 'latency',
   timed: true,
@@ -20,84 +20,34 @@ export const latencyOverTime: Chart = {
     ['shade', 'accent', 'p50 to p99'],
     ...entryIf(page.variants.length > 1, 'line', 'base', 'baseline’s p99'),
     ...objectivesOn(page, judgedBy(choice.operation)).legend,
-    ...timeoutLegend(page.variants.flatMap((_, v) => reached(page, choice, v))),
+    ...timeoutLegend(page.variants.flatMap((variant) => reached(variant, choice))),
   ],
   switches: operationSwitch,
   drawable: (page) =>
     page.variants.some((variant) =>
       Object.values(variant.operations).some((series) => series.p99.some((value) => value !== null)),
     ),
-  table: {
-    from: 'strips',
-    columns: [
-      { field: 'variant', label: 'variant' },
-      { field: 't', label: 'time' },
-      { field: 'p50', label: 'p50, ms' },
-      { field: 'p99', label: 'p99, ms' },
-    ],
-  },
+  table: { from: 'strips', columns: { variant: 'variant', t: 'time', p50: 'p50, ms', p99: 'p99, ms' } },
   spec: (page) => {
-    const y = {
-      field: 'p99',
-      type: 'quantitative',
-      scale: { type: 'log', nice: false },
-      axis: {
-        title: null,
-        values: COARSE_LOG_TICKS,
-        minExtent: AXIS_PX,
-        maxExtent: AXIS_PX,
-        labelExpr: MS_LABEL,
-        labelOverlap: 'greedy',
-      },
-    } as const;
-    const points = [{ filter: "datum.kind === 'point'" }];
-    const timeouts = [{ filter: "datum.kind === 'timeout'" }];
-    return stripsSpec(
-      page,
-      [
-        {
-          data: { name: 'references' },
-          mark: { type: 'rule', stroke: 'var(--bad)', strokeDash: [2, 3] },
-          encoding: { y: { ...y, field: 'y' } },
-        },
-        {
-          transform: timeouts,
-          mark: { type: 'rule', stroke: 'var(--muted)', strokeDash: [5, 3] },
-          encoding: { y: { ...y, field: 'y' } },
-        },
-        {
-          transform: points,
-          mark: { type: 'area', clip: true, fill: 'var(--accent)', opacity: 0.16, invalid: 'break-paths-show-domains' },
-          encoding: { x: timeX(page, 't'), y, y2: { field: 'p50' } },
-        },
-        {
-          transform: points,
-          mark: {
-            type: 'line',
-            clip: true,
-            stroke: 'var(--base)',
-            strokeWidth: 1.2,
-            invalid: 'break-paths-show-domains',
-          },
-          encoding: { x: timeX(page, 't'), y: { ...y, field: 'base' } },
-        },
-        {
-          transform: points,
-          mark: {
-            type: 'line',
-            clip: true,
-            stroke: 'var(--accent)',
-            strokeWidth: 1.6,
-            invalid: 'break-paths-show-domains',
-          },
-          encoding: { x: timeX(page, 't'), y },
-        },
-      ],
+    const x = timeX(page, 't');
+    const y = (field: string) => ({ ...quantity(field), scale: { type: 'log', nice: false }, axis: MS_AXIS }) as const;
+    const layers: Layer[] = [
+      levelLayer('references', y('y'), 'bad', [2, 3]),
       {
-        readout: "'p50 ' + format(datum.p50, '.3~g') + ' ms   p99 ' + format(datum.p99, '.3~g') + ' ms'",
-        extra: { references: [] },
+        transform: ofKind('timeout'),
+        mark: { type: 'rule', stroke: 'var(--muted)', strokeDash: [5, 3] },
+        encoding: { y: y('y') },
       },
-    );
+      {
+        transform: ofKind('point'),
+        mark: { type: 'area', clip: true, fill: 'var(--accent)', opacity: 0.16, invalid: 'break-paths-show-domains' },
+        encoding: { x, y: y('p99'), y2: { field: 'p50' } },
+      },
+      { transform: ofKind('point'), mark: lineMark('base', 1.2), encoding: { x, y: y('base') } },
+      { transform: ofKind('point'), mark: lineMark('accent', 1.6), encoding: { x, y: y('p99') } },
+    ];
+    const readout = "'p50 ' + format(datum.p50, '.3~g') + ' ms   p99 ' + format(datum.p99, '.3~g') + ' ms'";
+    return stripsSpec(page, layers, { readout, extra: { references: [] } });
   },
   data: (page, choice) => {
     const base = page.variants[page.baseline]?.operations[choice.operation];
@@ -116,21 +66,12 @@ export const latencyOverTime: Chart = {
         }),
       );
     });
+    const timeouts = page.variants.flatMap((variant) =>
+      reached(variant, choice).map(({ ms }) => ({ kind: 'timeout', variant: variant.name, y: ms })),
+    );
     return {
-      strips: [
-        ...points,
-        ...page.variants.flatMap(({ name }, v) =>
-          reached(page, choice, v).map(({ ms }): Row => ({ kind: 'timeout', variant: name, y: ms })),
-        ),
-        ...stripFrame(
-          page,
-          choice,
-          (v) =>
-            `${shorten(page.variants[v]?.name ?? '', 40)}${v === page.baseline && page.variants.length > 1 ? ', baseline' : ''}`,
-        ),
-      ],
+      ...stripData(page, choice, [...points, ...timeouts], (variant) => stripName(page, variant, 40)),
       references: objectivesOn(page, judgedBy(choice.operation)).rows.map(({ y }) => ({ y: floor(y) })),
-      bands: bandRows(page, page.variants[0]?.bands ?? []),
     };
   },
 };
@@ -140,8 +81,6 @@ function judgedBy(operation: string): string[] {
   return [`${operation}P50Ms`, `${operation}P99Ms`, ...(operation === 'all' ? ['worstP99Ms'] : [])];
 }
 
-function reached(page: PageData, choice: Choice, v: number): VariantData['timeouts'] {
-  const variant = page.variants[v];
-  const highest = Math.max(0, ...(variant?.operations[choice.operation]?.p99 ?? []).map((value) => value ?? 0));
-  return timeoutsReached(variant?.timeouts ?? [], choice.operation, highest);
+function reached({ operations, timeouts }: VariantData, { operation }: Choice) {
+  return timeoutsReached(timeouts, operation, Math.max(0, ...filled(operations[operation]?.p99 ?? [])));
 }

@@ -3,11 +3,12 @@ import type { UnitSpec } from 'vega-lite/types_unstable/spec/index.js';
 import { formatBytes, shorten } from '../compare/format.ts';
 import { causeColour, causeLegend, causesOf } from './causes.ts';
 import type { Chart, Row } from './chart.ts';
-import { AXIS_PX, bandRows, MARGIN_PX, timeX } from './frame.ts';
-import type { PageData } from './model.ts';
-import { stripFrame, stripsSpec } from './strips.ts';
+import { MARGIN_PX, nominal, ofKind, quantity, timeX, Y_AXIS } from './frame.ts';
+import type { PageData, VariantData } from './model.ts';
+import { stripData, stripsSpec } from './strips.ts';
+import { binsFor, grouped } from './thin.ts';
 
-/** At most so many columns a strip: movement is bursty, and a column must stay visible. */
+/** The maximum number of columns in a strip: movement is bursty, and a column must stay visible. */
 const COLUMNS = 150;
 
 /** Bytes that arrived on other nodes, by cause. */
@@ -21,28 +22,16 @@ export const moves: Chart = {
   legend: causeLegend,
   switches: () => [],
   drawable: (page) => causesOf(page).length > 0,
-  table: {
-    from: 'strips',
-    columns: [
-      { field: 'variant', label: 'variant' },
-      { field: 't0', label: 'from' },
-      { field: 't1', label: 'to' },
-      { field: 'cause', label: 'cause' },
-      { field: 'bytes', label: 'bytes/s' },
-    ],
-  },
+  table: { from: 'strips', columns: { variant: 'variant', t0: 'from', t1: 'to', cause: 'cause', bytes: 'bytes/s' } },
   spec: (page) =>
-    stripsSpec(page, [{ transform: [{ filter: "datum.kind === 'point'" }], ...moveBars(page) }], {
+    stripsSpec(page, [{ transform: ofKind('point'), ...moveBars(page) }], {
       readout: "datum.cause + ': ' + format(datum.bytes, '.3~s') + 'B/s'",
       height: page.variants.length > 6 ? 44 : 62,
     }),
-  data: (page, choice) => ({
-    strips: [
-      ...page.variants.flatMap((_, v) => moveColumns(page, v)),
-      ...stripFrame(page, choice, (v) => total(page, v)),
-    ],
-    bands: bandRows(page, page.variants[0]?.bands ?? []),
-  }),
+  data: (page, choice) => {
+    const rows = page.variants.flatMap((variant) => moveColumns(page, variant));
+    return stripData(page, choice, rows, total);
+  },
 };
 
 /** Draws {@link moveColumns}. */
@@ -53,38 +42,27 @@ export function moveBars(page: PageData): UnitSpec<Field> {
       x: { ...timeX(page, 't0'), bin: 'binned' },
       x2: { field: 't1' },
       y: {
-        field: 'bytes',
-        type: 'quantitative',
+        ...quantity('bytes'),
         stack: 'zero',
-        axis: {
-          title: null,
-          tickCount: 2,
-          minExtent: AXIS_PX,
-          maxExtent: AXIS_PX,
-          labelExpr: "format(datum.value, '~s') + 'B/s'",
-        },
+        axis: { ...Y_AXIS, tickCount: 2, labelExpr: "format(datum.value, '~s') + 'B/s'" },
       },
-      detail: { field: 'cause', type: 'nominal' },
+      detail: nominal('cause'),
     },
   };
 }
 
 /** Bytes per second that arrived, by cause, in at most {@link COLUMNS} steps of time. */
-export function moveColumns(page: PageData, v: number): Row[] {
-  const variant = page.variants[v];
-  if (variant === undefined) return [];
+export function moveColumns(page: PageData, variant: VariantData): Row[] {
   const { starts, width, msPerUnit } = page.time;
-  const group = Math.max(1, Math.ceil(starts.length / COLUMNS));
-  return causesOf(page).flatMap((cause) => {
-    const series = variant.moved[cause] ?? [];
-    const rows: Row[] = [];
-    for (let i = 0; i < series.length; i += group) {
-      const part = series.slice(i, i + group);
-      const bytes = part.reduce((sum, value) => sum + value, 0);
-      if (bytes === 0) continue;
-      const t0 = starts[i] ?? 0;
+  const columns = binsFor(starts.length, COLUMNS);
+  return causesOf(page).flatMap((cause) =>
+    grouped(variant.moved[cause] ?? [], columns, (part) => part).flatMap((part, i) => {
+      const sum = part.reduce((total, value) => total + value, 0);
+      if (sum === 0) return [];
+      const t0 = starts[i * columns.merged] ?? 0;
       const t1 = t0 + width * part.length;
-      rows.push({
+      const bytes = Math.round((sum * 1000) / (width * msPerUnit * part.length));
+      return {
         kind: 'point',
         variant: variant.name,
         cause,
@@ -92,16 +70,13 @@ export function moveColumns(page: PageData, v: number): Row[] {
         t: (t0 + t1) / 2,
         t0,
         t1,
-        bytes: Math.round((bytes * 1000) / (width * msPerUnit * part.length)),
-      });
-    }
-    return rows;
-  });
+        bytes,
+      };
+    }),
+  );
 }
 
-function total(page: PageData, v: number): string {
-  const variant = page.variants[v];
-  if (variant === undefined) return '';
+function total(variant: VariantData): string {
   const { movedBytes, leastBytes } = variant.rebalancing;
   const drawn = Object.values(variant.moved).reduce((sum, series) => sum + series.reduce((s, v) => s + v, 0), 0);
   const later = movedBytes - drawn;

@@ -1,7 +1,8 @@
+import { byName } from '../../sim/names.ts';
+
 /** Orders names as people count: `data-2` before `data-10`. */
 export function naturalOrder(a: string, b: string): number {
-  const [first, second] = [padded(a), padded(b)];
-  return first < second ? -1 : first > second ? 1 : 0;
+  return byName(padded(a), padded(b));
 }
 
 function padded(name: string): string {

@@ -2,11 +2,11 @@ import type { RunRecord } from '../../sim/record/schema.ts';
 import { formatLimits, inSentence } from '../compare/format.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
 import type { LegendEntry } from './chart.ts';
-import type { Objective, PageData, Span, TimeAxis } from './model.ts';
-import { type Bins, keepMax } from './thin.ts';
+import type { PageData, TimeAxis } from './model.ts';
+import { type Bins, grouped, runsOf } from './thin.ts';
 
 /** The objectives of the scenario, each once. */
-export function objectivesOf({ slos }: Scorecard): Objective[] {
+export function objectivesOf({ slos }: Scorecard) {
   return slos
     .filter(({ figure }, i) => slos.findIndex((slo) => slo.figure === figure) === i)
     .map(({ figure, label, unit, max, min }) => ({
@@ -33,8 +33,8 @@ export function objectivesOn(
   };
 }
 
-/** When a smaller share was answered, in some bucket of a bin after warm-up, than the objective on availability asks for. */
-export function shortOfAvailability(record: RunRecord, bins: Bins, time: TimeAxis): Span[] {
+/** The spans after warm-up in which some bucket missed the availability objective. */
+export function shortOfAvailability(record: RunRecord, bins: Bins, time: TimeAxis) {
   const { scenario, operations, buckets } = record;
   const least = scenario.slo.find(({ figure }) => figure === 'availability')?.min ?? 0;
   const series = operations.find(({ op }) => op === 'all')?.series;
@@ -43,16 +43,11 @@ export function shortOfAvailability(record: RunRecord, bins: Bins, time: TimeAxi
     const answered = requests - (series?.failed[i] ?? 0) - (series?.unknown[i] ?? 0);
     return i * buckets.widthMs >= scenario.warmupMs && requests > 0 && answered / requests < least;
   };
-  const short = keepMax(
-    Array.from({ length: buckets.count }, (_, i) => Number(isShort(i))),
-    bins,
-  );
-  const spans: Span[] = [];
-  for (let i = 0; i < short.length; i++) {
-    if (short[i] !== 1) continue;
-    const start = time.starts[i] ?? 0;
-    while (short[i + 1] === 1) i += 1;
-    spans.push({ start, end: Math.min(time.end, (time.starts[i] ?? 0) + time.width) });
-  }
-  return spans;
+  const short = Array.from({ length: buckets.count }, (_, i) => isShort(i));
+  return runsOf(grouped(short, bins, (group) => group.includes(true)))
+    .filter(({ value }) => value)
+    .map(({ from, to }) => ({
+      start: time.starts[from] ?? 0,
+      end: Math.min(time.end, (time.starts[to - 1] ?? 0) + time.width),
+    }));
 }

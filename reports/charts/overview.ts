@@ -1,16 +1,17 @@
-import type { Chart } from './chart.ts';
-import { entryIf, variantSwitch } from './chart.ts';
+import { type Chart, entryIf, variantSwitch } from './chart.ts';
 import {
-  AXIS_PX,
-  bandLabelLayers,
+  bandLabelLayer,
   bandLabels,
   bandLayer,
   bandRows,
   config,
   hoverLayer,
+  levelLayer,
   MARGIN_PX,
+  quantity,
   timeParameters,
   timeX,
+  Y_AXIS,
 } from './frame.ts';
 import { objectivesOn } from './objectives.ts';
 
@@ -34,14 +35,7 @@ export const overview: Chart = {
   ],
   switches: variantSwitch,
   drawable: (page) => page.variants.some((variant) => variant.operations['all'] !== undefined),
-  table: {
-    from: 'rate',
-    columns: [
-      { field: 't', label: 'time' },
-      { field: 'answered', label: 'answered/s' },
-      { field: 'failed', label: 'failed or unknown/s' },
-    ],
-  },
+  table: { from: 'rate', columns: { t: 'time', answered: 'answered/s', failed: 'failed or unknown/s' } },
   spec: (page) => ({
     config,
     width: 600,
@@ -56,14 +50,11 @@ export const overview: Chart = {
         encoding: {
           x: timeX(page, 't', false),
           y: {
-            field: 'answered',
-            type: 'quantitative',
+            ...quantity('answered'),
             axis: {
-              title: null,
+              ...Y_AXIS,
               tickCount: 3,
               labelExpr: "format(datum.value, datum.value < 1000 ? '~r' : '~s') + '/s'",
-              minExtent: AXIS_PX,
-              maxExtent: AXIS_PX,
             },
           },
         },
@@ -71,13 +62,9 @@ export const overview: Chart = {
       {
         data: { name: 'rate' },
         mark: { type: 'area', fill: 'var(--bad)', interpolate: 'step-after', clip: true },
-        encoding: { x: timeX(page, 't', false), y: { field: 'failed', type: 'quantitative' } },
+        encoding: { x: timeX(page, 't', false), y: quantity('failed') },
       },
-      {
-        data: { name: 'references' },
-        mark: { type: 'rule', stroke: 'var(--bad)', strokeDash: [2, 3] },
-        encoding: { y: { field: 'y', type: 'quantitative' } },
-      },
+      levelLayer('references', quantity('y'), 'bad', [2, 3]),
       {
         data: { name: 'short' },
         mark: { type: 'rect', fill: 'var(--bad)', y: 0, y2: 5 },
@@ -95,7 +82,7 @@ export const overview: Chart = {
         encoding: { x: { datum: { expr: 'from' }, type: 'quantitative' }, x2: { datum: { expr: 'to' } } },
       },
       hoverLayer,
-      ...bandLabelLayers(page, false),
+      bandLabelLayer(page, false),
     ],
   }),
   data: (page, choice) => {
@@ -110,7 +97,7 @@ export const overview: Chart = {
         return { t: start, answered: Math.max(0, (series?.requests[i] ?? 0) - failed), failed };
       }),
       references: objectivesOn(page, ['goodputPerS']).rows,
-      short: (variant?.shortOfAvailability ?? []).map(({ start, end }) => ({ start, end })),
+      short: (variant?.shortOfAvailability ?? []).map((span) => ({ ...span })),
       bands: bandRows(page, bands),
       bandLabels: bandLabels(bands, { ...choice, from: 0, to: page.time.end }),
     };

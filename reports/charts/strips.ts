@@ -2,19 +2,22 @@ import type { TopLevelSpec } from 'vega-lite';
 import { shorten } from '../compare/format.ts';
 import type { Row } from './chart.ts';
 import {
-  bandLabelLayers,
+  bandLabelLayer,
   bandLabels,
   bandLayer,
+  bandRows,
+  CAPTION,
   config,
   hoverLayer,
   type Layer,
-  stripHeight,
+  nominal,
+  ofKind,
   timeParameters,
 } from './frame.ts';
-import type { Choice, PageData } from './model.ts';
+import type { Choice, PageData, VariantData } from './model.ts';
 
 /**
- * Small multiples: one strip a variant with shared axes, each named above its plot, with the fault bands shaded in all and
+ * Small multiples: one strip for each variant, with shared axes, each named above its plot, with the fault bands shaded in all and
  * named above the first. Rows of the data set `strips` carry `variant` and a `kind`: 'point' for what a chart draws,
  * 'name' for the strip's caption and 'label' for a fault's name.
  */
@@ -24,47 +27,53 @@ export function stripsSpec(
   options: { readout: string; height?: number; extra?: Record<string, []> },
 ): TopLevelSpec {
   const names = page.variants.map(({ name }) => name);
+  const height = names.length <= 1 ? 170 : names.length <= 3 ? 104 : names.length <= 6 ? 72 : 54;
   return {
     config,
     params: timeParameters(page),
     datasets: { strips: [], bands: [], ...options.extra },
     data: { name: 'strips' },
-    facet: { row: { field: 'variant', type: 'nominal', header: null, sort: names } },
+    facet: { row: { ...nominal('variant'), header: null, sort: names } },
     spec: {
       width: 600,
-      height: options.height ?? stripHeight(names.length),
+      height: options.height ?? height,
       layer: [
         bandLayer(page),
         ...layers,
         hoverLayer,
-        {
-          transform: [{ filter: "datum.kind === 'name'" }],
-          mark: { type: 'text', align: 'left', baseline: 'bottom', x: 0, y: -4, fontWeight: 600 },
-          encoding: { text: { field: 'caption', type: 'nominal' } },
-        },
+        { transform: ofKind('name'), ...CAPTION },
         {
           transform: [
             { filter: `datum.kind === 'point' && abs(datum.t - hover) <= ${page.time.width / 2}` },
             { calculate: options.readout, as: 'readout' },
           ],
           mark: { type: 'text', align: 'right', baseline: 'bottom', x: 'width', y: -4, fontSize: 11 },
-          encoding: { text: { field: 'readout', type: 'nominal' } },
+          encoding: { text: nominal('readout') },
         },
-        ...bandLabelLayers(page, true, "datum.kind === 'label'", 21),
+        bandLabelLayer(page, true, "datum.kind === 'label'", 21),
       ],
     },
   };
 }
 
-/** Caption rows and the names of the faults, for the data set `strips`. */
-export function stripFrame(page: PageData, choice: Choice, caption: (variant: number) => string): Row[] {
-  const [first] = page.variants;
-  return [
-    ...page.variants.map(({ name }, i) => ({
-      kind: 'name',
-      variant: name,
-      caption: shorten(caption(i), Math.max(16, Math.floor(choice.widthPx / 6.6))),
-    })),
-    ...bandLabels(first?.bands ?? [], choice).map((row) => ({ ...row, kind: 'label', variant: first?.name ?? '' })),
-  ];
+/** The data sets of {@link stripsSpec}: these rows, with captions and faults. */
+export function stripData(
+  page: PageData,
+  choice: Choice,
+  rows: readonly Row[],
+  caption: (variant: VariantData) => string,
+) {
+  const { name = '', bands = [] } = page.variants[0] ?? {};
+  const length = Math.max(16, Math.floor(choice.widthPx / 6.6));
+  const names = page.variants.map((each) => ({
+    kind: 'name',
+    variant: each.name,
+    caption: shorten(caption(each), length),
+  }));
+  const labels = bandLabels(bands, choice).map((row) => ({ ...row, kind: 'label', variant: name }));
+  return { strips: [...rows, ...names, ...labels], bands: bandRows(page, bands) };
+}
+
+export function stripName({ variants, baseline }: PageData, variant: VariantData, length: number): string {
+  return `${shorten(variant.name, length)}${variants.length > 1 && variant === variants[baseline] ? ', baseline' : ''}`;
 }

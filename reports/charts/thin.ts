@@ -1,8 +1,9 @@
+import { meanOf } from '../../sim/collections.ts';
 import type { Gappy } from './model.ts';
 
 /**
- * How the buckets of a record become the bins of a page: groups of `merged` neighbours. A short burst must not vanish, so
- * whatever a reader hunts for is kept as the maximum of its group; only rates are averaged.
+ * Bins are groups of `merged` neighbouring buckets of a record. A short burst must stay visible, so a bin keeps its
+ * worst value; only rates are averaged.
  */
 export interface Bins {
   readonly count: number;
@@ -15,7 +16,24 @@ export function binsFor(buckets: number, limit: number): Bins {
   return { count: Math.ceil(buckets / merged), merged };
 }
 
-function grouped<T, R>(series: readonly T[], bins: Bins, reduce: (group: readonly T[]) => R): R[] {
+/** The start of each bin, and their width, in units of the time axis. */
+export function binStarts({ count, merged }: Bins, bucketMs: number, msPerUnit: number) {
+  const width = (merged * bucketMs) / msPerUnit;
+  return { starts: Array.from({ length: count }, (_, i) => Number((i * width).toPrecision(8))), width };
+}
+
+/** The runs of equal neighbours, each with its first index and the one after its last. */
+export function runsOf<T>(values: readonly T[]) {
+  const runs: { value: T; from: number; to: number }[] = [];
+  for (const [i, value] of values.entries()) {
+    const last = runs.at(-1);
+    if (last !== undefined && last.value === value) last.to++;
+    else runs.push({ value, from: i, to: i + 1 });
+  }
+  return runs;
+}
+
+export function grouped<T, R>(series: readonly T[], bins: Bins, reduce: (group: readonly T[]) => R): R[] {
   return Array.from({ length: bins.count }, (_, i) => reduce(series.slice(i * bins.merged, (i + 1) * bins.merged)));
 }
 
@@ -36,10 +54,7 @@ export function keepMin(series: Gappy, bins: Bins): (number | null)[] {
 
 /** Mean of each bin over the buckets that have a value. */
 export function keepMean(series: Gappy, bins: Bins): (number | null)[] {
-  return grouped(series, bins, (group) => {
-    const present = group.filter((value) => value !== null);
-    return present.length === 0 ? null : present.reduce((sum, value) => sum + value, 0) / present.length;
-  });
+  return grouped(series, bins, meanOf);
 }
 
 export function keepSum(series: readonly number[], bins: Bins): number[] {

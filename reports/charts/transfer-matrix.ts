@@ -2,11 +2,11 @@ import type { Field, PositionDef } from 'vega-lite/types_unstable/channeldef.js'
 import { formatBytes, shorten } from '../compare/format.ts';
 import { causeColour, causeLegend, causesOf } from './causes.ts';
 import { type Chart, type Row, variantSwitch } from './chart.ts';
-import { AXIS_PX, config } from './frame.ts';
+import { AXIS_PX, config, nominal } from './frame.ts';
 import type { Choice, PageData, Transfer } from './model.ts';
 
 const ROW_PX = 20;
-/** Room for what each sender sent in all. */
+/** The width of the senders' totals. */
 const SUMS_PX = 64;
 /** The width that a horizontal label needs. */
 const LABEL_PX = 58;
@@ -27,15 +27,7 @@ export const transferMatrix: Chart = {
   legend: causeLegend,
   switches: variantSwitch,
   drawable: (page) => page.senders.length > 0,
-  table: {
-    from: 'bars',
-    columns: [
-      { field: 'sender', label: 'from' },
-      { field: 'receiver', label: 'to' },
-      { field: 'cause', label: 'cause' },
-      { field: 'bytes', label: 'bytes' },
-    ],
-  },
+  table: { from: 'bars', columns: { sender: 'from', receiver: 'to', cause: 'cause', bytes: 'bytes' } },
   spec: (page) => {
     const place = (field: 'x' | 'y'): PositionDef<Field> => ({
       field,
@@ -69,7 +61,7 @@ export const transferMatrix: Chart = {
             fill: { expr: "datum.role === 'sum' ? 'var(--ink)' : 'var(--muted)'" },
             fontSize: 10.5,
           },
-          encoding: { x, y, text: { field: 'label', type: 'nominal' } },
+          encoding: { x, y, text: nominal('label') },
         },
       ],
     };
@@ -119,7 +111,7 @@ function bars(page: PageData, transfers: readonly Transfer[]): Row[] {
     });
 }
 
-/** Names of senders and receivers, with what each sent and got in all. They stand upright where columns are narrow. */
+/** Names of senders and receivers, with their totals. They are rotated where columns are narrow. */
 function names(page: PageData, transfers: readonly Transfer[], choice: Choice): Row[] {
   const [rows, columns] = [page.senders.length, page.receivers.length];
   const angle = choice.widthPx / columns < LABEL_PX ? -90 : 0;
@@ -128,6 +120,7 @@ function names(page: PageData, transfers: readonly Transfer[], choice: Choice): 
     return bytes === 0 ? '' : formatBytes(bytes);
   };
   const below = angle === 0 ? 'left' : 'right';
+  const top = angle === 0 ? -0.5 : -0.2;
   const offset = angle === 0 ? 0 : 0.5;
   return [
     ...page.senders.flatMap((name, i) => [
@@ -135,15 +128,7 @@ function names(page: PageData, transfers: readonly Transfer[], choice: Choice): 
       { role: 'sum', label: total('from', i), x: columns, y: i + 0.5, align: 'left', angle: 0, dx: 6 },
     ]),
     ...page.receivers.flatMap((name, i) => [
-      {
-        role: 'name',
-        label: shorten(name, 12),
-        x: i + offset,
-        y: angle === 0 ? -0.5 : -0.2,
-        align: 'left',
-        angle,
-        dx: 0,
-      },
+      { role: 'name', label: shorten(name, 12), x: i + offset, y: top, align: 'left', angle, dx: 0 },
       { role: 'sum', label: total('to', i), x: i + offset, y: rows + 0.5 - offset / 2, align: below, angle, dx: 0 },
     ]),
   ];

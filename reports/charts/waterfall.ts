@@ -1,6 +1,6 @@
 import { formatMs, formatValue, shorten } from '../compare/format.ts';
 import { type Chart, type Row, variantSwitch } from './chart.ts';
-import { config } from './frame.ts';
+import { config, nominal, pixels, quantity } from './frame.ts';
 import type { Choice, FollowedRequest, PageData } from './model.ts';
 
 /** Requests that are shown: the slowest of the window, and one of the others to compare them with. */
@@ -8,7 +8,7 @@ const SLOWEST = 3;
 const ROW_PX = 15;
 const NAMES_PX = 184;
 const INDENT_PX = 8;
-/** Letters that have room beside the bars. */
+/** The number of characters that fit beside the bars. */
 const NAME_LENGTH = 33;
 const DURATIONS_PX = 58;
 
@@ -31,14 +31,7 @@ export const waterfall: Chart = {
   drawable: (page) => page.variants.some(({ followed }) => followed.length > 0),
   table: {
     from: 'steps',
-    columns: [
-      { field: 'request', label: 'request' },
-      { field: 'node', label: 'node' },
-      { field: 'what', label: 'step' },
-      { field: 'from', label: 'from, ms' },
-      { field: 'to', label: 'to, ms' },
-      { field: 'outcome', label: 'outcome' },
-    ],
+    columns: { request: 'request', node: 'node', what: 'step', from: 'from, ms', to: 'to, ms', outcome: 'outcome' },
   },
   spec: () => ({
     config: { ...config, padding: { left: 0, right: 0, top: 4, bottom: 2 } },
@@ -55,9 +48,9 @@ export const waterfall: Chart = {
           strokeWidth: 0.8,
         },
         encoding: {
-          x: { field: 'from', type: 'quantitative', scale: { nice: false, zero: true }, axis: AXIS },
+          x: { ...quantity('from'), scale: { nice: false, zero: true }, axis: AXIS },
           x2: { field: 'to' },
-          y: { field: 'y', type: 'quantitative', scale: null, axis: null },
+          y: pixels('y'),
           y2: { field: 'y2' },
         },
       },
@@ -71,17 +64,11 @@ export const waterfall: Chart = {
           fontWeight: { expr: 'datum.depth < 0 ? 600 : 400' },
           fill: { expr: "datum.depth < 0 ? 'var(--ink)' : 'var(--muted)'" },
         },
-        encoding: {
-          y: { field: 'middle', type: 'quantitative', scale: null, axis: null },
-          text: { field: 'label', type: 'nominal' },
-        },
+        encoding: { y: pixels('middle'), text: nominal('label') },
       },
       {
         mark: { type: 'text', align: 'right', baseline: 'middle', x: 'width', dx: DURATIONS_PX, fontSize: 10.5 },
-        encoding: {
-          y: { field: 'middle', type: 'quantitative', scale: null, axis: null },
-          text: { field: 'took', type: 'nominal' },
-        },
+        encoding: { y: pixels('middle'), text: nominal('took') },
       },
     ],
   }),

@@ -1,7 +1,6 @@
 import { metThroughout, sloKey } from './failures.ts';
 import { formatList, formatSome, formatValue, inSentence, shorten } from './format.ts';
-import type { Scorecard, ScorecardCell, ScorecardRow } from './scorecard.ts';
-import { rank } from './scorecard.ts';
+import { cellOf, rank, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
 import { standingOfBaseline, standings } from './standings.ts';
 import { describeIdentical, SHARE_WITHIN, TIE_WITHIN } from './verdict.ts';
 
@@ -227,10 +226,6 @@ function ranked({ cells, better }: ScorecardRow, variants: readonly string[]): r
   return rank(cells, better).filter((variant) => variants.includes(variant));
 }
 
-function cellOf({ cells }: ScorecardRow, name: string | undefined): ScorecardCell | undefined {
-  return cells.find(({ variant }) => variant === name);
-}
-
 function show(cell: ScorecardCell, { unit }: ScorecardRow): string {
   return formatValue(cell.mean, unit, cell.atLeast);
 }
@@ -238,5 +233,5 @@ function show(cell: ScorecardCell, { unit }: ScorecardRow): string {
 function namesOf(variants: readonly string[], word: 'and' | 'or'): string {
   const names = variants.map((name) => shorten(name));
   const shown = names.length > 2 * FEW ? [...names.slice(0, 2 * FEW - 1), `${names.length - 2 * FEW + 1} more`] : names;
-  return shown.length < 2 ? (shown[0] ?? '') : `${shown.slice(0, -1).join(', ')} ${word} ${shown.at(-1)}`;
+  return formatList(shown, word);
 }

@@ -12,7 +12,7 @@ export interface Unmet {
 }
 
 /** An expected violation that occurred. */
-export interface Shown {
+export interface ExpectedViolation {
   readonly variant: string;
   readonly check: string;
   readonly seeds: readonly number[];
@@ -28,27 +28,18 @@ export interface Expectations {
   readonly outcomes: readonly Outcome[];
   readonly unmet: readonly Unmet[];
   /** Variants with an expected violation. They can't win. */
-  readonly shown: readonly Shown[];
+  readonly shown: readonly ExpectedViolation[];
 }
 
 export function expectationsOf(trials: Trials): Expectations {
-  const records = trials.variants.flatMap((variant) => trials.of(variant).filter((record) => record !== null));
-  const judged = records.filter(({ variant }) => variant.expected !== undefined);
+  const judged = trials.ran().filter(({ variant }) => variant.expected !== undefined);
   return {
     variants: new Set(judged.map(({ variant }) => variant.name)).size,
-    outcomes: [
-      ...predictionsOf(trials),
-      ...trials.variants.flatMap((variant) => outcomeOf(judged.filter((record) => record.variant.name === variant))),
-    ],
+    outcomes: [...predictionsOf(trials), ...trials.variants.flatMap((variant) => outcomeOf(trials.ran(variant)))],
     unmet: judged.flatMap((record) =>
       unmetBy(record).map((what) => ({ variant: record.variant.name, seed: record.seed, what })),
     ),
-    shown: trials.variants.flatMap((variant) =>
-      shownBy(
-        variant,
-        judged.filter((record) => record.variant.name === variant),
-      ),
-    ),
+    shown: trials.variants.flatMap((variant) => expectedViolations(variant, trials.ran(variant))),
   };
 }
 
@@ -70,7 +61,7 @@ function outcomeOf(records: readonly RunRecord[]): Outcome[] {
   return [{ expected: `${shorten(first.variant.name)}: ${formatList(parts)}`, trueOn, seeds: records.length }];
 }
 
-function shownBy(variant: string, records: readonly RunRecord[]): readonly Shown[] {
+function expectedViolations(variant: string, records: readonly RunRecord[]): readonly ExpectedViolation[] {
   const found = records.flatMap((record) => {
     const check = expectedViolation(record);
     return check === undefined ? [] : [{ seed: record.seed, check }];

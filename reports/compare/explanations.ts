@@ -2,8 +2,8 @@ import type { Decision, RunRecord } from '../../sim/record/schema.ts';
 import { formatMs, formatSome, shorten } from './format.ts';
 
 /**
- * Why nothing moved any more at the end of a run: the rebalancer's last decision, where that was to move nothing or to hold all moves
- * back. Null where it was still at work, and where the record had no room for its last decisions.
+ * The rebalancer's last decision, if that was to move nothing or to hold all moves back. Null if it was still moving data, or if the
+ * record omits its last decisions.
  */
 export function standstill({ decisions }: RunRecord): Decision | null {
   if (decisions.omitted > 0) return null;
@@ -12,7 +12,7 @@ export function standstill({ decisions }: RunRecord): Decision | null {
   return last.chose === 'move nothing' ? last : { ...last, why: `it chose to ${last.chose}; the first: ${last.why}` };
 }
 
-/** Whether the variants of a comparison differ in their rebalancer, so that why one of them rests is part of the answer. */
+/** Whether the variants of a comparison differ in their rebalancer, so that the answer should say why one is idle. */
 export function comparesRebalancers(records: readonly RunRecord[]): boolean {
   return records.some(({ variant }) => Object.keys(variant.settings).some((path) => path.includes('rebalancer')));
 }

@@ -1,39 +1,12 @@
-import { type CheckResult, isViolated, type RunRecord } from '../../sim/record/schema.ts';
+import { isViolated } from '../../sim/record/schema.ts';
 import type { Trials } from './trials.ts';
 import { describeWitness } from './witness.ts';
 
 /** The results of one check over all trials of a variant. */
-export interface CheckOutcome {
-  readonly id: string;
-  readonly statement: string;
-  readonly kind: CheckResult['kind'];
-  readonly variant: string;
-  readonly held: number;
-  readonly violatedSeeds: readonly number[];
-  /** Seeds with an expected violation. */
-  readonly expectedSeeds: readonly number[];
-  readonly unjudgedSeeds: readonly number[];
-  readonly evaluated: number;
-  /** The detail from the first violation, or else from the first seed. */
-  readonly detail: string;
-  /** The first violation and its replay command; '' if there is none. */
-  readonly witness: string;
-}
+export type CheckOutcome = ReturnType<typeof checkOutcomes>[number];
 
-/** An objective of the scenario set against what a variant reached. */
-export interface SloOutcome {
-  readonly figure: string;
-  readonly label: string;
-  readonly unit: RunRecord['figures'][string]['unit'];
-  readonly max: number | null;
-  readonly min: number | null;
-  readonly variant: string;
-  readonly metSeeds: number;
-  readonly failedSeeds: readonly number[];
-  /** Seeds without a sample, or without a record, can't be said to meet anything. */
-  readonly unjudgedSeeds: readonly number[];
-  readonly worst: number | null;
-}
+/** One variant's results for one objective. */
+export type SloOutcome = ReturnType<typeof sloOutcomes>[number];
 
 /** Identifies an objective across variants. */
 export function sloKey({ figure, max, min }: SloOutcome): string {
@@ -46,11 +19,11 @@ export function metThroughout(slo: SloOutcome): boolean {
 }
 
 /** All checks of all variants, in the order in which records name them. */
-export function checkOutcomes(trials: Trials): CheckOutcome[] {
+export function checkOutcomes(trials: Trials) {
   return trials.variants.flatMap((variant) => {
-    const records = trials.of(variant).filter((record) => record !== null);
+    const records = trials.ran(variant);
     const ids = [...new Set(records.flatMap((record) => record.checks.map((check) => check.id)))];
-    return ids.flatMap((id): CheckOutcome[] => {
+    return ids.flatMap((id) => {
       const results = records.flatMap((record) =>
         record.checks
           .filter((check) => check.id === id)
@@ -61,29 +34,28 @@ export function checkOutcomes(trials: Trials): CheckOutcome[] {
         results.find(({ check }) => check.verdict === 'violated') ??
         results[0];
       if (shown === undefined) return [];
-      return [
-        {
-          id,
-          statement: shown.check.statement,
-          kind: shown.check.kind,
-          variant,
-          held: results.filter(({ check }) => check.verdict === 'held').length,
-          violatedSeeds: results.filter(({ check }) => isViolated(check)).map(({ seed }) => seed),
-          expectedSeeds: results.filter(({ check }) => check.expected).map(({ seed }) => seed),
-          unjudgedSeeds: results.filter(({ check }) => check.verdict === 'not-judged').map(({ seed }) => seed),
-          evaluated: results.reduce((sum, { check }) => sum + check.evaluated, 0),
-          detail: shown.check.detail,
-          witness: shown.check.verdict === 'violated' ? describeWitness(shown.check.witness, shown.command) : '',
-        },
-      ];
+      return {
+        id,
+        statement: shown.check.statement,
+        kind: shown.check.kind,
+        variant,
+        held: results.filter(({ check }) => check.verdict === 'held').length,
+        violatedSeeds: results.filter(({ check }) => isViolated(check)).map(({ seed }) => seed),
+        expectedSeeds: results.filter(({ check }) => check.expected).map(({ seed }) => seed),
+        unjudgedSeeds: results.filter(({ check }) => check.verdict === 'not-judged').map(({ seed }) => seed),
+        evaluated: results.reduce((sum, { check }) => sum + check.evaluated, 0),
+        detail: shown.check.detail,
+        /** The first violation and its replay command. */
+        witness: shown.check.verdict === 'violated' ? describeWitness(shown.check.witness, shown.command) : '',
+      };
     });
   });
 }
 
-export function sloOutcomes(trials: Trials): SloOutcome[] {
+export function sloOutcomes(trials: Trials) {
   return trials.variants.flatMap((variant) => {
-    const records = trials.of(variant).filter((record) => record !== null);
-    return (records[0]?.scenario.slo ?? []).map((slo): SloOutcome => {
+    const records = trials.ran(variant);
+    return (records[0]?.scenario.slo ?? []).map((slo) => {
       const max = slo.max ?? null;
       const min = slo.min ?? null;
       const seeds = trials.dropped.includes(variant) ? records.map(({ seed }) => seed) : trials.seeds;
@@ -104,6 +76,7 @@ export function sloOutcomes(trials: Trials): SloOutcome[] {
         variant,
         metSeeds: judged.length - failed.length,
         failedSeeds: failed.map(({ seed }) => seed),
+        /** Seeds without a sample or without a record, which neither meet nor miss it. */
         unjudgedSeeds: samples.filter(({ value }) => value === null).map(({ seed }) => seed),
         worst: values.length === 0 ? null : max !== null ? Math.max(...values) : Math.min(...values),
       };

@@ -26,9 +26,7 @@ export interface Fitness {
 
 /** Sorts variants by whether they did their job. One that did not can't win any figure. */
 export function fitnessOf(trials: Trials, slos: readonly SloOutcome[]): Fitness {
-  const asked = askedFigures(
-    trials.variants.flatMap((variant) => trials.of(variant)).filter((record) => record !== null),
-  );
+  const asked = askedFigures(trials.ran());
   const failures = trials.variants.map((variant) => {
     const records = trials.of(variant);
     const own = slos.filter((slo) => slo.variant === variant);
@@ -71,8 +69,8 @@ function isMissing(trials: Trials, figure: string, variant: string, seed: number
 }
 
 /**
- * How likely it is that some `spared` of equal variants fail on no seed, while on each so many fail as did: the chance for one choice of them,
- * times the number of choices (Boole's inequality). It may be looked at after any seed, since a variant that has failed is never spared again.
+ * The probability that some `spared` of equal variants never fail, given the number of failures on each seed: that of one such set,
+ * times the number of sets (Boole's inequality). It is valid after any seed, since a variant that has failed is never spared again.
  *
  * @param failedOn - Number of variants that failed, by seed.
  * @param absentOn - Number of variants that did not run, by seed.
@@ -84,17 +82,13 @@ export function chanceOfSparing(
   absentOn: readonly { readonly all: number; readonly spared: number }[] = [],
 ): number {
   if (spared === 0 || spared === variants) return 1;
-  return Math.min(
-    1,
-    failedOn.reduce(
-      (chance, failed, i) => {
-        const ran = variants - (absentOn[i]?.all ?? 0);
-        const others = ran - spared + (absentOn[i]?.spared ?? 0);
-        return (chance * choices(others, failed)) / choices(ran, failed);
-      },
-      choices(variants, spared),
-    ),
-  );
+  let chance = choices(variants, spared);
+  for (const [i, failed] of failedOn.entries()) {
+    const ran = variants - (absentOn[i]?.all ?? 0);
+    const others = ran - spared + (absentOn[i]?.spared ?? 0);
+    chance = (chance * choices(others, failed)) / choices(ran, failed);
+  }
+  return Math.min(1, chance);
 }
 
 /** Ways to choose `k` of `n`. */

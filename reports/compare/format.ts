@@ -91,8 +91,8 @@ export function inSentence(label: string): string {
 }
 
 /** A list as prose: `a`, `a and b`, `a, b and c`. */
-export function formatList(items: readonly string[]): string {
-  return items.length < 2 ? (items[0] ?? '') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
+export function formatList(items: readonly string[], word = 'and'): string {
+  return items.length < 2 ? (items[0] ?? '') : `${items.slice(0, -1).join(', ')} ${word} ${items.at(-1)}`;
 }
 
 /** The beginning of a long list: `a, b, c and 12 more`. */
@@ -108,4 +108,15 @@ export function shorten(text: string, limit = 48): string {
   if (characters.length <= limit) return text;
   const tail = Math.floor((limit - 1) / 3);
   return `${characters.slice(0, limit - 1 - tail).join('')}…${characters.slice(-tail).join('')}`;
+}
+
+/** `1 seed`, `3 seeds`. */
+export function counted(count: number, noun: string): string {
+  return `${formatNumber(count, 12)} ${noun}${count === 1 ? '' : 's'}`;
+}
+
+/** `seed 3`, `seeds 1, 2 and 5`. */
+export function formatSeeds(seeds: readonly number[]): string {
+  const more = seeds.length > 8 ? [`${seeds.length - 8} more`] : [];
+  return `seed${seeds.length === 1 ? '' : 's'} ${formatList([...seeds.slice(0, 8).map(String), ...more])}`;
 }

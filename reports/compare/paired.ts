@@ -56,12 +56,8 @@ export function pairedDifference(
   const baseMean = pairs.reduce((sum, [before]) => sum + before, 0) / pairs.length;
   const headMean = pairs.reduce((sum, [, after]) => sum + after, 0) / pairs.length;
   const positive = pairs.every(([before, after]) => before > 0 && after > 0);
-  const ratio = positive
-    ? spanning(
-        Math.log(headMean / baseMean),
-        pairs.map(([before, after]) => Math.log(after / before)),
-      )
-    : null;
+  const logRatios = pairs.map(([before, after]) => Math.log(after / before));
+  const ratio = positive ? spanning(Math.log(headMean / baseMean), logRatios) : null;
   return {
     ...{ pairs: pairs.length, baseMean, headMean },
     absolute: meanWithInterval(differences),
@@ -89,10 +85,7 @@ export function meanWithInterval(values: readonly number[]): Estimate {
 }
 
 /** An interval that covers both `shift` and the mean of `values`, and the p-value of the one nearer to 0. */
-function spanning(
-  shift: number,
-  values: readonly number[],
-): { readonly low: number | null; readonly high: number | null; readonly probability: number } {
+function spanning(shift: number, values: readonly number[]) {
   const { value, low, high } = meanWithInterval(values);
   const beside = shift - value;
   const isOneWay = Math.sign(shift) === Math.sign(value);

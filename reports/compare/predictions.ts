@@ -12,16 +12,16 @@ export interface Outcome {
 
 type Prediction = NonNullable<RunRecord['scenario']['predictions']>[number];
 
-/** Every prediction of the hypothesis for which the variants that it speaks of ran, and others to compare them with. */
+/** Judges each prediction whose variants ran, together with at least one other. */
 export function predictionsOf(trials: Trials): readonly Outcome[] {
-  const first = trials.variants.flatMap(trials.of).find((record) => record !== null);
+  const [first] = trials.ran();
   return (first?.scenario.predictions ?? []).flatMap((prediction) => judge(prediction, trials) ?? []);
 }
 
 function judge({ figure, best, worst }: Prediction, trials: Trials): Outcome | null {
   const named = trials.variants.filter((variant) => (best ?? worst ?? []).includes(variant));
   const others = trials.variants.filter((variant) => !named.includes(variant));
-  const about = trials.variants.flatMap(trials.of).find((record) => record?.figures[figure])?.figures[figure];
+  const about = trials.ran().find((record) => record.figures[figure])?.figures[figure];
   if (about === undefined || about.better === 'neither') return null;
   const judged = trials.seeds.flatMap((seed) => {
     // A variant that stopped early might have refuted the prediction on this seed.

@@ -1,10 +1,7 @@
 import type { Comparison, Resemblance } from '../../sim/record/schema.ts';
 import { formatList, formatMs, formatNumber } from './format.ts';
 
-/**
- * Does the simulated cluster answer as the one behind the recorded log does? A sentence with the times of both, and one for what follows from them;
- * none if the log holds no durations.
- */
+/** Two sentences: the logged and simulated latencies, and what follows from them. Empty if the log has no latencies. */
 export function resemblance({ resemblance: found }: Pick<Comparison, 'resemblance'>): readonly string[] {
   if (found === undefined) return [];
   const logged = found.times.map(({ loggedMs }) => loggedMs);

@@ -11,7 +11,7 @@ export interface StateOutcome {
 /** The run states of each variant; empty if no run had a fault. */
 export function stateOutcomes(trials: Trials): StateOutcome[] {
   const outcomes = trials.variants.map((variant) => {
-    const records = trials.of(variant).filter((record) => record !== null);
+    const records = trials.ran(variant);
     const states = [...RUN_STATES, null].map((state) => ({
       state,
       seeds: records.filter(({ runState }) => runState === state).map(({ seed }) => seed),

@@ -1,3 +1,4 @@
+import { groupBy, meanOf } from '../../sim/collections.ts';
 import type { Comparison, Figure, RunRecord } from '../../sim/record/schema.ts';
 import { type AreApart, apartBeyondChance, ERROR, type Measured } from './certainty.ts';
 import { type Expectations, expectationsOf } from './expectations.ts';
@@ -102,10 +103,11 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
   const fitness = fitnessOf(trials, slos);
   const asksForOwn = comparison.own.includes(trials.baseline);
   const isExpectedToFail = (variant: string) => expectations.shown.some((wrong) => wrong.variant === variant);
-  const alike = alikeIn(trials);
+  const alike = identicalGroups(trials);
   const eligible = (
     fitness.fit.length > 0 ? fitness.fit : trials.variants.filter((variant) => !isExpectedToFail(variant))
   ).filter((variant) => !isCopy(variant, alike, trials.baseline));
+  const error = slos.length + fitness.unfit.length > 0 ? ERROR - FITNESS_ERROR : ERROR;
   return {
     scenario: comparison.scenario,
     baseline: trials.baseline,
@@ -113,13 +115,7 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
     variants: trials.variants,
     seeds: trials.seeds,
     dropped: trials.dropped,
-    rows: compareFigures(
-      trials,
-      eligible,
-      pairsOf(trials, asksForOwn),
-      slos.length + fitness.unfit.length > 0 ? ERROR - FITNESS_ERROR : ERROR,
-      fitness,
-    ),
+    rows: compareFigures(trials, eligible, pairsOf(trials, asksForOwn), error, fitness),
     fitness,
     alike,
     checks: checkOutcomes(trials),
@@ -143,7 +139,7 @@ function compareFigures(
   error: number,
   fitness: Fitness,
 ): ScorecardRow[] {
-  const records = trials.variants.flatMap((variant) => trials.of(variant).filter((record) => record !== null));
+  const records = trials.ran();
   const headlines = headlineFigures(records);
   const keys = new Set([...headlines, ...records.flatMap((record) => Object.keys(record.figures))]);
   const figures = [...keys].flatMap((key): (Measured & { readonly about: Figure })[] => {
@@ -151,25 +147,15 @@ function compareFigures(
     const valuesOf = (variant: string) => trials.of(variant).map((record) => record?.figures[key]?.value ?? null);
     return about === undefined ? [] : [{ figure: key, about, valuesOf }];
   });
-  const isHeadline = ({ figure }: Measured) => headlines.includes(figure);
-  const apart = apartBeyondChance(figures.filter(isHeadline), pairs, error, trials.isSequential);
-  const apartElsewhere = apartBeyondChance(
-    figures.filter((each) => !isHeadline(each)),
-    pairs,
-    ERROR,
-    trials.isSequential,
-  );
-  return figures.map((each) =>
-    compareFigure(
-      trials,
-      eligible,
-      each,
-      headlines.indexOf(each.figure),
-      pairs,
-      (figure, one, other) =>
-        (isHeadline(each) ? apart : apartElsewhere)(figure, one, other) || differByObjective(fitness, each, one, other),
-    ),
-  );
+  return [true, false].flatMap((isHeadline) => {
+    const family = figures.filter(({ figure }) => headlines.includes(figure) === isHeadline);
+    const apart = apartBeyondChance(family, pairs, isHeadline ? error : ERROR, trials.isSequential);
+    return family.map((each) => {
+      const areApart: AreApart = (figure, one, other) =>
+        apart(figure, one, other) || differByObjective(fitness, each, one, other);
+      return compareFigure(trials, eligible, each, headlines.indexOf(each.figure), pairs, areApart);
+    });
+  });
 }
 
 /** Of equal variants near an objective, one often misses it on half of the seeds while another never does. */
@@ -220,17 +206,17 @@ function compareFigure(
   const leastNeeded = LEAST_NEEDED[key] ?? Number.NEGATIVE_INFINITY;
   const didLess = (variant: string) => valuesOf(variant).some((value) => value !== null && value < leastNeeded);
   const cells = trials.variants.map((variant): ScorecardCell => {
-    const ran = trials.of(variant).filter((record) => record !== null).length;
     const samples = valuesOf(variant).filter((value) => value !== null);
     const { low, high } = meanWithInterval(samples);
     const difference =
       variant === trials.baseline ? null : pairedDifference(valuesOf(trials.baseline), valuesOf(variant));
+    const { lower = 0, higher = 0 } = difference ?? {};
     return {
       variant,
       samples: samples.length,
-      trials: ran,
+      trials: trials.ran(variant).length,
       atLeast: trials.of(variant).some((record) => record?.figures[key]?.atLeast === true),
-      mean: samples.length === 0 ? null : samples.reduce((sum, value) => sum + value, 0) / samples.length,
+      mean: meanOf(samples),
       interval: low === null || high === null ? null : { low, high },
       least: samples.length === 0 ? null : Math.min(...samples),
       most: samples.length === 0 ? null : Math.max(...samples),
@@ -240,8 +226,8 @@ function compareFigure(
         areApart(key, trials.baseline, variant) && !didLess(variant) && !didLess(trials.baseline)
           ? judge(difference, figure.better)
           : 'unsure',
-      wins: winsOf(difference, figure.better),
-      losses: lossesOf(difference, figure.better),
+      wins: { lower, higher, neither: 0 }[figure.better],
+      losses: { lower: higher, higher: lower, neither: 0 }[figure.better],
     };
   });
 
@@ -291,14 +277,9 @@ function compareFigure(
   };
 }
 
-function alikeIn({ variants, of }: Trials): (readonly string[])[] {
-  const byFingerprints = new Map<string, string[]>();
-  for (const variant of variants) {
-    const fingerprints = of(variant).map((record) => record?.fingerprint ?? variant);
-    const key = fingerprints.join(' ');
-    byFingerprints.set(key, [...(byFingerprints.get(key) ?? []), variant]);
-  }
-  return [...byFingerprints.values()].filter(({ length }) => length > 1);
+function identicalGroups({ variants, of }: Trials): (readonly string[])[] {
+  const fingerprints = (variant: string) => of(variant).map((record) => record?.fingerprint ?? variant);
+  return [...groupBy(variants, (variant) => fingerprints(variant).join()).values()].filter(({ length }) => length > 1);
 }
 
 /** Whether a variant with identical runs represents this one: the baseline, or else the first of the group. */
@@ -335,10 +316,6 @@ function judge(difference: PairedDifference | null, better: Figure['better']): J
   return value < 0 === (better === 'lower') ? 'better' : 'worse';
 }
 
-function winsOf(difference: PairedDifference | null, better: Figure['better']): number {
-  return difference === null || better === 'neither' ? 0 : better === 'lower' ? difference.lower : difference.higher;
-}
-
-function lossesOf(difference: PairedDifference | null, better: Figure['better']): number {
-  return difference === null || better === 'neither' ? 0 : better === 'lower' ? difference.higher : difference.lower;
+export function cellOf({ cells }: ScorecardRow, name: string | undefined): ScorecardCell | undefined {
+  return cells.find(({ variant }) => variant === name);
 }

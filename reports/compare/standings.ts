@@ -1,5 +1,5 @@
-import { formatList, formatValue, inSentence, shorten } from './format.ts';
-import { MOST_SIDE_BY_SIDE, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
+import { counted, formatList, formatValue, inSentence, shorten } from './format.ts';
+import { cellOf, MOST_SIDE_BY_SIDE, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
 
 /** The ranking of many variants. */
 export interface Standings {
@@ -52,14 +52,14 @@ export function standingOfBaseline(card: Scorecard, figures: readonly ScorecardR
 function placeIn(row: ScorecardRow, { baseline, seeds, dropped, fitness }: Scorecard): string {
   const what = inSentence(row.label);
   const name = shorten(baseline);
-  const own = row.cells.find(({ variant }) => variant === baseline);
+  const own = cellOf(row, baseline);
   const sampled = row.cells.filter(({ mean }) => mean !== null);
   if (!own || own.mean === null) return `${name} has no sample on ${what}`;
   const show = (cell: ScorecardCell) => formatValue(cell.mean, row.unit, cell.atLeast);
-  const leader = row.cells.find(({ variant }) => variant === ranked(row)[0]) ?? own;
+  const leader = cellOf(row, ranked(row)[0]) ?? own;
   const equals = sampled.filter(({ mean }) => mean === own.mean).length - 1;
   const place = `place ${placeOf(own, row)} of ${sampled.length}`;
-  const stands = `On ${what}, ${name} ${equals > 0 ? `shares ${place} with ${equals} other${equals === 1 ? '' : 's'}` : `takes ${place}`}, ${show(own)}`;
+  const stands = `On ${what}, ${name} ${equals > 0 ? `shares ${place} with ${counted(equals, 'other')}` : `takes ${place}`}, ${show(own)}`;
   // Few seeds rarely make a difference significant, so say what is known of these variants.
   const unfit = fitness.unfit.filter(({ variant }) => dropped.includes(variant));
   const out = unfit.map(({ variant }) => variant);

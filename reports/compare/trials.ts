@@ -9,7 +9,9 @@ export interface Trials {
   readonly isSequential: boolean;
   /** Variants that such a comparison stopped before the last seed. */
   readonly dropped: readonly string[];
-  /** One record a seed, in order of `seeds`; null where a trial is missing. */
+  /** The records that exist, of one variant or of all. */
+  ran(variant?: string): readonly RunRecord[];
+  /** One record for each seed, in order of `seeds`; null where a trial is missing. */
   of(variant: string): readonly (RunRecord | null)[];
   at(variant: string, seed: number): RunRecord | null;
 }
@@ -50,6 +52,10 @@ export function arrangeTrials(comparison: Comparison, records: readonly RunRecor
     seeds: comparison.seeds,
     baseline: variants.includes(comparison.baseline) ? comparison.baseline : first,
     at,
+    ran: (only) =>
+      (only === undefined ? variants : [only]).flatMap((variant) =>
+        comparison.seeds.flatMap((seed) => at(variant, seed) ?? []),
+      ),
     of: (variant) => comparison.seeds.map((seed) => at(variant, seed)),
   };
 }

@@ -1,9 +1,19 @@
+import { groupBy } from '../../sim/collections.ts';
 import type { Figure } from '../../sim/record/schema.ts';
 import { describeUnmet } from './expectations.ts';
 import { metThroughout, type SloOutcome, sloKey } from './failures.ts';
-import { formatLimits, formatList, formatNumber, formatSome, formatValue, inSentence, shorten } from './format.ts';
+import {
+  formatLimits,
+  formatList,
+  formatNumber,
+  formatSeeds,
+  formatSome,
+  formatValue,
+  inSentence,
+  shorten,
+} from './format.ts';
 import type { Estimate, PairedDifference } from './paired.ts';
-import type { Scorecard, ScorecardCell, ScorecardRow } from './scorecard.ts';
+import { cellOf, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
 import { standingOfBaseline, standings } from './standings.ts';
 
 /**
@@ -14,7 +24,7 @@ export function verdict(card: Scorecard): string[] {
   const { shown } = card.expectations;
   const wrong = shown.map(
     ({ variant, check, seeds: found, detail }) =>
-      `${shorten(variant)} violates ${check} on ${seeds(found)}, as expected: ${shorten(detail.split('; ')[0] ?? '', 200)}`,
+      `${shorten(variant)} violates ${check} on ${formatSeeds(found)}, as expected: ${shorten(detail.split('; ')[0] ?? '', 200)}`,
   );
   const rows = card.rows.filter((row) => row.headline !== null);
   if (card.variants.length === 1) return [...wrong, ...rows.map((row) => alone(row, card))];
@@ -98,17 +108,16 @@ export function describeMetastable({ states, rows }: Scorecard, asExpected: bool
       ?.cells.find((cell) => cell.variant === variant);
     const amplified = attempts?.mean ? `, with ${formatNumber(attempts.mean)} attempts an operation` : '';
     return [
-      `${shorten(variant)} is metastable${asExpected ? ', as expected,' : ''} on ${seeds(down.seeds)}: the faults were over, and goodput stayed below 90 % of what it had been${amplified}`,
+      `${shorten(variant)} is metastable${asExpected ? ', as expected,' : ''} on ${formatSeeds(down.seeds)}: the faults were over, and goodput stayed below 90 % of what it had been${amplified}`,
     ];
   });
 }
 
 function violations(card: Scorecard, kind: 'correctness' | 'liveness'): Failure[] {
   const violated = card.checks.filter((check) => check.kind === kind && check.violatedSeeds.length > 0);
-  return [...new Set(violated.map((check) => check.id))].map((id) => {
-    const under = violated.filter((check) => check.id === id);
+  return [...groupBy(violated, ({ id }) => id)].map(([id, under]) => {
     const detail = under.find((check) => check.detail !== '')?.detail;
-    const where = under.map((check) => `${shorten(check.variant)} on ${seeds(check.violatedSeeds)}`);
+    const where = under.map((check) => `${shorten(check.variant)} on ${formatSeeds(check.violatedSeeds)}`);
     const sentence = `${shorten(id)} is violated, ${under[0]?.statement ?? ''}: under ${formatSome(where)}${detail ? ` (${shorten(detail, 200)})` : ''}`;
     return { sentence, witness: under.find((check) => check.witness !== '')?.witness ?? '' };
   });
@@ -189,13 +198,14 @@ function standing(row: ScorecardRow, card: Scorecard): string {
   const what = inSentence(row.label);
   if (leader === undefined) return `No winner is named on ${what}`;
   const name = (variant: string): string => shorten(variant);
-  const cellOf = (variant: string) => row.cells.find((cell) => cell.variant === variant);
-  const mean = (variant: string): string => formatMean(cellOf(variant), row.unit);
+  const mean = (variant: string): string => formatMean(cellOf(row, variant), row.unit);
   if (row.cells.every(({ atLeast }) => atLeast)) return `${row.label}: no variant finished on every seed`;
   const { lead } = row;
   if (lead === null) {
     const unranked = card.fitness.unfit
-      .filter(({ variant }) => variant !== leader && cellOf(variant)?.mean != null && !row.tooLittle.includes(variant))
+      .filter(
+        ({ variant }) => variant !== leader && cellOf(row, variant)?.mean != null && !row.tooLittle.includes(variant),
+      )
       .map(({ variant, why }) => `${name(variant)} (${mean(variant)}) ${why}`);
     if (row.tooLittle.length > 0) unranked.push(`${formatSome(row.tooLittle.map(name))} did less than is needed`);
     const others = unranked.length > 0 ? formatSome(unranked) : 'there is nothing to compare it with';
@@ -211,7 +221,7 @@ function standing(row: ScorecardRow, card: Scorecard): string {
   if (row.best === card.baseline) {
     return `${name(leader)}, the baseline, is best on ${what}: ahead of ${name(lead.over)} by ${by}, ${won(difference, row, leader, lead.over)}`;
   }
-  const toBaseline = cellOf(leader)?.judgement === 'better' ? cellOf(leader)?.difference : null;
+  const toBaseline = cellOf(row, leader)?.judgement === 'better' ? cellOf(row, leader)?.difference : null;
   if (toBaseline) {
     const beats = `${name(leader)} beats ${name(card.baseline)} on ${what} by ${describeSize(toBaseline, row.unit)}, ${won(toBaseline, row, leader, card.baseline)}`;
     if (row.best !== null)
@@ -290,10 +300,6 @@ function won(difference: PairedDifference, { better, unit, cells }: ScorecardRow
   const isBound = (name: string) => cells.some(({ variant, atLeast }) => variant === name && atLeast);
   const wins = better === 'lower' ? difference.lower : difference.higher;
   return `${wins} of ${difference.pairs} seeds (${formatValue(difference.headMean, unit, isBound(head))} against ${formatValue(difference.baseMean, unit, isBound(base))})`;
-}
-
-function seeds(list: readonly number[]): string {
-  return `seed${list.length === 1 ? '' : 's'} ${formatList(list.slice(0, 8).map(String))}${list.length > 8 ? ` and ${list.length - 8} more` : ''}`;
 }
 
 /** A variant's difference to the baseline, for a table: `−41 % [−45, −37]`. */

@@ -1,7 +1,7 @@
 import junit, { type Builder, type TestCase, type TestSuite } from 'junit-report-builder';
 import { answerOf } from '../compare/answer.ts';
 import { describeUnmet } from '../compare/expectations.ts';
-import { formatValue } from '../compare/format.ts';
+import { formatSeeds, formatValue } from '../compare/format.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
 
 /** Comparisons as JUnit XML: a suite for each scenario, and a case for each check and objective of each variant. */
@@ -16,7 +16,7 @@ export function comparisonJunit(cards: readonly Scorecard[]): string {
       fail(caseOf(unmet.variant, 'expectation'), describeUnmet(unmet), 'expectation');
     for (const { variant, id, kind, held, violatedSeeds, expectedSeeds, detail, witness } of card.checks) {
       const test = caseOf(variant, id);
-      if (violatedSeeds.length > 0) fail(test, `violated on ${seeds(violatedSeeds)}: ${detail} ${witness}`, kind);
+      if (violatedSeeds.length > 0) fail(test, `violated on ${formatSeeds(violatedSeeds)}: ${detail} ${witness}`, kind);
       else if (held + expectedSeeds.length === 0) test.skipped();
     }
     for (const { variant, label, unit, min, max, worst, failedSeeds, metSeeds } of card.slos) {
@@ -24,15 +24,11 @@ export function comparisonJunit(cards: readonly Scorecard[]): string {
         value === null ? '' : ` ${words} ${formatValue(value, unit)}`;
       const test = caseOf(variant, `${label}${limit('at least', min)}${limit('at most', max)}`);
       if (failedSeeds.length > 0)
-        fail(test, `missed on ${seeds(failedSeeds)}: at worst ${formatValue(worst, unit)}`, 'objective');
+        fail(test, `missed on ${formatSeeds(failedSeeds)}: at worst ${formatValue(worst, unit)}`, 'objective');
       else if (metSeeds === 0) test.skipped();
     }
   }
   return report.build();
-}
-
-function seeds(some: readonly number[]): string {
-  return `seed${some.length === 1 ? '' : 's'} ${some.join(', ')}`;
 }
 
 export function junitReport(name: string): Builder {
@@ -45,7 +41,7 @@ export function testCase(suite: TestSuite, className: string, name: string): Tes
   return suite.testCase().className(className).name(name).time(0);
 }
 
-/** The reason stands in the element, where GitLab looks for it, and as its message, which others show. */
+/** GitLab shows the element's text, other tools its message, so both hold the reason. */
 export function fail(test: TestCase, reason: string, type: string): void {
   test.failure(reason, type).stacktrace(reason);
 }

@@ -1,4 +1,5 @@
-import { NODE_STATES, type NodeRecord, type RunRecord } from '../../sim/record/schema.ts';
+import type { RunRecord } from '../../sim/record/schema.ts';
+import { stateSpans } from '../charts/heat-rows.ts';
 
 /** An event of the Trace Event Format, which Perfetto and Chrome's tracing open. Times are µs. */
 interface TraceEvent {
@@ -57,7 +58,7 @@ export function perfettoTrace(record: RunRecord): { traceEvents: TraceEvent[]; d
     track(pid, `${node.id} (${node.zone})`);
     for (const metric of ['utilisation', 'queueMean', 'requests', 'storedBytes'] as const)
       events.push(...counter(pid, metric, node.series[metric], record.buckets.widthMs));
-    for (const { state, from, to } of statesOf(node))
+    for (const { state, from, to } of stateSpans([node], { count: record.buckets.count, merged: 1 }))
       span(pid, 'state', state, from * record.buckets.widthMs, to * record.buckets.widthMs, {});
   }
   for (const { subject, id, startMs, endMs: toMs, peakFactor, keys } of record.hotspots)
@@ -82,16 +83,4 @@ function counter(pid: number, name: string, series: readonly (number | null)[], 
   return series.flatMap((value, i) =>
     i > 0 && series[i - 1] === value ? [] : [{ ph: 'C', pid, name, ts: us(i * widthMs), args: { value: value ?? 0 } }],
   );
-}
-
-/** Runs of buckets in which a node was anything but up. */
-function statesOf({ series }: NodeRecord): { state: string; from: number; to: number }[] {
-  const runs: { state: string; from: number; to: number }[] = [];
-  for (const [i, index] of series.state.entries()) {
-    const state = NODE_STATES[index] ?? 'up';
-    const last = runs.at(-1);
-    if (last?.state === state) last.to = i + 1;
-    else runs.push({ state, from: i, to: i + 1 });
-  }
-  return runs.filter(({ state }) => state !== 'up');
 }

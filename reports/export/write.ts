@@ -7,17 +7,9 @@ import { type Cell, type ExportTable, TABLES } from './tables.ts';
 export const EXPORT_FORMATS = ['csv', 'json'] as const;
 export type ExportFormat = (typeof EXPORT_FORMATS)[number];
 
-/**
- * Writes every table of the records into a folder, a file a table, record by record: memory is that of one record's rows.
- *
- * @returns the files, with how many rows each has
- */
-export async function writeTables(
-  records: readonly RunRecord[],
-  folder: string,
-  format: ExportFormat,
-): Promise<{ file: string; row: string; rows: number }[]> {
-  const written: { file: string; row: string; rows: number }[] = [];
+/** Writes each table into a file of its own, holding the rows of only one record in memory. */
+export async function writeTables(records: readonly RunRecord[], folder: string, format: ExportFormat) {
+  const written = [];
   for (const table of TABLES) {
     const file = join(folder, `${table.name}.${format}`);
     written.push({ file, row: table.row, rows: await writeTable(table, records, file, format) });
@@ -25,12 +17,7 @@ export async function writeTables(
   return written;
 }
 
-async function writeTable(
-  table: ExportTable,
-  records: readonly RunRecord[],
-  path: string,
-  format: ExportFormat,
-): Promise<number> {
+async function writeTable(table: ExportTable, records: readonly RunRecord[], path: string, format: ExportFormat) {
   const columns = ['variant', 'seed', ...table.columns];
   let count = 0;
   function* text(): Iterable<string> {

@@ -47,13 +47,8 @@ const MAX_ACCEPTANCES = 20;
  */
 export async function readBaseline(folder: string, scenario: string): Promise<Baseline | undefined> {
   const file = join(folder, `${scenario}.json`);
-  let text: string;
-  try {
-    text = await readFile(file, 'utf8');
-  } catch (error) {
-    if (isMissing(error)) return undefined;
-    throw new BaselineError(`${file}: can't be read (${String(error)})`);
-  }
+  const text = await readFile(file, 'utf8').catch((error) => unlessMissing(file, error));
+  if (text === undefined) return undefined;
   const baseline = parseBaseline(file, text);
   const found = baseline.measurement.scenario;
   if (found !== scenario)
@@ -102,10 +97,7 @@ function parseJson(file: string, text: string): unknown {
  * @throws BaselineError if any is unusable
  */
 export async function readBaselines(folder: string): Promise<ReadonlyMap<string, Baseline>> {
-  const files = await readdir(folder).catch((error: unknown) => {
-    if (isMissing(error)) return [];
-    throw new BaselineError(`${folder}: can't be read (${String(error)})`);
-  });
+  const files = (await readdir(folder).catch((error) => unlessMissing(folder, error))) ?? [];
   const baselines = new Map<string, Baseline>();
   for (const file of files.filter((name) => name.endsWith('.json')).sort()) {
     const scenario = file.slice(0, -'.json'.length);
@@ -115,7 +107,7 @@ export async function readBaselines(folder: string): Promise<ReadonlyMap<string,
   return baselines;
 }
 
-/** Writes a scenario's baseline, whole or not at all, and keeps the reasons of the ones before. */
+/** Writes a scenario's baseline, atomically, and keeps the earlier reasons. */
 export async function writeBaseline(
   folder: string,
   { measurement, environment }: Pick<Baseline, 'measurement' | 'environment'>,
@@ -157,6 +149,6 @@ function printed(value: unknown, indent = ''): string {
   return fields.length === 0 ? '{}' : `{\n${fields.join(',\n')}\n${indent}}`;
 }
 
-function isMissing(error: unknown): boolean {
-  return error instanceof Error && 'code' in error && error.code === 'ENOENT';
+function unlessMissing(path: string, error: NodeJS.ErrnoException): undefined {
+  if (error.code !== 'ENOENT') throw new BaselineError(`${path}: can't be read (${error})`);
 }

@@ -1,8 +1,9 @@
-import { formatLimits, formatList } from '../compare/format.ts';
+import { meanOf } from '../../sim/collections.ts';
+import { formatLimits, formatSeeds } from '../compare/format.ts';
 import { meanWithInterval } from '../compare/paired.ts';
-import { signedRank, signedRankUp } from '../statistics/signed-rank.ts';
+import { signedRank, signedRankUp } from '../statistics/rank-tests.ts';
 import type { MeasuredFigure } from './measurement.ts';
-import type { Allowance, Policy } from './policy.ts';
+import type { Policy } from './policy.ts';
 import type { JudgedFigure, Judgement } from './result.ts';
 
 /** How a figure compares with its baseline: the part of a row that its values decide. */
@@ -11,12 +12,8 @@ export type Comparison = Pick<
   'judgement' | 'base' | 'head' | 'worse' | 'interval' | 'allowed' | 'chance' | 'note'
 >;
 
-/** Values seed by seed, all of them finite. */
-interface Sides {
-  readonly seeds: readonly number[];
-  readonly base: readonly number[];
-  readonly head: readonly number[];
-}
+/** What a policy decides, beside the means. */
+type Verdict = Partial<Comparison> & Pick<Comparison, 'judgement'>;
 
 /**
  * Judges one figure by its policy. A pure function of what was measured.
@@ -40,20 +37,39 @@ export function judgeFigure(
   const [before, after] = [samplesOf(base), samplesOf(head)];
   if (before === null || after === null)
     return undecided(`no sample on a seed of the ${before === null ? 'baseline' : 'run'}`);
-  const sides = { seeds, base: before, head: after };
   const worse = after.map((value, i) => (better === 'higher' ? -1 : 1) * (value - (before[i] ?? value)));
-  switch (policy.kind) {
-    case 'paired':
-      return paired(sides, worse, policy, level);
-    case 'band':
-      return band(sides, worse, policy);
-    case 'ratchet':
-      return eachSeed(sides, worse, (difference) => difference > 0, 'worse');
-    case 'exact':
-      return eachSeed(sides, worse, (difference) => difference !== 0, 'not as before');
-    case 'budget':
-      return budget(sides, worse, policy, base.unit);
+  const means = { base: meanOf(before), head: meanOf(after), worse: meanOf(worse) };
+  return { ...undecided(''), ...means, ...verdictOf(policy, { seeds, before, after, worse }, base.unit, level) };
+}
+
+/** Values seed by seed. `worse` holds the differences, with the sign that makes a regression positive. */
+type Samples = Readonly<Record<'seeds' | 'before' | 'after' | 'worse', readonly number[]>>;
+
+function verdictOf(policy: Policy, samples: Samples, unit: MeasuredFigure['unit'], level: number): Verdict {
+  const { seeds, before, after, worse } = samples;
+  const unlessSame = (judgement: Judgement) => (worse.every((difference) => difference === 0) ? 'same' : judgement);
+  const bySeed = (fails: readonly boolean[], what: string, otherwise: Judgement): Verdict => {
+    const failed = seeds.filter((_, i) => fails[i]);
+    if (failed.length === 0) return { judgement: unlessSame(otherwise) };
+    return { judgement: 'regressed', note: `${what} with ${formatSeeds(failed)}` };
+  };
+  if (policy.kind === 'budget') {
+    const { max = null, min = null } = policy;
+    const beyond = after.map((value) => value > (max ?? Infinity) || value < (min ?? -Infinity));
+    return bySeed(beyond, `must be ${formatLimits(max, min, unit)}, and is not`, 'different');
   }
+  if (policy.kind === 'ratchet' || policy.kind === 'exact') {
+    const isExact = policy.kind === 'exact';
+    const fails = worse.map((difference) => (isExact ? difference !== 0 : difference > 0));
+    return { ...bySeed(fails, isExact ? 'not as before' : 'worse', 'improved'), allowed: 0 };
+  }
+  const allowed = Math.max(policy.worseAbsolute, (Math.abs(meanOf(before) ?? 0) * policy.worsePercent) / 100);
+  if (policy.kind === 'paired') return paired(samples, allowed, level);
+  const value = meanOf(worse) ?? 0;
+  return {
+    judgement: value > allowed ? 'regressed' : value < -allowed ? 'improved' : unlessSame('different'),
+    allowed,
+  };
 }
 
 /** Chance of a false alarm that a whole gate run may have. */
@@ -69,15 +85,9 @@ export function fewestSeeds(level: number): number {
   return Math.ceil(-Math.log2(level));
 }
 
-function paired(
-  { seeds, base, head }: Sides,
-  worse: readonly number[],
-  allowance: Allowance,
-  level: number,
-): Comparison {
+function paired({ seeds, worse }: Samples, allowed: number, level: number): Verdict {
   if (seeds.length < fewestSeeds(level))
     return undecided(`${seeds.length} seeds can't tell a change from chance; accepted: at least ${fewestSeeds(level)}`);
-  const allowed = allowedOf(base, allowance);
   const { value, low, high } = meanWithInterval(worse);
   const exceeding = (sign: 1 | -1): number => signedRankUp(worse.map((difference) => sign * difference - allowed));
   const chance = exceeding(1);
@@ -88,56 +98,7 @@ function paired(
     return signedRank(worse) <= level ? 'different' : 'same';
   };
   const interval = low === null || high === null ? null : ([low, high] as const);
-  return { judgement: judged(), ...means(base, head), worse: value, interval, allowed, chance, note: '' };
-}
-
-function band({ base, head }: Sides, worse: readonly number[], allowance: Allowance): Comparison {
-  const allowed = allowedOf(base, allowance);
-  const value = mean(worse);
-  const within = worse.every((difference) => difference === 0) ? 'same' : 'different';
-  const judgement = value > allowed ? 'regressed' : value < -allowed ? 'improved' : within;
-  return { judgement, ...means(base, head), worse: value, interval: null, allowed, chance: null, note: '' };
-}
-
-function eachSeed(
-  { seeds, base, head }: Sides,
-  worse: readonly number[],
-  fails: (difference: number) => boolean,
-  what: string,
-): Comparison {
-  const failed = seeds.filter((_, i) => fails(worse[i] ?? 0));
-  const same = worse.every((difference) => difference === 0);
-  return {
-    judgement: failed.length > 0 ? 'regressed' : same ? 'same' : 'improved',
-    ...means(base, head),
-    worse: mean(worse),
-    interval: null,
-    allowed: 0,
-    chance: null,
-    note: failed.length === 0 ? '' : `${what} ${onSeeds(failed)}`,
-  };
-}
-
-function budget(
-  { seeds, base, head }: Sides,
-  worse: readonly number[],
-  { max, min }: Extract<Policy, { kind: 'budget' }>,
-  unit: MeasuredFigure['unit'],
-): Comparison {
-  const beyond = seeds.filter((_, i) => (head[i] ?? 0) > (max ?? Infinity) || (head[i] ?? 0) < (min ?? -Infinity));
-  const within = worse.every((difference) => difference === 0) ? 'same' : 'different';
-  return {
-    judgement: beyond.length > 0 ? 'regressed' : within,
-    ...means(base, head),
-    worse: mean(worse),
-    interval: null,
-    allowed: null,
-    chance: null,
-    note:
-      beyond.length === 0
-        ? ''
-        : `must be ${formatLimits(max ?? null, min ?? null, unit)}, and is not ${onSeeds(beyond)}`,
-  };
+  return { judgement: judged(), interval, allowed, chance };
 }
 
 export function undecided(note: string): Comparison {
@@ -153,25 +114,8 @@ export function undecided(note: string): Comparison {
   };
 }
 
-function allowedOf(base: readonly number[], { worsePercent, worseAbsolute }: Allowance): number {
-  return Math.max(worseAbsolute, (Math.abs(mean(base)) * worsePercent) / 100);
-}
-
 /** Null if any value is missing: a mean over fewer seeds is another figure. */
 function samplesOf({ values }: MeasuredFigure): readonly number[] | null {
   const present = values.filter((value): value is number => value !== null && Number.isFinite(value));
   return present.length < values.length || values.length === 0 ? null : present;
-}
-
-function means(base: readonly number[], head: readonly number[]): { readonly base: number; readonly head: number } {
-  return { base: mean(base), head: mean(head) };
-}
-
-function mean(values: readonly number[]): number {
-  return values.reduce((sum, value) => sum + value, 0) / values.length;
-}
-
-function onSeeds(seeds: readonly number[]): string {
-  const shown = seeds.slice(0, 8).map(String);
-  return `with seed${seeds.length === 1 ? '' : 's'} ${formatList(seeds.length > 8 ? [...shown, `${seeds.length - 8} more`] : shown)}`;
 }

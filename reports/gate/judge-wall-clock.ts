@@ -1,6 +1,6 @@
 import { holm } from '../statistics/holm.ts';
-import { mannWhitney } from '../statistics/mann-whitney.ts';
 import { medianWithInterval } from '../statistics/median.ts';
+import { mannWhitney } from '../statistics/rank-tests.ts';
 import type { JudgedTask } from './result.ts';
 
 /** Wall-clock times of one task on both sides, taken in turns so that a slow spell of the machine hits both. */

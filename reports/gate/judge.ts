@@ -111,14 +111,5 @@ export function outsideSuite(scenario: string): JudgedFigure {
 }
 
 export function unjudged(scenario: string, variant: string, figure: string, note: string): JudgedFigure {
-  return {
-    scenario,
-    variant,
-    figure,
-    label: figure,
-    unit: null,
-    policy: null,
-    sameCourse: null,
-    ...undecided(note),
-  };
+  return { scenario, variant, figure, label: figure, unit: null, policy: null, sameCourse: null, ...undecided(note) };
 }

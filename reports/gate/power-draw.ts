@@ -1,3 +1,4 @@
+import { mapValues } from '../../sim/collections.ts';
 import type { Case } from './judge.ts';
 import type { Measurement } from './measurement.ts';
 import type { Policies } from './policy.ts';
@@ -26,25 +27,15 @@ export function drawHarmless({ builds, policies }: Builds, share: number, random
     const head = (base + 1 + below(different.length - 1, random)) % different.length;
     return { base: different[base] ?? 0, head: different[head] ?? 0 };
   });
-  const side = (which: 'base' | 'head') =>
-    assemble(
-      builds,
-      at,
-      sides.map((drawn) => drawn[which]),
-    );
-  return { baseline: side('base'), head: side('head'), policies };
+  const [bases, heads] = [sides.map(({ base }) => base), sides.map(({ head }) => head)];
+  return { baseline: assemble(builds, at, bases), head: assemble(builds, at, heads), policies };
 }
 
 /** Draws a gate run whose head has a real regression. */
 export function drawAgainst(changed: Measurement, { builds, policies }: Builds, share: number, random: Random): Case {
   const at = drawSeeds(builds, share, random);
   const bases = at.map(() => below(builds.length, random));
-  const head = assemble(
-    [changed],
-    at,
-    at.map(() => 0),
-  );
-  return { baseline: assemble(builds, at, bases), head, policies };
+  return { baseline: assemble(builds, at, bases), head: assemble([changed], at), policies };
 }
 
 /** A scenario that the change leaves alone. */
@@ -55,16 +46,16 @@ export function unchanged({ builds: [first], policies }: Builds): Case {
 
 /** A scenario in which every figure that is judged by its seeds is worse by the same share on each of them. */
 export function worsened({ baseline, head, policies }: Case, share: number): Case {
-  const variants = Object.entries(head.variants).map(([name, variant]) => {
-    const figures = Object.entries(variant.figures).map(([figure, measured]) => {
+  const variants = mapValues(head.variants, (variant) => ({
+    ...variant,
+    figures: mapValues(variant.figures, (measured, figure) => {
       const policy = policies[figure];
-      if (policy?.kind !== 'paired') return [figure, measured];
+      if (policy?.kind !== 'paired') return measured;
       const factor = (policy.better ?? measured.better) === 'higher' ? 1 - share : 1 + share;
-      return [figure, { ...measured, values: measured.values.map((value) => value && value * factor) }];
-    });
-    return [name, { ...variant, figures: Object.fromEntries(figures) }];
-  });
-  return { baseline, head: { ...head, variants: Object.fromEntries(variants) }, policies };
+      return { ...measured, values: measured.values.map((value) => value && value * factor) };
+    }),
+  }));
+  return { baseline, head: { ...head, variants }, policies };
 }
 
 /** Positions of distinct seeds, ascending: this share of all, rounded up. */
@@ -77,13 +68,8 @@ function drawSeeds([first]: readonly Measurement[], share: number, random: Rando
 
 /** Indexes of the builds with distinct fingerprints on a seed. */
 function distinct(builds: readonly Measurement[], position: number): readonly number[] {
-  const known = new Map<string, number>();
-  for (const [i, { variants }] of builds.entries()) {
-    const build = Object.values(variants).map(({ fingerprints }) => fingerprints[position]);
-    const key = build.join();
-    if (!known.has(key)) known.set(key, i);
-  }
-  return [...known.values()];
+  const keys = builds.map(({ variants }) => String(Object.values(variants).map((each) => each.fingerprints[position])));
+  return [...new Set(keys)].map((key) => keys.indexOf(key));
 }
 
 function below(limit: number, random: Random): number {
@@ -91,26 +77,19 @@ function below(limit: number, random: Random): number {
 }
 
 /** One measurement of several: the seeds at these positions, each as the chosen build gave it. */
-function assemble(builds: readonly Measurement[], at: readonly number[], chosen: readonly number[]): Measurement {
+function assemble(builds: readonly Measurement[], at: readonly number[], chosen: number[] = []): Measurement {
   const [first] = builds;
   if (first === undefined) throw new RangeError('builds: found none, must be one or more');
   const gather = <T>(listOf: (build: Measurement) => readonly T[] | undefined): T[] =>
     at.flatMap((position, i) => listOf(builds[chosen[i] ?? 0] ?? first)?.slice(position, position + 1) ?? []);
-  const variants = Object.entries(first.variants).map(([name, variant]) => {
-    const figures = Object.entries(variant.figures).map(([figure, measured]) => [
-      figure,
-      { ...measured, values: gather((build) => build.variants[name]?.figures[figure]?.values) },
-    ]);
-    const checks = Object.keys(variant.checks).map((id) => [id, gather((build) => build.variants[name]?.checks[id])]);
-    return [
-      name,
-      {
-        digest: variant.digest,
-        fingerprints: gather((build) => build.variants[name]?.fingerprints),
-        figures: Object.fromEntries(figures),
-        checks: Object.fromEntries(checks),
-      },
-    ];
-  });
-  return { scenario: first.scenario, seeds: gather(({ seeds }) => seeds), variants: Object.fromEntries(variants) };
+  const variants = mapValues(first.variants, ({ digest, figures, checks }, name) => ({
+    digest,
+    fingerprints: gather((build) => build.variants[name]?.fingerprints),
+    figures: mapValues(figures, (measured, figure) => ({
+      ...measured,
+      values: gather((build) => build.variants[name]?.figures[figure]?.values),
+    })),
+    checks: mapValues(checks, (_, id) => gather((build) => build.variants[name]?.checks[id])),
+  }));
+  return { scenario: first.scenario, seeds: gather(({ seeds }) => seeds), variants };
 }

@@ -3,47 +3,27 @@ import { wilsonInterval } from '../statistics/wilson.ts';
 import { judge, judgeCase, levelFor } from './judge.ts';
 import type { Measurement } from './measurement.ts';
 import { type Builds, drawAgainst, drawHarmless, unchanged, worsened } from './power-draw.ts';
-import type { JudgedFigure } from './result.ts';
-import { fails } from './result.ts';
+import { fails, type JudgedFigure } from './result.ts';
 
 /** How often something happened, and the 95 % interval of its probability. */
-export interface Rate {
-  readonly hits: number;
-  readonly runs: number;
-  readonly interval: readonly [low: number, high: number];
-}
+export type Rate = ReturnType<typeof rateOf>;
 
 /** A figure by its place in the suite. */
 export type FigurePlace = Pick<JudgedFigure, 'scenario' | 'variant' | 'figure' | 'label'>;
 
 /** How often a gate failed one figure. */
-export interface FigureRates extends FigurePlace {
-  /** On how many seeds its scenario ran. */
-  readonly seeds: number;
-  /** False alarms. */
-  readonly alarms: Rate;
-  /** Detections of a regression by {@link WORSE}; null unless the policy is `paired`. */
-  readonly seen: Rate | null;
-}
-
-/** The error rates of a gate that uses only a share of the seeds. */
-export interface SeedRates {
-  readonly share: number;
-  /** Runs that failed, for whatever figure, though nothing got worse. */
-  readonly alarms: Rate;
-  readonly figures: readonly FigureRates[];
-}
+export type FigureRates = ReturnType<typeof drawnRates>['figures'][number];
 
 /** The relative size of the regression that the gate must detect. */
 export const WORSE = 0.05;
 
 /**
- * Draws gate runs out of builds that are equally good, and has each judged twice: as it is, and with every figure worse by
- * {@link WORSE}. The same arguments give the same rates.
+ * Draws gate runs out of builds that are equally good, and judges each twice: unchanged, for false `alarms`, and with every figure
+ * worse by {@link WORSE}, for how often that is `seen`. The same arguments give the same rates.
  *
  * @param suite every scenario, each measured by the same builds
  */
-export function drawnRates(suite: readonly Builds[], share: number, runs: number): SeedRates {
+export function drawnRates(suite: readonly Builds[], share: number, runs: number) {
   const random = seedrandom.alea(`harmless:${share}`);
   const figures = new Map<string, { readonly row: JudgedFigure; alarms: number; seen: number }>();
   const seeds = new Map<string, number>();
@@ -98,7 +78,7 @@ export function seenRate(
 }
 
 /** @param runs at least one */
-function rateOf(hits: number, runs: number): Rate {
+function rateOf(hits: number, runs: number) {
   return { hits, runs, interval: wilsonInterval(hits, runs) };
 }
 

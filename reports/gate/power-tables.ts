@@ -1,6 +1,7 @@
-import Table from 'cli-table3';
+import { groupBy } from '../../sim/collections.ts';
 import { formatNumber, formatPercent } from '../compare/format.ts';
 import { table as markdownTable } from '../export/markdown.ts';
+import { ruledTable } from '../export/terminal.ts';
 import type { GatePower } from './power.ts';
 import { type FigureRates, type Rate, WORSE } from './power-rates.ts';
 import { describeWorse, placeOf } from './words.ts';
@@ -15,7 +16,7 @@ interface Sheet {
 /** Every figure at every place, for a terminal. */
 export function powerForTerminal(power: GatePower): string {
   const sheets = [falseAlarms(power), seen(power, pairedFigures(power)), planted(power)];
-  return `${sheets.map((sheet) => `${sheet.title}\n${boxed(sheet)}`).join('\n\n')}\n`;
+  return `${sheets.map((sheet) => `${sheet.title}\n${ruledTable(sheet.head, sheet.rows)}`).join('\n\n')}\n`;
 }
 
 /** The same in Markdown and short: each figure once, where it is seen least. */
@@ -71,18 +72,11 @@ function isSame(one: FigureRates, other: FigureRates): boolean {
   return one.scenario === other.scenario && one.variant === other.variant && one.figure === other.figure;
 }
 
-/** Each figure once: at the place of the suite where a regression is seen least. */
+/** Each figure once, for the scenario and variant with the lowest detection rate. */
 function leastSeen(rates: readonly FigureRates[]): readonly FigureRates[] {
-  const least = new Map<string, FigureRates>();
-  for (const rate of rates) {
-    const known = least.get(rate.figure);
-    if (known === undefined || hitsOf(rate) < hitsOf(known)) least.set(rate.figure, rate);
-  }
-  return [...least.values()];
-}
-
-function hitsOf({ seen }: FigureRates): number {
-  return seen?.hits ?? 0;
+  const hits = ({ seen }: FigureRates) => seen?.hits ?? 0;
+  const groups = [...groupBy(rates, ({ figure }) => figure).values()];
+  return groups.map((group) => group.reduce((least, each) => (hits(each) < hits(least) ? each : least)));
 }
 
 /** `99.8 % [98.6, 100]`. */
@@ -91,10 +85,4 @@ function describeRate(rate: Rate | null): string {
   const { hits, runs, interval } = rate;
   const [low, high] = interval.map((end) => formatNumber(end * 100));
   return `${formatNumber((100 * hits) / runs)} % [${low}, ${high}]`;
-}
-
-function boxed({ head, rows }: Sheet): string {
-  const table = new Table({ head: [...head], style: { head: [], border: [] } });
-  for (const row of rows) table.push([...row]);
-  return table.toString();
 }

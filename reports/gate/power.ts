@@ -1,8 +1,8 @@
+import { judge } from './judge.ts';
 import type { Measurement } from './measurement.ts';
-import type { Builds } from './power-draw.ts';
-import { drawnRates, type FigurePlace, type Rate, type SeedRates, seenRate } from './power-rates.ts';
-import { judgeChanged, type WholeRuns, wholeRuns } from './power-runs.ts';
-import type { JudgedFigure } from './result.ts';
+import { type Builds, unchanged } from './power-draw.ts';
+import { drawnRates, type FigurePlace, seenRate } from './power-rates.ts';
+import { fails, type JudgedFigure } from './result.ts';
 
 /** A real regression that was planted, and the scenario as it measured with it. */
 export interface Planted extends Omit<FigurePlace, 'label' | 'scenario'> {
@@ -10,26 +10,14 @@ export interface Planted extends Omit<FigurePlace, 'label' | 'scenario'> {
   readonly changed: Measurement;
 }
 
-export interface PlantedPower {
-  readonly description: string;
-  /** Its figure, as one gate run with all seeds judges it: the size of the regression, and whether it fails. */
-  readonly judged: JudgedFigure;
-  /** How often drawn runs see it, with each share of the seeds. */
-  readonly seen: readonly Rate[];
-}
-
 /** The gate's false alarm rate and detection rate. */
-export interface GatePower {
-  readonly wholeRuns: WholeRuns;
-  readonly drawn: readonly SeedRates[];
-  readonly planted: readonly PlantedPower[];
-}
+export type GatePower = ReturnType<typeof powerOf>;
 
 /**
- * Measures a gate by what its suite measured under harmless changes and under real ones.
+ * Estimates the gate's error rates from measurements with harmless changes and with regressions.
  *
  * @param suite every scenario, measured without a change and with each harmless change
- * @param shares of each scenario's seeds: with how many of them would the gate do?
+ * @param shares of each scenario's seeds, to show whether fewer would be enough
  * @param runs how many gate runs are drawn for each share
  */
 export function powerOf(
@@ -37,7 +25,7 @@ export function powerOf(
   planted: readonly Planted[],
   shares: readonly number[],
   runs: number,
-): GatePower {
+) {
   return {
     wholeRuns: wholeRuns(suite),
     drawn: shares.map((share) => drawnRates(suite, share, runs)),
@@ -47,4 +35,35 @@ export function powerOf(
       seen: shares.map((share) => seenRate(changed, suite, place, share, runs)),
     })),
   };
+}
+
+/** Judges every ordered pair of builds; each failure is a false alarm. The runs share their trials, so there is no interval. */
+function wholeRuns(suite: readonly Builds[]) {
+  const builds = (suite[0]?.builds ?? []).map((_, i) => i);
+  const pairs = builds.flatMap((base) => builds.filter((head) => head !== base).map((head) => [base, head] as const));
+  const rows = pairs.map(([base, head]) =>
+    judge(
+      suite.map(({ builds: measured, policies }) => {
+        const [baseline, now] = [measured[base], measured[head]];
+        if (baseline === undefined || now === undefined)
+          throw new RangeError(`builds: found ${measured.length}, must be ${builds.length} in every scenario`);
+        return { baseline, head: now, policies };
+      }),
+    ).filter(fails),
+  );
+  return { runs: pairs.length, alarms: rows.filter((failed) => failed.length > 0).length, failed: rows.flat() };
+}
+
+/** Judges a figure in one gate run with a planted regression. @throws RangeError if there is no such figure */
+function judgeChanged(changed: Measurement, suite: readonly Builds[], place: Omit<FigurePlace, 'label'>): JudgedFigure {
+  const cases = suite.map((builds) => {
+    const plain = unchanged(builds);
+    return changed.scenario === plain.head.scenario ? { ...plain, head: changed } : plain;
+  });
+  const { scenario, variant, figure } = place;
+  const row = judge(cases).find(
+    (judged) => judged.scenario === scenario && judged.variant === variant && judged.figure === figure,
+  );
+  if (row === undefined) throw new RangeError(`found no figure ${figure} of ${scenario} ${variant} in the suite`);
+  return row;
 }

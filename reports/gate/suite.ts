@@ -2,8 +2,7 @@ import type { Baseline, Environment } from './baseline.ts';
 import { type Case, judge, outsideSuite, unjudged } from './judge.ts';
 import type { Measurement } from './measurement.ts';
 import type { Policies } from './policy.ts';
-import type { JudgedFigure } from './result.ts';
-import { fails } from './result.ts';
+import { fails, type JudgedFigure } from './result.ts';
 import { changedAlgorithms } from './shape.ts';
 
 /** What a scenario of the suite measured, and what is asked of it. */
@@ -18,12 +17,6 @@ export interface SuiteRun {
 /** What a scenario measured before. */
 export type Base = Pick<Baseline, 'measurement' | 'environment'>;
 
-export interface JudgedSuite {
-  readonly figures: readonly JudgedFigure[];
-  /** What differs between both sides, though it should not matter. */
-  readonly notes: readonly string[];
-}
-
 /**
  * Judges a whole suite: every scenario that ran, and every baseline that there is. A scenario that dropped out of the suite
  * can't be judged, so that a smaller suite never passes in place of the whole.
@@ -31,11 +24,7 @@ export interface JudgedSuite {
  * @param baselines by scenario, all that there are
  * @param suite names of all its scenarios, whether they ran or not
  */
-export function judgeSuite(
-  baselines: ReadonlyMap<string, Base>,
-  suite: readonly string[],
-  runs: readonly SuiteRun[],
-): JudgedSuite {
+export function judgeSuite(baselines: ReadonlyMap<string, Base>, suite: readonly string[], runs: readonly SuiteRun[]) {
   const cases = runs.map(({ measurement, policies }): Case => {
     const baseline = baselines.get(measurement.scenario)?.measurement;
     return { baseline, head: measurement, policies };

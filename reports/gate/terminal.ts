@@ -1,5 +1,5 @@
-import Table from 'cli-table3';
 import pc from 'picocolors';
+import { ruledTable } from '../export/terminal.ts';
 import type { GateResult } from './result.ts';
 import { describeDivergence, describeRace, describeViolation, headline, type Row, rowsOf } from './words.ts';
 
@@ -8,10 +8,8 @@ const HEAD = ['', 'where', 'figure', 'baseline → now', 'worse by', 'how sure',
 /** What a reader at a terminal needs: each figure that is not the same, what can't be judged and why, and the verdict last. */
 export function terminal(result: GateResult): string {
   const { judged, unjudged } = rowsOf(result);
-  const table = new Table({ head: HEAD, style: { head: [], border: [] } });
-  for (const row of judged) table.push(cellsOf(row));
   return [
-    ...(judged.length === 0 ? [] : [table.toString()]),
+    ...(judged.length === 0 ? [] : [ruledTable(HEAD, judged.map(cellsOf))]),
     ...judged.flatMap(({ where, figure, note }) => (note === '' ? [] : [`${where}, ${figure}: ${note}`])),
     ...unjudged.map((why) => `${pc.red('?')} ${why}`),
     ...describeRace(result),

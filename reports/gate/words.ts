@@ -1,14 +1,14 @@
 import { commandLine } from '../../sim/installation.ts';
 import { formatList, formatNumber, formatValue, inSentence } from '../compare/format.ts';
 import { describeWitness } from '../compare/witness.ts';
-import type { Divergence, GateResult, JudgedFigure, JudgedTask, Violation } from './result.ts';
-import { fails } from './result.ts';
-
-/** Rows that a reader must see: failures first, then what changed. */
-export function notable({ figures }: GateResult): readonly JudgedFigure[] {
-  const order: readonly JudgedFigure['judgement'][] = ['regressed', 'cannot-judge', 'unclear', 'improved', 'different'];
-  return order.flatMap((judgement) => figures.filter((row) => row.judgement === judgement));
-}
+import {
+  type Divergence,
+  fails,
+  type GateResult,
+  type JudgedFigure,
+  type JudgedTask,
+  type Violation,
+} from './result.ts';
 
 /** Rows that fail the gate. */
 export function failing({ figures }: GateResult): readonly JudgedFigure[] {
@@ -52,7 +52,7 @@ export function describeFigure(row: JudgedFigure): string {
   return `${what}: ${row.judgement}, worse by ${describeWorse(row)} (${details.join('; ')})`;
 }
 
-/** One sentence for a violated check, with where it shows and how to see that again. */
+/** One sentence for a violated check, with its first occurrence and the replay command. */
 export function describeViolation(violation: Violation): string {
   const { id, statement, detail, witness, command, seed } = violation;
   return `${id} is violated in ${placeOf(violation)}, seed ${seed}: ${statement} (${detail}); ${describeWitness(witness, command)}`;
@@ -64,7 +64,7 @@ export function describeTask({ task, unit, judgement, ratio, interval, note }: J
   return `${task} (${unit}): ${judgement}, ${formatNumber(ratio)} [${low}, ${high}] times as long${note === '' ? '' : `; ${note}`}`;
 }
 
-/** The race on the wall clock, a sentence for each task that changed, and one for all that are too noisy. */
+/** The wall-clock benchmarks: a sentence for each task that changed, and one for all that are too noisy. */
 export function describeRace({ wallClock }: GateResult): readonly string[] {
   const of = (judgement: JudgedTask['judgement']) => wallClock.filter((row) => row.judgement === judgement);
   const unsure = of('inconclusive').map(({ task, note }) => `${task}${note === '' ? '' : ` (${note})`}`);
@@ -104,30 +104,19 @@ function percentOf(value: number, base: number): string {
 /** What to do where there is no baseline that can be used; the end of a message. */
 export const ACCEPT_HINT = `accept the current figures: ${commandLine('gate', 'gate')} accept --reason '…'`;
 
-/** One judged figure in the words of a table, whatever it is printed on. */
-export interface Row {
-  readonly judgement: JudgedFigure['judgement'];
-  readonly where: string;
-  readonly figure: string;
-  readonly before: string;
-  readonly now: string;
-  readonly worse: string;
-  readonly sure: string;
-  readonly allowed: string;
-  readonly note: string;
-}
+/** One judged figure as the cells of a table. */
+export type Row = ReturnType<typeof rowOf>;
 
-/** What a reader must see: figures with their values for a table, and a sentence for each that can't be judged. */
-export function rowsOf(result: GateResult): { readonly judged: readonly Row[]; readonly unjudged: readonly string[] } {
-  const rows = notable(result);
-  const isJudged = ({ judgement }: JudgedFigure) => judgement !== 'cannot-judge';
+/** Table rows for the figures that changed, regressions first, and a sentence for each that can't be judged. */
+export function rowsOf({ figures }: GateResult) {
+  const of = (judgement: JudgedFigure['judgement']) => figures.filter((row) => row.judgement === judgement);
   return {
-    judged: rows.filter(isJudged).map(rowOf),
-    unjudged: rows.filter((row) => !isJudged(row)).map(describeFigure),
+    judged: (['regressed', 'unclear', 'improved', 'different'] as const).flatMap(of).map(rowOf),
+    unjudged: of('cannot-judge').map(describeFigure),
   };
 }
 
-function rowOf(row: JudgedFigure): Row {
+function rowOf(row: JudgedFigure) {
   const { judgement, label, unit, base, head, note } = row;
   const value = (figure: number | null): string => (unit === null ? '' : formatValue(figure, unit));
   return {

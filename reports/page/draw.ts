@@ -1,8 +1,11 @@
-import { parse, type Spec, View } from 'vega';
+import { logger, None, parse, type Spec, View } from 'vega';
 import { compile, type TopLevelSpec } from 'vega-lite';
 import type { Chart } from '../charts/chart.ts';
 import { config, STATIC_WIDTH_PX } from '../charts/frame.ts';
 import { type Choice, defaultChoice, type PageData } from '../charts/model.ts';
+
+/** Vega-Lite warns on the console about harmless merges; errors are thrown and stay visible. */
+const SILENT = logger(None);
 
 /** A chart as the page holds it: the compiled specification without data for the script, and a picture for everyone else. */
 export interface Drawing {
@@ -14,7 +17,7 @@ export interface Drawing {
 /** Compiles a chart's Vega-Lite to Vega and draws its static picture. */
 export async function draw(chart: Chart, page: PageData): Promise<Drawing> {
   const choice = defaultChoice(page, STATIC_WIDTH_PX - chart.marginPx);
-  const { spec } = compile(chart.spec(page), { logger: silent });
+  const { spec } = compile(chart.spec(page), { logger: SILENT });
   hideFromReaders(spec);
   return { chart, spec, svg: await picture(spec, chart, page, choice) };
 }
@@ -28,7 +31,7 @@ export async function drawFitted(given: TopLevelSpec, widthPx: number, title: st
     labelLimit: 240,
     title: null,
   } as const;
-  const { spec } = compile(given, { config: { ...config, legend }, logger: silent });
+  const { spec } = compile(given, { config: { ...config, legend }, logger: SILENT });
   const fitted: Spec = { ...spec, width: widthPx, autosize: { type: 'fit-x', contains: 'padding' } };
   const view = new View(parse(fitted), { renderer: 'none' });
   const svg = await view.toSVG();
@@ -80,7 +83,7 @@ function mergeByFill(cells: string): string {
   return [...paths].map(([fill, path]) => `<path d="${path}" fill="${fill}"/>`).join('');
 }
 
-/** A path of straight lines with steps instead of places, which are half as long to write. */
+/** Rewrites a path of straight lines in relative coordinates, which halves its length. */
 function relativePath(path: string): string {
   if (!/^(?:[ML]-?[\d.]+,-?[\d.]+|Z)+$/.test(path)) return path;
   let [x, y] = [0, 0];
@@ -109,12 +112,3 @@ function tenths(text: string): number {
 function step(difference: number): string {
   return String(difference / 10).replace(/^(-?)0\./, '$1.');
 }
-
-/** Vega-Lite warns on the console about harmless merges; errors are thrown and stay visible. */
-const silent = {
-  level: () => silent,
-  error: () => silent,
-  warn: () => silent,
-  info: () => silent,
-  debug: () => silent,
-};

@@ -1,7 +1,7 @@
 import { answeringRow, answerOf } from '../compare/answer.ts';
 import { metThroughout, type SloOutcome, sloKey } from '../compare/failures.ts';
 import { formatLimits, formatValue, NO_SAMPLE, shorten } from '../compare/format.ts';
-import { isBest, type Scorecard, type ScorecardCell, type ScorecardRow } from '../compare/scorecard.ts';
+import { cellOf, isBest, type Scorecard, type ScorecardCell, type ScorecardRow } from '../compare/scorecard.ts';
 import { placeOf, standings, withColumns } from '../compare/standings.ts';
 import { formatMean, noSample } from '../compare/verdict.ts';
 import { type Html, html } from './html.ts';
@@ -113,7 +113,7 @@ function objectives(shown: ScorecardRow, order: readonly ScorecardCell[], card: 
   const shareMissed = ({ failedSeeds, metSeeds }: SloOutcome): string =>
     `${failedSeeds.length}/${failedSeeds.length + metSeeds}`;
   const partly = card.slos.filter(({ failedSeeds }) => failedSeeds.length > 0).map(shareMissed)[0];
-  const cellOf = (column: SloOutcome, variant: string): Html => {
+  const outcome = (column: SloOutcome, variant: string): Html => {
     const found = card.slos.find((slo) => slo.variant === variant && sloKey(slo) === sloKey(column));
     const judged = (found?.metSeeds ?? 0) + (found?.failedSeeds.length ?? 0);
     if (found === undefined || judged === 0) return html`<td class="muted">${NO_SAMPLE}</td>`;
@@ -123,7 +123,7 @@ function objectives(shown: ScorecardRow, order: readonly ScorecardCell[], card: 
     return html`<td class="${missed > 0 ? 'bad' : metThroughout(found) ? 'good' : ''}">${missed > 0 ? 'missed' : 'met'} ${formatValue(found.worst, found.unit)}${isPartly ? html` <small>${shareMissed(found)}</small>` : null}${open === '' ? null : html`<br><small>${open}</small>`}</td>`;
   };
   return html`<div class="scroll" tabindex="0" role="region" aria-label="Objectives"><table class="objectives"><thead><tr><th class="text">Objective</th>${columns.map((slo) => html`<th>${shorten(slo.label, 60)}<small>${formatLimits(slo.max, slo.min, slo.unit)}</small></th>`)}</tr></thead><tbody>
-${order.map(({ variant }) => html`<tr><th class="text" scope="row">${shorten(variant, 28)}</th>${columns.map((column) => cellOf(column, variant))}</tr>`)}</tbody></table>
+${order.map(({ variant }) => html`<tr><th class="text" scope="row">${shorten(variant, 28)}</th>${columns.map((column) => outcome(column, variant))}</tr>`)}</tbody></table>
 ${card.seeds.length > 1 ? html`<p class="key">Figures of the worst seed${partly === undefined ? '' : `; ${partly}: missed on ${partly.replace('/', ' of ')} seeds`}.</p>` : null}</div>`;
 }
 
@@ -131,10 +131,8 @@ ${card.seeds.length > 1 ? html`<p class="key">Figures of the worst seed${partly 
 function otherFigures(shown: ScorecardRow, order: readonly ScorecardCell[], card: Scorecard): Html | null {
   const columns = card.rows.filter((row) => row.headline !== null && row.figure !== shown.figure).slice(0, MOST_BESIDE);
   if (columns.length === 0) return null;
-  const cellOf = (row: ScorecardRow, variant: string): Html => {
-    const cell = row.cells.find((candidate) => candidate.variant === variant);
-    return html`<td>${formatMean(cell, row.unit)}${isBest(row, variant, card) ? ' ★' : ''}</td>`;
-  };
+  const value = (row: ScorecardRow, variant: string) =>
+    html`<td>${formatMean(cellOf(row, variant), row.unit)}${isBest(row, variant, card) ? ' ★' : ''}</td>`;
   return html`<div class="scroll" tabindex="0" role="region" aria-label="Other figures"><table class="objectives"><thead><tr><th class="text">Also asked</th>${columns.map((row) => html`<th>${shorten(row.label, 60)}<small>${row.better === 'neither' ? '' : `${row.better} is better`}</small></th>`)}</tr></thead><tbody>
-${order.map(({ variant }) => html`<tr><th class="text" scope="row">${shorten(variant, 28)}</th>${columns.map((row) => cellOf(row, variant))}</tr>`)}</tbody></table></div>`;
+${order.map(({ variant }) => html`<tr><th class="text" scope="row">${shorten(variant, 28)}</th>${columns.map((row) => value(row, variant))}</tr>`)}</tbody></table></div>`;
 }

@@ -1,10 +1,10 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { join, relative, resolve, sep } from 'node:path';
+import { join, resolve, sep } from 'node:path';
 import { z } from 'zod';
 import { writeWhole } from '../../sim/files.ts';
-import { shorten } from '../compare/format.ts';
+import { counted, shorten } from '../compare/format.ts';
 import { html } from './html.ts';
-import { staticPage } from './static-page.ts';
+import { staticPage } from './style.ts';
 
 const summarySchema = z.object({
   scenario: z.string(),
@@ -28,20 +28,13 @@ export async function writeIndex(outDir: string): Promise<{ path: string; report
   const files = (await readdir(folder, { recursive: true }))
     .filter((file) => file.endsWith('.html') && file !== 'index.html')
     .sort();
-  const reports = (
-    await Promise.all(
-      files.map(async (file) => {
-        const path = join(folder, file);
-        const summary = readSummary(await readFile(path, 'utf8'));
-        const { mtime } = await stat(path);
-        return summary
-          ? [{ file: relative(folder, path).split(sep).map(encodeURIComponent).join('/'), summary, mtime }]
-          : [];
-      }),
-    )
-  )
-    .flat()
-    .sort((a, b) => b.mtime.getTime() - a.mtime.getTime());
+  const reports = [];
+  for (const file of files) {
+    const summary = readSummary(await readFile(join(folder, file), 'utf8'));
+    const { mtime } = await stat(join(folder, file));
+    if (summary) reports.push({ file: file.split(sep).map(encodeURIComponent).join('/'), summary, mtime });
+  }
+  reports.sort((a, b) => b.mtime.getTime() - a.mtime.getTime());
 
   const list =
     reports.length === 0
@@ -49,7 +42,7 @@ export async function writeIndex(outDir: string): Promise<{ path: string; report
       : html`<div class="scroll"><table class="index"><thead><tr><th class="text">Scenario</th><th class="text">Question and verdict</th><th>Compared</th><th>Written</th></tr></thead><tbody>
 ${reports.map(
   ({ file, summary, mtime }) =>
-    html`<tr><td class="text"><a href="${file}">${shorten(summary.scenario, 60)}</a></td><td class="long">${shorten(summary.question, 300)}<br><b>${summary.verdict === '' ? '' : `${shorten(summary.verdict, 400)}.`}</b>${summary.failures > 0 ? html` <span class="bad">${summary.failures} failure${summary.failures === 1 ? '' : 's'}.</span>` : null}</td><td>${summary.variants} × ${summary.seeds} seeds</td><td>${mtime.toISOString().slice(0, 16).replace('T', ' ')}</td></tr>`,
+    html`<tr><td class="text"><a href="${file}">${shorten(summary.scenario, 60)}</a></td><td class="long">${shorten(summary.question, 300)}<br><b>${summary.verdict === '' ? '' : `${shorten(summary.verdict, 400)}.`}</b>${summary.failures > 0 ? html` <span class="bad">${counted(summary.failures, 'failure')}.</span>` : null}</td><td>${summary.variants} × ${summary.seeds} seeds</td><td>${mtime.toISOString().slice(0, 16).replace('T', ' ')}</td></tr>`,
 )}</tbody></table></div>`;
   const path = join(folder, 'index.html');
   await writeWhole(path, await staticPage('Reports', list));

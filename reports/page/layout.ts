@@ -1,7 +1,9 @@
+import { groupBy } from '../../sim/collections.ts';
 import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
 import { CHARTS, CHARTS_BY_SECTION } from '../charts/all.ts';
 import { variantSwitch } from '../charts/chart.ts';
 import type { PageData } from '../charts/model.ts';
+import { drawnRecords } from '../charts/page-data.ts';
 import { thinningNotes } from '../charts/thinning-notes.ts';
 import { grayNodes, standstill, switchedOff } from '../compare/explanations.ts';
 import { formatMs, formatNumber, formatSome, formatValue, shorten } from '../compare/format.ts';
@@ -43,9 +45,7 @@ interface Section {
 /** The page's body, in the order in which a reader asks: what came out, how sure, where, when, why, and how to get it again. */
 export function body({ comparison, trials: all, card, standings, page, drawings }: PageParts): Html {
   const trials = standings === null ? all : onlyOf(all, standings.closer);
-  const shown = trials.variants.flatMap(
-    (variant) => trials.at(variant, page.seed) ?? trials.of(variant).find((record) => record !== null) ?? [],
-  );
+  const shown = drawnRecords(trials, page.seed);
   const lead = shown[page.baseline] ?? shown[0];
   if (lead === undefined) throw new Error('records: found none to draw');
   const charts = (section: keyof typeof CHARTS_BY_SECTION, afterFirst: Html | null = null): Html | null => {
@@ -76,7 +76,7 @@ export function body({ comparison, trials: all, card, standings, page, drawings 
     { id: 'hotspots', label: 'Hotspots', content: hotspots(shown, page) },
     { id: 'events', label: 'Events', content: eventList(page) },
     { id: 'phases', label: 'Phases', content: phases(shown, page) },
-    { id: 'decisions', label: 'Decisions', content: decisions(shown, page) },
+    { id: 'decisions', label: 'Decisions', content: decisions(shown) },
     { id: 'replay', label: 'Replay', content: replay(comparison, all, lead) },
     { id: 'notes', label: 'Limits', content: limitations(shown, page, trials, drawings) },
   ];
@@ -99,33 +99,21 @@ function navigation(sections: readonly Section[]): Html {
 
 /** `charts` is null if nothing moved. */
 function moves(shown: readonly RunRecord[], page: PageData, charts: Html | null): Html | null {
-  const rests = shown.some((record) => standstill(record) !== null);
-  if (charts === null && !rests) return null;
-  const hasList = shown.some((record) => record.ledger.entries.length > 0);
-  const most = mostMoves(shown);
-  return html`${charts ?? html`<h2>Why did nothing move?</h2>`}${
-    hasList
-      ? eachVariant(
-          shown,
-          page,
-          'Every move, its cause, and whether it helped',
-          (record) =>
-            `${formatNumber(record.ledger.entries.length + record.ledger.omitted, 9)} moves, ${formatValue(record.figures['bytesMoved']?.value ?? null, 'bytes')}`,
-          (record, variant) => movesTable(record, variant, most),
-        )
-      : null
-  }${
-    rests
-      ? eachVariant(
-          shown,
-          page,
-          charts === null ? null : 'Why nothing more moved',
-          (record) => shorten(standstill(record)?.why ?? 'no reason recorded', 200),
-          standstillTable,
-          NONE,
-        )
-      : null
-  }`;
+  const isIdle = shown.some((record) => standstill(record) !== null);
+  if (charts === null && !isIdle) return null;
+  const total = ({ ledger, figures }: RunRecord) =>
+    `${formatNumber(ledger.entries.length + ledger.omitted, 9)} moves, ${formatValue(figures['bytesMoved']?.value ?? null, 'bytes')}`;
+  const list = (record: RunRecord, variant: number) => movesTable(record, variant, mostMoves(shown));
+  const reason = (record: RunRecord) => shorten(standstill(record)?.why ?? 'no reason recorded', 200);
+  const parts = [charts ?? html`<h2>Why did nothing move?</h2>`];
+  if (shown.some(({ ledger }) => ledger.entries.length > 0))
+    parts.push(
+      html`<h3>Every move, its cause, and whether it helped</h3>`,
+      eachVariant(shown, total, list, page.baseline),
+    );
+  if (isIdle && charts !== null) parts.push(html`<h3>Why nothing more moved</h3>`);
+  if (isIdle) parts.push(eachVariant(shown, reason, standstillTable));
+  return html`${parts}`;
 }
 
 /** How many moves a list shows: fewer where there are many variants. */
@@ -139,8 +127,6 @@ function hotspots(shown: readonly RunRecord[], page: PageData): Html | null {
 <p class="look">A node, partition or key whose load stayed above ${formatNumber(page.hotspotFactor)} × its fair share. If it is hot under every variant, the traffic is the cause; if under one only, that variant is.</p>
 ${eachVariant(
   shown,
-  page,
-  null,
   (record) => (record.hotspots.length === 0 ? 'none' : `${record.hotspots.length} found, worst node ${worst(record)}`),
   hotspotTable,
   shown.findIndex((record) => record.hotspots.length > 0),
@@ -152,20 +138,17 @@ function phases(shown: readonly RunRecord[], page: PageData): Html | null {
   return html`<h2>Before, during and after each fault</h2>
 <p class="look">The p99 of all operations on seed ${page.seed}. A variant that is slow in one phase only does not cope with that fault.</p>
 ${phaseMatrix(shown, page)}
-<details><summary>All figures by phase</summary>${eachVariant(shown, page, null, () => '', phaseTable, NONE)}</details>`;
+<details><summary>All figures by phase</summary>${eachVariant(shown, () => '', phaseTable)}</details>`;
 }
 
-function decisions(shown: readonly RunRecord[], page: PageData): Html | null {
+function decisions(shown: readonly RunRecord[]): Html | null {
   if (shown.every((record) => record.decisions.entries.length === 0)) return null;
   return html`<h2>What did the cluster decide, and why?</h2>
 <p class="look">Decisions of failure detector, repair and rebalancer, with the options that they rejected.</p>
 ${eachVariant(
   shown,
-  page,
-  null,
   (record) => `${formatNumber(record.decisions.entries.length + record.decisions.omitted, 9)} decisions`,
   (record, variant) => decisionTable(record, variant, mostMoves(shown)),
-  NONE,
 )}`;
 }
 
@@ -205,35 +188,21 @@ function faultButtons(page: PageData): Html | null {
     })}</div></div>`;
 }
 
-const NONE = -1;
-
 /** A folded list for each variant; variants with the same list share it. `open` is the index of the one that starts unfolded. */
 function eachVariant(
   shown: readonly RunRecord[],
-  page: PageData,
-  title: string | null,
   summary: (record: RunRecord) => string,
   list: (record: RunRecord, variant: number) => Html,
-  open = page.baseline,
+  open?: number,
 ): Html {
-  const groups = new Map<string, { names: string[]; about: string; content: Html; isOpen: boolean }>();
-  for (const [i, record] of shown.entries()) {
-    const [about, content] = [summary(record), list(record, i)];
-    const key = `${about} ${content.text}`;
-    const group = groups.get(key) ?? { names: [], about, content, isOpen: false };
-    group.names.push(shorten(record.variant.name, 48));
-    group.isOpen ||= i === open;
-    groups.set(key, group);
-  }
-  return html`${title === null ? null : html`<h3>${title}</h3>`}${[...groups.values()].map(
-    ({ names, about, content, isOpen }) => {
-      const who = names.length === shown.length && names.length > 1 ? 'every variant' : formatSome(names);
-      const text = [who, about].filter(Boolean).join(' · ');
-      return isOpen
-        ? html`<details open><summary>${text}</summary>${content}</details>`
-        : html`<details><summary>${text}</summary>${content}</details>`;
-    },
-  )}`;
+  const lists = shown.map((record, i) => ({ record, about: summary(record), content: list(record, i), i }));
+  const groups = groupBy(lists, ({ about, content }) => `${about} ${content.text}`);
+  return html`${Array.from(groups.values(), (group) => {
+    const names = group.map(({ record }) => shorten(record.variant.name));
+    const who = names.length === shown.length && names.length > 1 ? 'every variant' : formatSome(names);
+    const text = [who, group[0]?.about].filter(Boolean).join(' · ');
+    return html`<details${group.some(({ i }) => i === open) && ' open'}><summary>${text}</summary>${group[0]?.content}</details>`;
+  })}`;
 }
 
 function worst(record: RunRecord): string {

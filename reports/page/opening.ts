@@ -1,6 +1,6 @@
 import type { LiveComparison, Resemblance, RunRecord } from '../../sim/record/schema.ts';
 import { answerOf } from '../compare/answer.ts';
-import { formatList, formatMs } from '../compare/format.ts';
+import { counted, formatList, formatMs } from '../compare/format.ts';
 import { liveSummary } from '../compare/live.ts';
 import { consequence } from '../compare/resemblance.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
@@ -8,12 +8,12 @@ import { brokenVariants, describeMetastable, malfunctions } from '../compare/ver
 import { firstScreen } from './first-screen.ts';
 import { type Html, html } from './html.ts';
 
-/** The scenario's question, its answer as a sentence and as a picture, what was expected; what failed stands above all but the sentence. */
+/** The head of the page: question, answer, failures, the answer as a picture, and expectations. */
 export function opening(card: Scorecard, record: RunRecord, resemblance?: Resemblance, live?: LiveComparison): Html {
   const { scenario } = record;
   const dataNodes = record.nodes.filter((node) => node.role === 'data').length;
   const failed = [...brokenVariants(card).map((sentence) => ({ sentence, witness: '' })), ...malfunctions(card)];
-  const size = `${card.variants.length} ${plural(card.variants.length, 'variant')} × ${card.dropped.length > 0 ? 'up to ' : ''}${card.seeds.length} ${plural(card.seeds.length, 'seed')}, ${dataNodes} data ${plural(dataNodes, 'node')}, ${formatMs(scenario.durationMs)} of virtual time`;
+  const size = `${counted(card.variants.length, 'variant')} × ${card.dropped.length > 0 ? 'up to ' : ''}${counted(card.seeds.length, 'seed')}, ${counted(dataNodes, 'data node')}, ${formatMs(scenario.durationMs)} of virtual time`;
   return html`<header class="page">
 <p class="eyebrow"><b>${scenario.name}</b> · ${size}</p>
 <h1>${scenario.question}</h1>
@@ -67,13 +67,12 @@ function failureTitle(card: Scorecard): string {
   const violated = new Set(card.checks.filter((check) => check.violatedSeeds.length > 0).map((check) => check.id)).size;
   const { unmet } = card.expectations;
   const down = describeMetastable(card, false).length;
+  const phrase = (count: number, noun: string, what: string) => (count > 0 ? [`${counted(count, noun)} ${what}`] : []);
   return formatList([
-    ...(unmet.length > 0 ? [`${unmet.length} ${plural(unmet.length, 'expectation')} not met`] : []),
-    ...(down > 0 ? [`${down} ${plural(down, 'variant')} did not recover`] : []),
-    ...(card.broken.length > 0
-      ? [`${card.broken.length} ${plural(card.broken.length, 'variant')} failed in custom code`]
-      : []),
-    ...(violated > 0 ? [`${violated} ${plural(violated, 'check')} violated`] : []),
+    ...phrase(unmet.length, 'expectation', 'not met'),
+    ...phrase(down, 'variant', 'did not recover'),
+    ...phrase(card.broken.length, 'variant', 'failed in custom code'),
+    ...phrase(violated, 'check', 'violated'),
   ]);
 }
 
@@ -83,12 +82,8 @@ function held(card: Scorecard): string {
   const checks = new Set(card.checks.filter(({ id, held }) => held > 0 && !shown.has(id)).map((check) => check.id));
   const idle = new Set(card.checks.filter(({ id }) => !checks.has(id) && !shown.has(id)).map((check) => check.id));
   const parts = [
-    checks.size > 0 ? `${checks.size} ${plural(checks.size, 'check')} held on every seed` : 'No check was judged',
+    checks.size > 0 ? `${counted(checks.size, 'check')} held on every seed` : 'No check was judged',
     ...(idle.size > 0 ? [`${idle.size} had nothing to judge`] : []),
   ];
   return `${parts.join('; ')}.`;
-}
-
-function plural(count: number, noun: string): string {
-  return count === 1 ? noun : `${noun}s`;
 }

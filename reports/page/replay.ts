@@ -1,5 +1,5 @@
 import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
-import { formatMs, formatNumber, shorten } from '../compare/format.ts';
+import { counted, formatMs, formatNumber, shorten } from '../compare/format.ts';
 import type { Trials } from '../compare/trials.ts';
 import { type Html, html } from './html.ts';
 
@@ -7,9 +7,7 @@ import { type Html, html } from './html.ts';
 export function replay(comparison: Comparison, trials: Trials, record: RunRecord): Html {
   const { scenario } = record;
   const { environment } = comparison;
-  const events = trials.variants
-    .flatMap((variant) => trials.of(variant))
-    .reduce((sum, run) => sum + (run?.events ?? 0), 0);
+  const events = trials.ran().reduce((sum, run) => sum + run.events, 0);
   return html`<h2>Configuration and replay</h2>
 <p class="look">Same scenario, variant and seed give the same bytes on any machine; a different fingerprint means that the run diverged.</p>
 <dl class="replay">
@@ -25,7 +23,7 @@ export function replay(comparison: Comparison, trials: Trials, record: RunRecord
 </dl>
 <h3>Variants</h3><div class="scroll" tabindex="0" role="region" aria-label="Variants"><table><thead><tr><th class="text">Variant</th><th class="text">Settings</th></tr></thead><tbody>
 ${trials.variants.map((variant) => {
-  const settings = Object.entries(trials.of(variant).find((run) => run !== null)?.variant.settings ?? {});
+  const settings = Object.entries(trials.ran(variant)[0]?.variant.settings ?? {});
   return html`<tr><th class="text name" scope="row">${shorten(variant, 40)}${variant === trials.baseline && trials.variants.length > 1 ? ' (baseline)' : ''}</th><td class="long">${settings.length === 0 ? 'as the scenario' : settings.map(([key, value], i) => html`${i > 0 ? ', ' : ''}${shorten(key, 60)} → ${shorten(value, 80)}`)}</td></tr>`;
 })}</tbody></table></div>
 <details><summary>Fingerprints of all ${comparison.trials.length} trials</summary><div class="scroll"><table><thead><tr><th class="text">Variant</th><th>Seed</th><th class="text">Fingerprint</th><th class="text">Record</th></tr></thead><tbody>
@@ -36,5 +34,5 @@ function cluster(record: RunRecord): string {
   const roles = [...new Set(record.nodes.map((node) => node.role))];
   const zones = new Set(record.nodes.map((node) => node.zone)).size;
   const parts = roles.map((role) => `${record.nodes.filter((node) => node.role === role).length} ${role}`);
-  return `${parts.join(', ')} nodes in ${zones} zone${zones === 1 ? '' : 's'}`;
+  return `${parts.join(', ')} nodes in ${counted(zones, 'zone')}`;
 }

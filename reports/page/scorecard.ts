@@ -1,3 +1,4 @@
+import { groupBy } from '../../sim/collections.ts';
 import { answeringRow } from '../compare/answer.ts';
 import { formatList, formatNumber, formatValue, inSentence, shorten } from '../compare/format.ts';
 import { describeStates } from '../compare/run-states.ts';
@@ -106,9 +107,8 @@ function tally(cell: ScorecardCell, row: ScorecardRow): Html | null {
 
 /** Violated checks are shown; passed ones are folded. */
 function checks(card: Scorecard): Html | null {
-  const ids = [...new Set(card.checks.map((check) => check.id))];
-  if (ids.length === 0) return html`<p class="muted">The records hold no checks.</p>`;
-  const outcomes = ids.map((id) => card.checks.filter((check) => check.id === id));
+  if (card.checks.length === 0) return html`<p class="muted">The records hold no checks.</p>`;
+  const outcomes = [...groupBy(card.checks, ({ id }) => id).values()];
   const broken = (each: Scorecard['checks']): boolean =>
     each.some(({ violatedSeeds, expectedSeeds }) => violatedSeeds.length + expectedSeeds.length > 0);
   const rest = outcomes.filter((each) => !broken(each));

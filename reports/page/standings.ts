@@ -1,5 +1,5 @@
 import { shorten } from '../compare/format.ts';
-import type { Scorecard, ScorecardRow } from '../compare/scorecard.ts';
+import { cellOf, type Scorecard, type ScorecardRow } from '../compare/scorecard.ts';
 import { placeOf, type Standings } from '../compare/standings.ts';
 import { formatDifference, formatMean } from '../compare/verdict.ts';
 import { type Html, html } from './html.ts';
@@ -15,7 +15,7 @@ ${order.map((variant) => html`<tr class="${variant === card.baseline ? 'baseline
 }
 
 function standing(row: ScorecardRow, variant: string): Html {
-  const cell = row.cells.find((candidate) => candidate.variant === variant);
+  const cell = cellOf(row, variant);
   if (cell === undefined) return html`<td></td>`;
   const place = placeOf(cell, row);
   return html`<td class="${cell.judgement}"><span class="value">${place === null ? null : html`<span class="place">${place}. </span>`}${formatMean(cell, row.unit)}</span><span class="delta">${formatDifference(cell, row)}</span></td>`;

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { HOME } from '../../sim/installation.ts';
+import { type Html, html, raw } from './html.ts';
 
 /**
  * The style sheet of all pages. Dark colours stand once in `style.css`, for a theme that was chosen; here they are repeated for
@@ -18,4 +19,16 @@ export async function pageStyle(): Promise<string> {
 /** The hash by which a content security policy allows an inline style or script. */
 export function digest(text: string): string {
   return `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
+}
+
+/** A self-contained page in the style of the reports, which runs no script. */
+export async function staticPage(title: string, body: Html): Promise<string> {
+  const styles = await pageStyle();
+  const policy = `default-src 'none'; style-src ${digest(styles)}`;
+  return html`<!doctype html>
+<html lang="en"><head><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${raw(policy)}">
+<meta name="viewport" content="width=device-width, initial-scale=1"><title>${title} · evenkeel</title><style>${raw(styles)}</style></head>
+<body><main><p class="eyebrow">evenkeel</p><h1>${title}</h1>
+${body}</main></body></html>
+`.text;
 }

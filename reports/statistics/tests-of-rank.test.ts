@@ -1,9 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { holm } from './holm.ts';
-import { mannWhitney } from './mann-whitney.ts';
 import { medianWithInterval } from './median.ts';
-import { signedRank, signedRankUp } from './signed-rank.ts';
+import { mannWhitney, signedRank, signedRankUp } from './rank-tests.ts';
 
 describe("Wilcoxon's signed-rank test", () => {
   it("gives the published probability for Darwin's maize", () => {

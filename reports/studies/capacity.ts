@@ -1,5 +1,5 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { variantColour } from '../charts/frame.ts';
+import { quantity, variantColour } from '../charts/frame.ts';
 import {
   formatLimits,
   formatList,
@@ -135,16 +135,8 @@ function rowOf(
 ): string[] {
   const cause = limitedBy.map(inSentence).join(', ') || 'the range searched';
   const peak = sought === 'rate' ? [peakRate === null ? '' : formatNumber(peakRate)] : [];
-  if (estimate === null)
-    return [
-      variant,
-      'none',
-      '',
-      `${sought === 'rate' ? '<' : '>'} ${formatNumber(easiest)}`,
-      ...peak,
-      ...(growth ? [''] : []),
-      cause,
-    ];
+  const bound = `${sought === 'rate' ? '<' : '>'} ${formatNumber(easiest)}`;
+  if (estimate === null) return [variant, 'none', '', bound, ...peak, ...(growth ? [''] : []), cause];
   const { value, low, high } = estimate;
   const worst = (sought === 'rate' ? Math.min : Math.max)(...bySeed.map(Number));
   const months = growth && [value, low, high].map((rate) => formatNumber(monthsUntil(rate, growth), 2));
@@ -170,13 +162,7 @@ function curvesOf(
     .map(({ variant, level, readings }) => ({ variant, level, value: readings[0]?.value }));
   const limit = drawn?.limit ?? 0;
   const scale = drawn?.bound === 'max' && limit > 0 ? { domain: [0, 2 * limit] } : { zero: false };
-  const x = {
-    field: 'level',
-    type: 'quantitative',
-    title: TITLES[sought],
-    scale: { zero: true },
-    axis: { tickCount: 6 },
-  } as const;
+  const x = { ...quantity('level'), title: TITLES[sought], scale: { zero: true }, axis: { tickCount: 6 } };
   const y = { field: 'value', type: 'quantitative', title: `${drawn?.label} (${drawn?.unit})`, scale } as const;
   const color = {
     field: 'variant',

@@ -1,4 +1,5 @@
 import type { TopLevelSpec } from 'vega-lite';
+import { meanOf } from '../../sim/collections.ts';
 import type { Figure } from '../../sim/record/schema.ts';
 import { ERROR } from '../compare/certainty.ts';
 import { formatList, formatValue, inSentence, NO_SAMPLE, shorten } from '../compare/format.ts';
@@ -13,14 +14,7 @@ interface Trial {
 }
 
 /** One contestant in one case, over the fresh seeds. */
-interface Standing {
-  readonly variant: string;
-  readonly values: readonly (number | null)[];
-  readonly mean: number | null;
-  readonly atLeast: boolean;
-  readonly availability: number;
-  readonly violated: readonly string[];
-}
+type Standing = ReturnType<typeof standingOf>;
 
 /** Whether `subject` does worse than `opponent` in one case. */
 export interface Judged {
@@ -33,16 +27,14 @@ export interface Judged {
   readonly reason: string | null;
 }
 
-export function standingOf(variant: string, trials: readonly Trial[]): Standing {
-  const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
+export function standingOf(variant: string, trials: readonly Trial[]) {
   const values = trials.map(({ figure }) => figure.value);
-  const samples = values.filter((value) => value !== null);
   return {
     variant,
     values,
-    mean: samples.length === 0 ? null : mean(samples),
+    mean: meanOf(values),
     atLeast: trials.some(({ figure }) => figure.atLeast),
-    availability: mean(trials.map(({ availability }) => availability)),
+    availability: meanOf(trials.map(({ availability }) => availability)) ?? 0,
     violated: [...new Set(trials.flatMap(({ violated }) => violated))],
   };
 }

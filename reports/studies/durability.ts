@@ -1,5 +1,5 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { formatBytes, formatList, formatMs, formatNumber, formatPercent, shorten } from '../compare/format.ts';
+import { counted, formatBytes, formatList, formatMs, formatNumber, formatPercent, shorten } from '../compare/format.ts';
 import type { Study } from './study.ts';
 
 /** A design and its probability to lose data within a year. */
@@ -232,10 +232,6 @@ function chance(probability: number, round: (value: number) => number, least = p
 
 function whole(count: number): string {
   return formatNumber(count, 12);
-}
-
-function counted(count: number, noun: string): string {
-  return `${whole(count)} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 function pictureOf(rows: readonly (Row & { readonly name: string })[], widthPx: number): TopLevelSpec {

@@ -1,6 +1,6 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { html, raw } from '../page/html.ts';
-import { staticPage } from '../page/static-page.ts';
+import { staticPage } from '../page/style.ts';
 
 /** The result of a command that answers one question by a search: `capacity`, `durability`, `duel`. */
 export interface Study {

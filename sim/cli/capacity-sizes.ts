@@ -1,4 +1,4 @@
-import { groupBy } from '../durability/statistics.ts';
+import { groupBy } from '../collections.ts';
 import { type ClusterNode, layOut } from '../experiment/cluster/components.ts';
 import type { Scenario } from '../experiment/scenario.ts';
 import { levelsBetween } from '../search/load-limit.ts';

@@ -1,7 +1,8 @@
 import { sumSimple } from 'simple-statistics';
+import { groupBy } from '../collections.ts';
 import type { RandomStream } from '../host.ts';
 import { domainsOf, LEVELS, type Model, type Strike, YEAR_MS } from './model.ts';
-import { groupBy, weightedDraw } from './statistics.ts';
+import { weightedDraw } from './statistics.ts';
 import type { StrikeSource } from './strike-source.ts';
 
 /** A combination of events that destroys a replica set, such as one rack outage and two drive failures. */

@@ -1,10 +1,11 @@
 import { max, min, sumSimple } from 'simple-statistics';
+import { groupBy } from '../collections.ts';
 import type { Failure } from '../experiment/faults/failure.ts';
 import { UserError } from '../experiment/user-error.ts';
 import { parseDuration } from '../traffic/units.ts';
 import { independent } from './hazards.ts';
 import { DAY_MS, type Hazard, YEAR_MS } from './model.ts';
-import { binomialChance, groupBy, poissonInterval } from './statistics.ts';
+import { binomialChance, poissonInterval } from './statistics.ts';
 
 const DISK_WORDS = ['disk', 'drive', 'ssd', 'hdd', 'nvme'];
 

@@ -43,18 +43,6 @@ export function weightedDraw<T>(items: readonly T[], weightOf: (item: T) => numb
   throw new RangeError('no item has a weight above 0');
 }
 
-/** `Map.groupBy`, which Node 20 lacks. */
-export function groupBy<T, Key>(items: Iterable<T>, keyOf: (item: T) => Key): Map<Key, T[]> {
-  const groups = new Map<Key, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
-  }
-  return groups;
-}
-
 /** The chance of exactly `k` successes in `n` trials. */
 export function binomialChance(k: number, n: number, chance: number): number {
   if (k > n) return 0;

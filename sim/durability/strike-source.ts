@@ -1,7 +1,8 @@
 import { sumSimple } from 'simple-statistics';
+import { groupBy } from '../collections.ts';
 import type { RandomStream } from '../host.ts';
 import { domainsOf, type Hazard, type Model, type Severity, type Strike } from './model.ts';
-import { groupBy, weightedDraw } from './statistics.ts';
+import { weightedDraw } from './statistics.ts';
 
 /** The nodes that are destroyed together. */
 type Unit = readonly number[];

@@ -1,3 +1,4 @@
+import type { Spec } from 'vega';
 import { CHARTS } from '../../charts/all.ts';
 import { heatScale } from '../../charts/heatmap.ts';
 import { type Choice, HEAT_METRICS, IMBALANCE_METRICS, type PageData } from '../../charts/model.ts';
@@ -6,7 +7,7 @@ import { Clock } from './clock.ts';
 import { EventList } from './event-list.ts';
 import { fromFragment, toFragment, type View } from './link.ts';
 import { LiveChart } from './live-chart.ts';
-import { readPayload } from './payload.ts';
+import { unpack } from './payload.ts';
 import { listenToPointer } from './pointer.ts';
 import { save } from './save.ts';
 
@@ -14,9 +15,9 @@ import { save } from './save.ts';
 const ADDRESS_AFTER_MS = 250;
 
 /** Makes the static page interactive: zoom with undo, linked hover, switches, theme and deep links. */
-class Application {
+export class Application {
   readonly charts = new Map<string, LiveChart>();
-  readonly #page: PageData;
+  readonly page: PageData;
   #view: View;
   readonly #undo: { from: number; to: number }[] = [];
   #clock: Clock | null = null;
@@ -26,33 +27,33 @@ class Application {
   #hoverQueued = false;
 
   constructor(page: PageData) {
-    this.#page = page;
+    this.page = page;
     this.#view = fromFragment(page, location.hash, 600);
+  }
+
+  get view(): View {
+    return this.#view;
   }
 
   get choice(): Choice {
     return this.#view.choice;
   }
 
-  async start(specs: Awaited<ReturnType<typeof readPayload>>['specs']): Promise<void> {
+  async start(specs: Readonly<Record<string, Spec>>): Promise<void> {
     document.documentElement.classList.add('script');
     this.#listen();
-    this.#events = EventList.on(this.#page, {
-      view: () => this.#view,
-      filter: (filter) => this.#change({ filter }),
-      moveTo: (at) => this.moveTo(at),
-    });
+    this.#events = EventList.on(this);
     this.#showControls();
     for (const chart of CHARTS) {
       const figure = document.querySelector<HTMLElement>(`[data-chart="${chart.id}"]`);
       const spec = specs[chart.id];
       if (!figure || !spec) continue;
-      const live = new LiveChart(chart, spec, figure, this.#page, this.choice);
+      const live = new LiveChart(chart, spec, figure, this.page, this.choice);
       await live.mount();
       this.charts.set(chart.id, live);
-      if (chart.id === 'cluster') this.#clock = this.#clockOn(figure);
-      if (chart.timed) this.#listenOn(live);
-      // Yield, so that a long page can be scrolled while the rest of it comes alive.
+      if (chart.id === 'cluster') this.#clock = new Clock(figure, this);
+      if (chart.timed) listenToPointer(live, this);
+      // Yield, so that a long page can be scrolled while the other charts load.
       await new Promise((resolve) => setTimeout(resolve));
     }
     this.#watchWidth();
@@ -61,9 +62,9 @@ class Application {
 
   /** Shows a window of time in all charts; remembers the one before. */
   zoomTo(from: number, to: number): void {
-    if (to - from < this.#page.time.width) return;
+    if (to - from < this.page.time.width) return;
     this.#undo.push({ from: this.choice.from, to: this.choice.to });
-    this.#window(Math.max(0, from), Math.min(this.#page.time.end, to));
+    this.#window(Math.max(0, from), Math.min(this.page.time.end, to));
   }
 
   undo(): void {
@@ -79,6 +80,7 @@ class Application {
     this.hover(at);
   }
 
+  /** A negative time means that the pointer left. */
   hover(time: number): void {
     this.#hover = time;
     if (this.#hoverQueued) return;
@@ -101,21 +103,21 @@ class Application {
   }
 
   #choose(change: Partial<Choice>): void {
-    this.#change({ choice: { ...this.choice, ...change } });
+    this.change({ choice: { ...this.choice, ...change } });
   }
 
   /** Keeps the address up to date, so that a shared link opens the same view. */
-  #change(change: Partial<View>): void {
+  change(change: Partial<View>): void {
     this.#view = { ...this.#view, ...change };
     clearTimeout(this.#addressing);
     this.#addressing = setTimeout(
-      () => history.replaceState(null, '', `#${toFragment(this.#page, this.#view)}`),
+      () => history.replaceState(null, '', `#${toFragment(this.page, this.#view)}`),
       ADDRESS_AFTER_MS,
     );
   }
 
   #showWindow(): void {
-    const { time } = this.#page;
+    const { time } = this.page;
     const { from, to } = this.choice;
     const print = (value: number): string => formatMs(value * time.msPerUnit);
     const output = document.querySelector('.zoom output');
@@ -128,14 +130,14 @@ class Application {
     }
   }
 
-  /** Everything around the charts that says what is chosen. */
+  /** Updates the controls to the current view. */
   #showControls(): void {
     const { choice, theme } = this.#view;
     for (const button of document.querySelectorAll<HTMLButtonElement>('[data-switch]')) {
       const chosen = choice[(button.dataset['switch'] ?? '') as keyof Choice];
       button.setAttribute('aria-pressed', String(button.dataset['value'] === String(chosen)));
     }
-    for (const [end, text] of Object.entries(heatScale(this.#page, choice))) {
+    for (const [end, text] of Object.entries(heatScale(this.page, choice))) {
       const label = document.querySelector(`.heat-${end}`);
       if (label) label.textContent = text;
     }
@@ -151,7 +153,7 @@ class Application {
       if (!button) return;
       const { act, switch: name, value, from, to } = button.dataset;
       if (act === 'undo') this.undo();
-      else if (act === 'reset') this.zoomTo(0, this.#page.time.end);
+      else if (act === 'reset') this.zoomTo(0, this.page.time.end);
       else if (act === 'theme') this.#toggleTheme();
       else if (act === 'window') this.zoomTo(Number(from), Number(to));
       else if (act === 'save') void this.#save(button, value ?? '');
@@ -164,7 +166,7 @@ class Application {
     addEventListener('hashchange', () => {
       // An anchor link does not encode a view.
       if (!location.hash.includes('=')) return reveal(location.hash.slice(1));
-      this.#view = fromFragment(this.#page, location.hash, this.choice.widthPx);
+      this.#view = fromFragment(this.page, location.hash, this.choice.widthPx);
       for (const live of this.charts.values()) void live.show(this.choice);
       this.#showControls();
     });
@@ -179,40 +181,21 @@ class Application {
     else if (name === 'heat' && heat) this.#choose({ heat });
     else if (name === 'imbalance' && imbalance) this.#choose({ imbalance });
     for (const live of this.charts.values()) {
-      if (live.chart.switches(this.#page).some((group) => group.name === name)) void live.show(this.choice);
+      if (live.chart.switches(this.page).some((group) => group.name === name)) void live.show(this.choice);
     }
     this.#showControls();
   }
 
   #toggleTheme(): void {
-    this.#change({ theme: document.documentElement.dataset['theme'] === 'dark' ? 'light' : 'dark' });
+    this.change({ theme: document.documentElement.dataset['theme'] === 'dark' ? 'light' : 'dark' });
     this.#showControls();
   }
 
   async #save(button: HTMLButtonElement, form: string): Promise<void> {
     const live = this.charts.get(button.closest<HTMLElement>('[data-chart]')?.dataset['chart'] ?? '');
     if (live === undefined) return;
-    await save(live, form, `${this.#page.scenario.replace(/[^\w-]+/g, '-').slice(0, 60)}-${live.chart.id}`);
+    await save(live, form, `${this.page.scenario.replace(/[^\w-]+/g, '-').slice(0, 60)}-${live.chart.id}`);
     if (form === 'copy') button.textContent = 'Copied';
-  }
-
-  #clockOn(figure: HTMLElement): Clock {
-    const clock = new Clock(figure, {
-      page: this.#page,
-      choice: () => this.choice,
-      moveTo: (at) => this.moveTo(at),
-    });
-    clock.show();
-    return clock;
-  }
-
-  #listenOn(live: LiveChart): void {
-    listenToPointer(live, {
-      page: this.#page,
-      choice: () => this.choice,
-      zoomTo: (from, to) => this.zoomTo(from, to),
-      hover: (time) => this.hover(time),
-    });
   }
 
   #watchWidth(): void {
@@ -241,7 +224,7 @@ function reveal(id: string): void {
 }
 
 async function main(): Promise<void> {
-  const { page, specs } = await readPayload();
+  const { page, specs } = JSON.parse(await unpack('payload'));
   const application = new Application(page);
   // For the browser's console, and for tests that read back what a chart holds.
   Object.assign(globalThis, { evenkeel: application });

@@ -1,54 +1,43 @@
 import { eventFilter } from '../../charts/events.ts';
-import type { PageData } from '../../charts/model.ts';
 import { formatMs, formatNumber } from '../../compare/format.ts';
-import type { View } from './link.ts';
-
-export interface EventListActions {
-  view(): View;
-  filter(words: string): void;
-  moveTo(at: number): void;
-}
+import type { Application } from './app.ts';
 
 const MOST_ROWS = 200;
 
-/** What happened in the chosen variant and window, picked by words. */
+/** The events of the chosen variant and window that match the filter. */
 export class EventList {
-  readonly #page: PageData;
-  readonly #actions: EventListActions;
+  readonly #app: Application;
   readonly #section: HTMLElement;
   readonly #input: HTMLInputElement;
 
-  private constructor(page: PageData, actions: EventListActions, section: HTMLElement, input: HTMLInputElement) {
-    this.#page = page;
-    this.#actions = actions;
+  private constructor(app: Application, section: HTMLElement, input: HTMLInputElement) {
+    this.#app = app;
     this.#section = section;
     this.#input = input;
     input.addEventListener('input', () => {
-      actions.filter(input.value);
+      app.change({ filter: input.value });
       this.show();
     });
     section.addEventListener('click', ({ target }) => {
       const at = target instanceof HTMLElement ? target.dataset['at'] : undefined;
-      if (at !== undefined) actions.moveTo(Number(at));
+      if (at !== undefined) app.moveTo(Number(at));
     });
   }
 
   /** Null where the page has no such list. */
-  static on(page: PageData, actions: EventListActions): EventList | null {
+  static on(app: Application): EventList | null {
     const section = document.querySelector<HTMLElement>('#events');
     const input = section?.querySelector('input');
-    return section && input ? new EventList(page, actions, section, input) : null;
+    return section && input ? new EventList(app, section, input) : null;
   }
 
   show(): void {
-    const { choice, filter } = this.#actions.view();
-    const { msPerUnit, end } = this.#page.time;
+    const { choice, filter } = this.#app.view;
+    const { msPerUnit, end } = this.#app.page.time;
     if (this.#input.value !== filter) this.#input.value = filter;
-    const { events, omitted } = this.#page.variants[choice.variant]?.events ?? { events: [], omitted: 0 };
-    const [fromMs, toMs] = [
-      choice.from * msPerUnit,
-      choice.to >= end ? Number.POSITIVE_INFINITY : choice.to * msPerUnit,
-    ];
+    const { events, omitted } = this.#app.page.variants[choice.variant]?.events ?? { events: [], omitted: 0 };
+    const fromMs = choice.from * msPerUnit;
+    const toMs = choice.to >= end ? Number.POSITIVE_INFINITY : choice.to * msPerUnit;
     const picked = events.filter(({ atMs }) => atMs >= fromMs && atMs <= toMs).filter(eventFilter(filter));
     const body = this.#section.querySelector('tbody');
     const output = this.#section.querySelector('output');
@@ -66,14 +55,8 @@ export class EventList {
         at.textContent = formatMs(atMs);
         at.dataset['at'] = String(Math.min(atMs / msPerUnit, end));
         row.insertCell().append(at);
-        for (const [words, style] of [
-          [kind, 'text'],
-          [text, 'long'],
-        ] as const) {
-          const cell = row.insertCell();
-          cell.className = style;
-          cell.textContent = words;
-        }
+        Object.assign(row.insertCell(), { className: 'text', textContent: kind });
+        Object.assign(row.insertCell(), { className: 'long', textContent: text });
         return row;
       }),
     );

@@ -24,21 +24,23 @@ export function toFragment(page: PageData, { choice, filter, theme }: View): str
     events: filter,
     theme,
   };
-  const said = Object.entries(parts).filter((part): part is [string, string] => part[1] !== false && part[1] !== '');
-  return new URLSearchParams(said).toString();
+  const parameters = Object.entries(parts).filter(
+    (part): part is [string, string] => part[1] !== false && part[1] !== '',
+  );
+  return new URLSearchParams(parameters).toString();
 }
 
-/** Reads {@link toFragment} back. What is missing, or makes no sense on this page, is as when the page opens. */
+/** Reads {@link toFragment} back. Missing or invalid parameters get their defaults. */
 export function fromFragment(page: PageData, fragment: string, widthPx: number): View {
-  const said = new URLSearchParams(fragment.replace(/^#/, ''));
+  const parameters = new URLSearchParams(fragment.replace(/^#/, ''));
   const usual = defaultChoice(page, widthPx);
   const { end } = page.time;
-  const [, from = '', to = ''] = /^([\d.]+)-([\d.]+)$/.exec(said.get('window') ?? '') ?? [];
+  const [, from = '', to = ''] = /^([\d.]+)-([\d.]+)$/.exec(parameters.get('window') ?? '') ?? [];
   const window = Number(to) > Number(from) && Number(to) <= end ? { from: Number(from), to: Number(to) } : {};
-  const at = Number(said.get('at') ?? Number.NaN);
+  const at = Number(parameters.get('at') ?? Number.NaN);
   const one = <T extends string>(name: string, known: readonly T[], otherwise: T): T =>
-    known.find((value) => value === said.get(name)) ?? otherwise;
-  const variant = page.variants.findIndex(({ name }) => name === said.get('variant'));
+    known.find((value) => value === parameters.get(name)) ?? otherwise;
+  const variant = page.variants.findIndex(({ name }) => name === parameters.get('variant'));
   return {
     choice: {
       ...usual,
@@ -50,7 +52,7 @@ export function fromFragment(page: PageData, fragment: string, widthPx: number):
       imbalance: one('imbalance', IMBALANCE_METRICS, usual.imbalance),
       operation: one('operation', page.operations, usual.operation),
     },
-    filter: said.get('events') ?? '',
+    filter: parameters.get('events') ?? '',
     theme: one('theme', ['light', 'dark'], ''),
   };
 }

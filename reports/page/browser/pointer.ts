@@ -1,20 +1,12 @@
 import { heatReadout } from '../../charts/heatmap.ts';
-import type { Choice, PageData } from '../../charts/model.ts';
+import type { Application } from './app.ts';
 import type { LiveChart } from './live-chart.ts';
-
-export interface PointerActions {
-  readonly page: PageData;
-  choice(): Choice;
-  zoomTo(from: number, to: number): void;
-  /** A negative instant: the pointer left. */
-  hover(time: number): void;
-}
 
 /** Shorter drags are clicks. */
 const LEAST_DRAG_PX = 6;
 
 /** Dragging over a time chart chooses a window; moving over it marks the same instant in all. */
-export function listenToPointer(live: LiveChart, actions: PointerActions): void {
+export function listenToPointer(live: LiveChart, app: Application): void {
   const { plot } = live;
   const selection = document.createElement('div');
   selection.className = 'selection';
@@ -27,7 +19,7 @@ export function listenToPointer(live: LiveChart, actions: PointerActions): void 
     return Math.min(Math.max(px, live.leftPx), live.leftPx + live.widthPx);
   };
   const timeAt = (px: number): number => {
-    const { from, to } = live.chart.id === 'overview' ? { from: 0, to: actions.page.time.end } : actions.choice();
+    const { from, to } = live.chart.id === 'overview' ? { from: 0, to: app.page.time.end } : app.choice;
     return from + ((px - live.leftPx) / live.widthPx) * (to - from);
   };
 
@@ -39,8 +31,8 @@ export function listenToPointer(live: LiveChart, actions: PointerActions): void 
   });
   plot.addEventListener('pointermove', (event) => {
     const px = insidePx(event);
-    actions.hover(timeAt(px));
-    if (live.chart.id === 'heatmap') showReadout(live, actions, event, timeAt(px));
+    app.hover(timeAt(px));
+    if (live.chart.id === 'heatmap') showReadout(live, app, event, timeAt(px));
     if (startPx === null) return;
     selection.hidden = Math.abs(px - startPx) < LEAST_DRAG_PX;
     selection.style.setProperty('left', `${Math.min(px, startPx)}px`);
@@ -50,7 +42,7 @@ export function listenToPointer(live: LiveChart, actions: PointerActions): void 
     const px = insidePx(event);
     if (startPx !== null && Math.abs(px - startPx) >= LEAST_DRAG_PX) {
       const [a, b] = [timeAt(startPx), timeAt(px)];
-      actions.zoomTo(Math.min(a, b), Math.max(a, b));
+      app.zoomTo(Math.min(a, b), Math.max(a, b));
     }
     startPx = null;
     selection.hidden = true;
@@ -59,10 +51,10 @@ export function listenToPointer(live: LiveChart, actions: PointerActions): void 
     startPx = null;
     selection.hidden = true;
   });
-  plot.addEventListener('pointerleave', () => actions.hover(-1));
+  plot.addEventListener('pointerleave', () => app.hover(-1));
 }
 
-function showReadout(live: LiveChart, actions: PointerActions, event: PointerEvent, time: number): void {
+function showReadout(live: LiveChart, app: Application, event: PointerEvent, time: number): void {
   const readout = live.figure.querySelector('.readout');
   if (!readout) return;
   const y = event.clientY - live.plot.getBoundingClientRect().top - live.topPx;
@@ -70,5 +62,5 @@ function showReadout(live: LiveChart, actions: PointerActions, event: PointerEve
   const nodes: readonly string[] = scale.domain();
   const step = nodes.length > 1 ? scale(nodes[1]) - scale(nodes[0]) : scale.bandwidth();
   const node = nodes[Math.floor(y / step)];
-  readout.textContent = (node === undefined ? null : heatReadout(actions.page, actions.choice(), node, time)) ?? '';
+  readout.textContent = (node === undefined ? null : heatReadout(app.page, app.choice, node, time)) ?? '';
 }

@@ -17,11 +17,10 @@ export function tableOf(chart: Chart, page: PageData, choice: Choice): Table {
     const time = row['t'] ?? row['from'];
     return !chart.timed || typeof time !== 'number' || (time >= choice.from && time <= choice.to);
   });
+  const columns = Object.entries(chart.table.columns);
   return {
-    columns: chart.table.columns.map(({ label }) => label),
-    rows: rows.map((row) =>
-      Object.fromEntries(chart.table.columns.map(({ field, label }) => [label, row[field] ?? null])),
-    ),
+    columns: columns.map(([, label]) => label),
+    rows: rows.map((row) => Object.fromEntries(columns.map(([field, label]) => [label, row[field] ?? null]))),
   };
 }
 
@@ -30,11 +29,7 @@ export function fillTable(details: HTMLElement, { columns, rows }: Table): void 
   if (!target) return;
   const table = document.createElement('table');
   const head = table.createTHead().insertRow();
-  for (const column of columns) {
-    const cell = document.createElement('th');
-    cell.textContent = column;
-    head.append(cell);
-  }
+  for (const column of columns) head.appendChild(document.createElement('th')).textContent = column;
   const body = table.createTBody();
   for (const row of rows.slice(0, MOST_ROWS)) {
     const line = body.insertRow();

@@ -1,4 +1,4 @@
-import { normalTail } from './normal.ts';
+import { errorFunction } from 'simple-statistics';
 
 /** Up to this many differences the distribution is counted out; beyond it the normal approximation is as good. */
 const EXACT_UP_TO = 100;
@@ -60,4 +60,29 @@ function approximateTail(ranks: readonly number[], sum: number): number {
   const deviation = Math.sqrt(ranks.reduce((a, rank) => a + rank * rank, 0)) / 2;
   // Doubled ranks of different sizes make sums in steps of 2: half a step is 1.
   return normalTail((sum - 1 - mean) / deviation);
+}
+
+/**
+ * The test of Mann and Whitney (Annals of Mathematical Statistics 18, 1947): how likely two samples are that lie as far apart
+ * as these, if both came from one distribution. Two-sided, by the normal approximation with corrections for continuity and
+ * ties: good from about eight values a side.
+ *
+ * @returns 1 where a side is empty or all values are equal
+ */
+export function mannWhitney(first: readonly number[], second: readonly number[]): number {
+  const [n, m] = [first.length, second.length];
+  if (n === 0 || m === 0) return 1;
+  const ranks = doubledRanks([...first, ...second]).map((rank) => rank / 2);
+  const mean = (n + m + 1) / 2;
+  const spread = ranks.reduce((sum, rank) => sum + (rank - mean) * (rank - mean), 0);
+  if (spread === 0) return 1;
+  const sum = ranks.slice(0, n).reduce((a, b) => a + b, 0);
+  const deviation = Math.sqrt((n * m * spread) / ((n + m) * (n + m - 1)));
+  const distance = Math.max(0, Math.abs(sum - n * mean) - 0.5);
+  return Math.min(1, 2 * normalTail(distance / deviation));
+}
+
+/** Chance that a standard normal value is above `z`, to seven decimals. */
+export function normalTail(z: number): number {
+  return Math.max(0, (1 - errorFunction(z / Math.SQRT2)) / 2);
 }
