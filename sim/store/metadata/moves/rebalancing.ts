@@ -120,8 +120,9 @@ export class Rebalancing {
     const byMap = predictBalance(view, []).before.max;
     // Nodes report the usage of the whole disk, so it can't be compared with a share of the store's data.
     const fill = Math.max(0, ...view.nodes.map((node) => node.usedBytes / node.capacityBytes || 0));
+    const disks = fill < 0.01 ? '' : `; the fullest disk is ${(100 * fill).toFixed(0)} % full, other data included`;
     return {
-      why: `${standstill.rule}; the fullest node has ${byMap.toFixed(2)} × its share by the map; the fullest disk is ${(100 * fill).toFixed(0)} % full, other data included`,
+      why: `${standstill.rule}; the fullest node has ${byMap.toFixed(2)} × its share by the map${disks}`,
       rejected: standstill.nodes.slice(0, MOST_NODES).map(({ node, why }) => ({ option: node, why })),
     };
   }
