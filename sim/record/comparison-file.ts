@@ -10,7 +10,7 @@ export async function hasComparison(folder: string): Promise<boolean> {
   return (await stat(join(folder, FILE)).catch(() => undefined))?.isFile() === true;
 }
 
-/** Writes `comparison.json` into a folder, whole or not at all. */
+/** Writes `comparison.json` into a folder, atomically. */
 export async function writeComparison(folder: string, comparison: Comparison): Promise<void> {
   await writeWhole(join(folder, FILE), `${JSON.stringify(comparisonSchema.parse(comparison), null, 2)}\n`);
 }

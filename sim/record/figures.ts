@@ -1,3 +1,4 @@
+import { meanOf } from '../collections.ts';
 import type { Buckets } from './buckets.ts';
 import type { ReducedTimes } from './cluster/durability.ts';
 import type { WholeRun } from './cluster/whole-run.ts';
@@ -5,8 +6,7 @@ import { Histogram } from './histogram.ts';
 import type { LatencyTrack } from './latency-track.ts';
 import { type AtLeast, timeToRecoverMs } from './recovery.ts';
 import { roundGap } from './round.ts';
-import type { FaultRecord, Figure, MoveCause, RunRecord, RunState } from './schema.ts';
-import { MOVE_CAUSES } from './schema.ts';
+import { type FaultRecord, type Figure, MOVE_CAUSES, type MoveCause, type RunRecord, type RunState } from './schema.ts';
 import { timeToBalanceMs } from './time-to-balance.ts';
 
 /** Inputs of the figures: most of the finished record, and what it does not hold. */
@@ -58,22 +58,26 @@ export const FIGURES: readonly FigureRule[] = [
     run.track.worstP99Ms(Math.ceil(run.warmupMs / run.buckets.widthMs)),
   ),
   rule('peakToMean', 'Requests, peak to mean', 'ratio', 'lower', (run) =>
-    run.hasThinBuckets ? (run.wholeRun.requests?.peakToMean ?? null) : mean(measured(run, run.imbalance.peakToMean)),
+    run.hasThinBuckets ? (run.wholeRun.requests?.peakToMean ?? null) : meanOf(measured(run, run.imbalance.peakToMean)),
   ),
   rule('worstPeakToMean', 'Requests, worst peak to mean', 'ratio', 'lower', (run) =>
     run.hasThinBuckets ? null : greatest(measured(run, run.imbalance.peakToMean)),
   ),
   rule('randomPeakToMean', 'Requests, peak to mean of pure chance', 'ratio', 'neither', (run) =>
-    run.hasThinBuckets ? run.wholeRun.random : mean(measured(run, run.imbalance.random)),
+    run.hasThinBuckets ? run.wholeRun.random : meanOf(measured(run, run.imbalance.random)),
   ),
   rule('cov', 'Requests, coefficient of variation', 'ratio', 'lower', (run) =>
-    run.hasThinBuckets ? (run.wholeRun.requests?.cov ?? null) : mean(measured(run, run.imbalance.cov)),
+    run.hasThinBuckets ? (run.wholeRun.requests?.cov ?? null) : meanOf(measured(run, run.imbalance.cov)),
   ),
   rule('busyPeakToMean', 'Busy time, peak to mean', 'ratio', 'lower', (run) => run.wholeRun.busy?.peakToMean ?? null),
   rule('bytesPeakToMean', 'Bytes, peak to mean', 'ratio', 'lower', (run) => run.wholeRun.bytes?.peakToMean ?? null),
   rule('ownedPeakToMean', 'Bytes by the map at the end, peak to mean', 'ratio', 'lower', (run) => run.ownedPeakToMean),
-  rule('storedPeakToMean', 'Stored bytes at the end, peak to mean', 'ratio', 'lower', (run) =>
-    last(measured(run, run.imbalance.storedPeakToMean)),
+  rule(
+    'storedPeakToMean',
+    'Stored bytes at the end, peak to mean',
+    'ratio',
+    'lower',
+    (run) => measured(run, run.imbalance.storedPeakToMean).at(-1) ?? null,
   ),
   rule('hotspotSeconds', 'Hot nodes × time', 's', 'lower', (run) => run.hotNodeMs / 1000),
   rule('attemptsPerRequest', 'Attempts per operation', 'ratio', 'lower', (run) => ratio(run.attempts, run.attempted)),
@@ -169,14 +173,6 @@ function measured(run: Measured, series: readonly (number | null)[] = []): numbe
   return series.filter((value, i): value is number => value !== null && run.buckets.startMs(i) >= run.warmupMs);
 }
 
-function mean(values: readonly number[]): number | null {
-  return values.length === 0 ? null : values.reduce((sum, value) => sum + value, 0) / values.length;
-}
-
 function greatest(values: readonly number[]): number | null {
   return values.length === 0 ? null : values.reduce((a, b) => Math.max(a, b));
-}
-
-function last(values: readonly number[]): number | null {
-  return values.at(-1) ?? null;
 }

@@ -82,7 +82,7 @@ export class Histogram {
     return this.#count === 0 ? null : (this.#sum / this.#count) * this.unitMs;
   }
 
-  /** Counts one duration. Throws a RangeError for what is negative or NaN. */
+  /** Counts one duration. Throws a RangeError if it is negative or NaN. */
   record(valueMs: number): void {
     const scaled = valueMs * this.#perMs + 0.5;
     if (scaled < WORD && scaled >= 0.5) {
@@ -169,8 +169,8 @@ export class Histogram {
   }
 
   /**
-   * Reads buckets back. A sparse histogram knows neither the exact mean nor the exact ends: give them where they
-   * are known, otherwise they are those of the buckets' middles. Throws a RangeError naming a field that is amiss.
+   * Reads buckets back. A sparse histogram lacks the exact mean, minimum and maximum;
+   * without `exact` they come from the midpoints of its buckets. Throws a RangeError that names an invalid field.
    */
   static fromSparse(
     sparse: SparseHistogram,

@@ -1,3 +1,4 @@
+import { recordOf } from '../collections.ts';
 import type { StoreEvent } from '../store/events.ts';
 import type { Buckets } from './buckets.ts';
 import { Histogram } from './histogram.ts';
@@ -12,6 +13,8 @@ export type OperationEvent = Extract<StoreEvent, { kind: 'operation' }>;
 export type EndedOperation = Pick<OperationEvent, 'op' | 'status' | 'latencyMs'>;
 
 const OPS = ['get', 'put', 'head', 'delete', 'list', 'copy'] as const;
+const COUNTS = ['requests', 'failed', 'unknown'] as const;
+const LATENCIES = ['p50Ms', 'p99Ms', 'maxMs'] as const;
 
 /** Requests that neither got an answer nor timed out at their client. */
 export interface Unanswered {
@@ -31,34 +34,23 @@ export interface Unanswered {
 export class Operations {
   readonly #all: OneOperation;
   readonly #byOp: Record<OperationEvent['op'], OneOperation>;
-  #late = 0;
+  /** Operations that ended after the time axis. */
+  late = 0;
   /** Latencies of all kinds together. */
   readonly track: LatencyTrack;
 
   constructor(buckets: Buckets) {
     this.track = new LatencyTrack(buckets);
-    this.#all = new OneOperation('all', buckets);
-    this.#byOp = {
-      get: new OneOperation('get', buckets),
-      put: new OneOperation('put', buckets),
-      head: new OneOperation('head', buckets),
-      delete: new OneOperation('delete', buckets),
-      list: new OneOperation('list', buckets),
-      copy: new OneOperation('copy', buckets),
-    };
-  }
-
-  /** Operations that ended after the time axis. */
-  get late(): number {
-    return this.#late;
+    this.#all = new OneOperation(buckets);
+    this.#byOp = recordOf(OPS, () => new OneOperation(buckets));
   }
 
   /** `measured`: called after warm-up. `inAxis`: ended within the time axis. */
   record(event: EndedOperation, measured: boolean, inAxis: boolean): void {
     const one = this.#byOp[event.op];
-    if (measured) one.recordTotal(event);
-    if (inAxis) one.recordBucket(event);
-    else this.#late++;
+    if (measured) one.total.record(event);
+    if (inAxis) one.bucket.record(event);
+    else this.late++;
   }
 
   /** The outcome and the start of these requests are unknown: they count as unknown, in totals only. */
@@ -66,115 +58,90 @@ export class Operations {
     let rest = clientEnded + stillOpen;
     for (const op of OPS) {
       const requests = byOp[op] ?? 0;
-      this.#byOp[op].addUnknown(requests);
+      this.#byOp[op].total.unknown += requests;
       rest -= requests;
     }
-    this.#all.addUnknown(Math.max(0, rest));
+    this.#all.total.unknown += Math.max(0, rest);
   }
 
   closeBucket(index: number): void {
     for (const op of OPS) {
-      this.#all.addBucket(this.#byOp[op]);
+      this.#all.bucket.merge(this.#byOp[op].bucket);
       this.#byOp[op].closeBucket(index);
     }
-    this.#all.closeBucket(index, this.track);
+    const { requests, latency } = this.#all.bucket;
+    this.track.closeBucket(index, requests, requests - latency.count, latency);
+    this.#all.closeBucket(index);
   }
 
   /** 'all' first, then each kind that was called at all. */
   finish(): OperationRecord[] {
-    for (const op of OPS) this.#all.addTotal(this.#byOp[op]);
-    const used = OPS.map((op) => this.#byOp[op]).filter((one) => one.used);
-    return [this.#all, ...used].map((one) => one.toRecord());
+    for (const op of OPS) this.#all.total.merge(this.#byOp[op].total);
+    const isUsed = ({ requests, series }: OperationRecord) => requests > 0 || series.requests.some(Boolean);
+    return [this.#all.toRecord('all'), ...OPS.map((op) => this.#byOp[op].toRecord(op)).filter(isUsed)];
+  }
+}
+
+/** Outcomes of operations, and the latencies of those that ended `ok`. */
+export class Outcomes {
+  readonly latency = new Histogram();
+  failed = 0;
+  unknown = 0;
+
+  get requests(): number {
+    return this.latency.count + this.failed + this.unknown;
+  }
+
+  record(event: EndedOperation): void {
+    if (event.status === 'ok') this.latency.record(event.latencyMs);
+    else if (event.status === 'failed') this.failed++;
+    else this.unknown++;
+  }
+
+  merge(other: Outcomes): void {
+    this.latency.merge(other.latency);
+    this.failed += other.failed;
+    this.unknown += other.unknown;
+  }
+
+  clear(): void {
+    this.latency.clear();
+    this.failed = 0;
+    this.unknown = 0;
+  }
+
+  counts() {
+    return { requests: this.requests, ok: this.latency.count, failed: this.failed, unknown: this.unknown };
+  }
+
+  latencies() {
+    const { latency } = this;
+    return {
+      p50Ms: roundGap(latency.quantileMs(0.5)),
+      p99Ms: roundGap(latency.quantileMs(0.99)),
+      maxMs: roundGap(latency.maxMs),
+    };
   }
 }
 
 class OneOperation {
-  readonly #op: string;
-  readonly #total = new Histogram();
-  readonly #bucket = new Histogram();
+  readonly total = new Outcomes();
+  readonly bucket = new Outcomes();
   readonly #series: OperationRecord['series'];
-  #requests = 0;
-  #failed = 0;
-  #unknown = 0;
-  #bucketRequests = 0;
-  #bucketFailed = 0;
-  #bucketUnknown = 0;
-  used = false;
 
-  constructor(op: string, buckets: Buckets) {
-    this.#op = op;
-    this.#series = {
-      requests: buckets.zeros(),
-      failed: buckets.zeros(),
-      unknown: buckets.zeros(),
-      p50Ms: buckets.gaps(),
-      p99Ms: buckets.gaps(),
-      maxMs: buckets.gaps(),
-    };
+  constructor(buckets: Buckets) {
+    this.#series = { ...recordOf(COUNTS, () => buckets.zeros()), ...recordOf(LATENCIES, () => buckets.gaps()) };
   }
 
-  recordTotal(event: EndedOperation): void {
-    this.#requests++;
-    this.used = true;
-    if (event.status === 'ok') this.#total.record(event.latencyMs);
-    else if (event.status === 'failed') this.#failed++;
-    else this.#unknown++;
+  closeBucket(index: number): void {
+    if (this.bucket.requests === 0) return;
+    const values = { ...this.bucket.counts(), ...this.bucket.latencies() };
+    for (const name of [...COUNTS, ...LATENCIES]) this.#series[name][index] = values[name];
+    this.bucket.clear();
   }
 
-  addUnknown(requests: number): void {
-    this.#requests += requests;
-    this.#unknown += requests;
-    if (requests > 0) this.used = true;
-  }
-
-  recordBucket(event: EndedOperation): void {
-    this.#bucketRequests++;
-    if (event.status === 'ok') this.#bucket.record(event.latencyMs);
-    else if (event.status === 'failed') this.#bucketFailed++;
-    else this.#bucketUnknown++;
-  }
-
-  addBucket(other: OneOperation): void {
-    if (other.#bucketRequests === 0) return;
-    this.#bucketRequests += other.#bucketRequests;
-    this.#bucketFailed += other.#bucketFailed;
-    this.#bucketUnknown += other.#bucketUnknown;
-    this.#bucket.merge(other.#bucket);
-  }
-
-  addTotal(other: OneOperation): void {
-    this.#requests += other.#requests;
-    this.#failed += other.#failed;
-    this.#unknown += other.#unknown;
-    this.#total.merge(other.#total);
-  }
-
-  closeBucket(index: number, track?: LatencyTrack): void {
-    if (this.#bucketRequests === 0) return;
-    track?.closeBucket(index, this.#bucketRequests, this.#bucketFailed + this.#bucketUnknown, this.#bucket);
-    this.used = true;
-    this.#series.requests[index] = this.#bucketRequests;
-    this.#series.failed[index] = this.#bucketFailed;
-    this.#series.unknown[index] = this.#bucketUnknown;
-    this.#series.p50Ms[index] = roundGap(this.#bucket.quantileMs(0.5));
-    this.#series.p99Ms[index] = roundGap(this.#bucket.quantileMs(0.99));
-    this.#series.maxMs[index] = roundGap(this.#bucket.maxMs);
-    this.#bucketRequests = 0;
-    this.#bucketFailed = 0;
-    this.#bucketUnknown = 0;
-    this.#bucket.clear();
-  }
-
-  toRecord(): OperationRecord {
-    return {
-      op: this.#op,
-      requests: this.#requests,
-      ok: this.#requests - this.#failed - this.#unknown,
-      failed: this.#failed,
-      unknown: this.#unknown,
-      latency: latencyRecord(this.#total),
-      series: this.#series,
-    };
+  toRecord(op: string): OperationRecord {
+    return { op, ...this.total.counts(), latency: latencyRecord(this.total.latency), series: this.#series };
   }
 }
 

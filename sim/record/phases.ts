@@ -1,8 +1,7 @@
 import { evenness } from './cluster/evenness.ts';
 import { LoadSpan } from './cluster/load-span.ts';
 import type { TrackedNode } from './cluster/node-table.ts';
-import { Histogram } from './histogram.ts';
-import type { OperationEvent } from './operations.ts';
+import { type OperationEvent, Outcomes } from './operations.ts';
 import { roundGap, roundValue } from './round.ts';
 import type { PhaseRecord } from './schema.ts';
 
@@ -58,7 +57,7 @@ function cut(durationMs: number, warmupMs: number, faults: readonly PhaseSpan[])
 }
 
 function nameAt(atMs: number, faults: readonly PhaseSpan[]): string {
-  const active = faults.filter((fault) => fault.startMs <= atMs && atMs < fault.endMs).map((fault) => fault.name);
+  const active = faults.filter((fault) => holds(fault, atMs)).map((fault) => fault.name);
   const [first, second, ...more] = active;
   if (first !== undefined) {
     if (second === undefined) return `during ${first}`;
@@ -73,15 +72,14 @@ function nameAt(atMs: number, faults: readonly PhaseSpan[]): string {
 
 /** Results by phase. Operations belong to the phase in which they started. */
 export class Phases {
-  readonly #phases: OnePhase[];
+  readonly #phases: { readonly span: PhaseSpan; readonly outcomes: Outcomes; peakToMean: number | null }[];
   readonly #span: LoadSpan;
   #recent = 0;
   #open = 0;
 
   constructor(spans: readonly PhaseSpan[], dataNodes: readonly TrackedNode[]) {
-    this.#phases = spans.map((span) => new OnePhase(span));
+    this.#phases = spans.map((span) => ({ span, outcomes: new Outcomes(), peakToMean: null }));
     this.#span = new LoadSpan(dataNodes);
-    this.#span.restart(0);
   }
 
   /** End of the current phase; infinite after the last. */
@@ -91,11 +89,11 @@ export class Phases {
 
   record(event: OperationEvent, calledMs: number): void {
     let phase = this.#phases[this.#recent];
-    if (phase === undefined || !phase.holds(calledMs)) {
-      this.#recent = this.#phases.findIndex((candidate) => candidate.holds(calledMs));
+    if (phase === undefined || !holds(phase.span, calledMs)) {
+      this.#recent = this.#phases.findIndex(({ span }) => holds(span, calledMs));
       phase = this.#phases[this.#recent];
     }
-    phase?.record(event);
+    phase?.outcomes.record(event);
   }
 
   closePhase(nowMs: number): void {
@@ -107,44 +105,16 @@ export class Phases {
   }
 
   finish(): PhaseRecord[] {
-    return this.#phases.map((phase) => phase.toRecord());
+    return this.#phases.map(({ span, outcomes, peakToMean }) => ({
+      ...span,
+      ...outcomes.counts(),
+      goodputPerS: roundValue((outcomes.latency.count * 1000) / (span.endMs - span.startMs)),
+      ...outcomes.latencies(),
+      peakToMean: roundGap(peakToMean),
+    }));
   }
 }
 
-class OnePhase {
-  readonly span: PhaseSpan;
-  readonly #latency = new Histogram();
-  #failed = 0;
-  #unknown = 0;
-  peakToMean: number | null = null;
-
-  constructor(span: PhaseSpan) {
-    this.span = span;
-  }
-
-  holds(atMs: number): boolean {
-    return this.span.startMs <= atMs && atMs < this.span.endMs;
-  }
-
-  record(event: OperationEvent): void {
-    if (event.status === 'ok') this.#latency.record(event.latencyMs);
-    else if (event.status === 'failed') this.#failed++;
-    else this.#unknown++;
-  }
-
-  toRecord(): PhaseRecord {
-    const ok = this.#latency.count;
-    return {
-      ...this.span,
-      requests: ok + this.#failed + this.#unknown,
-      ok,
-      failed: this.#failed,
-      unknown: this.#unknown,
-      goodputPerS: roundValue((ok * 1000) / (this.span.endMs - this.span.startMs)),
-      p50Ms: roundGap(this.#latency.quantileMs(0.5)),
-      p99Ms: roundGap(this.#latency.quantileMs(0.99)),
-      maxMs: roundGap(this.#latency.maxMs),
-      peakToMean: roundGap(this.peakToMean),
-    };
-  }
+function holds({ startMs, endMs }: PhaseSpan, atMs: number): boolean {
+  return startMs <= atMs && atMs < endMs;
 }

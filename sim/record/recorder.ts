@@ -19,7 +19,7 @@ import { type CheckResult, type FaultRecord, type MoveCause, RECORD_VERSION, typ
 
 /** What is known before a run starts. */
 export interface RecorderInput extends Pick<RunRecord, 'scenario' | 'variant' | 'seed' | 'command'> {
-  /** Nodes that join later can be listed here with `fromMs`, or reported to {@link Recorder.nodeJoined}. */
+  /** Nodes that join later are listed too, with `fromMs`. */
   readonly nodes: readonly NodeInfo[];
   /** The fault script, for the phases. */
   readonly faultsPlanned: readonly PlannedFault[];
@@ -66,7 +66,7 @@ export class Recorder {
   readonly #operations: Operations;
   readonly #loads: LoadFigures;
   readonly #phases: Phases;
-  readonly #nodeSeries: NodeSeries;
+  readonly #nodeSeries: readonly NodeSeries[];
   readonly #imbalance: Imbalance;
   readonly #hotspots: Hotspots;
   readonly #ledger: Ledger;
@@ -93,7 +93,7 @@ export class Recorder {
     this.#operations = new Operations(this.buckets);
     this.#loads = new LoadFigures(input.loads ?? [], this.buckets, input.scenario);
     this.#phases = new Phases(planPhases(durationMs, warmupMs, input.faultsPlanned), data);
-    this.#nodeSeries = new NodeSeries(all, gauges, this.buckets, warmupMs);
+    this.#nodeSeries = all.map((node) => new NodeSeries(node, gauges, this.buckets));
     this.#imbalance = new Imbalance(data, gauges, this.buckets);
     this.#hotspots = new Hotspots(hotspot, durationMs, partitions, data, warmupMs);
     this.#ledger = new Ledger(this.buckets, () => storedPeakToMean(data, gauges));
@@ -135,13 +135,6 @@ export class Recorder {
     if (nowMs >= this.#nextMs) this.#roll(nowMs);
   }
 
-  /** A node that the input did not list starts. */
-  nodeJoined(info: NodeInfo, nowMs: number): void {
-    if (nowMs >= this.#nextMs) this.#roll(nowMs);
-    this.#table.add(info, 'absent').setProcess('up', nowMs);
-    this.#history.nodeJoined(info.id, nowMs);
-  }
-
   /** An operation of a named load ended. Its client reports it as a store event, too. */
   loadOperation(load: string, ended: EndedOperation, nowMs: number): void {
     this.#loads.record(load, ended, nowMs);
@@ -171,21 +164,18 @@ export class Recorder {
     const ledger = this.#ledger.finish(end.leastBytes);
     const context = {
       faults: end.faults,
-      changes: this.#history.changes,
+      changes: this.#history.changes.entries,
       withinMs: Math.max(scenario.hotspot.forMs, 1_000),
     };
     const hotspots = this.#hotspots.finish().map((episode) => toHotspot(episode, context));
-    const span = {
-      durationMs: scenario.durationMs,
-      warmupMs: scenario.warmupMs,
-      buckets: this.buckets,
-      faults: end.faults,
-    };
+    const { durationMs, warmupMs } = scenario;
+    const span = { durationMs, warmupMs, buckets: this.buckets, faults: end.faults };
     const runState = runStateOf({ ...span, all: operations[0], deadlineMs: this.#input.deadlineMs });
+    const measuredFromMs = this.buckets.startMs(Math.ceil(scenario.warmupMs / this.buckets.widthMs));
     const measured = {
       ...{ ...span, runState, operations, phases, imbalance, ledger, redundancy, elections },
       track: this.#operations.track,
-      wholeRun: wholeRun(this.#nodeSeries.totals(this.#endMs)),
+      wholeRun: wholeRun(this.#nodeSeries.map((series) => series.total(this.#endMs - measuredFromMs))),
       hasThinBuckets: this.#hasThinBuckets,
       ownedPeakToMean: this.#ownedPeakToMean,
       hotNodeMs: this.#hotspots.hotNodeMs,
@@ -202,7 +192,7 @@ export class Recorder {
       events: end.events,
       buckets: { widthMs: this.buckets.widthMs, count: this.buckets.count },
       ...{ figures, runState, operations, phases },
-      nodes: this.#nodeSeries.finish(),
+      nodes: this.#nodeSeries.map((series) => series.toRecord()),
       ...{ imbalance, hotspots },
       faults: [...end.faults],
       ...{ durability, ledger },
@@ -258,7 +248,8 @@ export class Recorder {
   #closeBucket(atMs: number): void {
     this.#operations.closeBucket(this.#bucket);
     this.#imbalance.closeBucket(this.#bucket, atMs);
-    this.#nodeSeries.closeBucket(this.#bucket, atMs);
+    const isMeasured = this.buckets.startMs(this.#bucket) >= this.#input.scenario.warmupMs;
+    for (const series of this.#nodeSeries) series.closeBucket(this.#bucket, atMs, isMeasured);
     this.#bucket++;
     if (this.#bucket === this.buckets.count)
       this.#ownedPeakToMean = ownedPeakToMean(this.#table.data, this.#gauges, this.#history.partitions);

@@ -1,6 +1,5 @@
-import type { Buckets } from './buckets.ts';
+import type { Measured } from './figures.ts';
 import type { AnswersInSpan, LatencyTrack } from './latency-track.ts';
-import type { FaultRecord, PhaseRecord, RunState } from './schema.ts';
 
 /** The p99 has recovered if it is below this multiple of its level before the faults. */
 const RECOVERED = 1.5;
@@ -14,33 +13,16 @@ export interface AtLeast {
   readonly atLeast: number;
 }
 
-export interface RecoveryInput {
-  readonly phases: readonly PhaseRecord[];
-  readonly faults: readonly FaultRecord[];
-  readonly buckets: Buckets;
-  readonly durationMs: number;
-  readonly track: LatencyTrack;
-  readonly runState: RunState | null;
-}
-
 /**
  * Time in ms from the end of the last fault until latency and failures of clients are back at their earlier level. A lower
  * bound if they never are; null if no fault ended, or there is nothing before it to compare with.
  */
-export function timeToRecoverMs({
-  phases,
-  faults,
-  buckets,
-  durationMs,
-  track,
-  runState,
-}: RecoveryInput): number | AtLeast | null {
+export function timeToRecoverMs(run: Measured): number | AtLeast | null {
+  const { phases, faults, buckets, durationMs, track, runState } = run;
   const before = phases.find(({ name }) => name === 'before');
-  const endMs = faults.reduce<number | null>(
-    (last, fault) => (fault.endMs === null ? last : Math.max(last ?? 0, fault.endMs)),
-    null,
-  );
-  if (before === undefined || before.p99Ms === null || endMs === null || endMs >= durationMs) return null;
+  const ends = faults.flatMap(({ endMs }) => endMs ?? []);
+  const endMs = Math.max(...ends);
+  if (before === undefined || before.p99Ms === null || ends.length === 0 || endMs >= durationMs) return null;
   // While most requests are still waiting to fail, the few that succeed may look healthy for a moment.
   if (runState === 'metastable') return { atLeast: durationMs - endMs };
   const limits = {

@@ -1,5 +1,5 @@
-import type { Buckets } from './buckets.ts';
-import type { FaultRecord, OperationRecord, RunState } from './schema.ts';
+import type { Measured } from './figures.ts';
+import type { OperationRecord, RunState } from './schema.ts';
 
 /** Goodput counts as low below this share of its level before the first fault. */
 const LOW = 0.9;
@@ -8,13 +8,9 @@ const UNCHANGED = 1.1;
 /** With fewer operations a share means nothing. */
 const LEAST_OPERATIONS = 100;
 
-export interface RunStateInput {
+export interface RunStateInput extends Pick<Measured, 'faults' | 'buckets' | 'durationMs' | 'warmupMs'> {
   /** All kinds of operations together. */
   readonly all: OperationRecord | undefined;
-  readonly faults: readonly FaultRecord[];
-  readonly buckets: Buckets;
-  readonly durationMs: number;
-  readonly warmupMs: number;
   /** How long an operation may take. */
   readonly deadlineMs: number;
 }
@@ -56,14 +52,8 @@ export function runStateOf(run: RunStateInput): RunState | null {
   return low.includes(last) ? 'metastable' : 'vulnerable';
 }
 
-interface Answers {
-  readonly count: number;
-  readonly perMs: number;
-  readonly okShare: number;
-}
-
 /** Operations that ended in the buckets within a span. */
-function answersIn({ all, buckets }: RunStateInput, fromMs: number, toMs: number): Answers {
+function answersIn({ all, buckets }: RunStateInput, fromMs: number, toMs: number) {
   const first = Math.ceil(fromMs / buckets.widthMs);
   const end = Math.floor(toMs / buckets.widthMs);
   const sum = (series: readonly number[] = []) => series.slice(first, end).reduce((total, value) => total + value, 0);

@@ -1,6 +1,6 @@
 import type { Buckets } from './buckets.ts';
+import type { Measured } from './figures.ts';
 import type { AtLeast } from './recovery.ts';
-import type { FaultRecord, RunRecord } from './schema.ts';
 
 /** Imbalance counts as undisturbed up to this share above its level before the first fault; the HDFS balancer, too, leaves 10 %. */
 const BAND = 0.1;
@@ -8,11 +8,7 @@ const BAND = 0.1;
 /** Share of the added imbalance that must be removed: a rebalancer that merely stops has not balanced anything. */
 const EVENED = 0.5;
 
-export interface BalanceInput extends Pick<RunRecord, 'imbalance' | 'ledger'> {
-  readonly faults: readonly FaultRecord[];
-  readonly buckets: Buckets;
-  readonly durationMs: number;
-}
+export type BalanceInput = Pick<Measured, 'imbalance' | 'ledger' | 'faults' | 'buckets' | 'durationMs'>;
 
 /**
  * Longest time in ms from a join, a drain or another fault until the last bytes that moved after it have arrived; a fault during these moves

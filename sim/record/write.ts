@@ -3,13 +3,13 @@ import { writeWhole } from '../files.ts';
 import { checkRecord } from './read.ts';
 import type { RunRecord } from './schema.ts';
 
-/** File name of a trial's record: `<variant>-seed-<seed>.json`, with what file systems dislike replaced by `-`. */
+/** File name of a trial's record: `<variant>-seed-<seed>.json`, with unsafe characters replaced by `-`. */
 export function recordFileName(variant: string, seed: number): string {
   return `${variant.replace(/[^\p{L}\p{N}._-]+/gu, '-')}-seed-${seed}.json`;
 }
 
 /**
- * Checks a record and writes it into `folder` (made where absent), whole or not at all. The fields stand in the
+ * Checks a record and writes it into `folder` (created if absent), atomically. The fields are in the
  * schema's order, so equal records are equal bytes.
  *
  * @returns the file's name within the folder.
@@ -18,7 +18,7 @@ export function recordFileName(variant: string, seed: number): string {
 export async function writeRecord(folder: string, record: RunRecord): Promise<string> {
   const name = recordFileName(record.variant.name, record.seed);
   const checked = checkRecord(record, name);
-  // Not forced to the disk, for which each trial would wait: what a power loss takes can be run again.
+  // No fsync, which would delay each trial: a record lost to a power failure can be run again.
   await writeWhole(join(folder, name), `${JSON.stringify(checked)}\n`, { sync: false });
   return name;
 }

@@ -2,9 +2,10 @@ import type { Membership, PartitionEntry } from '../../algorithms/cluster-map.ts
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
-import type { RunRecord } from '../schema.ts';
-import { Decisions } from './decisions.ts';
-import { Durability, type ReducedTimes } from './durability.ts';
+import { roundTime } from '../round.ts';
+import { type Decision, OPERATOR, type RunRecord } from '../schema.ts';
+import { CappedList } from './capped-list.ts';
+import { Durability } from './durability.ts';
 import type { NodeChange } from './hotspot-end.ts';
 import type { Ledger } from './ledger.ts';
 import type { NodeTable, ProcessState } from './node-table.ts';
@@ -13,20 +14,21 @@ import { ReplicaTruth } from './replica-truth.ts';
 /** All events except the three kinds that occur for every request. */
 export type ClusterEvent = Exclude<StoreEvent, { kind: 'served' | 'attempt' | 'operation' }>;
 
-const MOST_CHANGES = 1_000;
-
 /** Events of the cluster rather than of requests: nodes, maps, replicas, moves, decisions. All of them are rare. */
 export class ClusterHistory {
   readonly #table: NodeTable;
   readonly #ledger: Ledger;
   readonly #truth = new ReplicaTruth();
   readonly #durability: Durability;
-  readonly #decisions = new Decisions();
-  readonly #changes: NodeChange[] = [];
+  readonly #decisions = new CappedList<Decision>(2_000);
+  readonly #epochs = new CappedList<RunRecord['epochs'][number]>(2_000);
+  /** Nodes that came, went or stopped. */
+  readonly changes = new CappedList<NodeChange>(1_000);
   readonly #corruptions = new Map<string, number>();
   readonly #run: { readonly warmupMs: number; readonly durationMs: number };
   #lostBlocks = 0;
   #elections = 0;
+  #epoch = -1;
 
   constructor(
     table: NodeTable,
@@ -41,11 +43,6 @@ export class ClusterHistory {
     for (const node of table.all) this.#truth.setRunning(node.info.id, node.process === 'up');
   }
 
-  /** Nodes that came, went or stopped: the first 1,000. */
-  get changes(): readonly NodeChange[] {
-    return this.#changes;
-  }
-
   get partitions(): readonly PartitionEntry[] {
     return this.#truth.partitions;
   }
@@ -53,7 +50,11 @@ export class ClusterHistory {
   onEvent(id: NodeId, event: ClusterEvent, nowMs: number): void {
     switch (event.kind) {
       case 'epoch':
-        this.#decisions.epoch(nowMs, event.map.epoch, event.why);
+        // Each epoch counts once, however many nodes install it.
+        if (event.map.epoch > this.#epoch) {
+          this.#epoch = event.map.epoch;
+          this.#epochs.add({ atMs: roundTime(nowMs), epoch: this.#epoch, why: event.why });
+        }
         this.#truth.setMap(event.map);
         this.#ledger.setMap(event.map);
         for (const node of event.map.nodes) this.#setMembership(node.id, node.membership, nowMs);
@@ -78,16 +79,13 @@ export class ClusterHistory {
       case 'move-ended':
         return this.#ledger.end(event, nowMs);
       case 'decision':
-      case 'election':
         return this.#decide(event, nowMs);
+      case 'election':
+        return this.#elected(event.term, event.leader, nowMs);
       default:
         return;
     }
     this.#durability.note(nowMs);
-  }
-
-  nodeJoined(id: NodeId, nowMs: number): void {
-    this.#change(id, nowMs, `${id} joined`);
   }
 
   nodeState(id: NodeId, state: ProcessState, nowMs: number): void {
@@ -99,7 +97,7 @@ export class ClusterHistory {
     this.#durability.note(nowMs);
     const came = before === 'absent' ? 'joined' : 'came back';
     const verbs = { absent: 'went away', up: came, paused: 'was paused', down: 'went down' };
-    this.#change(id, nowMs, `${id} ${verbs[state]}`);
+    this.changes.add({ node: id, atMs: nowMs, text: `${id} ${verbs[state]}` });
   }
 
   diskDestroyed(id: NodeId, nowMs: number): void {
@@ -111,23 +109,15 @@ export class ClusterHistory {
     this.#durability.startBucket(index);
   }
 
-  finish(): Pick<RunRecord, 'durability' | 'decisions' | 'epochs'> & {
-    readonly redundancy: ReducedTimes;
-    readonly elections: number;
-  } {
-    const redundancy = this.#durability.times();
-    return {
-      redundancy,
-      elections: this.#elections,
-      durability: this.#durability.finish(),
-      ...this.#decisions.finish(),
-    };
+  finish() {
+    const decisions = { ...this.#decisions };
+    return { ...this.#durability.finish(), elections: this.#elections, decisions, epochs: this.#epochs.entries };
   }
 
   notes(): string[] {
     const notes: string[] = [];
-    const { omitted } = this.#durability;
-    const { omittedEpochs } = this.#decisions;
+    const { omitted } = this.#durability.spans;
+    const omittedEpochs = this.#epochs.omitted;
     if (omitted > 0) notes.push(`${omitted} more spans of reduced redundancy were seen than the record keeps`);
     if (omittedEpochs > 0) notes.push(`${omittedEpochs} more epochs were installed than the record keeps`);
     if (this.#lostBlocks > 0) notes.push(`blocks reported as lost: ${this.#lostBlocks}`);
@@ -135,32 +125,28 @@ export class ClusterHistory {
     return notes;
   }
 
-  #decide(event: Extract<StoreEvent, { kind: 'decision' | 'election' }>, atMs: number): void {
-    if (event.kind === 'election') {
-      // The first leader is reported at time 0.
-      if (atMs > this.#run.warmupMs && atMs < this.#run.durationMs) this.#elections++;
-      const subject = `term ${event.term}`;
-      this.#decisions.decide({
-        atMs,
-        by: 'metadata',
-        subject,
-        chose: event.leader,
-        why: 'elected leader',
-        rejected: [],
-      });
-      return;
-    }
-    const { by, subject, chose, why, rejected } = event;
-    this.#decisions.decide({ atMs, by, subject, chose, why, rejected: rejected.map((each) => ({ ...each })) });
+  #elected(term: number, leader: NodeId, nowMs: number): void {
+    // The first leader is reported at time 0.
+    if (nowMs > this.#run.warmupMs && nowMs < this.#run.durationMs) this.#elections++;
+    this.#decide(
+      { by: 'metadata', subject: `term ${term}`, chose: leader, why: 'elected leader', rejected: [] },
+      nowMs,
+    );
+  }
+
+  /** Answers to an operator are always kept. */
+  #decide(
+    { by, subject, chose, why, rejected }: Omit<Extract<StoreEvent, { kind: 'decision' }>, 'kind'>,
+    nowMs: number,
+  ): void {
+    const copies = rejected.map((each) => ({ ...each }));
+    this.#decisions.add({ atMs: roundTime(nowMs), by, subject, chose, why, rejected: copies }, by === OPERATOR);
   }
 
   #setMembership(id: NodeId, membership: Membership, nowMs: number): void {
     if (!this.#table.has(id)) return;
     const state = membership === 'draining' || membership === 'left' ? membership : 'active';
-    if (this.#table.get(id).setMembership(state, nowMs) && state === 'left') this.#change(id, nowMs, `${id} left`);
-  }
-
-  #change(node: NodeId, atMs: number, text: string): void {
-    if (this.#changes.length < MOST_CHANGES) this.#changes.push({ node, atMs, text });
+    if (this.#table.get(id).setMembership(state, nowMs) && state === 'left')
+      this.changes.add({ node: id, atMs: nowMs, text: `${id} left` });
   }
 }

@@ -12,14 +12,7 @@ const LEAST_SHARE = 0.01;
 const LEADING_SHARE = 0.3;
 
 /** A finished episode with what is known of its end; {@link endReason} puts it into words. */
-export interface HotEpisode {
-  readonly subject: Hotspot['subject'];
-  readonly id: string;
-  readonly startMs: number;
-  readonly endMs: number | null;
-  readonly peakFactor: number;
-  readonly meanFactor: number;
-  readonly keys: Hotspot['keys'];
+export interface HotEpisode extends Omit<Hotspot, 'ended'> {
   /** The key with most of its load, if that key's rate has more than halved since. */
   readonly cooledKey: string | null;
   /** The whole cluster's load fell to less than 0.7 of what it was. */

@@ -1,3 +1,5 @@
+import { sumSimple } from 'simple-statistics';
+
 /** When a load counts as a hotspot. */
 export interface HotRule {
   /** Load over fair share. */
@@ -76,8 +78,8 @@ export class HotTrack {
   #begin(endMs: number): void {
     const { windows, windowMs, factor } = this.#rule;
     if (this.#loads.length < windows || !this.#hotAt(0) || !this.#hotAt(windows - 1)) return;
-    const load = sum(this.#loads);
-    const fair = sum(this.#fairs);
+    const load = sumSimple(this.#loads);
+    const fair = sumSimple(this.#fairs);
     const hotWindows = this.#loads.filter((_, i) => this.#hotAt(i)).length;
     if (hotWindows < HOT_SHARE * windows || load <= factor * fair || !significant(load, fair)) return;
     const peaks = this.#loads.map((each, i) => this.#peakOf(each, this.#fairs[i] ?? 0));
@@ -102,8 +104,8 @@ export class HotTrack {
       this.#pendingLoad = 0;
       this.#pendingFair = 0;
     }
-    const recentLoad = sum(this.#loads);
-    const recentFair = sum(this.#fairs);
+    const recentLoad = sumSimple(this.#loads);
+    const recentFair = sumSimple(this.#fairs);
     if (recentFair > 0) {
       episode.peakFactor = Math.max(episode.peakFactor, recentLoad / recentFair, this.#peakOf(load, fair));
     }
@@ -124,10 +126,4 @@ export class HotTrack {
   #peakOf(load: number, fair: number): number {
     return fair > 0 && significant(load, fair) ? load / fair : 0;
   }
-}
-
-function sum(values: readonly number[]): number {
-  let total = 0;
-  for (const value of values) total += value;
-  return total;
 }

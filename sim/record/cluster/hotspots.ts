@@ -1,4 +1,5 @@
 import { byName } from '../../names.ts';
+import { CappedList } from './capped-list.ts';
 import { type HotEpisode, HotSubject } from './hot-subject.ts';
 import type { HotRule } from './hot-track.ts';
 import { LoadSpan, type NodeLoad } from './load-span.ts';
@@ -9,7 +10,6 @@ import { TopK } from './top-k.ts';
 const WINDOWS = 8;
 const LEAST_WINDOW_MS = 10;
 const MOST_WINDOWS_A_RUN = 100_000;
-const MOST_EPISODES = 1_000;
 const KEYS_TRACKED = 64;
 /** Keys of one hot partition that are looked at in a window. */
 const KEYS_JUDGED = 8;
@@ -36,11 +36,10 @@ export class Hotspots {
   readonly #counts: Uint32Array;
   /** Partitions with requests in this window. */
   readonly #touched: number[] = [];
-  readonly #episodes: HotEpisode[] = [];
+  readonly #episodes = new CappedList<HotEpisode>(1_000);
   readonly #warmupMs: number;
   readonly #durationMs: number;
   #hotNodeMs = 0;
-  #omitted = 0;
   #window = 1;
 
   constructor(
@@ -56,7 +55,6 @@ export class Hotspots {
     this.#rule = { factor: hotspot.factor, windowMs, windows: Math.max(1, Math.ceil(hotspot.forMs / windowMs)) };
     this.#counts = new Uint32Array(partitions);
     this.#span = new LoadSpan(dataNodes);
-    this.#span.restart(0);
   }
 
   /** End of the current window. */
@@ -71,7 +69,7 @@ export class Hotspots {
 
   /** Number of episodes that were not kept. */
   get omitted(): number {
-    return this.#omitted;
+    return this.#episodes.omitted;
   }
 
   /** A data node answered a request. */
@@ -106,12 +104,8 @@ export class Hotspots {
 
   /** All episodes in order of their start. */
   finish(): HotEpisode[] {
-    const subjects = [
-      ...this.#nodes,
-      ...[...this.#partitions.values(), ...this.#keys.values()].map((one) => one.subject),
-    ];
-    for (const subject of subjects) this.#keep(subject?.close() ?? null);
-    return [...this.#episodes].sort((a, b) => a.startMs - b.startMs || byName(a.id, b.id));
+    for (const subject of this.#subjects()) this.#keep(subject.close());
+    return this.#episodes.entries.toSorted((a, b) => a.startMs - b.startMs || byName(a.id, b.id));
   }
 
   #closeNodes(loads: readonly NodeLoad[], total: number, nowMs: number): void {
@@ -169,8 +163,7 @@ export class Hotspots {
       const endMs = Math.min(this.#durationMs, episode.endMs ?? this.#durationMs);
       this.#hotNodeMs += Math.max(0, endMs - Math.max(this.#warmupMs, episode.startMs));
     }
-    if (this.#episodes.length < MOST_EPISODES) this.#episodes.push(episode);
-    else this.#omitted++;
+    this.#episodes.add(episode);
   }
 
   #restart(nowMs: number): void {
@@ -181,15 +174,13 @@ export class Hotspots {
       if (subject.idle) this.#partitions.delete(partition);
     }
     this.#leaders = new Map();
-    for (const subject of this.#nodes) this.#follow(subject);
-    for (const { subject } of this.#partitions.values()) this.#follow(subject);
-    for (const { subject } of this.#keys.values()) this.#follow(subject);
+    for (const { leader } of this.#subjects()) if (leader !== null) this.#leaders.set(leader, 0);
     this.#span.restart(nowMs);
     while (this.nextEndMs <= nowMs) this.#window++;
   }
 
-  #follow(subject: HotSubject | undefined): void {
-    const leader = subject?.leader ?? null;
-    if (leader !== null) this.#leaders.set(leader, 0);
+  #subjects(): HotSubject[] {
+    const others = [...this.#partitions.values(), ...this.#keys.values()].map(({ subject }) => subject);
+    return [...this.#nodes.filter((subject) => subject !== undefined), ...others];
   }
 }

@@ -1,4 +1,5 @@
 import type { PartitionEntry } from '../../algorithms/cluster-map.ts';
+import { recordOf } from '../../collections.ts';
 import type { Buckets } from '../buckets.ts';
 import { roundGap } from '../round.ts';
 import type { RunRecord } from '../schema.ts';
@@ -35,6 +36,8 @@ export function ownedPeakToMean(
 /** With fewer requests per node in a bucket, evenness only measures chance: the series has a gap there. */
 export const FEWEST_REQUESTS_PER_NODE = 2;
 
+const MEASURES = ['peakToMean', 'cov', 'jain', 'gini'] as const;
+
 /** How evenly requests and bytes are spread over the data nodes, by bucket. A node counts by the time it was live. */
 export class Imbalance {
   readonly #nodes: readonly TrackedNode[];
@@ -42,20 +45,11 @@ export class Imbalance {
   readonly #span: LoadSpan;
   readonly #series: RunRecord['imbalance'];
 
-  /** `nodes`: the data nodes; may grow later. */
   constructor(nodes: readonly TrackedNode[], gauges: GaugeSource, buckets: Buckets) {
     this.#nodes = nodes;
     this.#gauges = gauges;
     this.#span = new LoadSpan(nodes);
-    this.#span.restart(0);
-    this.#series = {
-      peakToMean: buckets.gaps(),
-      cov: buckets.gaps(),
-      jain: buckets.gaps(),
-      gini: buckets.gaps(),
-      random: buckets.gaps(),
-      storedPeakToMean: buckets.gaps(),
-    };
+    this.#series = recordOf([...MEASURES, 'random', 'storedPeakToMean'], () => buckets.gaps());
   }
 
   closeBucket(index: number, nowMs: number): void {
@@ -65,16 +59,9 @@ export class Imbalance {
     const requests = loads.reduce((sum, { load }) => sum + load, 0);
     const result = requests < FEWEST_REQUESTS_PER_NODE * loads.length ? null : evenness(loads);
     if (result === null) return;
-    this.#series.peakToMean[index] = roundGap(result.peakToMean);
-    this.#series.cov[index] = roundGap(result.cov);
-    this.#series.jain[index] = roundGap(result.jain);
-    this.#series.gini[index] = roundGap(result.gini);
-    this.#series.random[index] = roundGap(
-      randomPeakToMean(
-        requests,
-        loads.map(({ weight }) => weight),
-      ),
-    );
+    for (const measure of MEASURES) this.#series[measure][index] = roundGap(result[measure]);
+    const weights = loads.map(({ weight }) => weight);
+    this.#series.random[index] = roundGap(randomPeakToMean(requests, weights));
   }
 
   finish(): RunRecord['imbalance'] {

@@ -4,24 +4,22 @@ import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
 import { roundTime, roundValue } from '../round.ts';
 import { type LedgerEntry, MOVE_CAUSES, type MoveCause, type RunRecord } from '../schema.ts';
+import { CappedList } from './capped-list.ts';
 import { Flows } from './flows.ts';
 
 type Started = Extract<StoreEvent, { kind: 'move-started' }>;
 type Ended = Extract<StoreEvent, { kind: 'move-ended' }>;
 type Copied = Extract<StoreEvent, { kind: 'copied' }>;
 
-const MOST_ENTRIES = 2_000;
-
 /** Every move and repair: the first 2,000 in full, all of them in the totals. */
 export class Ledger {
   readonly #buckets: Buckets;
   readonly #storedPeakToMean: () => number | null;
-  readonly #entries: LedgerEntry[] = [];
+  readonly #entries = new CappedList<LedgerEntry>(2_000);
   readonly #open = new Map<number, { readonly entry: LedgerEntry; readonly before: number | null }>();
   readonly #movedBytes = new Map<MoveCause, number[]>();
   readonly #totals = new Map<MoveCause, number>();
   readonly #flows = new Flows();
-  #omitted = 0;
 
   /** `storedPeakToMean` returns the current imbalance of stored bytes, to show whether a move helped. */
   constructor(buckets: Buckets, storedPeakToMean: () => number | null) {
@@ -30,10 +28,6 @@ export class Ledger {
   }
 
   start(event: Started, nowMs: number): void {
-    if (this.#entries.length >= MOST_ENTRIES) {
-      this.#omitted++;
-      return;
-    }
     const { cause, partition, from, to, blocks, why } = event;
     const entry: LedgerEntry = {
       cause,
@@ -48,8 +42,7 @@ export class Ledger {
       why,
       helped: null,
     };
-    this.#entries.push(entry);
-    this.#open.set(event.transferId, { entry, before: this.#storedPeakToMean() });
+    if (this.#entries.add(entry)) this.#open.set(event.transferId, { entry, before: this.#storedPeakToMean() });
   }
 
   setMap(map: ClusterMap): void {
@@ -95,6 +88,6 @@ export class Ledger {
       const series = this.#movedBytes.get(cause);
       if (series !== undefined) movedBytes[cause] = series;
     }
-    return { entries: this.#entries, omitted: this.#omitted, movedBytes, ...this.#flows.finish(), leastBytes };
+    return { ...this.#entries, movedBytes, ...this.#flows.finish(), leastBytes };
   }
 }

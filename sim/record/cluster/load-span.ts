@@ -18,12 +18,11 @@ export class LoadSpan {
   #requests: number[] = [];
   #liveMs: number[] = [];
 
-  /** `nodes` may grow later. */
   constructor(nodes: readonly TrackedNode[]) {
     this.#nodes = nodes;
+    this.restart(0);
   }
 
-  /** Starts a new span. */
   restart(nowMs: number): void {
     this.#startMs = nowMs;
     this.#requests = this.#nodes.map((node) => node.requests);

@@ -67,7 +67,7 @@ describe('the series of nodes', () => {
       weight: 2,
       fromMs: Number.POSITIVE_INFINITY,
     } as const;
-    const { gauges, recorder, at, finish, tickTo } = stage(input({}, { nodes: [node] }));
+    const { gauges, recorder, at, finish, tickTo } = stage(input({}, { nodes: [node, { ...node, id: 'data-10' }] }));
     tickTo(2_500);
     recorder.nodeState('data-9', 'up', 2_500);
     gauges.now.set('data-9', { cpuBusyMs: 500 });
@@ -79,7 +79,7 @@ describe('the series of nodes', () => {
       why: 'asked',
     });
     at(6_500, 'metadata-0', { kind: 'node-state', node: 'data-9', liveness: 'up', membership: 'left', why: 'empty' });
-    recorder.nodeJoined({ ...node, id: 'data-10', fromMs: 8_000 }, 8_000);
+    recorder.nodeState('data-10', 'up', 8_000);
     const [first, second] = finish().nodes.map(({ series }) => series);
     expect(first?.state).toEqual([0, 0, 1, 1, 2, 2, 5, 5, 5, 5]);
     expect(first?.utilisation.slice(0, 4)).toEqual([0, 0, 0.5, 0]);

@@ -1,56 +1,14 @@
+import { recordOf } from '../../collections.ts';
 import type { Buckets } from '../buckets.ts';
 import { roundValue } from '../round.ts';
-import type { NodeRecord } from '../schema.ts';
+import { type NodeRecord, nodeSchema } from '../schema.ts';
 import type { GaugeSource, NodeGauges } from './gauges.ts';
 import type { TrackedNode } from './node-table.ts';
 import type { NodeTotal } from './whole-run.ts';
 
-/** The series of every node, from its gauges at the end of each bucket. */
+/** The series of one node, from its gauges at the end of each bucket. */
 export class NodeSeries {
-  readonly #nodes: readonly TrackedNode[];
   readonly #gauges: GaugeSource;
-  readonly #buckets: Buckets;
-  readonly #warmupMs: number;
-  readonly #series: OneNode[] = [];
-
-  /** Reads the gauges of all present nodes, to exclude what they counted before. `nodes` may grow later. */
-  constructor(nodes: readonly TrackedNode[], gauges: GaugeSource, buckets: Buckets, warmupMs: number) {
-    this.#nodes = nodes;
-    this.#gauges = gauges;
-    this.#buckets = buckets;
-    this.#warmupMs = warmupMs;
-    for (const node of nodes) {
-      if (node.process !== 'absent') this.#of(node).begin(gauges.read(node.info.id));
-    }
-  }
-
-  closeBucket(index: number, nowMs: number): void {
-    const isMeasured = this.#buckets.startMs(index) >= this.#warmupMs;
-    for (const node of this.#nodes) {
-      const series = this.#of(node);
-      series.closeState(index);
-      if (node.process !== 'absent') series.closeBucket(index, this.#gauges.read(node.info.id), nowMs, isMeasured);
-    }
-  }
-
-  /** Totals of each node from the end of warm-up until `endMs`. */
-  totals(endMs: number): NodeTotal[] {
-    const startMs = Math.ceil(this.#warmupMs / this.#buckets.widthMs) * this.#buckets.widthMs;
-    return this.#nodes.map((node) => this.#of(node).total(endMs - startMs));
-  }
-
-  finish(): NodeRecord[] {
-    return this.#nodes.map((node) => this.#of(node).toRecord());
-  }
-
-  #of(node: TrackedNode): OneNode {
-    const series = this.#series[node.index] ?? new OneNode(node, this.#buckets);
-    this.#series[node.index] = series;
-    return series;
-  }
-}
-
-class OneNode {
   readonly #node: TrackedNode;
   readonly #series: NodeRecord['series'];
   #last: NodeGauges | null = null;
@@ -61,31 +19,22 @@ class OneNode {
   /** Of the buckets that begin after warm-up. */
   readonly #sum = { requests: 0, bytes: 0, busyMs: 0, liveMs: 0 };
 
-  constructor(node: TrackedNode, buckets: Buckets) {
+  constructor(node: TrackedNode, gauges: GaugeSource, buckets: Buckets) {
     this.#node = node;
-    this.#series = {
-      requests: buckets.zeros(),
-      errors: buckets.zeros(),
-      bytes: buckets.zeros(),
-      utilisation: buckets.zeros(),
-      queueMean: buckets.zeros(),
-      queueMax: buckets.zeros(),
-      storedBytes: buckets.zeros(),
-      state: buckets.zeros(),
-    };
+    this.#gauges = gauges;
+    this.#series = recordOf(nodeSchema.shape.series.keyof().options, () => buckets.zeros());
+    if (node.process === 'absent') return;
+    // What the gauges counted before the run is excluded.
+    this.#last = gauges.read(node.info.id);
+    node.setProcess(this.#last.state, 0);
+    node.takeWorstState();
   }
 
-  begin(gauges: NodeGauges): void {
-    this.#node.setProcess(gauges.state, 0);
-    this.#node.takeWorstState();
-    this.#last = gauges;
-  }
-
-  closeState(index: number): void {
+  /** @param isMeasured - Whether the bucket begins after warm-up. */
+  closeBucket(index: number, nowMs: number, isMeasured: boolean): void {
     this.#series.state[index] = this.#node.takeWorstState();
-  }
-
-  closeBucket(index: number, gauges: NodeGauges, nowMs: number, isMeasured: boolean): void {
+    if (this.#node.process === 'absent') return;
+    const gauges = this.#gauges.read(this.#node.info.id);
     const elapsedMs = nowMs - (this.#lastMs ?? this.#node.presentSinceMs);
     const last = this.#last;
     if (elapsedMs <= 0) return;

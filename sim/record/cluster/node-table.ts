@@ -103,17 +103,13 @@ export class NodeTable {
   readonly #byId = new Map<NodeId, TrackedNode>();
 
   constructor(nodes: readonly NodeInfo[]) {
-    for (const info of nodes) this.add(info, (info.fromMs ?? 0) > 0 ? 'absent' : 'up');
-  }
-
-  /** Adds a node. Throws when its id is taken. */
-  add(info: NodeInfo, process: ProcessState): TrackedNode {
-    if (this.#byId.has(info.id)) throw new Error(`recorder: node ${info.id} is named twice; ids are unique`);
-    const node = new TrackedNode(info, this.all.length, process);
-    this.#byId.set(info.id, node);
-    this.all.push(node);
-    if (info.role === 'data') this.data.push(node);
-    return node;
+    for (const info of nodes) {
+      if (this.#byId.has(info.id)) throw new Error(`recorder: node ${info.id} is named twice; ids are unique`);
+      const node = new TrackedNode(info, this.all.length, (info.fromMs ?? 0) > 0 ? 'absent' : 'up');
+      this.#byId.set(info.id, node);
+      this.all.push(node);
+      if (info.role === 'data') this.data.push(node);
+    }
   }
 
   has(id: NodeId): boolean {

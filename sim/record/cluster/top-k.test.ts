@@ -28,7 +28,6 @@ describe('TopK', () => {
           expect(error).toBeLessThanOrEqual(bound);
         }
         for (const [key, truth] of exact) {
-          expect(topK.estimate(key)).toBeGreaterThanOrEqual(truth);
           expect(topK.guaranteed(key)).toBeLessThanOrEqual(truth);
           if (truth > bound) expect(found.map((heavy) => heavy.key)).toContain(key);
         }
@@ -57,7 +56,7 @@ describe('TopK', () => {
       if (i % 10 === 0) topK.add('tenth');
       if (i % 20 === 0) topK.add('twentieth');
     }
-    expect(topK.size).toBe(32);
+    expect(topK.top(100)).toHaveLength(32);
     expect(topK.top(2).map(({ key }) => key)).toEqual(['tenth', 'twentieth']);
     expect(topK.top(1)[0]?.weight).toBeLessThanOrEqual(10_000 + topK.total / 32);
   });
@@ -69,7 +68,7 @@ describe('TopK', () => {
     topK.add('d', 3);
     expect(topK.top(2)).toEqual([{ key: 'd', weight: 3, error: 0 }]);
     expect(topK.total).toBe(3);
-    expect(topK.estimate('a')).toBe(0);
+    expect(topK.guaranteed('a')).toBe(0);
   });
 
   it('refuses a capacity of 0', () => {

@@ -1,4 +1,5 @@
 import { byName } from '../../names.ts';
+
 /** One of the heaviest items of a stream. Its true weight is in `[weight − error, weight]`. */
 export interface HeavyItem {
   readonly key: string;
@@ -8,7 +9,7 @@ export interface HeavyItem {
 
 /**
  * The heaviest items of a stream in bounded memory: Space-Saving (Metwally, Agrawal, El Abbadi, "Efficient
- * computation of frequent and top-k elements in data streams", ICDT 2005), weighted. Counters stand in a binary
+ * computation of frequent and top-k elements in data streams", ICDT 2005), weighted. Counters are kept in a binary
  * heap with the lightest on top; a new item takes over the lightest counter and inherits its weight as error.
  *
  * Guarantees: no weight is understated; none is overstated by more than total / capacity; and every item heavier
@@ -43,11 +44,6 @@ export class TopK {
     return this.#total;
   }
 
-  /** Number of counters in use. */
-  get size(): number {
-    return this.#size;
-  }
-
   /** Counts an item; `weight` ≥ 0. */
   add(key: string, weight = 1): void {
     this.#total += weight;
@@ -55,13 +51,6 @@ export class TopK {
     if (slot === undefined) slot = this.#size < this.capacity ? this.#open(key) : this.#takeOver(key);
     this.#weights[slot] = (this.#weights[slot] ?? 0) + weight;
     this.#sink(this.#place[slot] ?? 0);
-  }
-
-  /** Upper bound of an item's weight: 0 when it has no counter and there is room for one. */
-  estimate(key: string): number {
-    const slot = this.#slotOf.get(key);
-    if (slot !== undefined) return this.#weights[slot] ?? 0;
-    return this.#size < this.capacity ? 0 : (this.#weights[this.#heap[0] ?? 0] ?? 0);
   }
 
   /** Lower bound of an item's weight: 0 when it has no counter. */

@@ -1,0 +1,18 @@
+/** Keeps the first entries and counts the others, so that a record's size is bounded. */
+export class CappedList<T> {
+  readonly entries: T[] = [];
+  omitted = 0;
+  readonly #most: number;
+
+  constructor(most: number) {
+    this.#most = most;
+  }
+
+  /** Returns whether the entry is kept. */
+  add(entry: T, isExempt = false): boolean {
+    const isKept = isExempt || this.entries.length < this.#most;
+    if (isKept) this.entries.push(entry);
+    else this.omitted++;
+    return isKept;
+  }
+}
