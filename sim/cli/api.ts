@@ -56,16 +56,8 @@ export type CompareResult = ReturnType<typeof plainResult> & { readonly exitCode
  */
 export async function compare(scenario: string | ScenarioInput, options: CompareOptions = {}): Promise<CompareResult> {
   const root = process.cwd();
-  const {
-    seeds,
-    variants,
-    set = {},
-    jobs,
-    out = 'reports/out',
-    cache = '.evenkeel',
-    signal,
-    onTrial,
-  } = { ...(await readConfig(root)), ...options };
+  const configured = { ...(await readConfig(root)), ...options };
+  const { seeds, variants, set = {}, jobs, out = 'reports/out', cache = '.evenkeel', signal, onTrial } = configured;
   const run = {
     out,
     cache,

@@ -1,10 +1,10 @@
-import { InvalidArgumentError } from 'commander';
 import type { Reading } from '../../reports/studies/capacity-estimate.ts';
 import type { Scenario } from '../experiment/scenario.ts';
 import { UserError } from '../experiment/user-error.ts';
 import { didYouMean } from '../names.ts';
 import type { RunRecord } from '../record/schema.ts';
 import { parseDuration } from '../traffic/units.ts';
+import { refuse } from './options.ts';
 
 export interface Objective {
   readonly figure: string;
@@ -28,9 +28,7 @@ export function parseObjectives(text: string, earlier: readonly Objective[] = []
       Number.isNaN(limit) ||
       (unit !== '' && (unit === '%') === figure.endsWith('Ms'))
     )
-      throw new InvalidArgumentError(
-        `found '${each}'; accepted: figure=limit, such as getP99Ms=50 or availability=99.9%`,
-      );
+      refuse(each, 'figure=limit, such as getP99Ms=50 or availability=99.9%');
     return { figure, limit, ...(sign === '=' ? {} : { bound: sign.startsWith('<') ? 'max' : 'min' }) };
   });
   return [...earlier, ...objectives];

@@ -14,6 +14,8 @@ import { type CapacityPlan, type PlanOptions, peakRateOf, planCapacity } from '.
 import { CORRECTNESS_VIOLATED } from './failure.ts';
 import { interruptible } from './interrupt.ts';
 import { parsePositive, withScenarioOptions } from './options.ts';
+import { progressLines } from './progress.ts';
+import { trialLimits } from './session.ts';
 import { presentStudy, repeatCommand, withStudyOptions } from './study.ts';
 
 interface CapacityOptions extends PlanOptions {
@@ -53,21 +55,16 @@ export function capacityCommand(): Command {
 
 async function capacity(reference: string, options: CapacityOptions, command: Command): Promise<void> {
   const root = process.cwd();
-  const { jobs, cache, seeds } = options;
   const perMonth = options.growth && monthlyGrowth(options.growth.join(' '));
   if (options.currentRate !== undefined && perMonth === undefined)
     throw new UserError('--current-rate: found no --growth; accepted: both together');
-  if (seeds?.length === 1)
+  if (options.seeds?.length === 1)
     throw new UserError('--seeds: found one, which gives no interval; accepted: 2 or more, or auto');
   const plan = await planCapacity(root, reference, options);
   const { name } = plan.session.loaded.scenario;
   await (await StagedFolder.claim(resolve(root, options.out), name)).drop();
-  const limits = {
-    ...(jobs === undefined ? {} : { jobs }),
-    ...(cache === false ? {} : { cache: resolve(root, cache) }),
-  };
   const found = await interruptible((interrupt) =>
-    withTrialRunner(limits, interrupt, (run) => search(root, plan, run, options)),
+    withTrialRunner(trialLimits(root, options), interrupt, (run) => search(root, plan, run, options)),
   );
   const growth = perMonth === undefined ? undefined : { perMonth, fromRate: options.currentRate ?? plan.currentRate };
   const result: CapacityResult = { ...plan, ...found, scenario: name, easiest: plan.levels[0] ?? 0, growth };
@@ -94,7 +91,7 @@ async function search(root: string, plan: CapacityPlan, run: RunTrials, options:
       searches.map((each) => capacityOf(each, sought, levels)),
       sought,
     );
-  const note = (text: string) => options.quiet || options.json || process.stderr.write(`capacity: ${text}\n`);
+  const note = progressLines('capacity', options);
   const eased = (level: number, share: number) => Math.round(sought === 'rate' ? level * share : level / share);
   const violations: string[] = [];
   let surviving = 1;

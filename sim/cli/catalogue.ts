@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { wrapWords } from '../../reports/export/terminal.ts';
 import type { AlgorithmDefinition, AlgorithmInfo } from '../algorithms/algorithm.ts';
 import { balancers } from '../algorithms/balancers/registry.ts';
 import { placements } from '../algorithms/placements/registry.ts';
@@ -49,11 +50,7 @@ function chapter<Member extends AlgorithmInfo>(
 /** Without a label, the text starts at the margin. */
 type Line = readonly [label: string | undefined, text: string];
 
-function entry(
-  { name, summary, source, complexity, weakness }: AlgorithmInfo,
-  more: readonly Line[],
-  width: number,
-): string {
+function entry({ name, summary, source, complexity, weakness }: AlgorithmInfo, more: readonly Line[], width: number) {
   const lines: readonly Line[] = [
     [undefined, summary],
     ['source', source],
@@ -76,19 +73,8 @@ function optionLines(options: z.ZodType | undefined): readonly Line[] {
 /** A label and a text beside it, on as many lines as it takes. */
 function wrapped([label, text]: Line, width: number): string {
   const indent = label === undefined ? MARGIN : MARGIN + ' '.repeat(LABEL_WIDTH);
-  const lines: string[] = [];
-  let line = label === undefined ? MARGIN : `${MARGIN}${label.padEnd(LABEL_WIDTH)}`;
-  let isEmpty = true;
-  for (const word of text.split(' ')) {
-    if (!isEmpty && line.length + 1 + word.length > width) {
-      lines.push(line);
-      line = indent;
-      isEmpty = true;
-    }
-    line += isEmpty ? word : ` ${word}`;
-    isEmpty = false;
-  }
-  return `${[...lines, line].join('\n')}\n`;
+  const [first, ...words] = text.split(' ');
+  return `${wrapWords([`${MARGIN}${label?.padEnd(LABEL_WIDTH) ?? ''}${first}`, ...words], width, indent)}\n`;
 }
 
 /** As JSON, but a list with spaces in it, where lines can break. */

@@ -5,11 +5,10 @@ import { StagedFolder } from '../experiment/sweep/staged-folder.ts';
 import { UserError } from '../experiment/user-error.ts';
 import { readComparison, writeComparison } from '../record/comparison-file.ts';
 import { RecordError } from '../record/read.ts';
-import type { RunRecord } from '../record/schema.ts';
-import { writeRecord } from '../record/write.ts';
-import { asVariants } from './as-variants.ts';
+import type { Comparison, RunRecord } from '../record/schema.ts';
+import { recordFileName, writeRecord } from '../record/write.ts';
+import { runBase } from './gate/base-revision.ts';
 import { findFirstDivergence } from './gate/first-divergence.ts';
-import { runThere } from './gate/suite-there.ts';
 import { shareCache, type Worktree, withWorktree } from './gate/worktree.ts';
 import type { RunOptions } from './options.ts';
 import { type PlannedSession, runTrials, type SessionResult, writeReports } from './session.ts';
@@ -35,16 +34,16 @@ export async function compareRevisions(
     if (!here.complete) return undefined;
     if (options.quiet !== true && options.json !== true)
       process.stderr.write(`${loaded.scenario.name} by the code of ${tree.commit}\n`);
-    const there = await recordsThere(root, tree, session, options);
-    const parted = here.records.find(
+    const there = await baseRecords(root, tree, session, options);
+    const diverged = here.records.find(
       (own) => there.find(({ seed }) => seed === own.seed)?.fingerprint !== own.fingerprint,
     );
-    const parting = parted && (await findFirstDivergence(root, tree, { loaded, variant, seed: parted.seed }));
+    const divergence = diverged && (await findFirstDivergence(root, tree, { loaded, variant, seed: diverged.seed }));
     const { comparison, records } = asVariants({
       revision,
       here,
       there,
-      revisions: { variant, base: tree.commit, parting: parting ? { seed: parted.seed, ...parting } : null },
+      revisions: { variant, base: tree.commit, parting: divergence ? { seed: diverged.seed, ...divergence } : null },
       command: (some) =>
         `${reproductionCommand('compare', reference, loaded.sets, [variant], some)} --against ${tree.commit}`,
     });
@@ -70,13 +69,13 @@ function variantOf({ loaded, variants }: PlannedSession, options: RunOptions): s
   return variant;
 }
 
-async function recordsThere(
+async function baseRecords(
   root: string,
   tree: Worktree,
   session: PlannedSession,
   { jobs }: RunOptions,
 ): Promise<readonly RunRecord[]> {
-  const folder = await runThere(root, tree, session, jobs, session.variants[0]);
+  const folder = await runBase(root, tree, session, jobs, session.variants[0]);
   try {
     return (await readComparison(folder)).records;
   } catch (error) {
@@ -86,4 +85,48 @@ async function recordsThere(
       `--against: ${tree.commit} writes another record format than the working tree, so one page can't show both; accepted: a later revision (${first})`,
     );
   }
+}
+
+/** The working tree's name in a comparison with another revision. */
+const HERE = 'here';
+
+/** One variant, run on the same seeds by the working tree and by another revision. */
+export interface TwoRevisions {
+  /** The other revision as the user named it, such as `main`. */
+  readonly revision: string;
+  readonly here: { readonly comparison: Comparison; readonly records: readonly RunRecord[] };
+  readonly there: readonly RunRecord[];
+  readonly revisions: NonNullable<Comparison['revisions']>;
+  /** The command line that runs both again on these seeds. */
+  readonly command: (seeds: readonly number[]) => string;
+}
+
+/** Makes one comparison of two revisions: each is a variant, the other one the baseline. */
+export function asVariants({ revision, here, there, revisions, command }: TwoRevisions) {
+  const baseline = revision === HERE ? revisions.base : revision;
+  const records = here.records.flatMap((own) => {
+    const other = there.find(({ seed }) => seed === own.seed);
+    if (other === undefined) throw new Error(`${revisions.base} left no record of seed ${own.seed}`);
+    // The other revision ran without the scenario's expectations and incident.
+    const scenario = { ...other.scenario, incident: own.scenario.incident };
+    const variant = { ...other.variant, name: baseline, expected: own.variant.expected };
+    return [
+      { ...other, scenario, variant, command: command([own.seed]) },
+      { ...own, variant: { ...own.variant, name: HERE }, command: command([own.seed]) },
+    ];
+  });
+  const comparison = {
+    ...here.comparison,
+    command: command(here.comparison.seeds),
+    variants: [baseline, HERE],
+    baseline,
+    trials: records.map(({ variant: { name }, seed, fingerprint }) => ({
+      variant: name,
+      seed,
+      file: recordFileName(name, seed),
+      fingerprint,
+    })),
+    revisions,
+  };
+  return { comparison, records };
 }

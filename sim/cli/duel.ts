@@ -1,6 +1,6 @@
 import { rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { Command, InvalidArgumentError, Option } from 'commander';
+import { Command, Option } from 'commander';
 import { stringify } from 'yaml';
 import { circumstances, type DuelFigures, duelStudy, judge, standingOf } from '../../reports/studies/duel.ts';
 import { type Family, families, type ScenarioInput } from '../experiment/scenario.ts';
@@ -20,7 +20,8 @@ import { ContestantFailure, type RunScenario, withScenarioRunner } from '../sear
 import { SCRIPT_CHECK } from '../search/judge.ts';
 import { exitCodeOf } from './failure.ts';
 import { interruptible } from './interrupt.ts';
-import { parseCount, parseWhole } from './options.ts';
+import { jobsOption, parseWhole, wholeBetween } from './options.ts';
+import { progressLines } from './progress.ts';
 import { presentStudy, repeatCommand, type StudyOptions, withStudyOptions } from './study.ts';
 
 interface DuelOptions extends StudyOptions {
@@ -54,19 +55,14 @@ export function duelCommand(): Command {
     .option(
       '--cases <n>',
       `cases to try; by default ${BASES.balancer.cases} for balancers, else ${BASES.placement.cases}`,
-      parseSize,
+      wholeBetween(2, 1_000),
     )
     .option('--seed <n>', 'seed from which the cases are drawn', parseWhole, 1)
-    .option('--confirm <n>', 'fresh seeds on which the findings are tested', parseSize, 10)
-    .option('--jobs <n>', 'maximum number of worker threads; one per core by default', parseCount);
+    .option('--confirm <n>', 'fresh seeds on which the findings are tested', wholeBetween(2, 1_000), 10)
+    .addOption(jobsOption());
   return withStudyOptions(command).action((a: string, b: string, options: DuelOptions) =>
     runDuel(process.cwd(), [a, b], options, repeatCommand(command)),
   );
-}
-
-function parseSize(text: string): number {
-  if (/^\d+$/.test(text) && Number(text) >= 2 && Number(text) <= 1_000) return Number(text);
-  throw new InvalidArgumentError(`found '${text}'; accepted: a whole number from 2 to 1000`);
 }
 
 function figureOf(name: string): DuelFigures['figure'] {
@@ -78,7 +74,7 @@ function figureOf(name: string): DuelFigures['figure'] {
   throw new UserError(`--figure: found '${name}'${didYouMean(name, names)}; accepted: ${names.join(', ')}`);
 }
 
-/** Who competes in what, and where the results go. */
+/** The contestants, the figure and the output folder. */
 interface Match {
   readonly root: string;
   readonly folder: string;
@@ -139,21 +135,19 @@ async function search(match: Match, options: DuelOptions) {
   let stage = '';
   const show = (text: string) => {
     stage = text;
-    if (!options.quiet && !options.json) process.stderr.write(`duel: ${stage}; ${trials} trials done\n`);
+    progressLines('duel', options)(`${stage}; ${trials} trials done`);
   };
-  const counting =
-    (play: Play): Play =>
+  const playWith =
+    (run: RunScenario): Play =>
     async (ingredients, seed) => {
-      const outcomes = await play(ingredients, seed);
+      const outcomes = await playing(match, run, violations)(ingredients, seed);
       trials += outcomes.length;
       if (trials % PROGRESS_EVERY === 0) show(stage);
       return outcomes;
     };
   try {
     const result = await interruptible((interrupt) =>
-      withScenarioRunner(match.root, options, interrupt, (run) =>
-        duel(plan, counting(playing(match, run, violations)), show),
-      ),
+      withScenarioRunner(match.root, options, interrupt, (run) => duel(plan, playWith(run), show)),
     );
     return { ...result, trials, violations };
   } catch (error) {

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { Command, InvalidArgumentError, Option } from 'commander';
+import { Command, Option } from 'commander';
 import { stringify } from 'yaml';
 import { durabilityStudy } from '../../reports/studies/durability.ts';
 import { assessDurability } from '../durability/durability.ts';
@@ -14,7 +14,8 @@ import { UserError } from '../experiment/user-error.ts';
 import { writeWhole } from '../files.ts';
 import { commandLine } from '../installation.ts';
 import { byteSize, parseDuration } from '../traffic/units.ts';
-import { parseCount, parseNames, parseWhole } from './options.ts';
+import { numberBetween, parseCount, parseNames, parseWhole, refuse, wholeBetween } from './options.ts';
+import { progressLines } from './progress.ts';
 import { presentStudy, repeatCommand, type StudyOptions, withStudyOptions } from './study.ts';
 
 interface Options extends DurabilityOptions, StudyOptions {
@@ -41,7 +42,7 @@ const MIB = 1024 * 1024;
 
 /** `evenkeel durability`: the probability to lose data within a year. */
 export function durabilityCommand(): Command {
-  const size = within(bytesOf, MIB / 16, Number.MAX_SAFE_INTEGER, 'a size from 64kb, such as 20mb or 8tb');
+  const size = numberBetween(bytesOf, MIB / 16, Number.MAX_SAFE_INTEGER, 'a size from 64kb, such as 20mb or 8tb');
   const command = new Command('durability')
     .description(
       'estimate the probability to lose data within a year. The first value of each list is the base design; each further value adds a row',
@@ -54,16 +55,16 @@ export function durabilityCommand(): Command {
       ]),
     )
     .option('--class <name>', 'only its disks of this device class')
-    .option('--nodes <n>', "data nodes (default: 120, or the log's machines up to 1000)", whole(1, 20_000))
-    .option('--zones <list>', 'numbers of zones (default: 3,1)', listOf(whole(1, 1_000)))
+    .option('--nodes <n>', "data nodes (default: 120, or the log's machines up to 1000)", wholeBetween(1, 20_000))
+    .option('--zones <list>', 'numbers of zones (default: 3,1)', listOf(wholeBetween(1, 1_000)))
     .option('--racks <n>', 'racks in each zone (default: 4)', parseCount)
     .option('--partitions <n>', 'a power of two (default: about 32 a node)', parsePartitions)
-    .option('--replicas <list>', 'numbers of replicas (default: 3,2,4)', listOf(whole(1, MOST_REPLICAS)))
+    .option('--replicas <list>', 'numbers of replicas (default: 3,2,4)', listOf(wholeBetween(1, MOST_REPLICAS)))
     .option('--placements <list>', 'all, names, and paths of your own (default: weighted-rendezvous,copysets)')
     .option(
       '--repair-time <list>',
       'from a failure to full redundancy (default: 6h,1h,24h)',
-      listOf(within(parseDuration, 1_000, 365 * DAY_MS, 'a time from 1s to 365d, such as 6h')),
+      listOf(numberBetween(parseDuration, 1_000, 365 * DAY_MS, 'a time from 1s to 365d, such as 6h')),
     )
     .addOption(
       new Option('--repair-speed <list>', 'bytes a second that each peer of a lost node copies, such as 20mb')
@@ -74,15 +75,11 @@ export function durabilityCommand(): Command {
     .option(
       '--afr <percent>',
       "annual failure rate of a node (default: Backblaze's 1.69%, or the log's)",
-      within(shareOf, 0, 10, 'a percentage up to 1000%, such as 2%'),
+      numberBetween(shareOf, 0, 10, 'a percentage up to 1000%, such as 2%'),
     )
     .addOption(
       new Option('--age <list>', "ages of the drives in years, such as 2,0,5: rates follow Backblaze's survival curve")
-        .argParser(
-          listOf(
-            within((text) => Number(/^([\d.]+) ?(y|years?)?$/.exec(text)?.[1]), 0, 10, 'years from 0 to 10, such as 3'),
-          ),
-        )
+        .argParser(listOf(numberBetween(yearsOf, 0, 10, 'years from 0 to 10, such as 3')))
         .conflicts('afr'),
     )
     .addOption(new Option('--survival <file>', 'fit the survival curve to this table of drive models').conflicts('afr'))
@@ -101,13 +98,13 @@ export function durabilityCommand(): Command {
     .option(
       '--share <percent>',
       'the chance that such an outage destroys data (default: 100%)',
-      within(shareOf, 1e-6, 1, 'a percentage above 0, such as 1%'),
+      numberBetween(shareOf, 1e-6, 1, 'a percentage above 0, such as 1%'),
     )
     .option('--machines <n>', 'number of machines that the log covers, including those that never failed', parseCount)
     .option(
       '--period <time>',
       'time that the log covers, such as 90d or 1y (default: first to last outage)',
-      within(periodOf, DAY_MS, 100 * YEAR_MS, 'a time from 1d, such as 90d or 1y'),
+      numberBetween(periodOf, DAY_MS, 100 * YEAR_MS, 'a time from 1d, such as 90d or 1y'),
     )
     .option('--only <prefix>', 'only logged machines with this name prefix')
     .addOption(
@@ -116,7 +113,7 @@ export function durabilityCommand(): Command {
         'host',
       ]),
     )
-    .option('--years <n>', 'years to simulate for each estimate', whole(200, 1_000_000), 2_000)
+    .option('--years <n>', 'years to simulate for each estimate', wholeBetween(200, 1_000_000), 2_000)
     .option('--seed <n>', 'seed of the simulation', parseWhole, 1);
   return withStudyOptions(command).action(answer);
 }
@@ -127,45 +124,25 @@ async function answer(options: Options, command: Command): Promise<void> {
     if (options[option] !== undefined && options[needed] === undefined)
       throw new UserError(`${flag(option)}: found no ${flag(needed)}; accepted: both together`);
   const root = process.cwd();
-  const { years, seed, quiet } = options;
-  const { result, scenario } = await assessDurability(
-    await questionOf(options, root),
-    { years, seed },
-    root,
-    async (number, of) => {
-      if (!quiet && !options.json) process.stderr.write(`durability: design ${number}/${of}\n`);
-      // Signals are handled only when the event loop turns.
-      await setImmediate();
-    },
-  );
+  const { years, seed } = options;
+  const question = await questionOf(options, root);
+  const { result, scenario } = await assessDurability(question, { years, seed }, root, async (number, of) => {
+    progressLines('durability', options)(`design ${number}/${of}`);
+    // Signals are handled only when the event loop turns.
+    await setImmediate();
+  });
   const file = resolve(root, options.out, 'data-loss.yaml');
   await writeWhole(file, stringify(scenario));
   const study = durabilityStudy(result, repeatCommand(command), commandLine(`run ${quoted(placeOf(root, file))}`));
   await presentStudy(root, '.', study, { ...result, scenario: placeOf(root, file) }, options);
 }
 
-function refuse(text: string, accepted: string): never {
-  throw new InvalidArgumentError(`found '${text}'; accepted: ${accepted}`);
-}
-
-function within(read: (text: string) => number | undefined, least: number, most: number, accepted: string) {
-  return (text: string): number => {
-    const value = read(text) ?? Number.NaN;
-    return value >= least && value <= most ? value : refuse(text, accepted);
-  };
-}
-
-function whole(least: number, most: number) {
-  return within(
-    (text) => (/^\d+$/.test(text) ? Number(text) : undefined),
-    least,
-    most,
-    `a whole number from ${least} to ${most}`,
-  );
-}
-
 function listOf<T>(parse: (text: string) => T) {
   return (text: string): readonly T[] => [...new Set(parseNames(text).map(parse))];
+}
+
+function yearsOf(text: string): number {
+  return Number(/^([\d.]+) ?(y|years?)?$/.exec(text)?.[1]);
 }
 
 function periodOf(text: string): number {
@@ -182,7 +159,7 @@ function shareOf(text: string): number {
 }
 
 function parsePartitions(text: string): number {
-  const count = whole(1, MOST_PARTITIONS)(text);
+  const count = wholeBetween(1, MOST_PARTITIONS)(text);
   return (count & (count - 1)) === 0 ? count : refuse(text, 'a power of two');
 }
 

@@ -29,7 +29,8 @@ export function exportCommand(): Command {
     .action(async (folder: string, options: ExportOptions) => {
       const root = process.cwd();
       const { comparison, records } = await readComparison(resolve(root, folder));
-      const chosen = choose(records, options);
+      const ofVariant = choose(records, '--variant', options.variant, ({ variant }) => variant.name);
+      const chosen = choose(ofVariant, '--seed', options.seed, ({ seed }) => String(seed));
       if (options.perfetto !== undefined) {
         const run = chosen.find(({ variant }) => variant.name === comparison.baseline) ?? chosen[0];
         if (run === undefined) throw new UserError(`${folder}: holds no records`);
@@ -44,29 +45,9 @@ export function exportCommand(): Command {
     });
 }
 
-/** @throws UserError for an unknown variant or seed. */
-function choose(records: readonly RunRecord[], { variant, seed }: ExportOptions): RunRecord[] {
-  const ofVariant = records.filter((record) => variant === undefined || record.variant.name === variant);
-  if (ofVariant.length === 0)
-    throw new UserError(
-      unknown(
-        '--variant',
-        variant,
-        records.map((each) => each.variant.name),
-      ),
-    );
-  const ofSeed = ofVariant.filter((record) => seed === undefined || String(record.seed) === seed);
-  if (ofSeed.length === 0)
-    throw new UserError(
-      unknown(
-        '--seed',
-        seed,
-        ofVariant.map((each) => String(each.seed)),
-      ),
-    );
-  return ofSeed;
-}
-
-function unknown(option: string, found: string | undefined, accepted: readonly string[]): string {
-  return `${option}: found ${found}; accepted: ${[...new Set(accepted)].join(', ')}`;
+/** @throws UserError if no record has the wanted name */
+function choose(records: RunRecord[], option: string, wanted: string | undefined, nameOf: (of: RunRecord) => string) {
+  const chosen = records.filter((record) => wanted === undefined || nameOf(record) === wanted);
+  if (chosen.length > 0) return chosen;
+  throw new UserError(`${option}: found ${wanted}; accepted: ${[...new Set(records.map(nameOf))].join(', ')}`);
 }

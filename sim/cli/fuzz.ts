@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
-import Table from 'cli-table3';
 import { Command, InvalidArgumentError } from 'commander';
 import pc from 'picocolors';
+import { ruledTable, wrapWords } from '../../reports/export/terminal.ts';
 import { FOUND, placeOf } from '../experiment/scenario-file/find.ts';
 import { commandLine } from '../installation.ts';
 import type { FocusName } from '../mutants/mutant.ts';
@@ -13,10 +13,9 @@ import type { TrialKey } from '../search/fuzz-trial.ts';
 import { replayCommand } from '../search/scenario-file.ts';
 import type { Counts } from '../search/search.ts';
 import { type Finding, type SearchResult, search } from '../search/search.ts';
-import { parseDuration } from '../traffic/units.ts';
 import { exitCodeOf } from './failure.ts';
 import { interruptedCode, interruptible } from './interrupt.ts';
-import { parseCount, parseWhole } from './options.ts';
+import { jobsOption, parseCount, parseTime, parseWhole } from './options.ts';
 import { fuzzProgress } from './progress.ts';
 
 interface FuzzOptions {
@@ -45,7 +44,7 @@ export function fuzzCommand(): Command {
       parseFoci,
     )
     .option('--failed-before', 'also run the trials that failed in the past')
-    .option('--jobs <n>', 'maximum number of worker threads; one per core by default', parseCount)
+    .addOption(jobsOption())
     .option('--time-limit <time>', 'begin no trial after this time, such as 90s or 10m', parseTime)
     .option('--trial-limit <time>', 'a trial that takes longer counts as hung', parseTime, 60_000)
     .option('--shrink-runs <n>', 'maximum trials for shrinking one failure; 0: no shrinking', parseWhole, 200)
@@ -88,28 +87,20 @@ function trialsOf({ trials, seed, focus, failedBefore }: FuzzOptions): readonly 
 }
 
 function printTallies({ tallies, complete }: SearchResult, seconds: number): void {
-  const table = new Table({ style: { head: [], border: [] } });
-  table.push(
+  const rows = [
     ['trials', `${tallies.trials}${complete ? '' : ' (ended early)'}, ${tallies.failed} failed`],
     ['requests', String(tallies.requests)],
     ['faults that struck', words(tallies.faults)],
     ['checks judged', words(tallies.judged)],
     ['checks violated', tallies.violated.size === 0 ? 'none' : words(tallies.violated)],
     ['seconds', seconds.toFixed(1)],
-  );
-  process.stdout.write(`${table.toString()}\n`);
+  ];
+  process.stdout.write(`${ruledTable([], rows)}\n`);
 }
 
 function words(counts: Counts): string {
-  const width = 90;
-  const lines = [''];
-  for (const [name, count] of counts) {
-    const word = `${name} ${count}`;
-    const last = lines[lines.length - 1] ?? '';
-    if (last.length + word.length + 2 > width) lines.push(word);
-    else lines[lines.length - 1] = last === '' ? word : `${last}, ${word}`;
-  }
-  return lines.join('\n');
+  const entries = Array.from(counts, ([name, count]) => `${name} ${count}`);
+  return wrapWords(entries, 90, '', ', ');
 }
 
 function printFinding(root: string, { key, alike, failures, trial, runs, minimal, file }: Finding): void {
@@ -137,12 +128,4 @@ function parseFocus(text: string): FocusName {
   const names = Object.keys(FOCI);
   if (isFocus(text)) return text;
   throw new InvalidArgumentError(`found '${text}'; accepted: ${names.join(', ')}${didYouMean(text, names)}`);
-}
-
-/** A time above 0, in ms. */
-export function parseTime(text: string): number {
-  const timeMs = parseDuration(text);
-  if (timeMs === undefined || timeMs <= 0)
-    throw new InvalidArgumentError(`found '${text}'; accepted: a time such as 500ms, 90s or 10m`);
-  return timeMs;
 }

@@ -1,6 +1,6 @@
-import Table from 'cli-table3';
 import { Argument, Command } from 'commander';
 import { z } from 'zod';
+import { ruledTable } from '../../reports/export/terminal.ts';
 import { importToList } from '../experiment/import-module.ts';
 import { findScenario, placeOf, scenarioFolders, scenarioNames } from '../experiment/scenario-file/find.ts';
 import { readScenario, unlessOtherModule } from '../experiment/scenario-file/read.ts';
@@ -21,17 +21,12 @@ export function listCommand(): Command {
 }
 
 async function listScenarios(root: string): Promise<string> {
-  const table = new Table({
-    style: { head: [], border: [] },
-    head: ['scenario', 'question', 'variants'],
-    colWidths: [null, 62, 36],
-    wordWrap: true,
-  });
   const rows = await Promise.all((await scenarioNames(root)).map((name) => rowOf(root, name)));
-  table.push(...rows.filter((row) => row !== undefined));
+  const present = rows.filter((row) => row !== undefined);
+  const table = ruledTable(['scenario', 'question', 'variants'], present, { colWidths: [null, 62, 36] });
   const { project, found, shipped } = await scenarioFolders(root);
   const folders = [...project, found, ...shipped].map((folder) => `${placeOf(root, folder) || '.'}/`);
-  return `${table.toString()}\nNames are looked up in ${folders.join(', ')}. Any other scenario runs by its path.\n`;
+  return `${table}\nNames are looked up in ${folders.join(', ')}. Any other scenario runs by its path.\n`;
 }
 
 /** The rest of a scenario is checked when it runs, which takes ten times as long. */

@@ -1,19 +1,16 @@
 import { join } from 'node:path';
-import Table from 'cli-table3';
 import { Command, Option } from 'commander';
 import pc from 'picocolors';
-import { UserError } from '../experiment/user-error.ts';
+import { ruledTable } from '../../reports/export/terminal.ts';
 import type { Mutant } from '../mutants/mutant.ts';
 import { MUTANTS } from '../mutants/mutants.ts';
 import { mutantProgram } from '../mutants/mutate.ts';
-import { didYouMean } from '../names.ts';
 import { type HuntLimits, hunt, TRIAL_LIMIT_MS } from '../search/hunt.ts';
 import { Ledger } from '../search/ledger.ts';
 import { MutantProcess } from '../search/mutant-process.ts';
 import { type Row, tableOf, writeTable } from '../search/report.ts';
 import { LIVENESS_VIOLATED } from './failure.ts';
-import { parseTime } from './fuzz.ts';
-import { parseCount, parseWhole } from './options.ts';
+import { parseCount, parseTime, parseWhole, requireKnown } from './options.ts';
 
 interface MutantOptions {
   readonly only?: string;
@@ -60,7 +57,7 @@ async function huntAll(root: string, mutants: readonly Mutant[], limits: HuntLim
       const result = known ?? (await hunt(root, healthy, mutant, limits));
       if (known === undefined) await ledger.note(mutant, limits, result);
       rows.push({ mutant, hunt: result });
-      process.stderr.write(`mutants: ${rows.length}/${mutants.length} ${mutant.id}: ${inWords(rows.at(-1))}\n`);
+      process.stderr.write(`mutants: ${rows.length}/${mutants.length} ${mutant.id}: ${describeHunt(result)}\n`);
     }
   } finally {
     healthy.close();
@@ -69,36 +66,26 @@ async function huntAll(root: string, mutants: readonly Mutant[], limits: HuntLim
   return rows;
 }
 
-function inWords(row: Row | undefined): string {
-  if (row === undefined) return '';
-  const { trials, seconds, violated, unsound } = row.hunt;
+function describeHunt({ trials, seconds, violated, unsound }: Row['hunt']): string {
   const by = violated.map(({ check }) => check).join(' ') || 'NOT FOUND';
   const unsoundly = unsound.length === 0 ? '' : `; violated without it too: seeds ${unsound.join(' ')}`;
   return `${by} at trial ${trials}, ${seconds} s${unsoundly}`;
 }
 
 function printTable(rows: readonly Row[], trials: number): void {
-  const table = new Table({
-    head: ['mutant', 'does wrong', 'found by', 'at trial', 'seconds'],
-    colWidths: [36, 50, 30, 12, 9],
-    wordWrap: true,
-    style: { head: [], border: [] },
-  });
-  for (const { mutant, hunt: result } of rows) {
+  const lines = rows.map(({ mutant, hunt: result }) => {
     const by = result.violated.map(({ check }) => check).join(' ');
     const foundBy = by === '' ? pc.red(`nothing (${mutant.expects.join(' ')})`) : by;
-    table.push([mutant.id, mutant.description, foundBy, `${result.trials} of ${trials}`, result.seconds]);
-  }
-  process.stdout.write(`${table.toString()}\n`);
+    return [mutant.id, mutant.description, foundBy, `${result.trials} of ${trials}`, result.seconds];
+  });
+  const head = ['mutant', 'defect', 'found by', 'at trial', 'seconds'];
+  process.stdout.write(`${ruledTable(head, lines, { colWidths: [36, 50, 30, 12, 9] })}\n`);
 }
 
 function chosen(only: string | undefined): readonly Mutant[] {
   if (only === undefined) return MUTANTS;
   const ids = MUTANTS.map(({ id }) => id);
   const wanted = only.split(',').map((id) => id.trim());
-  for (const id of wanted) {
-    if (!ids.includes(id))
-      throw new UserError(`--only: found '${id}'; accepted: ${ids.join(', ')}${didYouMean(id, ids)}`);
-  }
+  requireKnown('--only', wanted, ids);
   return MUTANTS.filter(({ id }) => wanted.includes(id));
 }

@@ -2,10 +2,12 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { z } from 'zod';
 import { listNames } from '../experiment/scenario-file/algorithm-list.ts';
 import { firstSeeds } from '../experiment/sweep/sweep-plan.ts';
+import { UserError } from '../experiment/user-error.ts';
 import type { TimeUnit } from '../input/moments.ts';
+import { didYouMean } from '../names.ts';
 import type { Shard } from '../record/shard.ts';
 import { traceMoment } from '../traffic/log-clock.ts';
-import { byteSize, TIME_UNITS, timeUnit } from '../traffic/units.ts';
+import { byteSize, parseDuration, TIME_UNITS, timeUnit } from '../traffic/units.ts';
 import { openOption } from './open-report.ts';
 
 /** Options that every command which runs trials understands. */
@@ -54,7 +56,7 @@ export function withScenarioOptions(command: Command): Command {
     .option('--variants <names>', 'only these variants, comma-separated', parseNames)
     .addOption(
       new Option('--set <path=value>', 'override any path of the scenario; may be repeated')
-        .argParser(collect)
+        .argParser((text, earlier: readonly string[]) => [...earlier, text])
         .default([], 'none'),
     )
     .option(
@@ -64,7 +66,7 @@ export function withScenarioOptions(command: Command): Command {
     .option('--failures <file>', 'replace the faults with the outages in this table, sped up to fit the run')
     .option('--cluster <file>', 'run on this cluster: what `ceph osd df tree -f json` prints, or a table')
     .option('--machine <file>', 'simulate this hardware: what `calibrate` writes')
-    .option('--jobs <n>', 'maximum number of worker threads; one per core by default', parseCount);
+    .addOption(jobsOption());
 }
 
 /** Adds {@link RunOptions} to a command. */
@@ -103,9 +105,9 @@ export function withTraceOptions(command: Command): Command {
     .option(
       '--from <time>',
       "start of the part of the trace to use: '90m' after its first request, or '14:05' on its clock",
-      parseMoment,
+      parsed(traceMoment),
     )
-    .option('--until <time>', 'end of the part of the trace to use, written like --from', parseMoment)
+    .option('--until <time>', 'end of the part of the trace to use, written like --from', parsed(traceMoment))
     .option('--format <name>', 'format of the trace, or the file of a custom one; by default recognised by its content')
     .option('--max-bad-lines <n>', 'malformed lines that are skipped before the trace is refused', parseWhole)
     .option(
@@ -126,22 +128,13 @@ export function withCacheOptions(command: Command): Command {
 /** `10` gives 1 to 10; `1,2,7` these; `7,` only 7. */
 export function parseSeeds(text: string): readonly number[] | 'auto' {
   if (text === 'auto') return text;
-  if (/^\d+$/.test(text)) {
-    const count = Number(text);
-    if (count < 1 || count > MAX_SEEDS)
-      throw new InvalidArgumentError(`found '${text}'; accepted: 1 to ${MAX_SEEDS} seeds`);
-    return firstSeeds(count);
-  }
-  if (!/^\d+(,\d+)*,?$/.test(text))
-    throw new InvalidArgumentError(`found '${text}'; accepted: a number such as 10, or a list such as 1,2,7, or auto`);
-  const seeds = text
-    .split(',')
-    .filter((part) => part !== '')
-    .map(Number);
-  const strange = seeds.find((seed) => !Number.isSafeInteger(seed));
-  if (strange !== undefined)
+  if (/^\d+$/.test(text)) return firstSeeds(numberBetween(Number, 1, MAX_SEEDS, `1 to ${MAX_SEEDS} seeds`)(text));
+  if (!/^\d+(,\d+)*,?$/.test(text)) refuse(text, 'a number such as 10, or a list such as 1,2,7, or auto');
+  const seeds = text.replace(/,$/, '').split(',').map(Number);
+  const tooLarge = seeds.find((seed) => !Number.isSafeInteger(seed));
+  if (tooLarge !== undefined)
     throw new InvalidArgumentError(
-      `found the seed ${strange}; accepted: whole numbers up to ${Number.MAX_SAFE_INTEGER}`,
+      `found the seed ${tooLarge}; accepted: whole numbers up to ${Number.MAX_SAFE_INTEGER}`,
     );
   if (new Set(seeds).size !== seeds.length)
     throw new InvalidArgumentError(`found a seed twice in '${text}'; accepted: distinct seeds`);
@@ -154,38 +147,46 @@ export function parseNames(text: string): readonly string[] {
     .split(',')
     .map((name) => name.trim())
     .filter((name) => name !== '');
-  if (names.length === 0) throw new InvalidArgumentError(`found '${text}'; accepted: names, by commas`);
+  if (names.length === 0) refuse(text, 'names, by commas');
   return [...new Set(names)];
 }
 
-export function parsePositive(text: string): number {
-  const value = text.trim() === '' ? Number.NaN : Number(text);
-  if (!(value > 0 && value < Infinity)) throw new InvalidArgumentError(`found '${text}'; accepted: a number above 0`);
-  return value;
+export function refuse(text: string, accepted: string): never {
+  throw new InvalidArgumentError(`found '${text}'; accepted: ${accepted}`);
 }
 
-function parseMoment(text: string): number | string {
-  const { data, error } = traceMoment.safeParse(text);
-  if (data === undefined) throw new InvalidArgumentError(error?.issues[0]?.message ?? '');
-  return data;
+export function numberBetween(
+  read: (text: string) => number | undefined,
+  least: number,
+  most: number,
+  accepted: string,
+) {
+  return (text: string): number => {
+    const value = read(text) ?? Number.NaN;
+    return value >= least && value <= most ? value : refuse(text, accepted);
+  };
 }
 
-export function parseCount(text: string): number {
-  const count = Number(text);
-  if (!/^\d+$/.test(text) || !Number.isSafeInteger(count) || count < 1)
-    throw new InvalidArgumentError(`found '${text}'; accepted: a whole number from 1`);
-  return count;
+export function wholeBetween(least: number, most?: number) {
+  const accepted = `a whole number from ${least}${most === undefined ? '' : ` to ${most}`}`;
+  return numberBetween((text) => Number(/^\d+$/.exec(text)?.[0]), least, most ?? Number.MAX_SAFE_INTEGER, accepted);
 }
 
-export function parseWhole(text: string): number {
-  const count = Number(text);
-  if (!/^\d+$/.test(text) || !Number.isSafeInteger(count))
-    throw new InvalidArgumentError(`found '${text}'; accepted: a whole number from 0`);
-  return count;
+export const parseCount = wholeBetween(1);
+export const parseWhole = wholeBetween(0);
+export const parsePositive = numberBetween(Number, Number.MIN_VALUE, Number.MAX_VALUE, 'a number above 0');
+/** Returns ms. */
+export const parseTime = numberBetween(parseDuration, Number.MIN_VALUE, Infinity, 'a time such as 500ms, 90s or 10m');
+
+/** @throws UserError for the first name that is not known */
+export function requireKnown(option: string, names: readonly string[] | undefined, known: readonly string[]): void {
+  const unknown = names?.find((name) => !known.includes(name));
+  if (unknown !== undefined)
+    throw new UserError(`${option}: found '${unknown}'; accepted: ${known.join(', ')}${didYouMean(unknown, known)}`);
 }
 
-function collect(text: string, earlier: unknown): readonly string[] {
-  return [...(Array.isArray(earlier) ? earlier : []), text];
+export function jobsOption(): Option {
+  return new Option('--jobs <n>', 'maximum number of worker threads; one per core by default').argParser(parseCount);
 }
 
 /** Reads the text of an option as a scenario's field is read. */

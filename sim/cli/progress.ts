@@ -7,58 +7,40 @@ import { type ReadShare, readings } from '../traffic/trace/reading.ts';
 /** Shows a sweep as it runs: a bar on a terminal, a line every tenth of the way elsewhere, nothing if quiet. To stderr, so that stdout is the result alone. */
 export function progressOf(label: string, quiet: boolean): SweepProgress {
   if (quiet) return { onStart: () => {}, onTrial: () => {} };
-  return process.stderr.isTTY ? new BarProgress(label) : new LineProgress(label);
+  return process.stderr.isTTY ? sweepBar(label) : sweepLines(label);
 }
 
-class BarProgress implements SweepProgress {
-  readonly #bar: SingleBar;
-
-  constructor(label: string) {
-    const format = `${label} {bar} {value}/{total} trials · {last} · {duration_formatted}`;
-    this.#bar = createBar(format);
-  }
-
-  onStart(trials: number): void {
-    if (this.#bar.isActive) this.#bar.setTotal(trials);
-    else this.#bar.start(trials, 0, { last: 'starting' });
-  }
-
-  onTrial(report: TrialReport, finished: number): void {
-    this.#bar.update(finished, { last: describe(report) });
-  }
-
-  onNote(text: string): void {
-    process.stderr.write(`${text}\n`);
-  }
-
-  onEnd(): void {
-    this.#bar.stop();
-  }
+/** Writes labelled lines to stderr, unless the options ask for the result alone. */
+export function progressLines(label: string, options: { readonly quiet?: boolean; readonly json?: boolean } = {}) {
+  return (text: string): void => {
+    if (!options.quiet && !options.json) process.stderr.write(`${label}: ${text}\n`);
+  };
 }
 
-class LineProgress implements SweepProgress {
-  readonly #label: string;
-  #trials = 0;
+function sweepBar(label: string): SweepProgress {
+  const bar = createBar(`${label} {bar} {value}/{total} trials · {last} · {duration_formatted}`);
+  return {
+    onStart: (trials) => (bar.isActive ? bar.setTotal(trials) : bar.start(trials, 0, { last: 'starting' })),
+    onTrial: (report, finished) => bar.update(finished, { last: describe(report) }),
+    onNote: (text) => process.stderr.write(`${text}\n`),
+    onEnd: () => bar.stop(),
+  };
+}
 
-  constructor(label: string) {
-    this.#label = label;
-  }
-
-  onStart(trials: number): void {
-    const more = this.#trials === 0 ? '' : ' more';
-    process.stderr.write(`${this.#label}: ${trials - this.#trials}${more} trials\n`);
-    this.#trials = trials;
-  }
-
-  onNote(text: string): void {
-    process.stderr.write(`${this.#label}: ${text}\n`);
-  }
-
-  onTrial(report: TrialReport, finished: number): void {
-    const step = Math.max(1, Math.floor(this.#trials / 10));
-    if (finished % step === 0 || finished === this.#trials)
-      process.stderr.write(`${this.#label}: ${finished}/${this.#trials} ${describe(report)}\n`);
-  }
+function sweepLines(label: string): SweepProgress {
+  const say = progressLines(label);
+  let total = 0;
+  return {
+    onStart: (trials) => {
+      say(`${trials - total}${total === 0 ? '' : ' more'} trials`);
+      total = trials;
+    },
+    onTrial: (report, finished) => {
+      const step = Math.max(1, Math.floor(total / 10));
+      if (finished % step === 0 || finished === total) say(`${finished}/${total} ${describe(report)}`);
+    },
+    onNote: say,
+  };
 }
 
 function describe({ variant, seed, requests, violated }: TrialReport): string {
@@ -71,8 +53,7 @@ const SHOWN_AFTER_MS = 500;
 /** Shows on a terminal how far a large trace is read, for as long as this process runs. */
 export function showReadings(): void {
   if (!process.stderr.isTTY) return;
-  const format = 'reading the trace {bar} {percentage} % · {eta_formatted} left';
-  const bar = createBar(format);
+  const bar = createBar('reading the trace {bar} {percentage} % · {eta_formatted} left');
   let startMs: number | undefined;
   readings.subscribe((message) => {
     const share = message as ReadShare;
@@ -109,7 +90,7 @@ function fuzzBar(): SearchProgress {
 
 function fuzzLines(): SearchProgress {
   let total = 0;
-  const say = (line: string) => process.stderr.write(`fuzz: ${line}\n`);
+  const say = progressLines('fuzz');
   return {
     onStart: (trials) => {
       total = trials;
@@ -125,8 +106,5 @@ function fuzzLines(): SearchProgress {
 }
 
 function createBar(format: string): SingleBar {
-  return new SingleBar(
-    { format, hideCursor: true, clearOnComplete: true, stream: process.stderr },
-    Presets.shades_classic,
-  );
+  return new SingleBar({ format, hideCursor: true, clearOnComplete: true }, Presets.shades_classic);
 }

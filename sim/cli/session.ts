@@ -20,9 +20,8 @@ import { readComparison } from '../record/comparison-file.ts';
 import type { Comparison, RunRecord } from '../record/schema.ts';
 import { BAD_INPUT, exitCodeOfRuns, worseOf } from './failure.ts';
 import { interruptedCode, interruptible } from './interrupt.ts';
-import type { RunOptions } from './options.ts';
-import { fileSettings } from './options.ts';
-import { progressOf } from './progress.ts';
+import { fileSettings, type RunOptions } from './options.ts';
+import { progressLines, progressOf } from './progress.ts';
 import { loadWithTraffic } from './traffic.ts';
 
 export interface SessionTrials extends SweepResult {
@@ -129,13 +128,12 @@ export async function runTrials(
   options: Pick<RunOptions, 'out' | 'jobs' | 'cache' | 'shard' | 'quiet' | 'json'>,
 ): Promise<SessionTrials> {
   const isSilent = options.quiet === true || options.json === true;
-  if (!isSilent && session.replay !== undefined)
-    process.stderr.write(`${session.loaded.scenario.name}: ${describeReplay(session.replay)}\n`);
+  const say = progressLines(session.loaded.scenario.name, options);
+  if (session.replay !== undefined) say(describeReplay(session.replay));
   // With `--json`, warnings are part of the result.
   for (const { path, message } of options.json === true ? [] : session.warnings)
     process.stderr.write(`${pc.yellow('warning')} ${session.loaded.file}: ${path}: ${message}\n`);
-  for (const text of isSilent ? [] : (session.loaded.scenario.outages?.played ?? []))
-    process.stderr.write(`${session.loaded.scenario.name}: ${text}\n`);
+  for (const text of session.loaded.scenario.outages?.played ?? []) say(text);
   return interruptible(async (interrupt) => {
     const progress = progressOf(session.loaded.scenario.name, isSilent);
     const result = await sweepSession(root, session, options, progress, interrupt);
@@ -143,7 +141,7 @@ export async function runTrials(
       process.exitCode = interruptedCode();
       const { trials, variants, seeds } = result.comparison;
       const planned = options.shard === undefined ? ` of ${variants.length * seeds.length}` : '';
-      process.stderr.write(`${pc.yellow('interrupted')}: ${trials.length}${planned} trials are whole and kept\n`);
+      process.stderr.write(`${pc.yellow('interrupted')}: ${trials.length}${planned} trials are finished and kept\n`);
     }
     for (const { variant, seed, failure } of result.comparison.failures) {
       process.exitCode = BAD_INPUT;
@@ -160,14 +158,11 @@ export async function runTrials(
 export async function sweepSession(
   root: string,
   session: PlannedSession,
-  { jobs, cache, shard, out }: Pick<RunOptions, 'out' | 'jobs' | 'cache' | 'shard'>,
+  { shard, out, ...options }: Pick<RunOptions, 'out' | 'jobs' | 'cache' | 'shard'>,
   progress: SweepProgress,
   interrupt: AbortSignal,
 ): Promise<SessionTrials> {
-  const limits = {
-    ...(jobs === undefined ? {} : { jobs }),
-    ...(cache === false ? {} : { cache: resolve(root, cache) }),
-  };
+  const limits = trialLimits(root, options);
   const resemblance = await resemblanceOf(
     { root, ...session, ...limits, variant: session.current },
     (text) => progress.onNote?.(text),
@@ -190,4 +185,8 @@ function inUse(loaded: LoadedScenario, variants: readonly string[]): string {
   const [first = ''] = variants;
   const likely = baseline !== undefined && variants.includes(baseline) ? [baseline, ...variants] : variants;
   return likely.find((name) => !hasCustomAlgorithms(resolveVariant(loaded, name).scenario)) ?? first;
+}
+
+export function trialLimits(root: string, { jobs, cache }: Pick<RunOptions, 'jobs' | 'cache'>) {
+  return { ...(jobs === undefined ? {} : { jobs }), ...(cache === false ? {} : { cache: resolve(root, cache) }) };
 }

@@ -1,5 +1,6 @@
 import { InvalidArgumentError, Option } from 'commander';
 import type { Shard } from '../record/shard.ts';
+import { refuse } from './options.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -17,8 +18,7 @@ export function parseShard(text: string, environment: Environment): Shard {
   const { number } = given;
   const of = parts === undefined ? given.of : Number(parts);
   if (Number.isInteger(number) && Number.isSafeInteger(of) && number >= 1 && number <= of) return { number, of };
-  if (part !== 'auto')
-    throw new InvalidArgumentError(`found '${text}'; accepted: 1/4 to 4/4 for four parts, or auto/4`);
+  if (part !== 'auto') refuse(text, '1/4 to 4/4 for four parts, or auto/4');
   throw new InvalidArgumentError(
     `found part ${number} of ${Number.isNaN(of) ? 'an unknown number' : of} in the environment; accepted: auto/N, where N is the number of jobs`,
   );

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
-import Table from 'cli-table3';
 import type { Command } from 'commander';
 import pc from 'picocolors';
+import { compactTable } from '../../reports/export/terminal.ts';
 import { type Study, studyPage } from '../../reports/studies/study.ts';
 import { placeOf } from '../experiment/scenario-file/find.ts';
 import { quoted } from '../experiment/sweep/command.ts';
@@ -60,11 +60,9 @@ export async function presentStudy(
   await writeWhole(page, await studyPage(study));
   await writeWhole(join(folder, 'result.json'), `${JSON.stringify(result, null, 2)}\n`);
   const report = placeOf(root, page);
-  const table = new Table({ head: [...study.table.head], style: { head: [], border: [], compact: true } });
-  table.push(...study.table.rows.map((row) => [...row]));
   const lines = [
     pc.bold(wrapped(sentence)),
-    table,
+    compactTable(study.table.head, study.table.rows),
     ...notes.map((note) => wrapped(`- ${note}`)),
     `report  ${report}`,
     `repeat  ${command}`,

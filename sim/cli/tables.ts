@@ -1,4 +1,3 @@
-import Table from 'cli-table3';
 import pc from 'picocolors';
 import { answerOf } from '../../reports/compare/answer.ts';
 import {
@@ -8,12 +7,19 @@ import {
   standstill,
   switchedOff,
 } from '../../reports/compare/explanations.ts';
-import { formatMs } from '../../reports/compare/format.ts';
+import { counted, formatMs } from '../../reports/compare/format.ts';
 import { resemblance } from '../../reports/compare/resemblance.ts';
 import { describeStates } from '../../reports/compare/run-states.ts';
-import { type Scorecard, type ScorecardCell, type ScorecardRow, scorecard } from '../../reports/compare/scorecard.ts';
+import {
+  cellOf,
+  type Scorecard,
+  type ScorecardCell,
+  type ScorecardRow,
+  scorecard,
+} from '../../reports/compare/scorecard.ts';
 import { type Standings, standings } from '../../reports/compare/standings.ts';
 import { failuresWithWitness, formatDifference, formatMean, verdict } from '../../reports/compare/verdict.ts';
+import { compactTable, ruledTable, wrapWords } from '../../reports/export/terminal.ts';
 import { placeOf } from '../experiment/scenario-file/find.ts';
 import { OPERATOR } from '../record/schema.ts';
 import { nodeLoads } from './node-loads.ts';
@@ -39,11 +45,11 @@ export function printScorecard(root: string, result: SessionResult): void {
   print(root, result, card, (cell, row) => `${formatMean(cell, row.unit)}${difference(cell, row)}`);
 }
 
-/** What one part of a comparison left. It has no verdict: that takes all parts. */
+/** A shard has no verdict, which needs all shards. */
 export function printShard(root: string, { folder, comparison: { scenario, shard, trials } }: SessionTrials): void {
   const part = shard === undefined ? '' : `, shard ${shard.number}/${shard.of}`;
   process.stdout.write(
-    `${scenario}${part}: ${trials.length} trial${trials.length === 1 ? '' : 's'} in ${placeOf(root, folder)}, to be merged\n`,
+    `${scenario}${part}: ${counted(trials.length, 'trial')} in ${placeOf(root, folder)}, to be merged\n`,
   );
 }
 
@@ -69,16 +75,10 @@ export function plainResult(root: string, result: SessionResult) {
 
 /** Lines of at most {@link WIDTH} columns, broken between words. */
 export function wrapped(text: string): string {
-  const lines: string[] = [];
-  for (const word of text.split(' ')) {
-    const line = lines.at(-1);
-    if (line !== undefined && line.length + 1 + word.length <= WIDTH) lines[lines.length - 1] = `${line} ${word}`;
-    else lines.push(lines.length > 0 && text.startsWith('- ') ? `  ${word}` : word);
-  }
-  return lines.join('\n');
+  return wrapWords(text.split(' '), WIDTH, text.startsWith('- ') ? '  ' : '');
 }
 
-/** What stands in a cell, on one line or two. */
+/** The text of a cell, on one line or two. */
 type Show = (cell: ScorecardCell, row: ScorecardRow) => string;
 
 function print(root: string, result: SessionResult, card: Scorecard, show: Show): void {
@@ -108,45 +108,32 @@ function print(root: string, result: SessionResult, card: Scorecard, show: Show)
 
 function sideBySide(card: Scorecard, show: Show): string {
   const rows = card.rows.filter((row) => row.headline !== null);
-  const table = new Table({
-    head: [
-      card.scenario,
-      ...(card.states.length > 0 ? ['Run state after the faults'] : []),
-      ...rows.map(({ label }) => label),
-    ],
-    style: { head: [], border: [] },
-    wordWrap: true,
-  });
-  for (const variant of card.variants) {
-    const cells = rows.map((row) => {
-      const cell = row.cells.find((candidate) => candidate.variant === variant);
-      if (cell === undefined) return '';
-      const text = show(cell, row);
+  const head = [card.scenario, ...(card.states.length > 0 ? ['Run state after the faults'] : [])];
+  const lines = card.variants.map((variant) => [
+    variant === card.baseline ? `${variant} (baseline)` : variant,
+    ...card.states.filter((outcome) => outcome.variant === variant).map(describeStates),
+    ...rows.map((row) => {
+      const cell = cellOf(row, variant);
+      const text = cell === undefined ? '' : show(cell, row);
       return row.best === variant ? pc.green(text) : text;
-    });
-    const states = card.states.filter((outcome) => outcome.variant === variant).map(describeStates);
-    table.push([variant === card.baseline ? `${variant} (baseline)` : variant, ...states, ...cells]);
-  }
-  return table.toString();
+    }),
+  ]);
+  return ruledTable([...head, ...rows.map(({ label }) => label)], lines);
 }
 
 /** Many variants, the best first, a line each; the intervals are on the page. */
 function rankingTable({ scenario, baseline }: Scorecard, { figures, order }: Standings, show: Show): string {
   const colours = { better: pc.green, worse: pc.red, different: pc.yellow, unsure: pc.reset };
-  const table = new Table({
-    head: [scenario, ...figures.map(({ label }) => label)],
-    style: { head: [], border: [], compact: true },
-  });
-  for (const variant of order) {
+  const lines = order.map((variant) => {
     const cells = figures.flatMap((row) =>
       row.cells
         .filter((cell) => cell.variant === variant)
         .map((cell) => colours[cell.judgement](show(cell, row).replace('\n', '  ').replace(/ \[.*/, ''))),
     );
     const name = variant === baseline ? `${variant} (baseline)` : variant;
-    table.push([name, ...cells].map((text) => (variant === baseline ? pc.inverse(text) : text)));
-  }
-  return table.toString();
+    return [name, ...cells].map((text) => (variant === baseline ? pc.inverse(text) : text));
+  });
+  return compactTable([scenario, ...figures.map(({ label }) => label)], lines);
 }
 
 /** The answers to operators who asked for the status, the plan or a key's trace, on the first seed of each variant. */

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { plot } from 'asciichart';
-import Table from 'cli-table3';
 import { formatBytes, formatMs, formatNumber, formatPercent } from '../../reports/compare/format.ts';
+import { ruledTable } from '../../reports/export/terminal.ts';
 import type { TraceDescription } from '../traffic/trace/describe-trace.ts';
 
 /** Columns of the chart; with its scale it fits into 80. */
@@ -9,16 +9,19 @@ export const CHART_WIDTH = 64;
 const CHART_HEIGHT = 8;
 const KEY_WIDTH = 50;
 
-/** Short enough to be seen at once: no lines between the rows. */
-const LAYOUT = { style: { head: [], border: [] }, chars: { mid: '', 'left-mid': '', 'mid-mid': '', 'right-mid': '' } };
+/** No rules between the rows. */
+const LAYOUT = { chars: { mid: '', 'left-mid': '', 'mid-mid': '', 'right-mid': '' } };
 
 /** A trace for people: a table of figures, its hottest keys, and its rate over time. */
 export function traceDescription(trace: TraceDescription): string {
-  const table = new Table(LAYOUT);
-  table.push(...figures(trace).map(([label, text]) => [label, text]));
-  const hottest = new Table({ head: ['hottest keys', 'requests', 'share', 'size'], ...LAYOUT });
-  for (const { key, requests, sizeBytes } of trace.hottest)
-    hottest.push([shown(key), whole(requests), formatPercent(requests / trace.requests), formatBytes(sizeBytes)]);
+  const table = ruledTable([], figures(trace), LAYOUT);
+  const keys = trace.hottest.map(({ key, requests, sizeBytes }) => [
+    shown(key),
+    whole(requests),
+    formatPercent(requests / trace.requests),
+    formatBytes(sizeBytes),
+  ]);
+  const hottest = ruledTable(['hottest keys', 'requests', 'share', 'size'], keys, LAYOUT);
   const notes = trace.origin.notes.map((note) => `Note: ${plain(note)}.\n`).join('');
   return `${table}\n${notes}${hottest}\n\n${chart(trace)}\n`;
 }
@@ -35,6 +38,7 @@ function figures(trace: TraceDescription): readonly (readonly [label: string, te
     `median ${formatBytes(objectBytes.median)}, p99 ${formatBytes(objectBytes.p99)}`,
     `largest ${formatBytes(objectBytes.max)}, together ${formatBytes(objectBytes.sum)}`,
   ];
+  const shares = Object.entries(mix).map(([op, count]) => `${op} ${formatPercent(count / requests)}`);
   return [
     ['file', shown(basename(origin.path))],
     ['format', origin.format],
@@ -44,12 +48,7 @@ function figures(trace: TraceDescription): readonly (readonly [label: string, te
     ...(clients === 0 ? [] : [['clients', whole(clients)] as const]),
     ['keys', `${whole(keys)}, ${formatPercent(onceShare)} of them asked for once`],
     ['Zipf exponent', zipf === undefined ? 'one key only' : formatNumber(zipf)],
-    [
-      'operations',
-      Object.entries(mix)
-        .map(([op, count]) => `${op} ${formatPercent(count / requests)}`)
-        .join(', '),
-    ],
+    ['operations', shares.join(', ')],
     ['object sizes', sizes.join('\n')],
   ];
 }

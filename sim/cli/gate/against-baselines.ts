@@ -1,14 +1,12 @@
-import { execFile } from 'node:child_process';
 import { resolve } from 'node:path';
-import { promisify } from 'node:util';
 import { readBaselines } from '../../../reports/gate/baseline.ts';
 import { type GateResult, type JudgedFigure, resultOf } from '../../../reports/gate/result.ts';
 import { judgeSuite } from '../../../reports/gate/suite.ts';
 import { ACCEPT_HINT } from '../../../reports/gate/words.ts';
 import { UserError } from '../../experiment/user-error.ts';
-import { type Bases, explain } from './explain.ts';
+import { type Bases, explain } from './first-divergence.ts';
 import { runSuite, type Suite, type SuiteOptions, type SuiteTrials, suiteRun } from './suite.ts';
-import { withWorktree } from './worktree.ts';
+import { git, withWorktree } from './worktree.ts';
 
 export interface Judged {
   readonly runs: readonly SuiteTrials[];
@@ -47,8 +45,7 @@ async function explainByHistory(
 ): Promise<Pick<GateResult, 'divergences' | 'notes'>> {
   if (!figures.some(({ judgement }) => judgement === 'regressed')) return { divergences: [], notes: [] };
   try {
-    const { stdout } = await promisify(execFile)('git', ['-C', root, 'log', '-1', '--format=%H', '--', folder]);
-    const commit = stdout.trim();
+    const commit = await git(root, 'log', '-1', '--format=%H', '--', folder);
     if (commit === '') throw new Error('no commit holds the baselines');
     const divergences = await withWorktree(root, commit, (tree) => explain(root, tree, figures, runs, baselines));
     return { divergences, notes: [] };

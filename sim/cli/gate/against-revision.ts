@@ -1,15 +1,15 @@
 import { resolve } from 'node:path';
-import { confirmed, judgeWallClock } from '../../../reports/gate/judge-wall-clock.ts';
 import type { Measurement } from '../../../reports/gate/measurement.ts';
-import { type JudgedTask, resultOf } from '../../../reports/gate/result.ts';
+import { resultOf } from '../../../reports/gate/result.ts';
 import { judgeSuite } from '../../../reports/gate/suite.ts';
 import { isCheckout } from '../../installation.ts';
+import { progressLines } from '../progress.ts';
 import type { Judged } from './against-baselines.ts';
-import { explain } from './explain.ts';
-import { prepareRace } from './race.ts';
+import { measureBase } from './base-revision.ts';
+import { explain } from './first-divergence.ts';
+import { raceAgainst } from './race.ts';
 import { runSuite, type Suite, type SuiteOptions, suiteRun } from './suite.ts';
-import { measureThere } from './suite-there.ts';
-import { shareCache, type Worktree, withWorktree } from './worktree.ts';
+import { shareCache, withWorktree } from './worktree.ts';
 
 /** Runs the suite at this and another revision, and benchmarks both. Undefined if it was interrupted. */
 export async function againstRevision(
@@ -18,9 +18,7 @@ export async function againstRevision(
   suite: Suite,
   options: SuiteOptions & { readonly wallClock: boolean },
 ): Promise<Judged | undefined> {
-  const note = (text: string): void => {
-    if (options.quiet !== true) process.stderr.write(`gate: ${text}\n`);
-  };
+  const note = progressLines('gate', { quiet: options.quiet === true });
   return withWorktree(root, revision, async (tree) => {
     if (options.cache !== false) await shareCache(tree, resolve(root, options.cache));
     const runs = await runSuite(root, suite, options);
@@ -29,7 +27,7 @@ export async function againstRevision(
     for (const run of runs) {
       const { scenario } = run.measurement;
       note(`${scenario} by the code of ${tree.commit}`);
-      bases.set(scenario, baseOf(await measureThere(root, tree, run.session, options.jobs), suiteRun(run)));
+      bases.set(scenario, baseOf(await measureBase(root, tree, run.session, options.jobs), suiteRun(run)));
     }
     const { figures, notes } = judgeSuite(bases, suite.names, runs.map(suiteRun));
     // In a user's project both sides run the same evenkeel, so there is nothing to race.
@@ -71,19 +69,4 @@ function baseOf(there: Measurement | undefined, { measurement: head, environment
     return [name, { ...(before ?? now), figures: { ...now.figures, ...before?.figures }, digest: now.digest }];
   });
   return { measurement: { ...(there ?? head), variants: Object.fromEntries(variants) }, environment, notes };
-}
-
-async function raceAgainst(
-  root: string,
-  { root: there, interrupt }: Worktree,
-): Promise<{ readonly tasks: readonly JudgedTask[]; readonly notes: readonly string[] }> {
-  const race = await prepareRace(root, there, interrupt);
-  try {
-    const first = judgeWallClock(await race.run());
-    const slower = first.filter(({ judgement }) => judgement === 'regressed').map(({ task }) => task);
-    const tasks = slower.length === 0 ? first : confirmed(first, judgeWallClock(await race.run(slower)));
-    return { tasks, notes: race.notes };
-  } finally {
-    race.end();
-  }
 }

@@ -7,7 +7,7 @@ import { failing } from '../../../reports/gate/words.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { isPackaged } from '../../installation.ts';
 import { BAD_INPUT, CORRECTNESS_VIOLATED, LIVENESS_VIOLATED, REGRESSED } from '../failure.ts';
-import { parseCount, parseNames, withCacheOptions } from '../options.ts';
+import { jobsOption, parseNames, withCacheOptions } from '../options.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../result-files.ts';
 import { writeReports } from '../session.ts';
 import { shardOption } from '../shard-option.ts';
@@ -98,7 +98,7 @@ function withSuiteOptions(command: Command): Command {
     .option('--baselines <dir>', 'folder of the baselines', 'reports/baseline')
     .option('--only <scenarios>', 'only these scenarios of the suite, comma-separated', parseNames)
     .option('--merge <folders...>', 'run no trials; read the results from the output folders of all --shard runs')
-    .option('--jobs <n>', 'maximum number of worker threads; one per core by default', parseCount)
+    .addOption(jobsOption())
     .option('--out <dir>', 'folder for records and reports', 'reports/out/gate')
     .option('--quiet', 'no progress');
 }

@@ -4,10 +4,13 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { type FirstDivergence, firstDivergenceOf, type LoggedEvent } from '../../../reports/gate/divergence.ts';
+import type { Divergence, JudgedFigure } from '../../../reports/gate/result.ts';
+import type { Base } from '../../../reports/gate/suite.ts';
 import type { LoadedScenario } from '../../experiment/load.ts';
 import { plainSets } from '../../experiment/scenario-file/algorithm-list.ts';
 import { isCheckout } from '../../installation.ts';
-import { placeScenario, setsThere, startThere } from './suite-there.ts';
+import { baseArguments, baseSettings, placeScenario } from './base-revision.ts';
+import type { SuiteTrials } from './suite.ts';
 import type { Worktree } from './worktree.ts';
 
 const run = promisify(execFile);
@@ -28,23 +31,14 @@ export async function findFirstDivergence(
 ): Promise<FirstDivergence | undefined> {
   if (isCheckout(root)) await cp(join(root, EVENT_LOG), join(there, EVENT_LOG));
   const { file, sets } = trial.loaded;
-  const play = (scenario: string) => [...startThere(root, EVENT_LOG), scenario, trial.variant, String(trial.seed)];
-  const base = await eventsOf(
-    there,
-    play(await placeScenario(root, there, file)),
-    setsThere(sets, root, there),
-    interrupt,
-  );
+  const play = (scenario: string) => [...baseArguments(root, EVENT_LOG), scenario, trial.variant, String(trial.seed)];
+  const baseFile = await placeScenario(root, there, file);
+  const base = await eventsOf(there, play(baseFile), baseSettings(sets, root, there), interrupt);
   const head = await eventsOf(root, play(file), plainSets(sets, root), interrupt);
   return firstDivergenceOf(base, head);
 }
 
-async function eventsOf(
-  cwd: string,
-  trial: readonly string[],
-  settings: readonly string[],
-  signal: AbortSignal,
-): Promise<readonly LoggedEvent[]> {
+async function eventsOf(cwd: string, trial: readonly string[], settings: readonly string[], signal: AbortSignal) {
   const folder = await mkdtemp(join(tmpdir(), 'evenkeel-events-'));
   try {
     const out = join(folder, 'events.json');
@@ -53,4 +47,38 @@ async function eventsOf(
   } finally {
     await rm(folder, { recursive: true });
   }
+}
+
+/** Maximum divergences to explain; each costs seconds. */
+const MOST = 3;
+
+/** What a run was compared with, by scenario. */
+export type Bases = ReadonlyMap<string, Base>;
+
+/** Finds the first divergence from the base revision for variants that regressed. */
+export async function explain(
+  root: string,
+  there: Worktree,
+  figures: readonly JudgedFigure[],
+  runs: readonly SuiteTrials[],
+  bases: Bases,
+): Promise<readonly Divergence[]> {
+  const divergences: Divergence[] = [];
+  for (const { session, measurement } of runs) {
+    const { scenario, seeds } = measurement;
+    for (const [variant, head] of Object.entries(measurement.variants)) {
+      const isWorse = figures.some(
+        (row) => row.judgement === 'regressed' && row.scenario === scenario && row.variant === variant,
+      );
+      const base = bases.get(scenario)?.measurement.variants[variant];
+      const seed = seeds.find((_, i) => base?.fingerprints[i] !== head.fingerprints[i]);
+      // A planted defect exists only in the workers' copies, not in the code compared here.
+      const isDefective = session.loaded.scenario.variants[variant]?.defect !== undefined;
+      if (!isWorse || isDefective || seed === undefined || divergences.length >= MOST) continue;
+      const trial = { loaded: session.loaded, variant, seed };
+      const divergence = await findFirstDivergence(root, there, trial);
+      if (divergence !== undefined) divergences.push({ scenario, variant, seed, base: there.commit, ...divergence });
+    }
+  }
+  return divergences;
 }

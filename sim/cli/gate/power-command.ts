@@ -6,7 +6,8 @@ import { type Planted, powerOf } from '../../../reports/gate/power.ts';
 import type { Builds } from '../../../reports/gate/power-draw.ts';
 import { powerForReadme, powerForTerminal } from '../../../reports/gate/power-tables.ts';
 import { writeTable } from '../../search/report.ts';
-import { parseCount, parseNames } from '../options.ts';
+import { jobsOption, parseCount, parseNames } from '../options.ts';
+import { progressLines } from '../progress.ts';
 import { HARMLESS, REGRESSIONS } from './power-changes.ts';
 import { type CopyOptions, measureCopies } from './power-copies.ts';
 import { planSuite, type Suite, type SuiteOptions } from './suite.ts';
@@ -32,7 +33,7 @@ export function powerCommand(): Command {
     )
     .option('--runs <n>', 'gate runs to draw for each share of the seeds', parseCount, 400)
     .option('--only <scenarios>', 'only these scenarios of the suite, comma-separated', parseNames)
-    .option('--jobs <n>', 'maximum number of worker threads; one per core by default', parseCount)
+    .addOption(jobsOption())
     .option('--json', 'print the result as JSON')
     .option('--write', `put the result into ${RESULT_PLACE.page}`)
     .action(async (_own: unknown, self: Command) => {
@@ -45,22 +46,24 @@ async function measurePower(root: string, options: PowerOptions): Promise<void> 
   const parts =
     plan.sessions.length * (1 + HARMLESS.length) +
     REGRESSIONS.filter(({ scenario }) => sessionOf(plan, scenario) !== undefined).length;
-  const progress = new PowerProgress(parts, options.quiet === true);
+  const note = progressLines('gate power', { quiet: options.quiet === true });
+  const startedMs = performance.now();
+  let [measured, cachedTrials] = [0, 0];
   const { jobs = availableParallelism() } = options;
-  const copying: CopyOptions = { jobs, onMeasured: (what, remembered) => progress.onMeasured(what, remembered) };
+  const onMeasured = (what: string, cached: number) => {
+    cachedTrials += cached;
+    note(`${++measured}/${parts} ${what}`);
+  };
+  const copying = { jobs, onMeasured };
   const suite = await harmlessBuilds(root, plan, copying);
   const planted = await plantedRegressions(root, plan, suite, copying);
-  progress.note(`drawing ${options.runs} gate runs of each kind from these trials`);
+  note(`drawing ${options.runs} gate runs of each kind from these trials`);
   const power = powerOf(suite, planted, SHARES, options.runs);
   process.stdout.write(options.json === true ? `${JSON.stringify(power, null, 2)}\n` : powerForTerminal(power));
-  const took = progress.took(jobs);
-  if (took !== '') progress.note(took);
-  if (options.write === true)
-    await writeTable(
-      join(root, RESULT_PLACE.page),
-      [powerForReadme(power), took].join('\n\n').trimEnd(),
-      RESULT_PLACE.begin,
-    );
+  const took = cachedTrials > 0 ? '' : `This took ${formatMs(performance.now() - startedMs)} on ${jobs} cores.`;
+  if (took !== '') note(took);
+  const text = [powerForReadme(power), took].join('\n\n').trimEnd();
+  if (options.write) await writeTable(join(root, RESULT_PLACE.page), text, RESULT_PLACE.begin);
 }
 
 /** Measures the suite on the unchanged code, and once with each harmless change. */
@@ -95,34 +98,4 @@ async function plantedRegressions(
 
 function sessionOf({ sessions }: Pick<Suite, 'sessions'>, scenario: string): Suite['sessions'][number] | undefined {
   return sessions.find(({ loaded }) => loaded.scenario.name === scenario);
-}
-
-/** Prints progress, and the total time at the end. */
-class PowerProgress {
-  readonly #parts: number;
-  readonly #isQuiet: boolean;
-  readonly #startedMs = performance.now();
-  #measured = 0;
-  #remembered = 0;
-
-  /** @param parts - Total number of scenario runs, over all copies. */
-  constructor(parts: number, isQuiet: boolean) {
-    this.#parts = parts;
-    this.#isQuiet = isQuiet;
-  }
-
-  note(text: string): void {
-    if (!this.#isQuiet) process.stderr.write(`gate power: ${text}\n`);
-  }
-
-  /** @param remembered - Number of trials that came from the cache. */
-  onMeasured(what: string, remembered: number): void {
-    this.#remembered += remembered;
-    this.note(`${++this.#measured}/${this.#parts} ${what}`);
-  }
-
-  /** The total time; '' if some trials came from the cache. */
-  took(cores: number): string {
-    return this.#remembered > 0 ? '' : `This took ${formatMs(performance.now() - this.#startedMs)} on ${cores} cores.`;
-  }
 }

@@ -20,7 +20,7 @@ export interface CopyOptions {
   /** Copies at a time. */
   readonly jobs: number;
   /** Called after each scenario, with the number of its trials that came from the cache. */
-  readonly onMeasured: (what: string, remembered: number) => void;
+  readonly onMeasured: (what: string, cached: number) => void;
 }
 
 /** The trial cache, which lets an interrupted run resume. */
@@ -66,7 +66,7 @@ async function measureCopy(
   try {
     for (const { reference, loaded, variants, seeds } of sessions) {
       stop.throwIfAborted();
-      let remembered = 0;
+      let cached = 0;
       const trials = seeds.flatMap((seed) =>
         variants.map(async (variant) => {
           const { digest } = resolveVariant(loaded, variant);
@@ -74,7 +74,7 @@ async function measureCopy(
           const file = join(root, FOLDER, `${name.digest('hex').slice(0, 24)}.json`);
           const known = await readFile(file, 'utf8').catch(() => undefined);
           if (known !== undefined) {
-            remembered++;
+            cached++;
             return measuredTrialSchema.parse(JSON.parse(known));
           }
           const trial = measuredTrialSchema.parse(await thread.run({ root, reference, variant, seed }));
@@ -83,7 +83,7 @@ async function measureCopy(
         }),
       );
       measurements.push(measure(await Promise.all(trials), Object.keys(loaded.scenario.gate)));
-      onMeasured(`${loaded.scenario.name}, ${change?.description ?? 'the code as it is'}`, remembered);
+      onMeasured(`${loaded.scenario.name}, ${change?.description ?? 'the code as it is'}`, cached);
     }
   } finally {
     await thread.destroy();

@@ -2,9 +2,8 @@ import { Bench } from 'tinybench';
 import { GROUPS, type Task } from './tasks.ts';
 
 /**
- * One side of a race, in a process of its own: reports which tasks it has, then times each that it is asked for. Run in a
- * revision's own folder, with these files copied there, it times that revision's code by the benchmarks of here. So these files may import
- * nothing that older revisions lack.
+ * One side of a wall-clock comparison: a process that reports its tasks and times them on request. This file and the benchmarks are
+ * copied into the other revision, so they may import nothing that older revisions lack.
  */
 
 /** The first message to the parent process. */
@@ -24,7 +23,7 @@ export interface Sample {
   readonly ms: number;
 }
 
-/** Long enough that the timer's own steps don't show, short enough that a slow spell hits both sides. */
+/** Long enough for the timer's resolution, and short enough that a slow period of the machine affects both sides. */
 const SAMPLE_MS = 3;
 const WARM_UP_MS = 50;
 

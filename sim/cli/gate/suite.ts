@@ -4,33 +4,28 @@ import { type Measurement, measure } from '../../../reports/gate/measurement.ts'
 import type { Violation } from '../../../reports/gate/result.ts';
 import { leavesOf } from '../../../reports/gate/shape.ts';
 import type { SuiteRun } from '../../../reports/gate/suite.ts';
+import { mapValues } from '../../collections.ts';
 import { type LoadedScenario, resolveVariant } from '../../experiment/load.ts';
 import { scenarioFiles } from '../../experiment/scenario-file/find.ts';
 import { unlessOtherModule } from '../../experiment/scenario-file/read.ts';
 import { shapeOf } from '../../experiment/scenario-file/shape.ts';
+import { inputsDigest } from '../../experiment/sweep/inputs-digest.ts';
+import { mergeShards } from '../../experiment/sweep/merge-shards.ts';
 import { UserError } from '../../experiment/user-error.ts';
-import { didYouMean } from '../../names.ts';
 import { isViolated, type RunRecord } from '../../record/schema.ts';
-import type { Shard } from '../../record/shard.ts';
+import { type RunOptions, requireKnown } from '../options.ts';
 import { type PlannedSession, planSession, runTrials, type SessionTrials } from '../session.ts';
 import { printShard } from '../tables.ts';
-import { trialsOfShards } from './shards.ts';
 
 /** Options that gate and accept share. */
-export interface SuiteOptions {
+export interface SuiteOptions extends Pick<RunOptions, 'out' | 'jobs' | 'cache' | 'shard' | 'json' | 'quiet'> {
   /** Folder of the suite's scenario files. */
   readonly suite: string;
   /** Folder of the baselines. */
   readonly baselines: string;
-  readonly out: string;
   readonly only?: readonly string[];
-  readonly jobs?: number;
-  readonly cache: string | false;
-  readonly shard?: Shard;
   /** Output folders of shards, read instead of running trials. */
   readonly merge?: readonly string[];
-  readonly json?: true;
-  readonly quiet?: true;
 }
 
 /** The gate suite, loaded and checked. */
@@ -54,7 +49,7 @@ export interface SuiteTrials {
  * @throws UserError if a scenario is invalid, or `only` names an unknown one
  */
 export async function planSuite(root: string, { only, ...options }: SuiteOptions): Promise<Suite> {
-  const files = await suiteFiles(root, options.suite);
+  const files = await scenarioFiles(resolve(root, options.suite)).catch(() => []);
   const sessions: PlannedSession[] = [];
   for (const file of files) {
     const session = await planSession(root, `${options.suite}/${file}`, { ...options, set: [], isFixed: true }).catch(
@@ -62,22 +57,11 @@ export async function planSuite(root: string, { only, ...options }: SuiteOptions
     );
     if (session !== undefined) sessions.push(session);
   }
-  if (sessions.length === 0) throw noScenarioIn(options.suite);
+  if (sessions.length === 0)
+    throw new UserError(`--suite: found no scenario in '${options.suite}'; accepted: a folder of scenario files`);
   const names = sessions.map(nameOf);
-  const unknown = only?.find((name) => !names.includes(name));
-  if (unknown !== undefined)
-    throw new UserError(`--only: found '${unknown}'; accepted: ${names.join(', ')}${didYouMean(unknown, names)}`);
+  requireKnown('--only', only, names);
   return { names, sessions: sessions.filter((session) => only?.includes(nameOf(session)) ?? true) };
-}
-
-function noScenarioIn(folder: string): UserError {
-  return new UserError(`--suite: found no scenario in '${folder}'; accepted: a folder of scenario files`);
-}
-
-async function suiteFiles(root: string, folder: string): Promise<readonly string[]> {
-  const scenarios = await scenarioFiles(resolve(root, folder)).catch(() => []);
-  if (scenarios.length === 0) throw noScenarioIn(folder);
-  return scenarios;
 }
 
 /** Runs the sessions of a suite, one scenario after the other. Judges nothing. Undefined if it was interrupted. */
@@ -99,11 +83,11 @@ export async function runSuite(
 
 /** Adds the settings behind each digest, so that the gate can name what changed in a scenario. */
 function withShapes(measurement: Measurement, loaded: LoadedScenario): Measurement {
-  const variants = Object.entries(measurement.variants).map(([name, variant]) => {
+  const variants = mapValues(measurement.variants, (variant, name) => {
     const { scenario, defect } = resolveVariant(loaded, name);
-    return [name, { ...variant, shape: leavesOf(JSON.parse(JSON.stringify(shapeOf(scenario, defect)))) }];
+    return { ...variant, shape: leavesOf(JSON.parse(JSON.stringify(shapeOf(scenario, defect)))) };
   });
-  return { ...measurement, variants: Object.fromEntries(variants) };
+  return { ...measurement, variants };
 }
 
 /** Runs one shard of every scenario. The verdict needs all shards, so it comes with the merge. */
@@ -144,3 +128,26 @@ const EXPECTED = {
   statement: 'A variant meets the expectations of its scenario.',
   kind: 'correctness',
 } as const;
+
+/**
+ * Reads the suite's trials from the shards' output folders instead of running them.
+ *
+ * @throws UserError if they aren't exactly the trials that would run here
+ */
+async function trialsOfShards(root: string, folders: readonly string[], out: string) {
+  const merged = await mergeShards(
+    folders.map((folder) => resolve(root, folder)),
+    resolve(root, out),
+  );
+  return async (session: PlannedSession): Promise<SessionTrials> => {
+    const { name } = session.loaded.scenario;
+    const part = merged.find(({ comparison }) => comparison.scenario === name);
+    if (part === undefined)
+      throw new UserError(`--merge: found no shard of ${name}; accepted: shards of every scenario of the suite`);
+    if (part.inputs !== (await inputsDigest({ root, ...session })))
+      throw new UserError(
+        `--merge: the shards of ${name} ran other code, another scenario or another trace than those here; accepted: shards of this revision`,
+      );
+    return { ...part, complete: true };
+  };
+}

@@ -1,6 +1,6 @@
 /**
- * What is raced: the hot paths. Each group is loaded by itself, so that a revision which lacks one, or calls it otherwise, can
- * still race the others. Like the stopwatch, this file is copied into the other revision, and may import nothing that older ones lack.
+ * The hot paths that are timed. Each group loads separately, so that a revision that lacks one can still run the others.
+ * This file is copied into the other revision, and may import nothing that older ones lack.
  */
 
 /** A piece of work that takes from some microseconds to a quarter of a second. */

@@ -34,10 +34,10 @@ export async function withWorktree<T>(
   return interruptible(async (interrupt) => {
     try {
       // A user's project may be one folder of a larger repository.
-      const within = (await run('git', ['-C', root, 'rev-parse', '--show-prefix'])).stdout.trim();
+      const within = await git(root, 'rev-parse', '--show-prefix');
       const top = join(await realpath(folder), 'tree');
       const tree = { root: resolve(top, within), commit: commit.slice(0, 12), interrupt };
-      await run('git', ['-C', root, 'worktree', 'add', '--quiet', '--detach', top, commit]);
+      await git(root, 'worktree', 'add', '--quiet', '--detach', top, commit);
       await mkdir(tree.root, { recursive: true });
       await (isCheckout(root) ? installPackages(root, tree.root) : linkPackages(root, tree.root, top));
       return await work(tree);
@@ -47,7 +47,7 @@ export async function withWorktree<T>(
       throw error;
     } finally {
       await rm(folder, { recursive: true, force: true });
-      await run('git', ['-C', root, 'worktree', 'prune']);
+      await git(root, 'worktree', 'prune');
     }
   });
 }
@@ -61,15 +61,7 @@ export async function shareCache({ root }: Worktree, folder: string): Promise<vo
 
 async function commitOf(root: string, revision: string): Promise<string> {
   try {
-    const { stdout } = await run('git', [
-      '-C',
-      root,
-      'rev-parse',
-      '--verify',
-      '--end-of-options',
-      `${revision}^{commit}`,
-    ]);
-    return stdout.trim();
+    return await git(root, 'rev-parse', '--verify', '--end-of-options', `${revision}^{commit}`);
   } catch {
     throw new UserError(
       `--against: found '${revision}'; accepted: a branch, tag or commit that this repository holds (a shallow clone holds few)`,
@@ -91,4 +83,8 @@ async function linkPackages(here: string, there: string, top: string): Promise<v
   const [packages, link] = [join(here, 'node_modules'), join(there, 'node_modules')];
   if (existsSync(packages) && !existsSync(link)) await symlink(packages, link, 'junction');
   if (there !== top) await linkPackages(dirname(here), dirname(there), top);
+}
+
+export async function git(root: string, ...words: string[]): Promise<string> {
+  return (await run('git', ['-C', root, ...words])).stdout.trim();
 }

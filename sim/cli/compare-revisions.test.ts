@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { scorecard } from '../../reports/compare/scorecard.ts';
 import { renderReport } from '../../reports/page/report.ts';
 import { syntheticComparison } from '../../reports/testdata/synthetic.ts';
-import { asVariants } from './as-variants.ts';
+import { asVariants } from './compare-revisions.ts';
 
 it('compares one variant at two revisions, and shows their first divergence', async () => {
   const here = syntheticComparison({ variants: ['p2c'], seeds: 2, buckets: 20 });

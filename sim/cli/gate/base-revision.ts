@@ -24,14 +24,14 @@ const MAX_OUTPUT_BYTES = 64 * 1024 * 1024;
  * @returns undefined if the user's project did not have the scenario then
  * @throws UserError if that revision can't run it
  */
-export async function measureThere(
+export async function measureBase(
   root: string,
   tree: Worktree,
   session: PlannedSession,
   jobs: number | undefined,
 ): Promise<Measurement | undefined> {
   if (!isCheckout(root) && !existsSync(join(tree.root, pathWithin(root, session.loaded.file)))) return undefined;
-  const folder = await runThere(root, tree, session, jobs);
+  const folder = await runBase(root, tree, session, jobs);
   const records = (await readdir(folder)).filter((entry) => entry.endsWith('.json') && entry !== 'comparison.json');
   const trials = await Promise.all(
     records.map(async (entry) => measuredTrialSchema.parse(JSON.parse(await readFile(join(folder, entry), 'utf8')))),
@@ -39,8 +39,8 @@ export async function measureThere(
   return measure(trials, Object.keys(session.loaded.scenario.gate));
 }
 
-/** The part of {@link measureThere} that writes records. Returns their folder, which is removed with the worktree. */
-export async function runThere(
+/** The part of {@link measureBase} that writes records. Returns their folder, which is removed with the worktree. */
+export async function runBase(
   root: string,
   { root: there, commit, interrupt }: Worktree,
   { loaded, seeds }: PlannedSession,
@@ -51,7 +51,7 @@ export async function runThere(
   const file = await placeScenario(root, there, loaded.file);
   const out = join(there, 'reports/out/gate-base', name);
   const words = [
-    ...startThere(root, 'sim/cli/main.ts'),
+    ...baseArguments(root, 'sim/cli/main.ts'),
     'compare',
     file,
     '--seeds',
@@ -61,25 +61,30 @@ export async function runThere(
     '--out',
     out,
     '--quiet',
-    ...setsThere(loaded.sets, root, there).flatMap((set) => ['--set', set]),
+    ...(jobs === undefined ? [] : ['--jobs', String(jobs)]),
+    ...baseSettings(loaded.sets, root, there).flatMap((set) => ['--set', set]),
   ];
-  await evenkeelThere(
-    there,
-    [...words, ...(jobs === undefined ? [] : ['--jobs', String(jobs)])],
-    `${commit} can't run ${name}`,
-    interrupt,
-  );
+  try {
+    // Keep the base revision's result out of the job summary.
+    const env = { ...process.env, GITHUB_STEP_SUMMARY: '' };
+    await run(process.execPath, words, { cwd: there, env, signal: interrupt, maxBuffer: MAX_OUTPUT_BYTES });
+  } catch (error) {
+    const { code = 0, stderr = '' } = error as { code?: number; stderr?: string };
+    const why = stderr.trim().split('\n').slice(0, 5).join('\n');
+    // Exit codes 3 to 5 are that revision's violated checks and expectations, which do not matter here.
+    if (![3, 4, 5].includes(code)) throw new UserError(`--against: ${commit} can't run ${name}: ${why}`);
+  }
   // The scenario may have had another name then.
   return join(out, (await readdir(out)).find((entry) => existsSync(join(out, entry, 'comparison.json'))) ?? name);
 }
 
 /** Arguments for `node` that start an entry point in the other revision's folder. */
-export function startThere(root: string, entry: string): readonly string[] {
+export function baseArguments(root: string, entry: string): readonly string[] {
   return isCheckout(root) ? ['--import', 'tsx', entry] : nodeArguments(entry);
 }
 
 /** Algorithms that the command line names are that revision's in a user's project. In the checkout they need not be committed. */
-export function setsThere(sets: readonly string[], root: string, there: string): readonly string[] {
+export function baseSettings(sets: readonly string[], root: string, there: string): readonly string[] {
   return plainSets(sets, isCheckout(root) ? root : there);
 }
 
@@ -114,24 +119,6 @@ export async function placeScenario(root: string, there: string, file: string): 
 async function declaration(file: string): Promise<string> {
   const { raw } = await readScenario(file, file);
   return holdsCode(raw)
-    ? `import scenario from './${basename(file)}';\n`
+    ? `import scenario from 'sim/cli/gate/${basename(file)}';\n`
     : `const scenario = ${JSON.stringify(raw)};\n`;
-}
-
-/** Exit codes 3 to 5 are that revision's violated checks and expectations, which do not matter here. */
-async function evenkeelThere(
-  cwd: string,
-  words: readonly string[],
-  failure: string,
-  signal: AbortSignal,
-): Promise<void> {
-  try {
-    // Keep the base revision's result out of the job summary.
-    const env = { ...process.env, GITHUB_STEP_SUMMARY: '' };
-    await run(process.execPath, words, { cwd, env, signal, maxBuffer: MAX_OUTPUT_BYTES });
-  } catch (error) {
-    const { code, stderr = '' } = error as { code?: number; stderr?: string };
-    if (code === 3 || code === 4 || code === 5) return;
-    throw new UserError(`--against: ${failure}: ${stderr.trim().split('\n').slice(0, 5).join('\n')}`);
-  }
 }
