@@ -58,16 +58,16 @@ export function* corrections(
   }
 }
 
-/** @throws UserError if `next`, an edit of `original`, lacks changes that another machine has stored since. */
+/** @throws UserError if `next`, an edit of `original`, would undo or overwrite what another machine has stored since. */
 export function checkUpToDate(stored: ClusterConfig, original: ClusterConfig, next: ClusterConfig): void {
   const originalAt = (path: string) =>
     path.split('.').reduce<unknown>((group, field) => Reflect.get(Object(group), field), byName(original));
   const lacking = differences(byName(next), byName(stored)).filter(
-    ({ path, before }) => differences(originalAt(path), before).length === 0,
+    ({ path, after }) => differences(originalAt(path), after).length > 0,
   );
   if (lacking.length > 0)
     throw new UserError(
-      `it would undo changes from another machine; add them to this file: ${lacking.map(described).join('; ')}`,
+      `it would undo changes from another machine; apply this file with them first: ${lacking.map(described).join('; ')}`,
     );
 }
 

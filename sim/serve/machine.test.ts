@@ -93,7 +93,17 @@ describe('a change of the file', () => {
     const save = async (text: string) => checkUpToDate(stored, original, await configOf(text));
     await expect(save('settleMs: 9, transfers: {}')).rejects.toThrow(/transfers.perNode: the default → 7$/);
     await save('settleMs: 9, transfers: { perNode: 7 }');
-    await save('transfers: { perNode: 8 }');
+  });
+
+  it('is refused where another machine has changed the same field, until the file has caught up', async () => {
+    const configOf = async (name: string) => (await read(`balancer: ${name}`)).config;
+    const [original, stored, next] = [
+      await configOf('random'),
+      await configOf('ring-hash'),
+      await configOf('round-robin'),
+    ];
+    expect(() => checkUpToDate(stored, original, next)).toThrow('round-robin → ring-hash');
+    expect(() => checkUpToDate(stored, stored, next)).not.toThrow();
   });
 
   it('keeps the replication with which a cluster was created when it grows', async () => {

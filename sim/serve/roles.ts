@@ -32,6 +32,8 @@ export interface RunningRole {
 
 type StartRole = (node: NodeConfig, config: ClusterConfig, context: RoleContext) => Promise<RunningRole>;
 
+const IDLE_LIMIT_MS = 3_000;
+
 export const ROLES: Readonly<Record<NodeConfig['role'], StartRole>> = {
   async metadata(node, config, { host, file, listening }) {
     let view: MetadataView;
@@ -76,7 +78,12 @@ export const ROLES: Readonly<Record<NodeConfig['role'], StartRole>> = {
         }
         return [];
       },
-      close: async () => endpoint?.close(),
+      async close() {
+        await endpoint?.close();
+        // Metadata would repair the replicas that stored a block after its quorum, unless the gateway reports them.
+        const limitMs = performance.now() + IDLE_LIMIT_MS;
+        while (!view.isIdle && performance.now() < limitMs) await sleep(20);
+      },
     };
   },
 };

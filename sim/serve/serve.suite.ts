@@ -9,7 +9,7 @@ import { HOME } from '../installation.ts';
 import { freePorts } from './free-ports.ts';
 
 const SERVE: readonly [string, ...string[]] = [process.execPath, join(HOME, 'sim/cli/start.mjs'), 'serve'];
-const ports = await freePorts(32);
+const ports = await freePorts(40);
 const nodes = (count: number) => ports.splice(0, count).map((port) => ({ port }));
 const eventually = <T>(check: () => T | Promise<T>) => vi.waitFor(check, { timeout: 120_000, interval: 50 });
 
@@ -84,6 +84,20 @@ describe.concurrent('evenkeel serve', () => {
     expect(second.pids().filter(isRunning)).toEqual([]);
   });
 
+  it('has nothing to repair after a clean stop right behind a write', async (context) => {
+    const project = new Project(context, { metadata: nodes(1), dataNodes: nodes(3) });
+    const first = project.serve();
+    await first.prints(/ready; S3/);
+    await project.answers(200, 'PUT', '');
+    await project.answers(200, 'PUT', '/last', 'last');
+    await first.stop('SIGTERM');
+    const second = project.serve();
+    await second.prints(/safe-mode \(cluster\): off/);
+    await sleep(2_500);
+    await second.stop('SIGTERM');
+    expect(second.output).not.toContain('repair');
+  });
+
   it('carries an edit over TLS to nodes that another supervisor runs, and drains a node', async (context) => {
     const [one, two] = nodes(2);
     const project = new Project(context, {
@@ -103,14 +117,12 @@ describe.concurrent('evenkeel serve', () => {
     await project.answers(200, 'PUT', '');
     await project.answers(200, 'PUT', '/kept', bodyOf(1));
 
-    project.save({
-      rebalancer: 'none',
-      settings: {
-        client: { blockBytes: 2_000 },
-        dataNode: { maxBlockBytes: 1_000, fsync: 'never' },
-        gateway: { middleware: ['./closed.mjs'] },
-      },
-    });
+    const settings = {
+      client: { blockBytes: 2_000 },
+      dataNode: { maxBlockBytes: 1_000, fsync: 'never' },
+      gateway: { middleware: ['./closed.mjs'] },
+    };
+    project.save({ rebalancer: 'none', settings });
     await there.prints(/data-1 +uses configuration 2, except fsync;/);
     await there.prints(/gateway-1 +uses configuration 2\n/);
     await here.prints(/metadata-1 +uses configuration 2\n/);
@@ -127,6 +139,8 @@ describe.concurrent('evenkeel serve', () => {
     await outdated.prints(/copy.yaml differs from configuration 2, which is used/);
     project.save({ balancer: 'random' }, 'copy.yaml');
     await outdated.prints(/not applied: .*would undo changes from another machine.*maxBlockBytes/);
+    project.save({ rebalancer: 'none', settings: { ...settings, client: { blockBytes: 3_000 } } }, 'copy.yaml');
+    await outdated.prints(/not applied: .*first: settings.client.blockBytes: 3000 → 2000\n/);
     expect([await here.stop('SIGTERM'), await outdated.stop('SIGTERM')]).toEqual([0, 0]);
 
     const old = { ...one, folder: '../there/data-1' };

@@ -34,6 +34,8 @@ import { WriteFanout } from './write-fanout.ts';
 export interface GatewayView {
   /** 0 until it has a map, and serves. */
   readonly epoch: number;
+  /** No call to a data node is open, and every late replica of a write has been reported to metadata. */
+  readonly isIdle: boolean;
   readonly metrics: Readonly<GatewayMetrics>;
   /** What the layer `access-log` has kept, oldest first; none without that layer. */
   accessLog(): readonly AccessEntry[];
@@ -113,6 +115,10 @@ export class Gateway implements Service, MapListener, GatewayView {
   /** The epoch of the map that routes requests. */
   get epoch(): number {
     return this.#maps.epoch;
+  }
+
+  get isIdle(): boolean {
+    return this.stragglers.isIdle && this.#pool.table.every(({ inFlight }) => inFlight === 0);
   }
 
   /** Serves only once it has a map: before that it could answer nothing but "unavailable". */

@@ -26,11 +26,16 @@ export class StragglerReporter implements TimerHandler, MetadataHandler {
   /** For the next report. */
   #ripe: Confirmation[] = [];
   #scheduled = false;
+  #openReports = 0;
 
   constructor(host: Host, channel: MetadataChannel, everyMs: number) {
     this.#host = host;
     this.#channel = channel;
     this.#everyMs = everyMs;
+  }
+
+  get isIdle(): boolean {
+    return !this.#scheduled && this.#openReports === 0;
   }
 
   /**
@@ -51,12 +56,17 @@ export class StragglerReporter implements TimerHandler, MetadataHandler {
     if (confirmed.length === 0) return;
     const controlBytes = confirmationBytes(confirmed);
     const deadlineMs = this.#host.clock.nowMs() + DEADLINE_MS;
+    this.#openReports += 1;
     this.#channel.ask({ kind: 'blocks.confirmed', confirmed, controlBytes }, deadlineMs, this, 0);
   }
 
-  onMetadata(): void {}
+  onMetadata(): void {
+    this.#openReports -= 1;
+  }
 
-  onMetadataFailed(): void {}
+  onMetadataFailed(): void {
+    this.#openReports -= 1;
+  }
 
   #schedule(): void {
     if (this.#scheduled) return;
