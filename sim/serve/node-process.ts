@@ -21,6 +21,11 @@ export interface ProcessOptions<Start, Report> {
 }
 
 const STOP_LIMIT_MS = 10_000;
+/**
+ * V8 counts bodies as growth of the heap, and lets a small heap grow by only 8 MB: a gateway would run a full collection every 150
+ * requests. Young objects are too few to be worth waiting for helper threads.
+ */
+const GC_FLAGS = ['--heap-growing-percent=300', '--no-parallel-scavenge'];
 
 /** The parent's handle on the process of one node, across its restarts. Messages are structured clones. */
 export class NodeProcess<Start extends object, Report, Command extends object = never> {
@@ -44,7 +49,7 @@ export class NodeProcess<Start extends object, Report, Command extends object = 
     if (this.#child !== undefined) return;
     const options = this.#options;
     // Detached, it gets no Ctrl-C from the terminal: the parent decides the order of stopping.
-    const child = spawn(process.execPath, [...nodeArguments(options.entry), options.name], {
+    const child = spawn(process.execPath, [...GC_FLAGS, ...nodeArguments(options.entry), options.name], {
       stdio: ['ignore', 2, 2, 'ipc'],
       serialization: 'advanced',
       detached: true,
