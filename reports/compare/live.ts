@@ -62,9 +62,19 @@ export function liveSummary({ trials, unjudged, machine, warmUpMs }: LiveCompari
     notes: [
       `${rounds === 1 ? 'One round' : `Means of ${rounds} rounds`} on ${machine}, after ${formatMs(warmUpMs)} of warm-up`,
       'The error is simulated minus live, with its 95 % interval over the rounds. A verdict is “uncertain” unless the whole interval supports it',
+      ...driftNote(trials),
       'No check of correctness ran on the real processes',
     ],
   };
+}
+
+function driftNote(trials: LiveComparison['trials']): string[] {
+  const drifts = trials.flatMap(({ drift }) => drift ?? []);
+  if (drifts.length === 0) return [];
+  const range = new Set([Math.min(...drifts), Math.max(...drifts)].map((drift) => drift.toFixed(2)));
+  return [
+    `A reference task took ${[...range].join(' to ')} times as long as during calibration. These tables simulate each trial at the speed that the machine had; the rest of the report uses the machine file as it is`,
+  ];
 }
 
 /** One row a figure; of the nodes' loads only the one with the largest error. */

@@ -6,7 +6,7 @@ import pc from 'picocolors';
 import { formatMs } from '../../reports/compare/format.ts';
 import type { MachineFile } from '../experiment/scenario-file/machine-file.ts';
 import { quoted } from '../experiment/sweep/command.ts';
-import { CALIBRATION_MS, calibrate, machineText } from '../fidelity/calibrate.ts';
+import { CALIBRATION, type CalibrationPlan, calibrate, machineText } from '../fidelity/calibrate.ts';
 import { type LiveSetup, WARM_UP_MS, withDataFolder } from '../fidelity/live-trial.ts';
 import { writeWhole } from '../files.ts';
 import { commandLine } from '../installation.ts';
@@ -30,10 +30,11 @@ export function calibrateCommand(): Command {
   return withSetupOptions(new Command('calibrate'))
     .description('measure this machine inside a running store, and write a file for --machine')
     .option('--out <file>', 'the machine file; an earlier one is replaced', MACHINE_FILE)
-    .addOption(timeOption('--duration <time>', 'how long to measure', CALIBRATION_MS, 2_000))
+    .addOption(timeOption('--duration <time>', 'how long to measure', CALIBRATION.durationMs, 2_000))
     .option('--quiet', 'print nothing but the result, warnings and errors')
     .action(async (options: SetupOptions & { readonly out: string; readonly duration: number }) => {
-      const machine = await withSetup(options, (setup) => writeCalibration(setup, options.out, options.duration));
+      const plan = { ...CALIBRATION, durationMs: options.duration };
+      const machine = await withSetup(options, (setup) => writeCalibration(setup, options.out, plan));
       const next = `${commandLine('compare', 'compare')} web-day --machine ${quoted(options.out)}`;
       process.stdout.write(`${machine.measured?.on}\n${costTable(machine)}\nmachine ${options.out}\nuse it  ${next}\n`);
     });
@@ -61,14 +62,10 @@ export function withSetup<T>(options: SetupOptions, work: (setup: LiveSetup) => 
   );
 }
 
-export async function writeCalibration(
-  setup: LiveSetup,
-  file: string,
-  durationMs = CALIBRATION_MS,
-): Promise<MachineFile> {
+export async function writeCalibration(setup: LiveSetup, file: string, plan: CalibrationPlan): Promise<MachineFile> {
   await claimFile(resolve(file), `--out: '${file}'`);
   const onProgress = (text: string) => setup.onProgress(`calibration: ${text}`);
-  const calibration = await calibrate({ ...setup, onProgress }, durationMs);
+  const calibration = await calibrate({ ...setup, onProgress }, plan);
   await writeWhole(file, machineText(calibration));
   for (const reason of calibration.machine.measured?.disturbed ?? [])
     process.stderr.write(`${pc.yellow('warning')} ${file}: its times are too long, because ${reason}\n`);

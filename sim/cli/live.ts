@@ -8,8 +8,9 @@ import { placeOf } from '../experiment/scenario-file/find.ts';
 import { readMachineFile } from '../experiment/scenario-file/machine-file.ts';
 import { quoted } from '../experiment/sweep/command.ts';
 import { UserError, withErrorPrefix } from '../experiment/user-error.ts';
+import { calibrationFor } from '../fidelity/calibrate.ts';
 import { checkPlayable, type LiveSetup } from '../fidelity/live-trial.ts';
-import { playRounds } from '../fidelity/rounds.ts';
+import { compareLive } from '../fidelity/rounds.ts';
 import { commandLine } from '../installation.ts';
 import { writeComparison } from '../record/comparison-file.ts';
 import { MACHINE_FILE, type SetupOptions, withSetup, withSetupOptions, writeCalibration } from './calibrate.ts';
@@ -52,7 +53,7 @@ async function live(reference: string, given: LiveOptions, setup: LiveSetup, wor
   const { records, complete } = await runTrials(root, session, { ...options, out: join(folder, 'simulated') });
   if (!complete || records.length === 0) return;
   const machine = readMachineFile(root, options.machine);
-  const rounds = await playRounds({ ...session, machine, records }, setup);
+  const rounds = await compareLive({ ...session, machine, records }, setup);
   const result = { ...rounds, command: [commandLine('live'), ...words.map(quoted)].join(' ') };
   const summary = liveSummary(result);
   if (interrupt.aborted) process.exitCode = interruptedCode();
@@ -75,7 +76,7 @@ async function prepare(reference: string, given: LiveOptions, setup: LiveSetup) 
     await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkPlayable(resolveVariant(loaded, name), setup));
   const calibrated = join(given.out, MACHINE_FILE);
   await claimFile(resolve(calibrated), `--out: '${given.out}'`);
-  if (given.machine === undefined) await writeCalibration(setup, calibrated);
+  if (given.machine === undefined) await writeCalibration(setup, calibrated, calibrationFor(loaded.scenario.cluster));
   return {
     ...given,
     ...(given.rounds === undefined ? {} : { seeds: given.rounds }),

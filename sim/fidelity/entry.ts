@@ -8,6 +8,7 @@ import type { StoreEvent } from '../store/events.ts';
 import { LoadGenerator } from './load-generator.ts';
 import { Probe } from './probe.ts';
 import { type Command, machineMs, processorMs, type Report, type Start } from './protocol.ts';
+import { SimulatedDraws } from './simulated-draws.ts';
 import { TimedDisk } from './timed-disk.ts';
 
 /** A killed process loses at most this interval of events. */
@@ -25,6 +26,7 @@ class LiveNode implements Child<Command> {
   readonly #events: [number, StoreEvent][] = [];
   #host: LiveHost | undefined;
   #disk: TimedDisk | undefined;
+  #draws: SimulatedDraws | undefined;
   #load: LoadGenerator | undefined;
   #reportedProcessorMs = processorMs();
 
@@ -57,6 +59,8 @@ class LiveNode implements Child<Command> {
         return this.#load?.fill();
       case 'warm-up':
         return this.#load?.warmUp(command.durationMs);
+      case 'rewind':
+        return this.#draws?.rewind();
       case 'play':
         return this.#load?.play(command.originMs);
       case 'order':
@@ -68,22 +72,25 @@ class LiveNode implements Child<Command> {
     const { id } = node;
     const { folder, ports, seed } = this.#start;
     const { cluster } = this.#scenario;
-    const { capacityBytes, foreignBytes = 0, queueDepth } = machineFor(node, cluster).disk;
+    const { disk } = machineFor(node, cluster);
     const addressOf = (peer: NodeId) => ({ host: '127.0.0.1', port: ports.get(peer) ?? 0 });
     const live = new LiveHost({
       ...{ id, directory: join(folder, id), seed: `${seed}/${id}`, listen: addressOf(id) },
-      capacityBytes: capacityBytes - foreignBytes,
+      capacityBytes: disk.capacityBytes - (disk.foreignBytes ?? 0),
       addressOf: (peer) => (ports.has(peer) ? addressOf(peer) : undefined),
       onTrace: (event) => this.#onEvent(event as StoreEvent),
       onAborted: (reason) => this.#parent.report({ kind: 'failed', reason }),
     });
     this.#host = live;
-    this.#disk = new TimedDisk(live.disk, queueDepth, this.#probe);
+    this.#disk = new TimedDisk(live.disk, disk, live.random.stream('slow-disk'), this.#probe);
     this.#disk.slowDown(slowdown);
+    const draws = new SimulatedDraws(seed, `${id}/balancer`);
+    this.#draws = draws;
     const host: Host = {
       ...live,
       ...this.#probe?.ports(live),
       disk: this.#disk,
+      random: { stream: (purpose) => (purpose === 'balancer' ? draws : live.random.stream(purpose)) },
       abort: (reason) => live.abort(reason),
     };
     bootOf(componentOf(node, layOut(cluster), cluster), {

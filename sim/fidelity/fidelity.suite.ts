@@ -40,6 +40,11 @@ describe('a short scenario in both worlds', () => {
     expect(readFileSync(join(cwd, 'out/quick/report.html'), 'utf8')).toMatch(/<section id="live">.*Get, median/s);
   });
 
+  it('simulates at the speed that the machine had', () => {
+    expect(result?.trials[0]?.drift).toBeGreaterThan(0);
+    expect(printed).toContain('A reference task took');
+  });
+
   it('leaves no data behind', () => {
     expect(readdirSync(cwd).filter((name) => name.startsWith('evenkeel-live'))).toEqual([]);
   });

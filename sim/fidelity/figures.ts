@@ -8,10 +8,15 @@ interface Rule extends Pick<LiveFigure, 'id' | 'label' | 'kind'> {
   value(record: LiveRecord): number | null | undefined;
 }
 
-/** Pairs simulated and live figures, computed by the same rules. The simulated record determines the rows. */
-export function pairFigures(simulated: LiveRecord, live: LiveRecord): LiveFigure[] {
-  return rulesFor(simulated)
-    .map(({ value, ...figure }) => ({ ...figure, simulated: value(simulated) ?? null, live: value(live) ?? null }))
+/** Pairs simulated and live figures, computed by the same rules. The record without drift determines the rows. */
+export function pairFigures(withoutDrift: LiveRecord, simulated: LiveRecord, live: LiveRecord): LiveFigure[] {
+  return rulesFor(withoutDrift)
+    .map(({ value, ...figure }) => ({
+      ...figure,
+      simulated: value(simulated) ?? null,
+      withoutDrift: value(withoutDrift) ?? null,
+      live: value(live) ?? null,
+    }))
     .filter((figure) => figure.simulated !== null || figure.live !== null);
 }
 

@@ -109,10 +109,10 @@ export class LiveCluster {
     return () => change((factors) => factors.toSpliced(factors.indexOf(factor), 1));
   }
 
-  /** Fetches what the running processes have not reported yet. */
-  async collect(): Promise<void> {
+  /** Resolves when all running processes have carried it out. */
+  async askAll(command: Command): Promise<void> {
     const running = [...this.#current].filter(([id]) => this.stateOf(id) === 'up');
-    await Promise.all(running.map(([, member]) => this.#ask(member, { kind: 'report' })));
+    await Promise.all(running.map(([, member]) => this.#ask(member, command)));
   }
 
   async close(): Promise<void> {

@@ -12,6 +12,7 @@ import { trafficOf } from '../experiment/trial.ts';
 import { UserError } from '../experiment/user-error.ts';
 import type { RunRecord } from '../record/schema.ts';
 import { freePorts } from '../serve/free-ports.ts';
+import { timeReferenceTask } from './drift.ts';
 import { type ClusterLog, LiveCluster } from './live-cluster.ts';
 import { liveFaults, playableSpecs, playFault, startsOf } from './live-faults.ts';
 import { type LiveRecord, liveRecord } from './live-record.ts';
@@ -48,6 +49,8 @@ export interface LiveTrial {
 export interface LiveResult {
   readonly record: LiveRecord;
   readonly use: MachineUse;
+  /** Time of the reference task meanwhile. */
+  readonly referenceMs: number;
   /** The reports of the measured time. */
   readonly batches: ClusterLog['batches'];
 }
@@ -120,20 +123,21 @@ async function play(cluster: LiveCluster, { variant, simulated }: LiveTrial, set
   const warmUpMs = Math.max(0, setup.warmUpMs - warmup);
   setup.onProgress(`warming up for ${warmUpMs / 1_000} s, then playing ${duration / 1_000} s`);
   await cluster.askClients({ kind: 'warm-up', durationMs: warmUpMs });
+  await cluster.askAll({ kind: 'rewind' });
 
   const originMs = machineMs() + SETTLE_MS;
   const { log, signal } = cluster;
   const measure = async () => {
     await sleep(SETTLE_MS + warmup, undefined, { signal });
-    const [first, endWatch] = [log.batches.length, watchMachine()];
+    const [first, endWatch, endReference] = [log.batches.length, watchMachine(), timeReferenceTask()];
     await sleep(duration - warmup, undefined, { signal });
-    return { use: endWatch(log.batches), batches: log.batches.slice(first) };
+    return { use: endWatch(log.batches), referenceMs: endReference(), batches: log.batches.slice(first) };
   };
   const [measured, faults] = await Promise.all([
     measure(),
     Promise.all(planned.map((fault) => playFault(cluster, fault, originMs, duration))),
     cluster.askClients({ kind: 'play', originMs }),
   ]);
-  await cluster.collect();
+  await cluster.askAll({ kind: 'report' });
   return { ...measured, record: liveRecord(simulated, cluster.nodes, log, originMs, faults) };
 }

@@ -10,22 +10,23 @@ const LARGE = { sizeBytes: 100 * 1_024 };
 const samples: Sample[] = [
   ...[many('request', 1), many('request', 3, LARGE), many('request', 0.25, { isBatched: true })],
   ...[many('send', 0.75), many('hop', 1), many('read', 2), many('read', 3, LARGE), many('append', 1), many('sync', 4)],
+  many('hop', 2).slice(0, 5),
   // These lie in the stall.
   many('request', 50, { endMs: 505 }),
   many('stall', 40, { endMs: 500 }).slice(0, 2),
 ].flat();
 const processes = (['data', 'gateway', 'metadata', 'client'] as const).map((role) => ({
   role,
-  probed: { samples, processorMs: 999, elapsedMs: 1_000 },
-  plain: { samples: samples.filter(({ of }) => of !== 'request'), processorMs: 300, elapsedMs: 2_000 },
+  probed: { samples, processorMs: 999, elapsedMs: 1_000, referenceMs: 1 },
+  plain: { samples: samples.filter(({ of }) => of !== 'request'), processorMs: 300, elapsedMs: 2_000, referenceMs: 1 },
 }));
 const always = (ms: number) => ({ ms: { p0: ms, p90: ms } });
 
 describe('the model of a machine', () => {
   it('recovers the costs behind the samples', () => {
-    expect(machineModel(processes, 2, { messages: 1, sync: 1, stalls: 1 })).toMatchObject({
+    expect(machineModel(processes, 2, { messages: 1, sync: 1, waits: 1 })).toMatchObject({
       hosts: { cores: 2, background: 0.5 },
-      network: { latency: { local: always(0.25) } },
+      network: { latency: { local: { ms: { p50: 0.25, p90: 1.25 } } } },
       data: {
         cpu: { batched: 0.25, costs: { ask: { ...always(1), perKiBMs: 0.02 } }, stalls: { everyMs: 1_000 } },
         disk: { seek: always(2), sync: always(4), bandwidthPerS: 102e6 },
@@ -33,10 +34,22 @@ describe('the model of a machine', () => {
     });
   });
 
-  it('keeps the measured use of the cores when times are corrected', () => {
-    expect(machineModel(processes, 2, { messages: 0.5, sync: 2, stalls: 2 })).toMatchObject({
-      hosts: { background: 2 },
-      data: { cpu: { speed: 2, stalls: { length: { ms: { p50: 80 } } } }, disk: { sync: always(8) } },
+  it('takes the drift between its two runs out', () => {
+    const drifted = processes.map((each) => ({ ...each, probed: { ...each.probed, referenceMs: 2 } }));
+    expect(machineModel(drifted, 2, { messages: 1, sync: 1, waits: 1 }).data).toMatchObject({
+      cpu: { costs: { ask: { ...always(0.5), perKiBMs: 0.01 } } },
+      disk: { seek: always(2) },
+    });
+  });
+
+  it('keeps the time per byte and the use of the cores when times are corrected', () => {
+    expect(machineModel(processes, 2, { messages: 0.5, sync: 2, waits: 2 })).toMatchObject({
+      hosts: { background: 1.14 },
+      network: { latency: { local: { ms: { p50: 0.125, p90: 2.13 } } } },
+      data: {
+        cpu: { costs: { ask: { ...always(0.5), perKiBMs: 0.02 } }, stalls: { length: { ms: { p50: 40 } } } },
+        disk: { sync: always(8) },
+      },
     });
   });
 });

@@ -2,7 +2,7 @@ import { median, quantileSorted, sum } from 'simple-statistics';
 import type { Role } from '../experiment/cluster/machines.ts';
 import type { MachineFile } from '../experiment/scenario-file/machine-file.ts';
 import { UserError } from '../experiment/user-error.ts';
-import { meanOf, withMean } from '../simulator/sampler.ts';
+import { scaled } from '../simulator/sampler.ts';
 import type { Distribution, ServiceTime } from '../simulator/spec.ts';
 import type { Sample } from './protocol.ts';
 
@@ -19,15 +19,17 @@ export interface Run {
   readonly samples: readonly Sample[];
   readonly processorMs: number;
   readonly elapsedMs: number;
+  /** Time of the reference task during the run. */
+  readonly referenceMs: number;
 }
 
 /** Factors on measured times, where the hops don't add up to the whole request. */
 export interface Corrections {
-  /** Factor on processor time and latency. */
+  /** Factor on the time per message and timer, and on the median latency. Probes add nothing to the time per byte. */
   readonly messages: number;
   readonly sync: number;
-  /** Factor on stall length. It covers pauses that no probe sees, such as waiting for a core while Node compiles. */
-  readonly stalls: number;
+  /** Factor on the part of a hop's latency beyond the median, which is the wait for a core. */
+  readonly waits: number;
 }
 
 const PERCENTILES = [0, 10, 25, 50, 75, 90, 95, 98, 99, 99.5, 99.9];
@@ -40,23 +42,22 @@ const MOST_BYTES_PER_S = 1e10;
 
 /** Turns the samples of a calibration into the simulator's terms. */
 export function machineModel(processes: readonly Measurement[], cores: number, corrections: Corrections): MachineFile {
-  const all = processes.flatMap(({ probed }) => outsideStalls(probed.samples));
-  const workingCores = sum(processes.map(({ probed }) => workMsIn(probed) / probed.elapsedMs)) * corrections.messages;
+  const all = processes.flatMap(probedSamples);
+  const workingCores = sum(processes.map((each) => workMsOf(each, corrections) / each.probed.elapsedMs));
   const usedCores = sum(processes.map(({ plain }) => plain.processorMs / plain.elapsedMs));
   // A hop is timed from before its send, which is charged as processor time.
   const sendMs = median(unbatched(only(all, 'send')).map(({ ms }) => ms));
-  const hops = unbatched(only(all, 'hop')).map(({ ms }) => Math.max(0, ms - sendMs) * corrections.messages);
+  const hops = unbatched(only(all, 'hop')).map(({ ms }) => Math.max(0, ms - sendMs));
   const of = (wanted: Role) => processes.filter(({ role }) => role === wanted);
   const cpu = (role: Role) => ({
     batched: batchedFactor(only(all, 'request', 'reply')),
     ...cpuOf(of(role), corrections),
   });
-  // Disk times keep their stalls: a live slow disk can't tell the two apart, and multiplies both.
-  const samplesOf = (role: Role) => of(role).flatMap(({ plain }) => plain.samples);
+  const samplesOf = (role: Role) => of(role).flatMap(({ plain }) => outsideStalls(plain.samples));
   const disk = (role: Role) => diskOf(samplesOf(role), only(samplesOf('data'), 'read'), corrections);
   return {
     hosts: { cores, background: rounded(Math.max(0, usedCores / workingCores - 1)) },
-    network: { latency: { local: quantilesOf(hops) } },
+    network: { latency: { local: latencyOf(hops, corrections) } },
     data: { cpu: cpu('data'), disk: disk('data') },
     gateways: { cpu: cpu('gateway') },
     metadata: { cpu: cpu('metadata'), disk: disk('metadata') },
@@ -64,26 +65,42 @@ export function machineModel(processes: readonly Measurement[], cores: number, c
   };
 }
 
-function workMsIn({ samples }: Run): number {
-  return sum(only(outsideStalls(samples), 'request', 'reply', 'send', 'timer').map(({ ms }) => ms));
+/** The samples of the probed run, at the speed that the machine had in the plain one. */
+function probedSamples({ probed, plain }: Measurement): Sample[] {
+  const drift = plain.referenceMs / probed.referenceMs;
+  return outsideStalls(probed.samples).map((sample) => ({ ...sample, ms: sample.ms * drift }));
+}
+
+/** The processor time that the model charges for the probed run. */
+function workMsOf(process: Measurement, { messages }: Corrections): number {
+  const all = probedSamples(process);
+  return sum(
+    [only(all, 'request', 'reply'), only(all, 'send'), only(all, 'timer')].map((samples) => {
+      const bytesMs = slopeOf(unbatched(samples)) * sum(samples.map(({ sizeBytes }) => sizeBytes));
+      return bytesMs + (sum(samples.map(({ ms }) => ms)) - bytesMs) * messages;
+    }),
+  );
+}
+
+function latencyOf(hops: readonly number[], { messages, waits }: Corrections): Distribution {
+  const usualMs = median([...hops]);
+  return quantilesOf(hops.map((ms) => Math.min(ms, usualMs) * messages + Math.max(0, ms - usualMs) * waits));
 }
 
 function cpuOf(processes: readonly Measurement[], corrections: Corrections) {
-  const samples = processes.flatMap(({ probed }) => outsideStalls(probed.samples));
-  const stalls = processes
-    .flatMap(({ plain }) => only(plain.samples, 'stall'))
-    .map(({ ms }) => ms * corrections.stalls);
-  const timers = only(samples, 'timer').map(({ ms }) => ms);
+  const samples = processes.flatMap(probedSamples);
+  const stalls = processes.flatMap(({ plain }) => only(plain.samples, 'stall')).map(({ ms }) => ms);
+  const timers = only(samples, 'timer').map(({ ms }) => ms * corrections.messages);
   const handled = only(samples, 'request', 'reply');
-  const costs: Record<string, ServiceTime> = { default: serviceTimeOf(handled) };
+  const costs: Record<string, ServiceTime> = { default: serviceTimeOf(handled, corrections) };
   for (const name of [...new Set(handled.map(({ kind = '' }) => kind))].sort()) {
     const ofKind = handled.filter(({ kind }) => kind === name);
-    if (ofKind.length >= LEAST_SAMPLES) costs[name] = serviceTimeOf(ofKind);
+    if (ofKind.length >= LEAST_SAMPLES) costs[name] = serviceTimeOf(ofKind, corrections);
   }
   const everyMs = rounded(sum(processes.map(({ plain }) => plain.elapsedMs)) / stalls.length);
   return {
     // The store's code runs on one thread.
-    ...{ cores: 1, speed: rounded(1 / corrections.messages), costs, send: serviceTimeOf(only(samples, 'send')) },
+    ...{ cores: 1, speed: 1, costs, send: serviceTimeOf(only(samples, 'send'), corrections) },
     ...(timers.length === 0 ? {} : { timer: quantilesOf(timers) }),
     ...(stalls.length === 0 ? {} : { stalls: { everyMs, length: quantilesOf(stalls) } }),
   };
@@ -91,11 +108,10 @@ function cpuOf(processes: readonly Measurement[], corrections: Corrections) {
 
 function diskOf(samples: readonly Sample[], reads: readonly Sample[], corrections: Corrections) {
   const msPerByte = Math.max(slopeOf(reads), 1_000 / MOST_BYTES_PER_S);
-  const sync = baseOf(only(samples, 'sync'), 0);
   return {
     seek: baseOf(reads, msPerByte),
     append: baseOf(only(samples, 'append'), msPerByte),
-    sync: withMean(sync, meanOf(sync) * corrections.sync),
+    sync: scaled(baseOf(only(samples, 'sync'), 0), corrections.sync),
     bandwidthPerS: rounded(1_000 / msPerByte),
     queueDepth: QUEUE_DEPTH,
   };
@@ -116,10 +132,13 @@ function unbatched(messages: readonly Sample[]): readonly Sample[] {
   return waking.length < LEAST_SAMPLES ? messages : waking;
 }
 
-function serviceTimeOf(messages: readonly Sample[]): ServiceTime {
+function serviceTimeOf(messages: readonly Sample[], corrections: Corrections): ServiceTime {
   const samples = unbatched(messages);
   const msPerByte = slopeOf(samples);
-  return { ...baseOf(samples, msPerByte), ...(msPerByte === 0 ? {} : { perKiBMs: rounded(msPerByte * KIB) }) };
+  return {
+    ...scaled(baseOf(samples, msPerByte), corrections.messages),
+    ...(msPerByte === 0 ? {} : { perKiBMs: rounded(msPerByte * KIB) }),
+  };
 }
 
 /** Time per byte, from the medians of small and large samples: outliers would tilt a least-squares line. */

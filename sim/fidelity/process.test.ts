@@ -5,6 +5,7 @@ import { openTraffic } from '../traffic/open.ts';
 import type { Load } from '../traffic/plan.ts';
 import { trafficSchema } from '../traffic/schema.ts';
 import { shareOf } from './load-generator.ts';
+import { SimulatedDraws } from './simulated-draws.ts';
 import { TimedDisk } from './timed-disk.ts';
 import { WallSchedule } from './wall-schedule.ts';
 
@@ -32,6 +33,13 @@ describe("a client's share of the traffic", () => {
   });
 });
 
+it('a balancer draws what the simulated one does, whatever the warm-up drew', () => {
+  const draws = new SimulatedDraws(7, 'gateway-1/balancer');
+  draws.below(3);
+  draws.rewind();
+  expect(draws.next()).toBe(new Kernel('7').stream('gateway-1/balancer').next());
+});
+
 describe('on the wall clock', () => {
   beforeEach(() => void vi.useFakeTimers());
   afterEach(() => void vi.useRealTimers());
@@ -47,20 +55,21 @@ describe('on the wall clock', () => {
     expect([50, 79].map((startedMs) => schedule.latenessOf(startedMs))).toEqual([30, 0]);
   });
 
-  /** Each real operation takes 2 ms; two slots; ten times slower. */
+  /** Each real operation takes 2 ms, and 3 ms in the model; two slots; seven times slower. */
   function slowDisk() {
     const end = (handler: DiskHandler, tag: number) => void setTimeout(() => handler.onDisk(tag, { ok: true }), 2);
     const real: Pick<Disk, 'read' | 'sync'> = {
       read: (_file, _offset, _length, _charged, handler, tag) => end(handler, tag),
       sync: (_file, handler, tag) => end(handler, tag),
     };
-    const disk = new TimedDisk(real as Disk, 2);
-    disk.slowDown(10);
+    const spec = { capacityBytes: 1, seekMs: 2, bandwidthBytesPerS: 1_000, syncMs: 3, queueDepth: 2 };
+    const disk = new TimedDisk(real as Disk, spec, new Kernel('1').stream('disk'));
+    disk.slowDown(7);
     const ends: string[] = [];
     return { disk, ends, handler: { onDisk: (tag: number) => void ends.push(`${tag} at ${performance.now()}`) } };
   }
 
-  it('a slow disk multiplies times, and queues what finds no slot', () => {
+  it('a slow disk adds the delay of the model, and queues what finds no slot', () => {
     const { disk, ends, handler } = slowDisk();
     for (const tag of [1, 2, 3]) disk.read('log', 0, 1, 1, handler, tag);
     vi.runAllTimers();

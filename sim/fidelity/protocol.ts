@@ -6,11 +6,9 @@ import type { MetadataRequest } from '../store/messages/metadata.ts';
 
 /** Messages between a live trial and its processes. */
 
-const CLOCK_OFFSET_MS = Number(process.hrtime.bigint()) / 1e6 - performance.now();
-
 /** The monotonic clock that all processes of this machine share. */
 export function machineMs(): number {
-  return CLOCK_OFFSET_MS + performance.now();
+  return Number(process.hrtime.bigint()) / 1e6;
 }
 
 /** Processor time of this process so far, with all its threads. */
@@ -46,6 +44,7 @@ export type Command =
   | { readonly kind: 'report' }
   | { readonly kind: 'fill' }
   | { readonly kind: 'warm-up'; readonly durationMs: number }
+  | { readonly kind: 'rewind' }
   | { readonly kind: 'play'; readonly originMs: number }
   | { readonly kind: 'order'; readonly request: MetadataRequest };
 

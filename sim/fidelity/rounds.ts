@@ -1,9 +1,11 @@
 import { type LoadedScenario, type ResolvedVariant, resolveVariant } from '../experiment/load.ts';
 import type { MachineFile } from '../experiment/scenario-file/machine-file.ts';
 import { parseSetting } from '../experiment/scenario-file/set-path.ts';
+import { runTrial } from '../experiment/trial.ts';
 import type { LiveComparison, RunRecord } from '../record/schema.ts';
+import { withDrift } from './drift.ts';
 import { pairFigures } from './figures.ts';
-import { type LiveSetup, runLiveTrial, shortWarmUp } from './live-trial.ts';
+import { type LiveResult, type LiveSetup, runLiveTrial, shortWarmUp } from './live-trial.ts';
 import { describeMachine, disturbances } from './machine-use.ts';
 
 /** A comparison that was simulated on a machine file. */
@@ -14,34 +16,19 @@ export interface Simulation {
   readonly records: readonly RunRecord[];
 }
 
-/**
- * Plays every simulated trial live. A round is one seed. The variants take turns, and each round begins with the next one, so
- * that a drift of the machine favours none. After an interrupt the whole rounds are kept.
- */
-export async function playRounds(simulation: Simulation, setup: LiveSetup): Promise<Omit<LiveComparison, 'command'>> {
-  const { reference, loaded, machine, records } = simulation;
-  const seeds = [...new Set(records.map(({ seed }) => seed))];
+interface Played extends Omit<LiveResult, 'batches'> {
+  readonly variant: ResolvedVariant;
+  readonly simulated: RunRecord;
+}
+
+/** Plays every simulated trial live, and sets the figures of both worlds side by side. */
+export async function compareLive(simulation: Simulation, setup: LiveSetup): Promise<Omit<LiveComparison, 'command'>> {
+  const { loaded, machine } = simulation;
+  const played = await playRounds(simulation, setup);
   const trials: LiveComparison['trials'] = [];
-  const unplayed = new Set<string>();
-  try {
-    for (const [round, seed] of seeds.entries()) {
-      const turns = records.filter((record) => record.seed === seed);
-      turns.push(...turns.splice(0, round % turns.length));
-      const played: typeof trials = [];
-      for (const simulated of turns) {
-        const { name } = simulated.variant;
-        const variant = resolveVariant(loaded, name);
-        const source = { reference, sets: loaded.sets, variant: name };
-        const onProgress = (text: string) => setup.onProgress(`round ${round + 1}/${seeds.length}, ${name}: ${text}`);
-        const { record, use } = await runLiveTrial({ variant, simulated, source }, { ...setup, onProgress });
-        played.push({ variant: name, seed, use, figures: pairFigures(simulated, record) });
-        for (const path of simulatedHardware(variant, loaded.sets).slice(0, 1)) unplayed.add(path);
-      }
-      trials.push(...played);
-    }
-  } catch (error) {
-    if (!setup.interrupt.aborted || trials.length === 0) throw error;
-  }
+  // After the last round, since collecting the garbage of a simulation would disturb the next.
+  for (const each of played) trials.push(await paired(each, machine, setup));
+  const unplayed = new Set(played.flatMap(({ variant }) => simulatedHardware(variant, loaded.sets).slice(0, 1)));
   const here = describeMachine();
   const { on = here, disturbed = [] } = machine.measured ?? {};
   const warmUpMs = Math.max(setup.warmUpMs, loaded.scenario.warmup);
@@ -53,6 +40,48 @@ export async function playRounds(simulation: Simulation, setup: LiveSetup): Prom
     ...[...unplayed].map((path) => `${path} changes the simulated hardware only`),
   ];
   return { machine: here, warmUpMs, unjudged, trials };
+}
+
+/**
+ * A round is one seed. The variants take turns, and each round begins with the next one, so that a drift of the machine favours
+ * none. After an interrupt the whole rounds are kept.
+ */
+async function playRounds({ reference, loaded, records }: Simulation, setup: LiveSetup): Promise<Played[]> {
+  const seeds = [...new Set(records.map(({ seed }) => seed))];
+  const rounds: Played[][] = [];
+  try {
+    for (const [round, seed] of seeds.entries()) {
+      const turns = records.filter((record) => record.seed === seed);
+      turns.push(...turns.splice(0, round % turns.length));
+      const played: Played[] = [];
+      for (const simulated of turns) {
+        const { name } = simulated.variant;
+        const variant = resolveVariant(loaded, name);
+        const source = { reference, sets: loaded.sets, variant: name };
+        const onProgress = (text: string) => setup.onProgress(`round ${round + 1}/${seeds.length}, ${name}: ${text}`);
+        const { batches, ...result } = await runLiveTrial({ variant, simulated, source }, { ...setup, onProgress });
+        played.push({ variant, simulated, ...result });
+      }
+      rounds.push(played);
+    }
+  } catch (error) {
+    if (!setup.interrupt.aborted || rounds.length === 0) throw error;
+  }
+  return rounds.flat();
+}
+
+/** Simulates the trial again at the speed that the machine had, if the machine file was measured here. */
+async function paired(played: Played, { measured }: MachineFile, { root, onProgress }: LiveSetup) {
+  const { variant, simulated, record, use, referenceMs } = played;
+  const { seed } = simulated;
+  const trial = { variant: variant.name, seed, use };
+  if (measured?.referenceMs === undefined || measured.on !== describeMachine())
+    return { ...trial, figures: pairFigures(simulated, simulated, record) };
+  onProgress(`${variant.name}, seed ${seed}: simulating at the speed that this machine had`);
+  const drift = referenceMs / measured.referenceMs;
+  const scenario = withDrift(variant.scenario, drift);
+  const drifted = await runTrial({ root, variant: { ...variant, scenario }, seed, command: '' });
+  return { ...trial, drift, figures: pairFigures(simulated, drifted, record) };
 }
 
 /** Settings that override the speeds in the machine file. Real processes can't follow them. */

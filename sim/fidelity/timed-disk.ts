@@ -1,6 +1,10 @@
-import type { Disk, DiskHandler } from '../host.ts';
+import type { Disk, DiskHandler, RandomStream } from '../host.ts';
+import { Sampler } from '../simulator/sampler.ts';
 import { Servers } from '../simulator/shared-host.ts';
+import type { DiskSpec } from '../simulator/spec.ts';
 import type { Probe } from './probe.ts';
+
+type Kind = 'read' | 'append' | 'sync';
 
 /** The last change of a file: when it really ended, when its result is due, and the results that are held back. */
 interface Changes {
@@ -10,19 +14,22 @@ interface Changes {
 }
 
 /**
- * Times the operations of a real disk, and slows it down at the port. A slowed operation holds one of the disk's slots for a
- * multiple of the time that it really took, as in the simulator. Changes of one file still end in order.
+ * Times the operations of a real disk, and slows it down at the port. A slowed operation holds one of the disk's slots for as much
+ * longer as in the simulator. Multiplying its real time instead would also multiply each wait for a core.
+ * Changes of one file still end in order.
  */
 export class TimedDisk implements Disk {
   readonly #disk: Disk;
+  readonly #healthyMs: ReturnType<typeof modelTimes>;
   readonly #slots: Servers;
   readonly #probe: Probe | undefined;
   readonly #changes = new Map<string, Changes>();
   #slowdown = 1;
 
-  constructor(disk: Disk, queueDepth: number, probe?: Probe) {
+  constructor(disk: Disk, spec: DiskSpec, random: RandomStream, probe?: Probe) {
     this.#disk = disk;
-    this.#slots = new Servers(queueDepth);
+    this.#healthyMs = modelTimes(spec, random);
+    this.#slots = new Servers(spec.queueDepth);
     this.#probe = probe;
   }
 
@@ -63,7 +70,7 @@ export class TimedDisk implements Disk {
     this.#disk.list(this.#timed(handler, ''), tag);
   }
 
-  #timed(handler: DiskHandler, file: string, kind?: 'read' | 'append' | 'sync', sizeBytes = 0): DiskHandler {
+  #timed(handler: DiskHandler, file: string, kind?: Kind, sizeBytes = 0): DiskHandler {
     const issuedMs = performance.now();
     const ofFile = this.#changes.get(file) ?? { endedMs: 0, dueMs: 0, held: [] };
     this.#changes.set(file, ofFile);
@@ -76,7 +83,8 @@ export class TimedDisk implements Disk {
         if (kind !== undefined) this.#probe?.onDisk(kind, tookMs, sizeBytes);
         turn.endedMs = nowMs;
         if (this.#slowdown === 1 && turn.held.length === 0) return handler.onDisk(tag, result);
-        const slotMs = tookMs * this.#slowdown + Math.max(0, turn.dueMs - Math.max(issuedMs, this.#slots.freeMs));
+        const addedMs = (this.#slowdown - 1) * this.#healthyMs(kind ?? 'read', sizeBytes);
+        const slotMs = tookMs + addedMs + Math.max(0, turn.dueMs - Math.max(issuedMs, this.#slots.freeMs));
         turn.dueMs = issuedMs + this.#slots.book(issuedMs, slotMs) + slotMs;
         turn.held.push(() => handler.onDisk(tag, result));
         const release = () => turn.held.shift()?.();
@@ -86,4 +94,12 @@ export class TimedDisk implements Disk {
       },
     };
   }
+}
+
+/** Draws the time of an operation on the simulated disk. */
+function modelTimes({ seekMs, appendMs = 0, syncMs, bandwidthBytesPerS }: DiskSpec, random: RandomStream) {
+  const sampler = (time: DiskSpec['seekMs']) =>
+    new Sampler(typeof time === 'number' ? { kind: 'fixed', meanMs: time } : time);
+  const access = { read: sampler(seekMs), append: sampler(appendMs), sync: sampler(syncMs) };
+  return (kind: Kind, sizeBytes: number) => access[kind].sample(random) + (1_000 * sizeBytes) / bandwidthBytesPerS;
 }

@@ -23,8 +23,12 @@ export function withMean(distribution: Distribution, meanMs: number): Distributi
   if (distribution.kind !== 'quantiles') return { ...distribution, meanMs };
   const factor = meanMs / meanOf(distribution);
   if (!Number.isFinite(factor)) return { kind: 'fixed', meanMs };
-  const scaled = Object.entries(distribution.ms).map(([name, ms]) => [name, Number((ms * factor).toPrecision(3))]);
-  return { kind: 'quantiles', ms: Object.fromEntries(scaled) };
+  const points = Object.entries(distribution.ms).map(([name, ms]) => [name, Number((ms * factor).toPrecision(3))]);
+  return { kind: 'quantiles', ms: Object.fromEntries(points) };
+}
+
+export function scaled(distribution: Distribution, factor: number): Distribution {
+  return withMean(distribution, meanOf(distribution) * factor);
 }
 
 function quantileAt(points: Points, share: number): number {

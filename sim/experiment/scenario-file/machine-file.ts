@@ -17,7 +17,11 @@ const latency = distributionSchema.optional();
 
 /** A machine file: the fields of a scenario's `cluster` that describe hardware. */
 const machineFileSchema = strict({
-  measured: strict({ on: text, disturbed: z.array(text).default([]) }).optional(),
+  measured: strict({
+    on: text,
+    referenceMs: z.number().positive().optional(),
+    disturbed: z.array(text).default([]),
+  }).optional(),
   hosts,
   network: strict({
     latency: strict({ local: latency, rack: latency, zone: latency, 'cross-zone': latency }),

@@ -58,6 +58,7 @@ const liveFigureSchema = z.strictObject({
   label: z.string(),
   kind: z.enum(['count', 'fraction', 'median', 'tail', 'load', 'time']).describe('a load is a share; times are in ms'),
   simulated: z.number().nullable(),
+  withoutDrift: z.number().nullable().optional().describe('simulated on the machine file as it is'),
   live: z.number().nullable(),
 });
 
@@ -74,6 +75,7 @@ const liveSchema = z.strictObject({
       use: z
         .strictObject({ cores: count, own: z.number(), others: z.number() })
         .describe('cores, and how many the trial and other programs kept busy'),
+      drift: z.number().optional().describe('time of a reference task over its time in the calibration'),
       figures: z.array(liveFigureSchema),
     }),
   ),

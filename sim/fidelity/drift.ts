@@ -1,0 +1,84 @@
+import { mean } from 'simple-statistics';
+import { machineOf, type Role } from '../experiment/cluster/machines.ts';
+import type { ClusterSpec, FaultInput, TrialScenario } from '../experiment/scenario.ts';
+import { meanOf, scaled } from '../simulator/sampler.ts';
+import type { Distribution } from '../simulator/spec.ts';
+
+/**
+ * The speed of a machine drifts with its clock rate and, if it is virtual, with its neighbours. A fixed reference task that shares
+ * nothing with the store measures the drift, so that it does not count as an error of the model.
+ */
+
+const EVERY_MS = 40;
+/** The slowest runs were interrupted. A median would jump, since a core is either shared or not. */
+const KEPT_SHARE = 0.9;
+/** Machine files hold the time for this document, so it must not change. */
+const DOCUMENT = Array.from({ length: 50 }, (_, i) => ({ id: `block-${i}`, size: i * 1_000, nodes: ['a', 'b', 'c'] }));
+
+/** Repeats the reference task until the returned function is called, which gives its mean time in ms. */
+export function timeReferenceTask(): () => number {
+  const times: number[] = [];
+  const run = () => {
+    const startMs = performance.now();
+    // Native code, whose speed does not depend on what Node has compiled so far.
+    JSON.parse(JSON.stringify(DOCUMENT));
+    times.push(performance.now() - startMs);
+  };
+  const timer = setInterval(run, EVERY_MS).unref();
+  return () => {
+    clearInterval(timer);
+    run();
+    return Number(mean(times.sort((a, b) => a - b).slice(0, Math.ceil(KEPT_SHARE * times.length))).toPrecision(3));
+  };
+}
+
+/** The scenario on hardware that takes `drift` times as long. */
+export function withDrift(scenario: TrialScenario, drift: number): TrialScenario {
+  const { cluster, faults } = scenario;
+  const { network } = cluster;
+  const local = network.latency?.local;
+  return {
+    ...scenario,
+    faults: faults.map((fault) => withSameDelay(fault, drift)),
+    cluster: {
+      ...cluster,
+      network: local ? { ...network, latency: { ...network.latency, local: scaled(local, drift) } } : network,
+      data: slowed('data', cluster.data, drift),
+      gateways: slowed('gateway', cluster.gateways, drift),
+      metadata: slowed('metadata', cluster.metadata, drift),
+      clients: slowed('client', cluster.clients, drift),
+    },
+  };
+}
+
+/** Up to this time a disk operation is mostly the work of kernel and threads. The rest is the device's, which does not drift. */
+const SOFTWARE_MS = 1;
+
+function slowed<Nodes extends Pick<ClusterSpec['data'], 'cpu' | 'disk'>>(
+  role: Role,
+  nodes: Nodes,
+  drift: number,
+): Nodes {
+  const { cpu, disk } = machineOf(role, nodes);
+  const { speed, stalls } = cpu;
+  const access = (time: number | Distribution = 0) => {
+    const factor = 1 + (drift - 1) * Math.min(1, SOFTWARE_MS / meanOf(time));
+    return typeof time === 'number' ? time * factor : scaled(time, factor);
+  };
+  return {
+    ...nodes,
+    cpu: { ...cpu, speed: speed / drift, stalls: stalls && { ...stalls, length: scaled(stalls.length, drift) } },
+    disk: {
+      ...nodes.disk,
+      seek: access(disk.seekMs),
+      append: access(disk.appendMs),
+      sync: access(disk.syncMs),
+      bandwidthPerS: disk.bandwidthBytesPerS / drift,
+    },
+  };
+}
+
+/** A live slow disk adds a multiple of the calibrated times, whatever the drift. */
+function withSameDelay(fault: FaultInput, drift: number): FaultInput {
+  return fault.kind === 'slow-disk' ? { ...fault, factor: 1 + (Number(fault['factor']) - 1) / drift } : fault;
+}
