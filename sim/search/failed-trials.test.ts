@@ -88,7 +88,7 @@ describe('a healthy store is not blamed', () => {
   });
 
   it.each([
-    { kind: 'bit-rot', flips: 100 },
+    { kind: 'bit-rot', flips: 3_000, files: 'seg', at: 1_499 },
     { kind: 'lying-sync', duration: 2_000 },
   ])('for blocks that a restart dropped and no inventory has missed yet: $kind', async (fault) => {
     const settings = { gateway: { maxAttempts: 1 }, client: { maxAttempts: 1 } };
@@ -98,7 +98,7 @@ describe('a healthy store is not blamed', () => {
         cluster: { data: { count: 3 }, partitions: 1, settings },
         traffic: { ...reads(20), mix: { insert: 1 } },
         faults: [
-          { ...fault, target: 'data-1', at: 0 },
+          { target: 'data-1', at: 0, ...fault },
           { kind: 'crash', target: 'data-1', at: 1_500, duration: 20, mode: 'machine' },
         ],
         convergeWithin: 120_000,
@@ -154,4 +154,20 @@ it('draws no read time-out below the round trip of a slow network', () => {
     const { gateway } = drawTrial(seed, 'slow-metadata').input.cluster.settings ?? {};
     expect(gatewayConfigSchema.shape.attemptTimeoutMs.parse(gateway?.['attemptTimeoutMs'])).toBeGreaterThan(2 * 60);
   }
+});
+
+it('starts no half of an exchange whose other half would undo a recent move', async () => {
+  const weigh = (at: number, node: number, weight: number) => ({
+    kind: 'set-weight',
+    target: `data-${node}`,
+    weight,
+    at,
+  });
+  const { verdicts } = await play({
+    duration: 15_000,
+    cluster: { data: { count: 6 }, replication: 2, partitions: 32, placement: 'weighted-rendezvous' },
+    traffic: reads(400, 4_000, 1),
+    faults: [weigh(0, 5, 0.9), weigh(0, 6, 1.25), weigh(0, 2, 1.25), weigh(9_000, 2, 1.1), weigh(9_000, 4, 0.8)],
+  });
+  expect(verdicts['I12']).toMatch(/^held/);
 });

@@ -27,4 +27,6 @@ export const FAILED_TRIALS: readonly (TrialKey & { readonly cause: string })[] =
   { seed: 65_000_025, focus: 'slow-metadata', cause: 'the search drew a time-out shorter than the round trip' },
   { seed: 65_000_068, focus: 'slow-metadata', cause: 'the same' },
   { seed: 63_008_465, cause: 'the read-back began before a block that a restart had dropped was repaired' },
+  { seed: 71_000_063, focus: 'weights', cause: 'half of an exchange began while metadata refused the other half' },
+  { seed: 71_000_086, focus: 'weights', cause: 'the same' },
 ];

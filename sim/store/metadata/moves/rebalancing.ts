@@ -76,7 +76,7 @@ export class Rebalancing {
       return [];
     }
     const view = viewOf(this.#leader, this.#targets);
-    const { plan, rising } = this.#plan(view);
+    const { plan, rising } = this.#plan(view, reservations);
     this.remaining = plan;
     for (const [planned, why] of rising) this.#refuse(planned, this.#faultIn(planned, reservations) ?? why);
     const serving = this.#rebalancer.serve?.(view) ?? [];
@@ -153,7 +153,7 @@ export class Rebalancing {
   planNow(reservations: Reservations): CheckedPlan {
     const { state } = this.#leader;
     const view = viewOf(this.#leader, this.#targets);
-    const { plan, rising } = this.#plan(view);
+    const { plan, rising } = this.#plan(view, reservations);
     const { before, after } = predictBalance(view, plan);
     const blocker = this.#unsettled() ?? this.#blocker();
     const begun = new Set<number>();
@@ -174,7 +174,10 @@ export class Rebalancing {
   }
 
   /** The rebalancer's plan, without moves that would make the fullest node fuller. */
-  #plan(view: RebalanceView): {
+  #plan(
+    view: RebalanceView,
+    reservations: Reservations,
+  ): {
     readonly plan: readonly PlannedMove[];
     readonly rising: ReadonlyMap<PlannedMove, string>;
   } {
@@ -182,14 +185,16 @@ export class Rebalancing {
     // Repair rebuilds the replicas of replaced nodes, without waiting for a stable membership.
     const wanted = this.#rebalancer.plan(view).filter((move) => nodes.get(move.from)?.replaced !== true);
     if (wanted.length === 0) return { plan: wanted, rising: new Map() };
-    const rising = risingMoves(view, wanted);
-    return {
-      plan: withPartnersDelayed(
-        view,
-        wanted.filter((move) => !rising.has(move)),
-      ),
-      rising,
-    };
+    const rising = new Map(risingMoves(view, wanted));
+    const rest = wanted.filter((move) => !rising.has(move));
+    const canStart = (move: PlannedMove) =>
+      (move.notBeforeMs ?? 0) <= view.nowMs && this.#faultIn(move, reservations) === undefined;
+    const ready = rest.some(({ cause }) => cause === 'load') ? rest.filter(canStart) : rest;
+    if (ready.length === rest.length) return { plan: rest, rising };
+    // Half of an exchange can make the fullest node fuller, so it waits while the other half is delayed or refused.
+    for (const [move, why] of risingMoves(view, ready))
+      if (move.cause === 'load') rising.set(move, `without its moves that must wait, ${why}`);
+    return { plan: rest.filter((move) => !rising.has(move)), rising };
   }
 
   #unsettled(): string | undefined {
@@ -265,15 +270,6 @@ export class Rebalancing {
       rejected: [{ option: `${from} → ${to}`, why }],
     });
   }
-}
-
-/** Half of an exchange can make the fullest node fuller, so it waits as long as the hysteresis holds the other half back. */
-function withPartnersDelayed(view: RebalanceView, plan: readonly PlannedMove[]): readonly PlannedMove[] {
-  const due = plan.filter(({ notBeforeMs = 0 }) => notBeforeMs <= view.nowMs);
-  if (due.length === 0 || due.length === plan.length) return plan;
-  const premature = risingMoves(view, due);
-  const notBeforeMs = plan.reduce((last, move) => Math.max(last, move.notBeforeMs ?? 0), 0);
-  return plan.map((move) => (move.cause === 'load' && premature.has(move) ? { ...move, notBeforeMs } : move));
 }
 
 function viewOf(leader: Leader, targets: PlacementTargets): RebalanceView {

@@ -14,7 +14,7 @@ describe('a weight', () => {
     const { epoch } = made.map();
     expect(made.ask({ kind: 'admin.weight', node: 'data-2', weight: 3, epoch: 'any' })).toMatchObject({
       kind: 'admin.refused',
-      detail: expect.stringMatching(/^placement "jump": node data-\d: weight: found .*, accepted: .*knows no weights/),
+      detail: expect.stringMatching(/^placement "jump": node data-\d: weight: found .*, accepted: .*ignores weights/),
     });
     made.run(5_000);
     expect(made.map()).toMatchObject({ epoch, nodes: Array(4).fill({ weight: 1 }) });
