@@ -53,7 +53,7 @@ describe('the linter', () => {
     const lines = Array.from({ length: 900 }, (_, i) => `${i},k${i % 9},get,9`);
     writeFileSync(trace, `time,key,op,size\n${lines.join('\n')}`);
     const played = (changes = {}) => warningsOf({ traffic: { trace, timeScale: 450, ...changes } });
-    expect(await played()).toContain('traffic: times are taken for s from the start; --time-unit changes it');
+    expect(await played()).toContain('traffic: times are assumed to be s from the start; --time-unit changes it');
     expect((await played({ timeUnit: 's' })).join()).not.toContain('--time-unit');
   });
 

@@ -1,9 +1,8 @@
 import { existsSync } from 'node:fs';
-import seedrandom from 'seedrandom';
 import type { TestContext } from 'vitest';
 import type { RandomStream } from '../host.ts';
-import type { TrafficRequest } from '../traffic/request.ts';
-import type { Streams, TrafficSource } from '../traffic/source.ts';
+import type { TrafficRequest, Streams, TrafficSource } from '../traffic/request.ts';
+import seedrandom from 'seedrandom';
 
 /** Streams for tests: each purpose has its own generator, seeded by name. */
 export function testStreams(seed: string): Streams {

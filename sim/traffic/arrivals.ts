@@ -3,7 +3,6 @@ import type { RandomStream } from '../host.ts';
 import { closedLoopSchema } from './closed-loop.ts';
 import { numberField, strict } from './fields.ts';
 import { kindsFor } from './kinds.ts';
-import { ModulatedArrivals } from './modulated.ts';
 import { duration } from './units.ts';
 
 /**
@@ -66,7 +65,7 @@ export const arrivalKinds = kindsFor<number, Arrivals>()(
       const calmRate = 1 / (1 - share + share * factor);
       const burstMean = burst * perMs;
       const calmMean = (burstMean * (1 - share)) / share;
-      return new ModulatedArrivals(
+      return modulated(
         `bursts of ${factor} times the load`,
         { rate: calmRate, lasts: (stream) => stream.exponential(calmMean) },
         { rate: calmRate * factor, lasts: (stream) => stream.exponential(burstMean) },
@@ -79,7 +78,7 @@ export const arrivalKinds = kindsFor<number, Arrivals>()(
     build({ on, off, shape }, perMs) {
       const pareto = (mean: number) => (stream: RandomStream) =>
         ((mean * (shape - 1)) / shape) * Math.exp(stream.exponential(1 / shape));
-      return new ModulatedArrivals(
+      return modulated(
         'on and off',
         { rate: 0, lasts: pareto(off * perMs) },
         { rate: (on + off) / on, lasts: pareto(on * perMs) },
@@ -90,3 +89,41 @@ export const arrivalKinds = kindsFor<number, Arrivals>()(
   // The upper bound of a closed loop: the load if every answer came at once.
   { schema: closedLoopSchema, build: () => poisson },
 );
+
+/** A state of the load: its rate, and how long it lasts. */
+interface LoadState {
+  /** Requests per unit of time; the mean over both states, weighted by how long they last, must be 1. */
+  readonly rate: number;
+  /** Draws the length of one stay in this state. */
+  lasts(stream: RandomStream): number;
+}
+
+/**
+ * A Poisson process whose rate alternates between two states. Stateful: each source needs its own.
+ *
+ * @param burstShare - Share of the time that is burst: the probability that the traffic begins in one.
+ */
+function modulated(name: string, calm: LoadState, burst: LoadState, burstShare: number): Arrivals {
+  let state: LoadState | undefined;
+  let left = 0;
+  return {
+    gap(stream) {
+      if (state === undefined) {
+        state = stream.next() < burstShare ? burst : calm;
+        left = state.lasts(stream);
+      }
+      // The next request arrives when the integral of the rate reaches an exponential draw.
+      let wanted = stream.exponential(1);
+      let gap = 0;
+      while (wanted >= state.rate * left) {
+        wanted -= state.rate * left;
+        gap += left;
+        state = state === burst ? calm : burst;
+        left = state.lasts(stream);
+      }
+      left -= wanted / state.rate;
+      return gap + wanted / state.rate;
+    },
+    describe: () => name,
+  };
+}

@@ -21,10 +21,10 @@ export function withClosedLoop(load: object, context: z.RefinementCtx): object {
   if (!parsed?.success) return load;
   const refuse = (field: string, message: string) =>
     context.addIssue({ code: 'custom', path: [field], message: `a closed loop ${message}`, input: load });
-  if ('rate' in load) refuse('rate', 'has the rate that users and thinkTime give it; accepted: none');
+  if ('rate' in load) refuse('rate', 'gets its rate from users and thinkTime; accepted: none');
   if ('phases' in load && Array.isArray(load.phases) && load.phases.some((phase) => phase?.kind !== 'hot-key'))
     refuse('phases', 'has no rate that could change; accepted: hot-key');
-  if ('herd' in load) refuse('herd', 'has its users wait by itself; accepted: none');
+  if ('herd' in load) refuse('herd', 'already makes its users wait; accepted: none');
   const { users, thinkTime } = parsed.data;
   return { ...load, rate: (1000 * users) / thinkTime };
 }

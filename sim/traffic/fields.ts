@@ -27,7 +27,7 @@ export const wholeFromOne = numberField('a whole number from 1', (value) => valu
 export const wholeFromZero = numberField('a whole number from 0', (value) => value >= 0 && Number.isSafeInteger(value));
 export const text = z.string(accepted('a text')).min(1, accepted('a text that is not empty'));
 
-export function isObject(value: unknown): value is object {
+export function isObject(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 

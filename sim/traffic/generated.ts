@@ -1,17 +1,15 @@
 import type { RandomStream } from '../host.ts';
-import { type Arrivals, arrivalKinds } from './arrivals.ts';
+import { arrivalKinds } from './arrivals.ts';
 import type { ClosedLoop } from './closed-loop.ts';
-import { Details } from './details.ts';
 import { folderOf, KeySpace, NewKeys } from './keys.ts';
 import type { LoadPlan } from './load-plan.ts';
 import { Mix } from './mix.ts';
 import { phaseKinds, type Redirect } from './phases.ts';
-import { type Popularity, popularityKinds } from './popularity.ts';
-import { RateCurve, type RateWalk } from './rate-curve.ts';
-import type { TrafficRequest } from './request.ts';
+import { popularityKinds } from './popularity.ts';
+import { RateCurve } from './rate-curve.ts';
+import type { Streams, TrafficRequest, TrafficSource } from './request.ts';
 import type { GeneratedSpec } from './schema.ts';
 import { sizeKinds } from './sizes.ts';
-import type { Streams, TrafficSource } from './source.ts';
 
 /** Traffic drawn from distributions. The seed decides which keys are hot and how large each object is. */
 export class GeneratedPlan implements LoadPlan {
@@ -49,17 +47,51 @@ export class GeneratedPlan implements LoadPlan {
   }
 
   source(streams: Streams): TrafficSource {
-    const mix = this.#mix;
-    return new GeneratedSource(
-      this.#spec,
-      this.#curve.walk(),
-      mix,
-      this.keySpace,
-      this.#redirects,
-      streams,
-      // Creating a stream changes the run's fingerprint, even if nothing is drawn from it.
-      mix.plain ? undefined : new Details(this.keySpace, this.#spec.keys.prefix, streams('traffic:details')),
-    );
+    const { keySpace } = this;
+    const { keys, rate, clients } = this.#spec;
+    const walk = this.#curve.walk();
+    const arrivals = arrivalKinds.build(this.#spec.arrivals, rate / 1000);
+    const popularity = popularityKinds.build(keys.popularity, keys.count);
+    const newKeys = new NewKeys(keys.count);
+    // Creating a stream changes the run's fingerprint, even if nothing is drawn from it.
+    const detailStream = this.#mix.plain ? undefined : streams('traffic:details');
+    const arrivalStream = streams('traffic:arrivals');
+    const keyStream = streams('traffic:keys');
+    const redirectStream = streams('traffic:hot-keys');
+    const mixStream = streams('traffic:mix');
+    const clientStream = streams('traffic:clients');
+    const request: TrafficRequest = { atMs: 0, op: 'get', key: '', sizeBytes: 0, client: 0 };
+    return {
+      next: (nowMs) => {
+        const atMs = nowMs ?? walk.advance(arrivals.gap(arrivalStream));
+        if (atMs === Infinity) return undefined;
+        const shape = this.#mix.draw(mixStream);
+        // The rank is drawn even if a hot or new key replaces it, so that later draws stay the same.
+        let rank = popularity.rank(keyStream, newKeys.newest(atMs));
+        if (keys.drift !== undefined) rank = (rank + Math.floor(atMs / keys.drift)) % keys.count;
+        rank = this.#hotRank(atMs, redirectStream) ?? rank;
+        if (shape.fresh) rank = newKeys.add();
+        request.atMs = atMs;
+        request.op = shape.op;
+        request.key = keySpace.name(rank);
+        request.sizeBytes = keySpace.sizeBytes(rank);
+        request.client = clientStream.below(clients);
+        if (detailStream !== undefined) request.detail = shape.detail?.(request, keySpace, detailStream);
+        if (shape.op === 'list') {
+          request.key = shape.detail === undefined ? folderOf(request.key) : keys.prefix;
+          request.sizeBytes = 0;
+        }
+        return request;
+      },
+    };
+  }
+
+  #hotRank(atMs: number, stream: RandomStream): number | undefined {
+    for (const { fromMs, untilMs, share, rank, moveEveryMs } of this.#redirects) {
+      if (atMs >= fromMs && atMs < untilMs && stream.next() < share)
+        return (rank + Math.floor((atMs - fromMs) / moveEveryMs)) % this.keySpace.count;
+    }
+    return undefined;
   }
 
   describe(): string {
@@ -75,94 +107,6 @@ export class GeneratedPlan implements LoadPlan {
       `${count} keys, ${popularityKinds.build(keys.popularity, keys.count).describe()}${keys.drift ? ', drifting' : ''}; ` +
       `${this.#sizes}; ${this.#mix.describe()}${phases ? `; ${phases}` : ''}`
     );
-  }
-}
-
-class GeneratedSource implements TrafficSource {
-  readonly #walk: RateWalk;
-  readonly #arrivals: Arrivals;
-  readonly #popularity: Popularity;
-  readonly #mix: Mix;
-  readonly #keys: KeySpace;
-  readonly #newKeys: NewKeys;
-  readonly #redirects: readonly Redirect[];
-  readonly #driftMs: number | undefined;
-  readonly #clients: number;
-  readonly #details: Details | undefined;
-  readonly #arrivalStream: RandomStream;
-  readonly #keyStream: RandomStream;
-  readonly #redirectStream: RandomStream;
-  readonly #mixStream: RandomStream;
-  readonly #clientStream: RandomStream;
-  readonly #request: TrafficRequest = { atMs: 0, op: 'get', key: '', sizeBytes: 0, client: 0 };
-  #expected = 0;
-
-  constructor(
-    spec: GeneratedSpec,
-    walk: RateWalk,
-    mix: Mix,
-    keys: KeySpace,
-    redirects: readonly Redirect[],
-    streams: Streams,
-    details: Details | undefined,
-  ) {
-    this.#walk = walk;
-    this.#arrivals = arrivalKinds.build(spec.arrivals, spec.rate / 1000);
-    this.#popularity = popularityKinds.build(spec.keys.popularity, keys.count);
-    this.#mix = mix;
-    this.#keys = keys;
-    this.#newKeys = new NewKeys(keys.count);
-    this.#redirects = redirects;
-    this.#driftMs = spec.keys.drift;
-    this.#clients = spec.clients;
-    this.#details = details;
-    this.#arrivalStream = streams('traffic:arrivals');
-    this.#keyStream = streams('traffic:keys');
-    this.#redirectStream = streams('traffic:hot-keys');
-    this.#mixStream = streams('traffic:mix');
-    this.#clientStream = streams('traffic:clients');
-  }
-
-  next(nowMs?: number): TrafficRequest | undefined {
-    const atMs = nowMs ?? this.#nextArrival();
-    if (atMs === Infinity) return undefined;
-    const request = this.#request;
-    const shape = this.#mix.draw(this.#mixStream);
-    // The rank is drawn even if a new key replaces it, so that later draws stay the same.
-    const drawn = this.#redirected(atMs, this.#popular(atMs));
-    const rank = shape.fresh ? this.#newKeys.add() : drawn;
-    request.atMs = atMs;
-    request.op = shape.op;
-    request.key = this.#keys.name(rank);
-    request.sizeBytes = this.#keys.sizeBytes(rank);
-    request.client = this.#clientStream.below(this.#clients);
-    if (this.#details !== undefined) request.detail = shape.plain ? undefined : this.#details.add(request, shape);
-    if (shape.plain && shape.op === 'list') {
-      request.key = folderOf(request.key);
-      request.sizeBytes = 0;
-    }
-    return request;
-  }
-
-  #nextArrival(): number {
-    this.#expected += this.#arrivals.gap(this.#arrivalStream);
-    return this.#walk.timeOf(this.#expected);
-  }
-
-  #popular(atMs: number): number {
-    const rank = this.#popularity.rank(this.#keyStream, this.#newKeys.newest(atMs));
-    return this.#driftMs === undefined ? rank : (rank + Math.floor(atMs / this.#driftMs)) % this.#keys.count;
-  }
-
-  #redirected(atMs: number, rank: number): number {
-    for (const redirect of this.#redirects) {
-      if (atMs < redirect.fromMs || atMs >= redirect.untilMs) continue;
-      if (this.#redirectStream.next() < redirect.share) {
-        const moves = Math.floor((atMs - redirect.fromMs) / redirect.moveEveryMs);
-        return (redirect.rank + moves) % this.#keys.count;
-      }
-    }
-    return rank;
   }
 }
 

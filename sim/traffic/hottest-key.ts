@@ -1,8 +1,7 @@
 import type { RandomStream } from '../host.ts';
 import { mixPair, seedOf, toUnit } from './hash.ts';
 import type { LoadPlan } from './load-plan.ts';
-import type { TrafficRequest } from './request.ts';
-import type { TrafficSource } from './source.ts';
+import type { TrafficRequest, TrafficSource } from './request.ts';
 import { TrafficError } from './traffic-error.ts';
 
 /** Far longer than a get takes, so that a repeat does not queue behind its original; and no divisor of a second, the grid of many logs. */

@@ -1,6 +1,5 @@
 import type { ClosedLoop } from './closed-loop.ts';
-import type { RecordedOperation, StoredObject } from './request.ts';
-import type { Streams, TrafficSource } from './source.ts';
+import type { RecordedOperation, StoredObject, Streams, TrafficSource } from './request.ts';
 
 /** Response times in a recorded log, of the requests that are replayed from some time on. */
 export interface LoggedAnswers {

@@ -49,7 +49,7 @@ export class Mix {
 
   /** True if no request that it draws needs details. */
   get plain(): boolean {
-    return this.#names.every((name) => shapes[name].plain);
+    return this.#names.every((name) => !('detail' in shapes[name]));
   }
 
   draw(stream: RandomStream): RequestShape {

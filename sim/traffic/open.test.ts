@@ -100,7 +100,7 @@ describe('opening traffic', () => {
 
   it('refuses files that are not there', async () => {
     await expect(open({ trace: 'nope.log' })).rejects.toThrow('trace nope.log does not exist');
-    await expect(open({ profile: './nope.json' })).rejects.toThrow('profile ./nope.json can not be read');
+    await expect(open({ profile: './nope.json' })).rejects.toThrow('profile ./nope.json cannot be read');
     await expect(open({ profile: 'nope' })).rejects.toThrow(/nope is unknown; accepted: .*nasa-web-day/);
     await expect(open({ trace: 'nope.log', elseProfile: './nope.json' })).rejects.toThrow('profile ./nope.json');
   });

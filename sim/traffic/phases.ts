@@ -42,10 +42,7 @@ const longerThanZero = duration.refine((value) => value > 0, 'accepted: longer t
 /** The new rate: a multiple of the base rate, or per second. */
 const level = { rateFactor: notNegative.optional(), rate: notNegative.optional() };
 
-interface Level {
-  readonly rateFactor?: number | undefined;
-  readonly rate?: number | undefined;
-}
+type Level = z.output<z.ZodObject<typeof level>>;
 
 const hasOneLevel = ({ rateFactor, rate }: Level) => (rateFactor === undefined) !== (rate === undefined);
 const oneLevel = { path: ['rateFactor'], message: 'accepted: exactly one of rateFactor and rate' };
@@ -58,7 +55,7 @@ const hotKey = strict({
   moveEvery: longerThanZero.optional(),
 });
 
-/** The rate changes at once, for a while or for good. */
+/** The rate changes at once, temporarily or permanently. */
 const stepSchema = strict({
   kind: z.literal('step'),
   at: duration,
@@ -88,7 +85,7 @@ const flashCrowdSchema = strict({
     message: 'rise and fall take longer than duration; accepted: at most duration together',
   });
 
-/** One key gets a share of the requests, for a while or for good; the rate stays. */
+/** One key gets a share of the requests, temporarily or permanently; the rate stays. */
 const hotKeySchema = strict({
   kind: z.literal('hot-key'),
   at: duration,

@@ -30,9 +30,9 @@ describe('a closed loop', () => {
   });
 
   it.each([
-    [{ rate: 5 }, 'rate: a closed loop has the rate that users and thinkTime give it; accepted: none'],
+    [{ rate: 5 }, 'rate: a closed loop gets its rate from users and thinkTime; accepted: none'],
     [{ phases: [{ kind: 'ramp', at: 0 }] }, 'phases: a closed loop has no rate that could change; accepted: hot-key'],
-    [{ herd: '1s' }, 'herd: a closed loop has its users wait by itself; accepted: none'],
+    [{ herd: '1s' }, 'herd: a closed loop already makes its users wait; accepted: none'],
     [{ arrivals: { ...arrivals, thinkTime: 0 } }, 'arrivals.thinkTime: accepted: 1 ms or more'],
   ])('refuses %o', (more, message) => {
     const issues = trafficSchema.safeParse({ arrivals, keys: { count: 50 }, ...more }).error?.issues ?? [];

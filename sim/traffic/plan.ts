@@ -1,7 +1,6 @@
 import type { ClosedLoop } from './closed-loop.ts';
 import type { LoadPlan, LoggedAnswers, Replay } from './load-plan.ts';
-import type { StoredObject } from './request.ts';
-import type { Streams, TrafficSource } from './source.ts';
+import type { StoredObject, Streams, TrafficSource } from './request.ts';
 
 export interface Load {
   /** '' if it is the only one. */
@@ -28,10 +27,13 @@ export class TrafficPlan {
   /** Mean number of requests over the whole duration. */
   readonly expectedRequests: number;
   readonly #loads: readonly PlannedLoad[];
+  /** Undefined if there are several loads. */
+  readonly #only: LoadPlan | undefined;
 
   constructor(loads: readonly PlannedLoad[]) {
     const plans = loads.map(({ plan }) => plan);
     this.#loads = loads;
+    this.#only = plans.length === 1 ? plans[0] : undefined;
     this.durationMs = Math.max(...plans.map((plan) => plan.durationMs));
     this.expectedRequests = plans.reduce((sum, plan) => sum + plan.expectedRequests, 0);
   }
@@ -48,14 +50,12 @@ export class TrafficPlan {
 
   /** Response times in the recorded log, if that log is the whole traffic. */
   logged(fromMs: number): LoggedAnswers | undefined {
-    const [first, ...more] = this.#loads;
-    return more.length === 0 ? first?.plan.logged?.(fromMs) : undefined;
+    return this.#only?.logged?.(fromMs);
   }
 
   /** Absent unless the whole traffic is one recorded trace. */
   get replay(): Replay | undefined {
-    const [first, ...more] = this.#loads;
-    return more.length === 0 ? first?.plan.replay : undefined;
+    return this.#only?.replay;
   }
 
   /** Assumptions about what the files do not say. */
@@ -65,15 +65,12 @@ export class TrafficPlan {
 
   /** Number of objects that `keySpace` lists. */
   get keyCount(): number {
-    const [first, ...more] = this.#loads;
-    return first !== undefined && more.length === 0 ? first.plan.keyCount : [...this.keySpace].length;
+    return this.#only?.keyCount ?? [...this.keySpace].length;
   }
 
   /** The objects that must be stored before the traffic starts; each key once. If several loads share a key, the first of them gives its size. */
   get keySpace(): Iterable<StoredObject> {
-    const spaces = this.#loads.map(({ plan }) => plan.keySpace);
-    const [first] = spaces;
-    return first !== undefined && spaces.length === 1 ? first : distinct(spaces);
+    return this.#only?.keySpace ?? distinct(this.#loads.map(({ plan }) => plan.keySpace));
   }
 
   /** Fresh sources of all loads. */
@@ -100,9 +97,7 @@ export class TrafficPlan {
     return this.#loads
       .map(({ name, plan, herdMs }) => {
         const herd =
-          herdMs === undefined
-            ? ''
-            : `; what fails is asked for again when the store answers again, within ${herdMs} ms`;
+          herdMs === undefined ? '' : `; failed requests are sent again when the store recovers, within ${herdMs} ms`;
         return `${name === '' ? '' : `${name}: `}${plan.describe()}${herd}`;
       })
       .join(' | ');
@@ -110,11 +105,11 @@ export class TrafficPlan {
 }
 
 function* distinct(spaces: readonly Iterable<StoredObject>[]): Generator<StoredObject> {
-  const met = new Set<string>();
+  const seen = new Set<string>();
   for (const space of spaces) {
     for (const object of space) {
-      if (met.has(object.key)) continue;
-      met.add(object.key);
+      if (seen.has(object.key)) continue;
+      seen.add(object.key);
       yield object;
     }
   }

@@ -74,6 +74,7 @@ export class RateWalk {
   #slope = 0;
   #start = 0;
   #end = 0;
+  #count = 0;
 
   constructor(pieces: readonly RatePiece[], before: Float64Array, total: number) {
     this.#pieces = pieces;
@@ -91,6 +92,12 @@ export class RateWalk {
     // The root of perMs·t + slope·t²/2 = rest, in the form that loses no digits.
     const root = Math.sqrt(Math.max(0, this.#perMs * this.#perMs + 2 * this.#slope * rest));
     return this.#fromMs + (2 * rest) / (this.#perMs + root);
+  }
+
+  /** Advances by `gap` expected requests, and returns the time. */
+  advance(gap: number): number {
+    this.#count += gap;
+    return this.timeOf(this.#count);
   }
 
   #enter(index: number): void {

@@ -56,7 +56,7 @@ export const generatedSchema = strict({
 export const traceSchema = strict({
   /** The file, plain or gzip: relative to the scenario, or to where evenkeel is started. */
   trace: text,
-  /** Name or path of a profile that is played if the file does not exist: many traces may not be passed on. */
+  /** Name or path of a profile that is played if the file does not exist: many traces may not be redistributed. */
   elseProfile: text.optional(),
   /** Name of its format, or the path of a custom one, which the loader replaces by the format; by default recognised by its content. */
   format: z
@@ -189,6 +189,6 @@ function reportIssues(error: z.ZodError, context: z.RefinementCtx, input: unknow
 /** Gives each load its own key prefix, unless it names one. */
 function withKeyPrefix(load: unknown, name: string): unknown {
   if (!isObject(load) || 'trace' in load || 'profile' in load) return load;
-  const keys = 'keys' in load ? load.keys : {};
+  const keys = 'keys' in load ? load['keys'] : {};
   return isObject(keys) ? { ...load, keys: { prefix: `${name}/`, ...keys } } : load;
 }

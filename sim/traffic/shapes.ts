@@ -1,64 +1,67 @@
-import type { Operation, RequestDetail } from './request.ts';
+import type { RandomStream } from '../host.ts';
+import type { KeySpace } from './keys.ts';
+import type { Operation, RequestDetail, TrafficRequest } from './request.ts';
 
 /** A form of request that a mix can contain. */
 export interface RequestShape {
   readonly op: Operation;
-  /** False if the request has details, which take further draws. */
-  readonly plain: boolean;
-  /** A get or put of a byte range. */
-  readonly ranged: boolean;
-  readonly condition: RequestDetail['condition'];
-  /** A list of folders, over all its pages. */
-  readonly grouped: boolean;
-  /** A list of the next keys after one. */
-  readonly next: boolean;
-  /** A write after a read of the same key. */
-  readonly readFirst: boolean;
-  /** A put in parts. */
-  readonly multipart: boolean;
-  /** The key is new. */
-  readonly fresh: boolean;
+  /** Whether the key is new. */
+  readonly fresh?: true;
+  /** Draws the range, condition and the like, and may change the request's key. Absent for a plain request. */
+  readonly detail?: (request: TrafficRequest, keys: KeySpace, stream: RandomStream) => RequestDetail;
 }
 
-const plain = (op: Operation): RequestShape => ({
-  op,
-  plain: true,
-  ranged: false,
-  condition: undefined,
-  grouped: false,
-  next: false,
-  readFirst: false,
-  multipart: false,
-  fresh: false,
-});
-const detailed = (op: Operation, detail: Partial<RequestShape> = {}): RequestShape => ({
-  ...plain(op),
-  plain: false,
-  ...detail,
-});
+/** Highest limit of a `listNext`: YCSB's `maxscanlength`. */
+const MAX_SCAN_KEYS = 100;
 
 /** By name in a mix. Weights are summed in this order, so it decides which request a draw gives: append only. */
 export const shapes = {
-  get: plain('get'),
-  put: plain('put'),
-  head: plain('head'),
-  delete: plain('delete'),
-  list: plain('list'),
-  copy: detailed('copy'),
-  getRange: detailed('get', { ranged: true }),
-  putIfAbsent: detailed('put', { condition: 'if-absent' }),
-  putIfMatch: detailed('put', { condition: 'if-match' }),
-  deleteIfMatch: detailed('delete', { condition: 'if-match' }),
-  copyIfAbsent: detailed('copy', { condition: 'if-absent' }),
-  listFolders: detailed('list', { grouped: true }),
-  listNext: detailed('list', { next: true }),
-  readModifyWrite: detailed('put', { readFirst: true }),
-  insert: { ...plain('put'), fresh: true },
-  putRange: detailed('put', { ranged: true }),
-  putMultipart: detailed('put', { multipart: true }),
+  get: { op: 'get' },
+  put: { op: 'put' },
+  head: { op: 'head' },
+  delete: { op: 'delete' },
+  list: { op: 'list' },
+  copy: copy(undefined),
+  getRange: { op: 'get', detail: range },
+  putIfAbsent: { op: 'put', detail: () => ({ condition: 'if-absent' }) },
+  putIfMatch: { op: 'put', detail: () => ({ condition: 'if-match' }) },
+  deleteIfMatch: { op: 'delete', detail: () => ({ condition: 'if-match' }) },
+  copyIfAbsent: copy('if-absent'),
+  listFolders: { op: 'list', detail: () => ({ delimiter: '/' }) },
+  listNext: {
+    op: 'list',
+    detail: ({ key }, _keys, stream) => ({ next: { after: key, limit: 1 + below(stream, MAX_SCAN_KEYS) } }),
+  },
+  readModifyWrite: { op: 'put', detail: () => ({ readFirst: true }) },
+  insert: { op: 'put', fresh: true },
+  putRange: { op: 'put', detail: range },
+  putMultipart: { op: 'put', detail: () => ({ multipart: true }) },
 } as const satisfies Record<string, RequestShape>;
 
 export type ShapeName = keyof typeof shapes;
 
-/** In the order of the table. */
 export const shapeNames = Object.keys(shapes) as readonly ShapeName[];
+
+/** Copies the drawn key to a random one. */
+function copy(condition: RequestDetail['condition']): RequestShape {
+  return {
+    op: 'copy',
+    detail(request, keys, stream) {
+      const from = request.key;
+      request.key = keys.name(below(stream, keys.count));
+      return { from, condition };
+    },
+  };
+}
+
+/** A random range of at least one byte; none for an empty object. */
+function range({ sizeBytes }: TrafficRequest, _keys: KeySpace, stream: RandomStream): RequestDetail {
+  if (sizeBytes === 0) return {};
+  const startBytes = below(stream, sizeBytes);
+  return { range: { startBytes, lengthBytes: 1 + below(stream, sizeBytes - startBytes) } };
+}
+
+/** Object sizes may exceed the range of the stream's own `below`. */
+function below(stream: RandomStream, bound: number): number {
+  return Math.floor(stream.next() * bound);
+}

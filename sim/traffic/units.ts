@@ -39,10 +39,7 @@ export function quantity<Parsed extends number | string>(what: string, parse: (v
 export const duration = quantity("ms from 0, or a text such as '250ms', '60s', '5m', '2h'", parseDuration);
 
 /** A size: a number of bytes, or a text with a unit. Gives whole bytes, 0 or more. */
-export const byteSize = quantity("bytes from 0, or a text such as '512b', '64kb', '64 KiB', '1gb'", (value) => {
-  const parsed = parseByteSize(value);
-  return parsed === undefined ? undefined : Math.round(parsed);
-});
+export const byteSize = quantity("bytes from 0, or a text such as '512b', '64kb', '64 KiB', '1gb'", parseByteSize);
 
 /** The units that times of a trace can have; `us` is µs on a keyboard without it. */
 export const TIME_UNITS = ['s', 'ms', 'us', 'µs', 'ns'] as const;

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { InputError } from '../../input/input-error.ts';
+import { isObject } from '../../traffic/fields.ts';
 import type { Bucket } from './bucket-tree.ts';
 
 /** A node that `ceph osd tree`, `osd df` and `osd df tree` print with `-f json`. */
@@ -46,22 +47,17 @@ export function cephJson(text: string): Map<string, Bucket> {
     const json = text.slice(text.search(/^\s*[[{]/m)).replace(/```\s*$/, '');
     value = JSON.parse(json.replace(/:\s*-?nan\b/g, ':0'));
   } catch (error) {
-    throw new InputError(`is no JSON (${error instanceof Error ? error.message : String(error)}); ${ACCEPTED}`);
+    throw new InputError(`is not valid JSON (${error instanceof Error ? error.message : String(error)}); ${ACCEPTED}`);
   }
-  const nodes = Array.isArray(value) ? value : fieldOf(value, 'nodes');
+  const fields = isObject(value) ? value : {};
+  const nodes = Array.isArray(value) ? value : fields['nodes'];
   if (nodes !== undefined) return ofTree(parsed(z.array(nodeSchema).min(1), nodes, 'nodes'));
-  if (fieldOf(value, 'crushmap') !== undefined) {
+  if (fields['crushmap'] !== undefined) {
     const { crushmap, osdmap } = parsed(reportSchema, value, '');
     return ofDump(crushmap, new Map(osdmap?.osds.map(({ osd, weight }) => [osd, weight])));
   }
-  if (fieldOf(value, 'buckets') !== undefined) return ofDump(parsed(dumpSchema, value, ''), new Map());
+  if (fields['buckets'] !== undefined) return ofDump(parsed(dumpSchema, value, ''), new Map());
   throw new InputError(`has neither nodes nor buckets; ${ACCEPTED}`);
-}
-
-function fieldOf(value: unknown, name: string): unknown {
-  return typeof value === 'object' && value !== null
-    ? Object.entries(value).find(([key]) => key === name)?.[1]
-    : undefined;
 }
 
 function parsed<Schema extends z.ZodType>(schema: Schema, value: unknown, place: string): z.output<Schema> {

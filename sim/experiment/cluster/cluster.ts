@@ -19,9 +19,12 @@ export class Cluster {
   /** The clients' current processes, by position; replaced when a client restarts. */
   readonly clients: StoreClient[] = [];
   readonly #onHost: (host: Host) => Host;
-  readonly #gatewayViews = new Map<NodeId, GatewayView[]>();
-  readonly #dataNodes = new Map<NodeId, DataNode>();
-  readonly #metadataViews = new Map<NodeId, MetadataView>();
+  /** For each gateway, a view of each of its processes, oldest first. Counters start at 0 in each. */
+  readonly gatewayViews = new Map<NodeId, GatewayView[]>();
+  /** The latest process of each data node. If it has ended, only its disk is still valid. */
+  readonly dataNodes = new Map<NodeId, DataNode>();
+  /** A view of the latest process of each metadata node. */
+  readonly metadataViews = new Map<NodeId, MetadataView>();
 
   /** `onHost` may wrap the host of a process. */
   constructor(
@@ -64,21 +67,6 @@ export class Cluster {
     return this.clients.filter((_, position) => this.world.node(ids[position] ?? '').state === 'up');
   }
 
-  /** For each gateway, a view of each of its processes, oldest first. Counters start at 0 in each. */
-  get gatewayViews(): ReadonlyMap<NodeId, readonly GatewayView[]> {
-    return this.#gatewayViews;
-  }
-
-  /** The latest process of each data node. If it has ended, only its disk is still valid. */
-  get dataNodes(): ReadonlyMap<NodeId, DataNode> {
-    return this.#dataNodes;
-  }
-
-  /** A view of the latest process of each metadata node. */
-  get metadataViews(): ReadonlyMap<NodeId, MetadataView> {
-    return this.#metadataViews;
-  }
-
   #ids(role: Role): readonly NodeId[] {
     return this.nodes.filter((node) => node.role === role).map(({ id }) => id);
   }
@@ -94,9 +82,9 @@ export class Cluster {
       ...(role === 'data' && host !== undefined ? { host } : {}),
     };
     const boot = bootOf(componentOf(node, this.nodes, cluster), {
-      data: (started) => this.#dataNodes.set(id, started),
-      gateway: (view) => this.#gatewayViews.set(id, [...(this.#gatewayViews.get(id) ?? []), view]),
-      metadata: (view) => this.#metadataViews.set(id, view),
+      data: (started) => this.dataNodes.set(id, started),
+      gateway: (view) => this.gatewayViews.set(id, [...(this.gatewayViews.get(id) ?? []), view]),
+      metadata: (view) => this.metadataViews.set(id, view),
       client: (client) => {
         this.clients[this.#ids('client').indexOf(id)] = client;
       },

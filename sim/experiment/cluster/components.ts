@@ -138,14 +138,6 @@ export function layOut(cluster: ClusterSpec): readonly ClusterNode[] {
 }
 
 export function machineFor({ id, role }: ClusterNode, cluster: ClusterSpec): Machine {
-  switch (role) {
-    case 'data':
-      return machineOf(role, cluster.data, cluster.data.overrides[id] ?? {});
-    case 'gateway':
-      return machineOf(role, cluster.gateways);
-    case 'metadata':
-      return machineOf(role, cluster.metadata);
-    case 'client':
-      return machineOf(role, cluster.clients);
-  }
+  if (role === 'data') return machineOf(role, cluster.data, cluster.data.overrides[id] ?? {});
+  return machineOf(role, { gateway: cluster.gateways, metadata: cluster.metadata, client: cluster.clients }[role]);
 }

@@ -3,6 +3,7 @@ import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
 import { InputError } from '../../input/input-error.ts';
 import { readText } from '../../input/text.ts';
+import { isObject } from '../../traffic/fields.ts';
 import { importSchema } from '../cluster-import.ts';
 import type { Rewritten } from '../rewritten.ts';
 import { scenarioSchema } from '../scenario.ts';
@@ -28,7 +29,7 @@ export async function withImportedCluster(
   place: string,
   keepsFaults = false,
 ): Promise<Rewritten> {
-  if (!isRecord(raw) || !isRecord(raw['cluster']) || raw['cluster']['import'] === undefined)
+  if (!isObject(raw) || !isObject(raw['cluster']) || raw['cluster']['import'] === undefined)
     return { raw, warnings: [] };
   const { import: wanted, ...cluster } = raw['cluster'];
   // `--set cluster.import=null` turns a scenario's import off.
@@ -46,10 +47,10 @@ export async function withImportedCluster(
     const devices = readDevices(text, wantedDevices);
     const { zones, data } = layOutDevices(devices, each);
     const replicas = replicasOn(data.count, cluster);
-    const own = isRecord(cluster['data']) ? cluster['data'] : {};
+    const own = isObject(cluster['data']) ? cluster['data'] : {};
     const overrides = { ...data.overrides };
-    for (const [node, override] of Object.entries(isRecord(own['overrides']) ? own['overrides'] : {}))
-      overrides[node] = { ...overrides[node], ...(isRecord(override) ? override : {}) };
+    for (const [node, override] of Object.entries(isObject(own['overrides']) ? own['overrides'] : {}))
+      overrides[node] = { ...overrides[node], ...(isObject(override) ? override : {}) };
     const imported = {
       ...cluster,
       ...replicas,
@@ -67,8 +68,8 @@ export async function withImportedCluster(
 }
 
 /** Retargets faults that name nodes of the scenario's synthetic cluster. */
-function faultsOn(count: number, raw: Readonly<Record<string, unknown>>, madeUp: Readonly<Record<string, unknown>>) {
-  const before = z.object({ count: z.number(), standby: z.number().default(0) }).safeParse(madeUp).data;
+function faultsOn(count: number, raw: Readonly<Record<string, unknown>>, synthetic: Readonly<Record<string, unknown>>) {
+  const before = z.object({ count: z.number(), standby: z.number().default(0) }).safeParse(synthetic).data;
   const written = z.array(z.looseObject({})).safeParse(raw['faults']).data;
   if (before === undefined || written === undefined) return { faults: {}, warnings: [] };
   const { faults, warnings } = withStandIns(written, before, count);
@@ -110,8 +111,4 @@ function warningsOf(devices: readonly Device[], replicas: Replicas | undefined):
       message: 'the file names no hosts, so each disk counts as one; ceph osd df tree -f json names them',
     });
   return warnings;
-}
-
-function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

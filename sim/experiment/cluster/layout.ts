@@ -4,40 +4,34 @@ import { machineOf } from './machines.ts';
 
 const TIB = 1024 * 1024 * 1024 * 1024;
 
-/** The fields of `cluster` that an import sets. */
-export interface ImportedLayout {
-  readonly zones: readonly string[];
-  /** `weight` applies to nodes that join later. */
-  readonly data: {
-    readonly count: number;
-    readonly weight: number;
-    readonly overrides: Readonly<Record<string, object>>;
-  };
-}
-
 interface Machine extends Device {
   readonly disks: number;
 }
 
 /** Turns devices into data nodes, numbered in file order. If the file has no capacities, weights are read as TiB, as in Ceph. */
-export function layOutDevices(devices: readonly Device[], each: Import['each']): ImportedLayout {
+export function layOutDevices(devices: readonly Device[], each: Import['each']) {
   const machines = each === 'disk' ? devices.map((device) => ({ ...device, disks: 1 })) : hostsOf(devices);
-  const overrides = machines.map(({ weight, zone, rack, host, capacityBytes, usedBytes, disks }, i) => [
-    `data-${i + 1}`,
-    {
-      weight: rounded(weight),
-      ...{ zone: zone || 'all', rack: rack || 'all', host },
-      disk: {
-        capacity: capacityBytes ?? Math.round(weight * TIB),
-        ...(usedBytes === undefined ? {} : { used: usedBytes }),
-        // The disks of a host work in parallel.
-        ...(disks === 1 ? {} : { queueDepth: disks, bandwidthPerS: disks * machineOf('data').disk.bandwidthBytesPerS }),
+  const overrides = machines.map(
+    ({ weight, zone, rack, host, capacityBytes, usedBytes, disks }, i): [string, object] => [
+      `data-${i + 1}`,
+      {
+        weight: rounded(weight),
+        ...{ zone: zone || 'all', rack: rack || 'all', host },
+        disk: {
+          capacity: capacityBytes ?? Math.round(weight * TIB),
+          ...(usedBytes === undefined ? {} : { used: usedBytes }),
+          // The disks of a host work in parallel.
+          ...(disks === 1
+            ? {}
+            : { queueDepth: disks, bandwidthPerS: disks * machineOf('data').disk.bandwidthBytesPerS }),
+        },
       },
-    },
-  ]);
+    ],
+  );
   const mean = machines.reduce((sum, { weight }) => sum + weight, 0) / machines.length;
   return {
     zones: [...new Set(machines.map(({ zone }) => zone || 'all'))],
+    // The mean weight applies to nodes that join later.
     data: { count: machines.length, weight: rounded(mean), overrides: Object.fromEntries(overrides) },
   };
 }

@@ -36,7 +36,7 @@ const PLAIN_TEXT_HEADER = /^ *ID +(?:CLASS +)?WEIGHT +/m;
 
 function devicesOf(text: string): readonly Device[] {
   if (PLAIN_TEXT_HEADER.test(text))
-    throw new InputError('is what ceph prints for people; print it again with -f json: ceph osd df tree -f json');
+    throw new InputError('is the text output of ceph; print it again with -f json: ceph osd df tree -f json');
   if (/^device \d+ /m.test(text)) return devicesIn(crushMap(text));
   if (/^\s*[[{]/m.test(text)) return devicesIn(cephJson(text));
   return deviceTable(text);

@@ -145,7 +145,7 @@ describe('the disks of a cluster', () => {
   });
 
   it.each([
-    ['{', undefined, /is no JSON/],
+    ['{', undefined, /is not valid JSON/],
     ['{"a":1}', undefined, /neither nodes nor buckets; accepted: what ceph osd df tree/],
     ['name,size\na,1', undefined, /no column weight; accepted: weight, crush_weight, host/],
     [

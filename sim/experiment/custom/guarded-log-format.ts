@@ -64,7 +64,7 @@ export function guardedLogFormat(definition: CustomLogFormat, title: string, lim
         withoutNondeterminism(() => runInContext('work()', Object.assign(scope, { work }), { timeout: limitMs }));
       } catch (error) {
         leaveAllCalls();
-        const isLate = isObject(error) && 'code' in error && error.code === 'ERR_SCRIPT_EXECUTION_TIMEOUT';
+        const isLate = isObject(error) && 'code' in error && error['code'] === 'ERR_SCRIPT_EXECUTION_TIMEOUT';
         const failure = isLate ? watch.failure('parse', `did not return within ${limitMs / 1_000} s`) : error;
         throw failure instanceof PartFailure ? new TrafficError(failure.message) : failure;
       }

@@ -135,7 +135,7 @@ export function customParts({ cluster, figures = [], checks, traffic }: TrialSce
   const choices = [...families.map((family) => cluster[family]), ...layers, ...figures, ...(checks.custom ?? [])];
   const loads = 'loads' in traffic ? Object.values(traffic.loads) : [traffic];
   return [
-    ...choices.map((choice) => isObject(choice) && 'name' in choice && choice.name),
+    ...choices.map((choice) => isObject(choice) && 'name' in choice && choice['name']),
     ...loads.map((load) => 'format' in load && load.format),
   ].flatMap((part) => (isLoaded(part) ? [part.origin] : []));
 }

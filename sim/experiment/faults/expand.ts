@@ -60,7 +60,7 @@ export async function withFailureLogs(raw: unknown, root: string, place: string)
     const isAlike = outages === undefined || (outages.timeScale === timeScale && outages.repairTime === repairTime);
     if (!isAlike && (outages?.repairTime ?? repairTime) !== undefined)
       throw new UserError(
-        `${where}: found another pace than that of the log before; accepted: the same timeScale and repairTime, for repairs can keep step with one only`,
+        `${where}: found a pace that differs from the previous log’s; accepted: the same timeScale and repairTime, because repairs can be scaled for only one`,
       );
     outages = {
       timeScale,

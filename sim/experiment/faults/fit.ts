@@ -1,6 +1,5 @@
+import { bisect } from '../../traffic/trace/pace.ts';
 import type { Outage } from './failure.ts';
-
-const HALVINGS = 40;
 
 /** The time available for a log, in simulated ms. */
 export interface TimeBudget {
@@ -37,11 +36,11 @@ interface Transition {
  */
 export function fitted(outages: readonly Outage[], budget: TimeBudget, repairTime: number): Fitted {
   const transitions = outages
-    .flatMap((outage, position) => turnsOf(outage, position, repairTime))
+    .flatMap((outage, position) => transitionsOf(outage, position, repairTime))
     // At equal times, a return counts before a failure.
     .sort((a, b) => a.atMs - b.atMs || Number(b.returns) - Number(a.returns));
   const fits = (scale: number) => timesOf(transitions, scale, budget.restartMs).endMs <= budget.lengthMs;
-  const timeScale = readable(least(Math.max(1, repairTime / budget.copyMs), fits));
+  const timeScale = fits(1) ? 1 : readable(bisect(1, Math.max(1, repairTime / budget.copyMs), fits));
   const { startMs, returnMs } = timesOf(transitions, timeScale, budget.restartMs);
   return {
     timeScale,
@@ -53,10 +52,10 @@ export function fitted(outages: readonly Outage[], budget: TimeBudget, repairTim
   };
 }
 
-function turnsOf({ startMs, endMs }: Outage, outage: number, repairTime: number): Transition[] {
-  const goes = { outage, returns: false, atMs: startMs, settledMs: Math.min(endMs, startMs + repairTime) };
-  if (endMs === Number.POSITIVE_INFINITY) return [goes];
-  return [goes, { outage, returns: true, atMs: endMs, settledMs: endMs + Math.min(endMs - startMs, repairTime) }];
+function transitionsOf({ startMs, endMs }: Outage, outage: number, repairTime: number): Transition[] {
+  const fails = { outage, returns: false, atMs: startMs, settledMs: Math.min(endMs, startMs + repairTime) };
+  if (endMs === Number.POSITIVE_INFINITY) return [fails];
+  return [fails, { outage, returns: true, atMs: endMs, settledMs: endMs + Math.min(endMs - startMs, repairTime) }];
 }
 
 /** When each outage starts and ends in the run, and when all is settled. */
@@ -65,27 +64,15 @@ function timesOf(transitions: readonly Transition[], timeScale: number, restartM
   const returnMs = new Map<number, number>();
   let nowMs = 0;
   let settledMs = Number.NEGATIVE_INFINITY;
-  for (const [i, turn] of transitions.entries()) {
-    (turn.returns ? returnMs : startMs).set(turn.outage, nowMs);
-    settledMs = Math.max(settledMs, turn.settledMs);
+  for (const [i, transition] of transitions.entries()) {
+    (transition.returns ? returnMs : startMs).set(transition.outage, nowMs);
+    settledMs = Math.max(settledMs, transition.settledMs);
     const next = transitions[i + 1];
-    const busyMs = Math.max(0, Math.min(settledMs, next?.atMs ?? settledMs) - turn.atMs);
-    const leastMs = turn.returns && next?.returns === false ? restartMs : 0;
+    const busyMs = Math.max(0, Math.min(settledMs, next?.atMs ?? settledMs) - transition.atMs);
+    const leastMs = transition.returns && next?.returns === false ? restartMs : 0;
     nowMs += Math.max(busyMs / timeScale, leastMs);
   }
   return { startMs, returnMs, endMs: nowMs };
-}
-
-/** The smallest sufficient scale between 1 and `most`; `most` if none suffices. */
-function least(most: number, isEnough: (scale: number) => boolean): number {
-  let [low, high] = [1, most];
-  if (isEnough(low)) return low;
-  for (let step = 0; step < HALVINGS; step++) {
-    const middle = (low + high) / 2;
-    if (isEnough(middle)) high = middle;
-    else low = middle;
-  }
-  return high;
 }
 
 /** Rounds up to three significant digits. */

@@ -123,7 +123,7 @@ describe("an operator's query", { timeout: TIMEOUT_MS }, () => {
       option: 'begin now',
       why: expect.stringMatching(/paused by an operator|the membership changed/),
     });
-    expect(about('status')?.why).toContain('5 of 6 data nodes are as they should be');
+    expect(about('status')?.why).toContain('5 of 6 data nodes are healthy');
     expect(about('data-2')).toMatchObject({ chose: 'down, active', why: expect.stringContaining('unless it returns') });
   });
 

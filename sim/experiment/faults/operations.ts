@@ -2,13 +2,16 @@ import { z } from 'zod';
 import type { NodeId } from '../../host.ts';
 import { type ActiveFault, defineFault } from '../../simulator/faults/fault.ts';
 import { FaultRegistry, WORLD_FAULTS } from '../../simulator/faults/registry.ts';
+import type { EventId } from '../../simulator/kernel/kernel.ts';
 import type { MetadataRequest } from '../../store/messages/metadata.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { OperatorOrders } from './operator-orders.ts';
-import { reload } from './reload.ts';
 
 /** The cluster that operations work on; undefined while a scenario is only being checked. */
 export type ClusterSource = () => Cluster | undefined;
+
+const NODE_ORDER = { counts: 'orders accepted', target: 'nodes', duration: 'none', params: {} } as const;
+const QUERY = { counts: 'questions answered', target: 'none', duration: 'none', params: {} } as const;
 
 /** Operator actions. A scenario lists them among its faults. */
 function operations(cluster: ClusterSource) {
@@ -49,9 +52,7 @@ function operations(cluster: ClusterSource) {
     defineFault({
       kind: 'set-weight',
       summary: "changes the nodes' share of the data, but not their hardware",
-      counts: 'orders accepted',
-      target: 'nodes',
-      duration: 'none',
+      ...NODE_ORDER,
       params: {
         weight: z
           .number()
@@ -67,10 +68,7 @@ function operations(cluster: ClusterSource) {
     defineFault({
       kind: 'transfer-leader',
       summary: 'transfers leadership of the metadata service to the target',
-      counts: 'orders accepted',
-      target: 'nodes',
-      duration: 'none',
-      params: {},
+      ...NODE_ORDER,
       describe: ({ target }) => `transfer leadership to ${target}`,
       start: ({ targets }) => each(targets, (orders, to) => orders.give({ kind: 'admin.lead', to, epoch: 'any' })),
     }),
@@ -91,10 +89,7 @@ function operations(cluster: ClusterSource) {
     defineFault({
       kind: 'add-metadata-member',
       summary: 'starts standby metadata nodes and adds them to the group, one at a time',
-      counts: 'orders accepted',
-      target: 'nodes',
-      duration: 'none',
-      params: {},
+      ...NODE_ORDER,
       describe: ({ target }) => `add ${target} to metadata`,
       start: ({ world, targets }) => {
         for (const { id } of targets) world.start(id);
@@ -107,10 +102,7 @@ function operations(cluster: ClusterSource) {
     defineFault({
       kind: 'remove-metadata-member',
       summary: 'removes nodes from the metadata group, one at a time; their processes keep running',
-      counts: 'orders accepted',
-      target: 'nodes',
-      duration: 'none',
-      params: {},
+      ...NODE_ORDER,
       describe: ({ target }) => `remove ${target} from metadata`,
       start: ({ targets }) =>
         each(targets, (orders, member) =>
@@ -120,10 +112,7 @@ function operations(cluster: ClusterSource) {
     defineFault({
       kind: 'scrub',
       summary: 'has nodes verify every block on their disks now',
-      counts: 'orders accepted',
-      target: 'nodes',
-      duration: 'none',
-      params: {},
+      ...NODE_ORDER,
       describe: ({ target }) => `scrub ${target}`,
       start: ({ targets }) => each(targets, (orders, node) => orders.give({ kind: 'admin.scrub', node, epoch: 'any' })),
     }),
@@ -149,29 +138,21 @@ function operations(cluster: ClusterSource) {
     defineFault({
       kind: 'ask-status',
       summary: 'asks metadata for the cluster status; the answer is listed among the decisions',
-      counts: 'questions answered',
-      target: 'none',
-      duration: 'none',
-      params: {},
+      ...QUERY,
       describe: () => 'ask for the status',
       start: () => ask({ kind: 'admin.status' }),
     }),
     defineFault({
       kind: 'ask-plan',
       summary: 'asks metadata for a dry run: the moves that it would make now, and their benefit',
-      counts: 'questions answered',
-      target: 'none',
-      duration: 'none',
-      params: {},
+      ...QUERY,
       describe: () => 'ask for the plan',
       start: () => ask({ kind: 'admin.plan' }),
     }),
     defineFault({
       kind: 'ask-trace',
       summary: 'asks metadata where a key is, and why there',
-      counts: 'questions answered',
-      target: 'none',
-      duration: 'none',
+      ...QUERY,
       params: { key: z.string().min(1).describe('which') },
       describe: ({ params }) => `ask where ${params.key} is`,
       start: ({ params }) => ask({ kind: 'admin.trace', key: params.key }),
@@ -198,4 +179,41 @@ export type OperationKind = ReturnType<typeof operations>[number];
 
 export function faultRegistry(cluster: ClusterSource): FaultRegistry {
   return new FaultRegistry([...WORLD_FAULTS, ...operations(cluster)]);
+}
+
+/** Gateways reload their configuration, which has not changed, and forget everything else. */
+export function reload(cluster: () => Cluster | undefined) {
+  return defineFault({
+    kind: 'reload',
+    summary:
+      'reloads gateways without downtime, like `nginx -s reload`: new workers start with the same settings and no state, old ones finish their requests',
+    counts: 'reloads',
+    target: 'nodes',
+    duration: 'optional',
+    params: {
+      everyMs: z.number().positive().optional().describe('interval between reloads; by default there is only one'),
+    },
+    describe: ({ target, params: { everyMs } }) =>
+      `reload ${target}${everyMs === undefined ? '' : `, every ${everyMs} ms`}`,
+    start({ world: { kernel }, targets, params: { everyMs } }) {
+      let count = 0;
+      let next: EventId | undefined;
+      const onEvent = () => {
+        for (const { id, service } of targets) {
+          const running = cluster()?.gatewayViews.get(id)?.at(-1);
+          if (running === undefined || service === undefined) continue;
+          running.reload();
+          count++;
+        }
+        if (everyMs !== undefined) next = kernel.schedule(everyMs, { onEvent }, 0, undefined);
+      };
+      onEvent();
+      return {
+        stop() {
+          if (next !== undefined) kernel.cancel(next);
+        },
+        effects: () => count,
+      };
+    },
+  });
 }

@@ -15,9 +15,13 @@ export function answerInWords(reply: MetadataReply): AnswerLine[] {
     case 'admin.state':
       return [summary(reply), ...truncated(reply.nodes.filter(isNotable).map(ofNode), 'nodes')];
     case 'admin.planned':
-      return [outlook(reply), ...truncated(reply.moves.map(ofMove), 'moves'), ...truncated(whyNone(reply), 'nodes')];
+      return [
+        planSummary(reply),
+        ...truncated(reply.moves.map(ofMove), 'moves'),
+        ...truncated(whyNone(reply), 'nodes'),
+      ];
     case 'admin.traced':
-      return [whereabouts(reply), ...truncated(reply.blocks.map(ofBlock), 'blocks')];
+      return [locationOf(reply), ...truncated(reply.blocks.map(ofBlock), 'blocks')];
     default:
       return [];
   }
@@ -35,7 +39,7 @@ function truncated(all: readonly AnswerLine[], what: string): readonly AnswerLin
 function summary({ map, objects, nodes, openMoves, lostBlocks, garbageBlocks, paused }: AdminState): AnswerLine {
   const notable = nodes.filter(isNotable).length;
   const why = [
-    `${notable === 0 ? 'all' : nodes.length - notable} of ${nodes.length} data nodes are as they should be`,
+    `${notable === 0 ? 'all' : nodes.length - notable} of ${nodes.length} data nodes are healthy`,
     `${openMoves} moves open`,
     ...(lostBlocks > 0 ? [`${lostBlocks} blocks lost`] : []),
     ...(garbageBlocks > 0 ? [`${garbageBlocks} blocks still to be deleted`] : []),
@@ -54,7 +58,7 @@ function ofNode({ node, liveness, membership, gray, fullness, reasons, next }: N
   return line(node, state.join(', '), [...reasons, ...(next === '' ? [] : [`next: ${next}`])].join('; '));
 }
 
-function outlook({ moves, whyNone, before, after }: AdminPlanned): AnswerLine {
+function planSummary({ moves, whyNone, before, after }: AdminPlanned): AnswerLine {
   if (whyNone !== undefined) return line('plan', 'nothing to move', whyNone.why);
   const change = (from: number, to: number) => `${from.toFixed(3)} → ${to.toFixed(3)}`;
   const why = `fullest node ${change(before.max, after.max)} of its share, deviation ${change(before.deviation, after.deviation)}`;
@@ -71,7 +75,7 @@ function ofMove({ partition, from, to, cause, bytes, why, held }: AdminPlanned['
   return line(`partition ${partition}`, `${from} → ${to}, ${bytes} bytes`, `${cause}: ${why}`, rejected);
 }
 
-function whereabouts({ key, state, words }: AdminTraced): AnswerLine {
+function locationOf({ key, state, words }: AdminTraced): AnswerLine {
   return line(key, state, words.join('; '));
 }
 
@@ -80,5 +84,5 @@ function ofBlock({ block, holders, words }: BlockTrace): AnswerLine {
   const others = holders.flatMap(({ node, role, copy, why }) =>
     copy === 'held' ? [] : [{ option: `${node}, ${role}`, why: `${copy}: ${why}` }],
   );
-  return line(`partition ${block.partition}`, `on ${held.join(', ') || 'nobody'}`, words.join('; '), others);
+  return line(`partition ${block.partition}`, `on ${held.join(', ') || 'no node'}`, words.join('; '), others);
 }

@@ -50,7 +50,7 @@ export function replayWarnings(
   else if (standIns.size > targets)
     warnings.push({
       path: `${path}.nodes`,
-      message: `${standIns.size} machines of the log take turns on ${targets} nodes, each of which so fails more often than one of yours; choose some with only, or import your cluster`,
+      message: `${standIns.size} machines of the log take turns on ${targets} nodes, so each node fails more often than one of yours; choose some with only, or import your cluster`,
     });
   if (wanted === 'fit' && omitted > 0)
     warnings.push({
@@ -60,12 +60,12 @@ export function replayWarnings(
   if (repairTime !== undefined && wanted !== 'fit' && timeScale > repairTime / copyMs)
     warnings.push({
       path: `${path}.timeScale`,
-      message: `disks can't copy what a machine held in ${formatSpan(repairTime / timeScale)}: redundancy stays reduced for longer than in your cluster; repairs keep step up to ${Number((repairTime / copyMs).toPrecision(2))}`,
+      message: `disks can't copy what a machine held in ${formatSpan(repairTime / timeScale)}: redundancy stays reduced for longer than in your cluster; repairs can be scaled up to ${Number((repairTime / copyMs).toPrecision(2))}`,
     });
   if (timeScale > 1 && repairTime === undefined)
     warnings.push({
       path: `${path}.repairTime`,
-      message: `repairs run at their real speed, and the log ${timeScale} × faster: a machine is replaced after ${formatSpan(replacedMs)}, which is ${formatSpan(replacedMs * timeScale)} of the log; state how long your cluster takes to copy what a lost machine held, and they keep step`,
+      message: `repairs run at their real speed, and the log ${timeScale} × faster: a machine is replaced after ${formatSpan(replacedMs)}, which is ${formatSpan(replacedMs * timeScale)} of the log; state how long your cluster takes to copy what a lost machine held, so that repairs are scaled too`,
     });
   return warnings;
 }

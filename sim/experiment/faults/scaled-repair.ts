@@ -66,7 +66,7 @@ export function outageNotes({ outages, cluster }: TrialScenario): readonly strin
   const settings = metadataSettings(cluster);
   if (timeScale === 1 || settings === undefined) return played;
   const both = (ms: number) => `${formatSpan(ms)} (${formatSpan(ms * timeScale)} of the log)`;
-  const replaced = `a machine that stays away is replaced after ${both(settings.downAfterMs + settings.replaceAfterMs)}`;
+  const replaced = `a machine that stays down is replaced after ${both(settings.downAfterMs + settings.replaceAfterMs)}`;
   const copied =
     repairTime === undefined
       ? 'and repairs run at their real speed'

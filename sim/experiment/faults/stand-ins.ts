@@ -17,19 +17,19 @@ export class StandIns {
   readonly given = new Map<string, string>();
   /** Machines without a target. */
   readonly unknown = new Set<string>();
-  readonly #transitions: readonly string[];
+  readonly #candidates: readonly string[];
   readonly #byName: ReadonlyMap<string, string> | undefined;
 
   constructor(chosen: FailureLog['nodes'], nodes: readonly TargetNode[], failures: readonly Failure[]) {
-    this.#transitions = isList(chosen) ? chosen : nodes.map(({ id }) => id);
+    this.#candidates = Array.isArray(chosen) ? chosen : nodes.map(({ id }) => id);
     if (chosen === undefined) this.#byName = sameNames(nodes, failures);
-    else if (!isList(chosen)) this.#byName = new Map(Object.entries(chosen));
+    else if (!Array.isArray(chosen)) this.#byName = new Map(Object.entries(chosen));
   }
 
   of(logged: string): string | undefined {
     const target =
       this.#byName === undefined
-        ? (this.given.get(logged) ?? this.#transitions[this.given.size % this.#transitions.length])
+        ? (this.given.get(logged) ?? this.#candidates[this.given.size % this.#candidates.length])
         : this.#byName.get(logged);
     if (target === undefined) this.unknown.add(logged);
     else this.given.set(logged, target);
@@ -57,8 +57,4 @@ function sameNames(
     if (target !== undefined) known.set(node, target);
   }
   return known.size === 0 ? undefined : known;
-}
-
-function isList(nodes: FailureLog['nodes']): nodes is string[] {
-  return Array.isArray(nodes);
 }

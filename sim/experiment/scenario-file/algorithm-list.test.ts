@@ -60,12 +60,12 @@ describe('a list of algorithms', () => {
     ],
     [
       "balancers=[{'name':'power-of-d','options':{'d':3}}]",
-      /^--balancers: found \[.*, which is no valid JSON; accepted: /,
+      /^--balancers: found \[.*, which is not valid JSON; accepted: /,
     ],
-    ['balancers= {name:power-of-d,options:{d:3}}', /^--balancers: found .*, which is no valid JSON; accepted: /],
+    ['balancers= {name:power-of-d,options:{d:3}}', /^--balancers: found .*, which is not valid JSON; accepted: /],
     ['balancers=[3]', /^--balancers: found 3; accepted: /],
-    ['balancers=./none.ts', /^--balancers: found '\.\/none\.ts'; accepted: a file that is there, seen from /],
-    ['balancers=./', /^--balancers: found '\.\/'; accepted: a file that is there, seen from /],
+    ['balancers=./none.ts', /^--balancers: found '\.\/none\.ts'; accepted: an existing file, relative to /],
+    ['balancers=./', /^--balancers: found '\.\/'; accepted: an existing file, relative to /],
     ['balancers=all,./random.ts', /^--balancers: found two that are called 'random'; accepted: a file of another name/],
   ])('refuses %s', (set, message) => {
     expect(() => settingsOf([set], home)).toThrow(message);

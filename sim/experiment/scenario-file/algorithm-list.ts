@@ -60,7 +60,7 @@ function spelledOut(setting: Setting, root: string): readonly Setting[] {
     const { name } = choice;
     const file = isPath(name) ? resolve(root, name) : undefined;
     if (file !== undefined && !statSync(file, { throwIfNoEntry: false })?.isFile())
-      throw new UserError(`--${setting.path}: found '${name}'; accepted: a file that is there, seen from ${root}`);
+      throw new UserError(`--${setting.path}: found '${name}'; accepted: an existing file, relative to ${root}`);
     return [variant, { [list.family]: { ...choice, name: file ?? name } }] as const;
   });
   return [
@@ -94,7 +94,7 @@ function choicesIn({ path, value }: Setting, shipped: readonly string[]): Readon
   // This is broken JSON: its quotes were single, curly, or removed by the shell.
   if (typeof value === 'string' && /^\s*[[{]/.test(value))
     throw new UserError(
-      `--${path}: found ${value}, which is no valid JSON; accepted: names in double quotes, such as '[{"name":"${shipped[0]}","options":{}}]'`,
+      `--${path}: found ${value}, which is not valid JSON; accepted: names in double quotes, such as '[{"name":"${shipped[0]}","options":{}}]'`,
     );
   const accepted = `accepted: ${ALL}, the path of a file such as ./mine.ts, ${shipped.join(', ')}`;
   const items: readonly unknown[] =

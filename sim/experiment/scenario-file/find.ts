@@ -62,7 +62,7 @@ export async function findScenario(root: string, reference: string): Promise<str
     const named = (await filesIn(folders)).filter((file) => nameOf(file) === reference);
     if (named.length > 1) {
       const paths = named.map((file) => placeOf(root, file)).join(' or ');
-      throw new UserError(`scenario: '${reference}' is there more than once; accepted: a path, ${paths}`);
+      throw new UserError(`scenario: '${reference}' is ambiguous; accepted: a path, ${paths}`);
     }
     if (named[0] !== undefined) return named[0];
   }

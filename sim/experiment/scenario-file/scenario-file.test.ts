@@ -101,7 +101,7 @@ describe('scenarios/', () => {
     expect(await findScenario(root, 'one')).toBe(join(folder, 'one.yaml'));
     await writeFile(join(folder, 'one.ts'), '');
     expect(await mistake(findScenario(root, 'one'))).toBe(
-      "scenario: 'one' is there more than once; accepted: a path, scenarios/one.ts or scenarios/one.yaml",
+      "scenario: 'one' is ambiguous; accepted: a path, scenarios/one.ts or scenarios/one.yaml",
     );
     expect(await findScenario(root, 'scenarios/one.yaml')).toBe(join(folder, 'one.yaml'));
   });

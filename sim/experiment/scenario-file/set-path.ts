@@ -1,3 +1,4 @@
+import { isObject } from '../../traffic/fields.ts';
 import { UserError } from '../user-error.ts';
 
 /** One `--set path=value`, or an entry of a variant's `set`. */
@@ -49,8 +50,4 @@ function replaced(node: unknown, steps: readonly string[], depth: number, value:
   }
   const object = isObject(node) ? node : {};
   return { ...object, [step]: replaced(object[step], steps, depth + 1, value) };
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -60,11 +60,8 @@ function clusterMistakes({ cluster, ...rest }: Scenario): string[] {
       mistakes.push(
         `cluster.data.overrides: found '${id}'; accepted: data-1 to data-${nodes.length}${didYouMean(id, nodes)}`,
       );
-    if (override.zone !== undefined && !zones.includes(override.zone)) {
-      mistakes.push(
-        `cluster.data.overrides.${id}.zone: found '${override.zone}'; accepted: ${zones.join(', ')}${didYouMean(override.zone, zones)}`,
-      );
-    }
+    if (override.zone !== undefined)
+      mistakes.push(...unknownNames(`cluster.data.overrides.${id}.zone`, [override.zone], zones));
   }
   return mistakes;
 }
@@ -151,14 +148,9 @@ function faultMistakes({ faults, duration }: Scenario): string[] {
 }
 
 function variantMistakes({ baseline, variants }: Scenario): string[] {
+  const known = MUTANTS.map(({ id }) => id);
   const defects = Object.entries(variants).flatMap(([name, { defect }]) =>
-    defect === undefined
-      ? []
-      : unknownNames(
-          `variants.${name}.defect`,
-          [defect],
-          MUTANTS.map(({ id }) => id),
-        ),
+    defect === undefined ? [] : unknownNames(`variants.${name}.defect`, [defect], known),
   );
   return [...unknownNames('baseline', baseline === undefined ? [] : [baseline], Object.keys(variants)), ...defects];
 }

@@ -1,5 +1,3 @@
-const none = -1;
-
 /**
  * Hit ratio of an LRU cache that holds `capacity` objects, starts empty and admits everything: a measure of
  * temporal locality.
@@ -7,55 +5,22 @@ const none = -1;
  * @param keys small whole numbers, one a request
  */
 export function lruHitRatio(keys: ArrayLike<number>, capacity: number): number {
-  const list = new RecencyList(keys);
+  let highest = 0;
+  for (let i = 0; i < keys.length; i++) highest = Math.max(highest, keys[i] ?? 0);
+  const lastUse = new Int32Array(highest + 1).fill(-1);
   let hits = 0;
+  let size = 0;
+  // The cache holds the keys whose last use is at or after this position.
+  let oldest = 0;
   for (let i = 0; i < keys.length; i++) {
     const key = keys[i] ?? 0;
-    if (list.remove(key)) hits++;
-    else if (list.size === capacity) list.remove(list.oldest);
-    list.add(key);
+    if ((lastUse[key] ?? -1) >= oldest) hits++;
+    else if (size < capacity) size++;
+    else {
+      while (lastUse[keys[oldest] ?? 0] !== oldest) oldest++;
+      oldest++;
+    }
+    lastUse[key] = i;
   }
   return hits / keys.length;
-}
-
-/** Keys in order of their last use: a doubly linked list in two arrays. */
-class RecencyList {
-  readonly #older: Int32Array;
-  readonly #newer: Int32Array;
-  readonly #present: Uint8Array;
-  #newest = none;
-  oldest = none;
-  size = 0;
-
-  constructor(keys: ArrayLike<number>) {
-    let most = 0;
-    for (let i = 0; i < keys.length; i++) most = Math.max(most, keys[i] ?? 0);
-    this.#older = new Int32Array(most + 1);
-    this.#newer = new Int32Array(most + 1);
-    this.#present = new Uint8Array(most + 1);
-  }
-
-  add(key: number): void {
-    this.#older[key] = this.#newest;
-    this.#newer[key] = none;
-    this.#present[key] = 1;
-    if (this.#newest === none) this.oldest = key;
-    else this.#newer[this.#newest] = key;
-    this.#newest = key;
-    this.size++;
-  }
-
-  /** False if the key isn't there. */
-  remove(key: number): boolean {
-    if (this.#present[key] !== 1) return false;
-    const older = this.#older[key] ?? none;
-    const newer = this.#newer[key] ?? none;
-    if (older === none) this.oldest = newer;
-    else this.#newer[older] = newer;
-    if (newer === none) this.#newest = older;
-    else this.#older[newer] = older;
-    this.#present[key] = 0;
-    this.size--;
-    return true;
-  }
 }

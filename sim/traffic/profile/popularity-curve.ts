@@ -1,3 +1,4 @@
+import { firstWhere } from '../trace/sorted-order.ts';
 import type { PopularityCurve } from './schema.ts';
 
 /** Every rank up to this one is kept; then each kept rank is `spacing` times the one before. */
@@ -12,7 +13,7 @@ export function fitCurve(counts: ArrayLike<number>): PopularityCurve {
   for (let rank = 1; rank <= counts.length; rank = rank < hottest ? rank + 1 : Math.ceil(rank * spacing))
     kept.add(rank);
   for (const cold of coldest) {
-    const last = lastRankOf(counts, cold);
+    const last = firstWhere(0, counts.length, (at) => (counts[at] ?? 0) < cold);
     if (last > 0) kept.add(last);
   }
   kept.add(counts.length);
@@ -24,13 +25,6 @@ export function fitCurve(counts: ArrayLike<number>): PopularityCurve {
     if (kept.has(rank)) upTo.push(sum);
   }
   return { ranks, counts: ranks.map((rank) => counts[rank - 1] ?? 0), upTo };
-}
-
-/** The last rank with at least this count, 0 if there is none. */
-function lastRankOf(counts: ArrayLike<number>, count: number): number {
-  let rank = counts.length;
-  while (rank > 0 && (counts[rank - 1] ?? 0) < count) rank--;
-  return rank;
 }
 
 /**

@@ -59,12 +59,8 @@ export async function loadProfile(nameOrPath: string, root = '.'): Promise<Profi
   try {
     text = await readFile(resolve(root, path), 'utf8');
   } catch (error) {
-    throw new TrafficError(
-      isPath(nameOrPath) ? `profile ${path} can not be read` : await unknownName(nameOrPath, root),
-      {
-        cause: error,
-      },
-    );
+    const message = isPath(nameOrPath) ? `profile ${path} cannot be read` : await unknownName(nameOrPath, root);
+    throw new TrafficError(message, { cause: error });
   }
   return parseProfile(text, path);
 }
@@ -75,7 +71,7 @@ export function parseProfile(text: string, path: string): Profile {
   try {
     value = JSON.parse(text);
   } catch (error) {
-    throw new TrafficError(`profile ${path} is no JSON`, { cause: error });
+    throw new TrafficError(`profile ${path} is not valid JSON`, { cause: error });
   }
   const parsed = profileSchema.safeParse(value);
   if (parsed.success) return parsed.data;

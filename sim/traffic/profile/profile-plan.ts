@@ -3,30 +3,21 @@ import { mixPair, toUnit } from '../hash.ts';
 import { folderOf, KeySpace } from '../keys.ts';
 import type { LoadPlan } from '../load-plan.ts';
 import { Mix } from '../mix.ts';
-import { RateCurve, type RatePiece, type RateWalk } from '../rate-curve.ts';
-import type { StoredObject, TrafficRequest } from '../request.ts';
+import { RateCurve, type RatePiece } from '../rate-curve.ts';
+import type { StoredObject, Streams, TrafficRequest, TrafficSource } from '../request.ts';
 import type { ProfileSpec } from '../schema.ts';
 import type { SizeModel } from '../sizes.ts';
-import type { Streams, TrafficSource } from '../source.ts';
 import { countsOf } from './popularity-curve.ts';
 import { Quantiles } from './quantiles.ts';
 import { ReferenceProcess } from './references.ts';
 import type { Profile, ProfileClass } from './schema.ts';
-
-/** A class of keys, ready to be drawn from. */
-interface KeyClass {
-  readonly gaps: Quantiles;
-  readonly sizes: Quantiles;
-  readonly mix: Mix;
-  readonly bornByPut: number;
-}
 
 /** The keys of a profile by rank. */
 class ProfileKeys implements SizeModel {
   readonly counts: Uint32Array;
   readonly total: number;
   readonly #profile: Profile;
-  readonly #classes: readonly KeyClass[];
+  readonly #classes: readonly ReturnType<typeof prepare>[];
   readonly #classOf: Uint8Array;
   readonly #birthSeed: number;
 
@@ -60,14 +51,14 @@ class ProfileKeys implements SizeModel {
     return 'recorded';
   }
 
-  #class(rank: number): KeyClass {
+  #class(rank: number) {
     const found = this.#classes[this.#classOf[rank] ?? 0];
     if (!found) throw new RangeError(`no class for rank ${rank}`);
     return found;
   }
 }
 
-function prepare(spec: ProfileClass): KeyClass {
+function prepare(spec: ProfileClass) {
   return {
     gaps: new Quantiles(spec.gaps),
     sizes: new Quantiles(spec.sizes),
@@ -105,7 +96,7 @@ export class ProfilePlan implements LoadPlan {
     this.#rateFactor = (spec.rate ?? recordedPerSecond) / recordedPerSecond;
     this.durationMs = Math.min(limitMs, profile.durationMs / spec.timeScale);
     this.expectedRequests = this.#curve(undefined).total;
-    this.keyCount = this.#countStored();
+    this.keyCount = this.#keys.counts.filter((_, rank) => !this.#keys.isBornByPut(rank)).length;
   }
 
   get keySpace(): Iterable<StoredObject> {
@@ -115,19 +106,35 @@ export class ProfilePlan implements LoadPlan {
   source(streams: Streams): TrafficSource {
     const walk = this.#curve(streams('traffic:bursts')).walk();
     const clients = this.#profile.clients || this.#spec.clients;
-    return new ProfileSource(walk, this.#keys, this.#names, clients, this.#seed, streams);
+    const references = new ReferenceProcess(this.#keys, mixPair(this.#seed, streams('traffic:keys').below(1 << 30)));
+    const arrivalStream = streams('traffic:arrivals');
+    const mixStream = streams('traffic:mix');
+    const clientStream = streams('traffic:clients');
+    const request: TrafficRequest = { atMs: 0, op: 'get', key: '', sizeBytes: 0, client: 0 };
+    return {
+      next: () => {
+        const atMs = walk.advance(arrivalStream.exponential(1));
+        if (atMs === Infinity) return undefined;
+        const rank = references.next();
+        const drawn = this.#keys.mix(rank).draw(mixStream);
+        request.atMs = atMs;
+        request.op = references.isFirst && this.#keys.isBornByPut(rank) ? 'put' : drawn.op;
+        request.key = this.#names.name(rank);
+        request.sizeBytes = this.#names.sizeBytes(rank);
+        request.client = clientStream.below(clients);
+        if (request.op === 'list') {
+          request.key = folderOf(request.key);
+          request.sizeBytes = 0;
+        }
+        return request;
+      },
+    };
   }
 
   describe(): string {
     const { name, requests, keys } = this.#profile;
     const rate = (this.expectedRequests / this.durationMs) * 1000;
     return `profile ${name}: ${Number(rate.toPrecision(3))} requests/s (recorded: ${requests} requests, ${keys} keys)`;
-  }
-
-  #countStored(): number {
-    let count = 0;
-    for (let rank = 0; rank < this.#names.count; rank++) if (!this.#keys.isBornByPut(rank)) count++;
-    return count;
   }
 
   /** The recorded rate over time, with random bursts inside its bins if there is a stream to draw them from. */
@@ -160,48 +167,5 @@ function burstFactors(stream: RandomStream, count: number, variance: number): nu
 function* stored(names: KeySpace, keys: ProfileKeys): Generator<StoredObject> {
   for (let rank = 0; rank < names.count; rank++) {
     if (!keys.isBornByPut(rank)) yield { key: names.name(rank), sizeBytes: names.sizeBytes(rank) };
-  }
-}
-
-class ProfileSource implements TrafficSource {
-  readonly #walk: RateWalk;
-  readonly #keys: ProfileKeys;
-  readonly #names: KeySpace;
-  readonly #clients: number;
-  readonly #references: ReferenceProcess;
-  readonly #arrivalStream: RandomStream;
-  readonly #mixStream: RandomStream;
-  readonly #clientStream: RandomStream;
-  readonly #request: TrafficRequest = { atMs: 0, op: 'get', key: '', sizeBytes: 0, client: 0 };
-  #expected = 0;
-
-  constructor(walk: RateWalk, keys: ProfileKeys, names: KeySpace, clients: number, seed: number, streams: Streams) {
-    this.#walk = walk;
-    this.#keys = keys;
-    this.#names = names;
-    this.#clients = clients;
-    this.#references = new ReferenceProcess(keys, mixPair(seed, streams('traffic:keys').below(1 << 30)));
-    this.#arrivalStream = streams('traffic:arrivals');
-    this.#mixStream = streams('traffic:mix');
-    this.#clientStream = streams('traffic:clients');
-  }
-
-  next(): TrafficRequest | undefined {
-    this.#expected += this.#arrivalStream.exponential(1);
-    const atMs = this.#walk.timeOf(this.#expected);
-    if (atMs === Infinity) return undefined;
-    const rank = this.#references.next();
-    const drawn = this.#keys.mix(rank).draw(this.#mixStream);
-    const request = this.#request;
-    request.atMs = atMs;
-    request.op = this.#references.isFirst && this.#keys.isBornByPut(rank) ? 'put' : drawn.op;
-    request.key = this.#names.name(rank);
-    request.sizeBytes = this.#names.sizeBytes(rank);
-    request.client = this.#clientStream.below(this.#clients);
-    if (request.op === 'list') {
-      request.key = folderOf(request.key);
-      request.sizeBytes = 0;
-    }
-    return request;
   }
 }

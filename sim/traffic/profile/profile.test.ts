@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { drain, sharedData, testStreams } from '../../testdata/traffic.ts';
-import { operations } from '../request.ts';
+import { operations, type TrafficSource } from '../request.ts';
 import { profileTrafficSchema } from '../schema.ts';
-import type { TrafficSource } from '../source.ts';
 import { lruHitRatio } from './lru.ts';
 import { loadProfile, parseProfile, profileFile, serializeProfile } from './profile-file.ts';
 import { ProfilePlan } from './profile-plan.ts';
@@ -167,7 +166,7 @@ describe('a profile', () => {
     const good = JSON.parse(textOf('nasa-web-day'));
     const refused = (change: object, message: RegExp) =>
       expect(() => parseProfile(JSON.stringify({ ...good, ...change }), 'p.json')).toThrow(message);
-    expect(() => parseProfile('{', 'p.json')).toThrow('profile p.json is no JSON');
+    expect(() => parseProfile('{', 'p.json')).toThrow('profile p.json is not valid JSON');
     refused({ keys: -1 }, /profile p\.json: keys: found -1; accepted: a whole number from 1/);
     refused({ extra: 1 }, /unknown field extra; accepted: kind, version/);
     refused({ keys: 2089 }, /popularity\.ranks: the last is not the number of keys/);

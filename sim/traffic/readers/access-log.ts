@@ -48,40 +48,28 @@ export function accessLog({ reader, matches, ...about }: AccessLog): TraceFormat
 
   function fitted(first: readonly string[], unit?: TimeUnit): TraceFormat {
     const { gridMs = about.gridMs, hasEpoch = true } = reader(first, unit);
-    const parser = () => new LogParser(reader(first, unit), sitesOf(reader(first, unit), first) > 1);
+    const parser = () => logParser(reader(first, unit), sitesOf(reader(first, unit), first) > 1);
     return { ...format, gridMs, hasEpoch, parser };
   }
 }
 
-class LogParser implements LineParser {
-  readonly #reader: LineReader;
-  readonly #translator: RequestTranslator;
-  readonly #request = new LoggedRequest();
-
-  constructor(reader: LineReader, hasSites: boolean) {
-    this.#reader = reader;
-    this.#translator = new RequestTranslator(hasSites);
-  }
-
-  parse(line: string) {
-    this.#request.clear();
-    return this.#reader.take(line, this.#request) ? this.#translator.recordsOf(this.#request) : [];
-  }
-
-  rest() {
-    return this.#translator.rest();
-  }
-
-  notes() {
-    return this.#reader.notes?.() ?? [];
-  }
+function logParser(reader: LineReader, hasSites: boolean): LineParser {
+  const translator = new RequestTranslator(hasSites);
+  return {
+    parse(line) {
+      const request = new LoggedRequest();
+      return reader.take(line, request) ? translator.recordsOf(request) : [];
+    },
+    rest: () => translator.rest(),
+    notes: () => reader.notes?.() ?? [],
+  };
 }
 
 /** The reader that most of the first lines fit. */
 export function bestReader(readers: readonly (() => LineReader)[], first: readonly string[]): LineReader {
   const fits = (make: () => LineReader) => first.filter((line) => requestOf(make(), line) !== undefined).length;
   const [best] = readers.toSorted((a, b) => fits(b) - fits(a));
-  if (best === undefined) throw new Error('a log has one reader at the least');
+  if (best === undefined) throw new Error('a log needs at least one reader');
   return best();
 }
 

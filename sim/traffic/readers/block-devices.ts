@@ -1,5 +1,5 @@
 import type { TimeUnit } from '../../input/moments.ts';
-import type { TraceFormat } from './format.ts';
+import { BadField, type TraceFormat } from './format.ts';
 import { plainTable, words } from './table.ts';
 
 /** Accesses to the volumes of clouds and of simulators of disks. The key is the volume and the offset in bytes, as in MSR Cambridge's. */
@@ -80,7 +80,7 @@ function diskSimIn(unit: TimeUnit): TraceFormat {
     hasEpoch: false,
     forms: [['time', 'device', 'offset', 'size', 'type']],
     isBare: true,
-    notes: [`times are taken for ${unit}; --time-unit changes it`],
+    notes: [`times are assumed to be ${unit}; --time-unit changes it`],
     record: (row) => ({
       timeMs: row.decimal('time') / PER_MS[unit],
       op: row.operation('type', diskSimTypes),
@@ -89,3 +89,32 @@ function diskSimIn(unit: TimeUnit): TraceFormat {
     }),
   });
 }
+
+const msrTypes = words({ get: ['Read'], put: ['Write'] });
+
+/** 1970 in Windows' file time, which counts 100 ns from 1601: too large for a double. */
+const EPOCH = 116_444_736_000_000_000n;
+
+/**
+ * Block accesses of Microsoft Research's servers (Narayanan et al., FAST'08). The key is host, disk and offset. Times are exact to a µs.
+ */
+export const msrCambridge = plainTable({
+  name: 'msr-cambridge',
+  title: 'MSR Cambridge CSV',
+  gridMs: 0,
+  hasEpoch: true,
+  unknownSizeBytes: 4096,
+  separator: ',',
+  forms: [['time', 'host', 'disk', 'type', 'offset', 'size', 'response time']],
+  record: (row) => {
+    const time = row.cell('time');
+    if (time === undefined || !/^\d{18}$/.test(time)) throw new BadField('time', time, '18 digits of 100 ns from 1601');
+    row.whole('response time');
+    return {
+      timeMs: Number((BigInt(time) - EPOCH) / 10n) / 1000,
+      op: row.operation('type', msrTypes),
+      key: `${row.text('host')}/${row.whole('disk')}/${row.whole('offset')}`,
+      sizeBytes: row.whole('size'),
+    };
+  },
+});

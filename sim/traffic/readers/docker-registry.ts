@@ -1,6 +1,6 @@
 import { daysSinceEpoch } from '../../input/calendar.ts';
 import type { RecordedOperation } from '../request.ts';
-import type { LineParser, TraceFormat, TraceRecord } from './format.ts';
+import type { TraceFormat, TraceRecord } from './format.ts';
 import { badValue, jsonLine } from './json-line.ts';
 
 const methods: ReadonlyMap<unknown, RecordedOperation> = new Map([
@@ -27,10 +27,8 @@ export const dockerRegistry: TraceFormat = {
   hasEpoch: true,
   unknownSizeBytes: 1024 * 1024,
   matches: (line) => line.includes('"http.request.uri"'),
-  parser: () => parser,
+  parser: () => ({ parse: (line) => recordsOf(jsonLine(line)) }),
 };
-
-const parser: LineParser = { parse: (line) => recordsOf(jsonLine(line)) };
 
 function recordsOf(fields: Readonly<Record<string, unknown>>): readonly TraceRecord[] {
   const uri = fields['http.request.uri'];

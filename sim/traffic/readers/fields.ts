@@ -183,12 +183,13 @@ const FIELDS = {
 
 /** The fields with these names, between blanks; undefined for a dash. */
 export function fieldsOf(names: string): readonly (Field | undefined)[] {
-  return names.split(' ').map((name) => {
-    if (name === '-') return undefined;
-    const found = (FIELDS as Readonly<Record<string, Field>>)[name];
-    if (found === undefined) throw new Error(`no field is called ${name}`);
-    return found;
-  });
+  return names.split(' ').map((name) => (name === '-' ? undefined : fieldNamed(name)));
+}
+
+export function fieldNamed(name: string): Field {
+  const found = (FIELDS as Readonly<Record<string, Field>>)[name];
+  if (found === undefined) throw new Error(`no field is called ${name}`);
+  return found;
 }
 
 function field(name: string, accepted: string, take: Field['take']): Field {

@@ -40,7 +40,7 @@ export interface LineParser {
   notes?(): readonly string[];
 }
 
-/** A public format of recorded traffic. One file each, listed in `readers/registry.ts`. */
+/** A public format of recorded traffic. Listed in `readers/registry.ts`. */
 export interface TraceFormat {
   readonly name: string;
   /** A short label. */
@@ -77,22 +77,4 @@ export class BadField extends InputError {
   constructor(field: string, found: string | undefined, accepted: string) {
     super(`field ${field}: ${found === undefined ? 'missing' : `found ${show(found)}`}; accepted: ${accepted}`);
   }
-}
-
-/** A whole number from 0 that a double holds exactly. */
-export function wholeNumber(field: string, found: string | undefined): number {
-  const value = found !== undefined && /^\d+$/.test(found) ? Number(found) : Number.NaN;
-  if (!Number.isSafeInteger(value)) throw new BadField(field, found, 'a whole number from 0');
-  return value;
-}
-
-/** The operation that a format's word stands for. */
-export function operationOf(
-  field: string,
-  found: string | undefined,
-  words: ReadonlyMap<string, RecordedOperation>,
-): RecordedOperation {
-  const op = words.get(found ?? '');
-  if (!op) throw new BadField(field, found, [...words.keys()].join(', '));
-  return op;
 }

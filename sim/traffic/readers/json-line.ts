@@ -4,12 +4,12 @@ import { BadField } from './format.ts';
 /** The fields of a line that is a JSON object. @throws BadField if it is none */
 export function jsonLine(line: string): Readonly<Record<string, unknown>> {
   // Python writes NaN and Infinity, which JSON does not have.
-  const value = parsed(line) ?? parsed(line.replace(/: ?(?:NaN|-?Infinity)(?=[,}])/g, ':null'));
+  const value = tryJson(line) ?? tryJson(line.replace(/: ?(?:NaN|-?Infinity)(?=[,}])/g, ':null'));
   if (!isObject(value)) throw new BadField('line', line, 'a JSON object');
   return value;
 }
 
-function parsed(line: string): unknown {
+export function tryJson(line: string): unknown {
   try {
     return JSON.parse(line);
   } catch {

@@ -1,8 +1,7 @@
 import { accessLog, type LineReader } from './access-log.ts';
-import { type Field, fieldsOf } from './fields.ts';
+import { fieldNamed } from './fields.ts';
 import { BadField, type TraceFormat } from './format.ts';
 import { isObject, jsonLine } from './json-line.ts';
-import type { LoggedRequest } from './logged-request.ts';
 
 /** A log whose lines are JSON objects. */
 interface JsonLog {
@@ -88,37 +87,28 @@ const LOGS: readonly JsonLog[] = [
 ];
 
 export const jsonLogs: readonly TraceFormat[] = LOGS.map(({ mark, fields, ...about }) =>
-  accessLog({ ...about, gridMs: 0, reader: () => new JsonLineReader(mark, fields) }),
+  accessLog({ ...about, gridMs: 0, reader: () => jsonReader(mark, fields) }),
 );
 
-class JsonLineReader implements LineReader {
-  readonly #mark: string;
-  readonly #fields: readonly { readonly field: Field; readonly places: readonly (readonly string[])[] }[];
-
-  constructor(mark: string, fields: JsonLog['fields']) {
-    this.#mark = mark;
-    this.#fields = Object.entries(fields).flatMap(([name, places]) =>
-      fieldsOf(name)
-        .flatMap((field) => field ?? [])
-        .map((field) => ({ field, places: placesOf(places) })),
-    );
-  }
-
-  take(line: string, request: LoggedRequest): boolean {
-    // A server writes other messages into the same log.
-    if (!line.includes(this.#mark) && line.endsWith('}')) return false;
-    const object = jsonLine(line);
-    for (const { field, places } of this.#fields) {
-      const value = valueAt(object, places);
-      if (value === undefined) {
-        if (request.timeMs < 0) throw new BadField(field.name, undefined, field.accepted);
-        continue;
+function jsonReader(mark: string, paths: JsonLog['fields']): LineReader {
+  const fields = Object.entries(paths).map(([name, places]) => ({ field: fieldNamed(name), places: placesOf(places) }));
+  return {
+    take(line, request) {
+      // A server writes other messages into the same log.
+      if (!line.includes(mark) && line.endsWith('}')) return false;
+      const object = jsonLine(line);
+      for (const { field, places } of fields) {
+        const value = valueAt(object, places);
+        if (value === undefined) {
+          if (request.timeMs < 0) throw new BadField(field.name, undefined, field.accepted);
+          continue;
+        }
+        const text = typeof value === 'string' ? value : textOf(value);
+        if (!field.take(request, text, 0, text.length)) throw new BadField(field.name, text, field.accepted);
       }
-      const text = typeof value === 'string' ? value : textOf(value);
-      if (!field.take(request, text, 0, text.length)) throw new BadField(field.name, text, field.accepted);
-    }
-    return true;
-  }
+      return true;
+    },
+  };
 }
 
 /** `a.b c` is b in a, or c. */

@@ -18,7 +18,7 @@ const CHUNK_BYTES = 256 * 1024;
 
 export interface FileDigest {
   readonly bytes: number;
-  /** SHA-256 of the file as it lies on the disk, in hex. */
+  /** SHA-256 of the file as stored on disk, in hex. */
   readonly sha256: string;
   /** True if the last line is unterminated: the file may be truncated. */
   readonly isOpen?: boolean;

@@ -34,8 +34,7 @@ const chunkOperations = words({
 });
 
 /**
- * Chunks of Tectonic, Meta's file system (CacheLib): a block's shards are objects of their own. What is read or written of one is taken for
- * its size. Whole seconds from 1970 are the grid.
+ * Chunks of Tectonic, Meta's file system (CacheLib): a block's shards are objects of their own. What is read or written of one counts as its size. Whole seconds from 1970 are the grid.
  */
 export const tectonic = headedTable({
   name: 'tectonic',

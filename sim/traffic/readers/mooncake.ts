@@ -1,4 +1,4 @@
-import type { LineParser, TraceFormat, TraceRecord } from './format.ts';
+import type { TraceFormat } from './format.ts';
 import { badValue, jsonLine } from './json-line.ts';
 
 /**
@@ -16,19 +16,18 @@ export const mooncake: TraceFormat = {
   hasEpoch: false,
   unknownSizeBytes: 1024 * 1024,
   matches: (line) => line.startsWith('{') && line.includes('"hash_ids"'),
-  parser: () => new MooncakeParser(),
+  parser() {
+    let lines = 0;
+    return {
+      parse(line) {
+        const { timestamp, hash_ids: ids } = jsonLine(line);
+        if (typeof timestamp !== 'number' || !(timestamp >= 0))
+          throw badValue('timestamp', timestamp, 'ms from the start, a number from 0');
+        if (!Array.isArray(ids) || !ids.every((id) => Number.isSafeInteger(id)))
+          throw badValue('hash_ids', ids, 'an array of whole numbers');
+        const client = String(lines++);
+        return ids.map((id, i) => ({ timeMs: timestamp, op: 'get', key: `block/${id}`, client, joined: i > 0 }));
+      },
+    };
+  },
 };
-
-class MooncakeParser implements LineParser {
-  #lines = 0;
-
-  parse(line: string): readonly TraceRecord[] {
-    const { timestamp, hash_ids: ids } = jsonLine(line);
-    if (typeof timestamp !== 'number' || !(timestamp >= 0))
-      throw badValue('timestamp', timestamp, 'ms from the start, a number from 0');
-    if (!Array.isArray(ids) || !ids.every((id) => Number.isSafeInteger(id)))
-      throw badValue('hash_ids', ids, 'an array of whole numbers');
-    const client = String(this.#lines++);
-    return ids.map((id, i) => ({ timeMs: timestamp, op: 'get', key: `block/${id}`, client, joined: i > 0 }));
-  }
-}

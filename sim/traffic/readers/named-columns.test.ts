@@ -64,7 +64,7 @@ describe('a table of requests', () => {
     expect(read('time,key,op\n5,a,get')).toMatchObject({
       hasEpoch: false,
       gridMs: 1000,
-      notes: ['times are taken for s from the start; --time-unit changes it'],
+      notes: ['times are assumed to be s from the start; --time-unit changes it'],
     });
   });
 
@@ -74,7 +74,7 @@ describe('a table of requests', () => {
 
   it('names missing columns, and columns that are not read', () => {
     expect(read('time,key,region\n2024-05-13T12:00:00Z,a,eu').notes).toEqual([
-      'every request is taken for a get, for no column is called operation, op or method',
+      'every request is assumed to be a get, because no column is named operation, op or method',
       'columns without a known name are not read: region',
     ]);
   });

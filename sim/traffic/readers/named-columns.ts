@@ -4,7 +4,7 @@ import { numbersLike } from '../../input/numbers.ts';
 import { type Aliases, columnsOf, tableShapeOf } from '../../input/table.ts';
 import { accessLog, type LineReader } from './access-log.ts';
 import { LogClock } from './clock.ts';
-import { fieldsOf } from './fields.ts';
+import { fieldNamed } from './fields.ts';
 import { BadField, type TraceFormat } from './format.ts';
 import { isObject, jsonLine } from './json-line.ts';
 import type { LoggedRequest } from './logged-request.ts';
@@ -44,8 +44,8 @@ const UNIT_IN_TITLE = /[^a-z](s|ms|us|µs|ns)\W*$/i;
 const UNITS: Readonly<Record<string, TimeUnit>> = { s: 's', ms: 'ms', us: 'µs', µs: 'µs', ns: 'ns' };
 
 /** Columns that are parsed like the fields of logs. */
-const FIELDS = (['url', 'request', 'bucket', 'status', 'client', 'host'] as const).flatMap((column) =>
-  fieldsOf(column).flatMap((field) => (field === undefined ? [] : [[column, field] as const])),
+const FIELDS = (['url', 'request', 'bucket', 'status', 'client', 'host'] as const).map(
+  (column) => [column, fieldNamed(column)] as const,
 );
 
 /** Columns of response times, with their unit in ms. */
@@ -221,9 +221,9 @@ class NamedReader implements LineReader {
     const isOwn = columns?.status === undefined;
     const ignored = titles.filter((title) => title !== '' && Object.keys(columnsOf([title], COLUMNS)).length === 0);
     return [
-      ...(assumed === undefined ? [] : [`times are taken for ${assumed} from the start; --time-unit changes it`]),
+      ...(assumed === undefined ? [] : [`times are assumed to be ${assumed} from the start; --time-unit changes it`]),
       ...(columns?.operation === undefined && columns?.request === undefined
-        ? ['every request is taken for a get, for no column is called operation, op or method']
+        ? ['every request is assumed to be a get, because no column is named operation, op or method']
         : []),
       ...(isOwn && ignored.length > 0 ? [`columns without a known name are not read: ${ignored.join(', ')}`] : []),
     ];

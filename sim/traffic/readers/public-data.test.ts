@@ -5,21 +5,17 @@ import { operations } from '../request.ts';
 import { readTrace } from '../trace/read-trace.ts';
 import { arc, identities } from './arc.ts';
 import { azureBlob } from './azure-blob.ts';
-import { alibabaBlock, diskSim, k5Cloud, tencentCbs } from './block-devices.ts';
+import { alibabaBlock, diskSim, k5Cloud, msrCambridge, tencentCbs } from './block-devices.ts';
 import { commonLog } from './common-log.ts';
 import { dockerRegistry } from './docker-registry.ts';
 import type { TraceFormat } from './format.ts';
 import { ibmCos } from './ibm-cos.ts';
-import { libCacheSimCsv } from './libcachesim-csv.ts';
+import { libCacheSimCsv, oracleGeneral, vscsi1 } from './libcachesim.ts';
 import { metaCache, tectonic } from './meta.ts';
 import { mooncake } from './mooncake.ts';
-import { msrCambridge } from './msr-cambridge.ts';
-import { oracleGeneral } from './oracle-general.ts';
 import { swim } from './swim.ts';
 import { twitter } from './twitter.ts';
-import { vscsi1 } from './vscsi.ts';
-import { wikiBench } from './wikibench.ts';
-import { wikimedia } from './wikimedia.ts';
+import { wikiBench, wikimedia } from './wikimedia.ts';
 import { worldCup98 } from './world-cup-98.ts';
 
 describe('real lines of each format', () => {

@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { msrCambridge } from './block-devices.ts';
 import { commonLog } from './common-log.ts';
 import type { LineParser, TraceFormat, TraceRecord } from './format.ts';
 import { ibmCos } from './ibm-cos.ts';
-import { libCacheSimCsv } from './libcachesim-csv.ts';
+import { libCacheSimCsv, oracleGeneral } from './libcachesim.ts';
 import { mooncake } from './mooncake.ts';
-import { msrCambridge } from './msr-cambridge.ts';
-import { oracleGeneral } from './oracle-general.ts';
 import { traceFormats } from './registry.ts';
 import { twitter } from './twitter.ts';
 import { wikimedia } from './wikimedia.ts';
@@ -214,7 +213,7 @@ describe('a malformed line', () => {
     ],
     [twitter.parser(), lines.twitterGet.replace('213', '2.5'), /field value size: found "2.5"/],
     [twitter.parser(), '0,key,3', /field value size: missing/],
-    [twitter.parser(), `${lines.twitterGet},9`, /field line: .*accepted: 7 fields at the most: time, key, key size/],
+    [twitter.parser(), `${lines.twitterGet},9`, /field line: .*accepted: 7 fields at most: time, key, key size/],
     [ibmCos.parser(), lines.ibmGet.replace('GET', 'PATCH'), /field operation: found "REST.PATCH.OBJECT"/],
     [ibmCos.parser(), lines.ibmGet.replace('1168', 'big'), /field size: found "big"/],
     [ibmCos.parser(), '5 REST.GET.OBJECT', /field object: missing/],

@@ -3,27 +3,23 @@ import { didYouMean } from '../../names.ts';
 import { TrafficError } from '../traffic-error.ts';
 import { arc, identities } from './arc.ts';
 import { azureBlob } from './azure-blob.ts';
-import { alibabaBlock, diskSim, k5Cloud, tencentCbs } from './block-devices.ts';
+import { alibabaBlock, diskSim, k5Cloud, msrCambridge, tencentCbs } from './block-devices.ts';
 import { commonLog } from './common-log.ts';
 import { customFormat, isCustomFormat } from './custom-format.ts';
 import { dockerRegistry } from './docker-registry.ts';
 import type { TraceFormat } from './format.ts';
 import { ibmCos } from './ibm-cos.ts';
 import { jsonLogs } from './json-logs.ts';
-import { libCacheSimCsv } from './libcachesim-csv.ts';
+import { libCacheSimCsv, oracleGeneral, vscsi1, vscsi2 } from './libcachesim.ts';
 import { cut } from './lines.ts';
 import { metaCache, tectonic } from './meta.ts';
 import { mooncake } from './mooncake.ts';
-import { msrCambridge } from './msr-cambridge.ts';
 import { jsonLines, missingColumn, table } from './named-columns.ts';
-import { oracleGeneral } from './oracle-general.ts';
 import { spacedLogs } from './spaced-logs.ts';
 import { swim } from './swim.ts';
 import { twitter } from './twitter.ts';
-import { vscsi1, vscsi2 } from './vscsi.ts';
 import { w3cLog } from './w3c-log.ts';
-import { wikiBench } from './wikibench.ts';
-import { wikimedia, wikimedia2016 } from './wikimedia.ts';
+import { wikiBench, wikimedia, wikimedia2016 } from './wikimedia.ts';
 import { worldCup98 } from './world-cup-98.ts';
 import { wrappedFormat } from './wrapping.ts';
 
@@ -111,7 +107,7 @@ export function unknownFormat(lines: readonly string[]): string {
   if (lines.every((line) => NUMBERS.test(line)))
     return 'its first lines are numbers in no known format; begin it with a line that names them, such as time,key,size,op';
   if (lines.some((line) => MINIO_TEXT.test(line)))
-    return 'looks like what mc admin trace prints for people; print it again with --json';
+    return 'looks like the text output of mc admin trace; print it again with --json';
   const accepted = traceFormats.map((format) => `${format.name} (${format.title})`).join(', ');
   return `its first lines fit no known format; accepted: ${accepted}`;
 }

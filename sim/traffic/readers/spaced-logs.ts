@@ -1,7 +1,6 @@
 import { accessLog, bestReader, type LineReader, WITH_CACHE } from './access-log.ts';
 import { type Field, fieldsOf } from './fields.ts';
 import type { TraceFormat } from './format.ts';
-import type { LoggedRequest } from './logged-request.ts';
 import { Tokens } from './tokens.ts';
 
 /** A log with fields that are separated by blanks. */
@@ -12,7 +11,7 @@ interface SpacedLog {
   readonly gridMs: number;
   readonly durations?: string;
   /** Text that precedes the fields, after the time that the server's general log puts first. */
-  readonly behind?: string;
+  readonly marker?: string;
   /** Its fields, by their names in `fields.ts`, for each of its versions and usual configurations. A dash is a field that is not used, like those after the last one. */
   readonly orders: readonly string[];
 }
@@ -49,7 +48,7 @@ const LOGS: readonly SpacedLog[] = [
     name: 'ceph-rgw',
     title: 'Ceph Object Gateway (beast)',
     gridMs: 0,
-    behind: 'beast: ',
+    marker: 'beast: ',
     orders: [
       '- client - - time request status transferred - - range longest',
       '- client - - time request status transferred',
@@ -82,28 +81,21 @@ const LOGS: readonly SpacedLog[] = [
   },
 ];
 
-export const spacedLogs: readonly TraceFormat[] = LOGS.map(({ orders, behind = '', ...about }) => {
-  const readers = orders.map((order) => () => new SpacedLineReader(fieldsOf(order), behind));
+export const spacedLogs: readonly TraceFormat[] = LOGS.map(({ orders, marker = '', ...about }) => {
+  const readers = orders.map((order) => () => spacedReader(fieldsOf(order), marker));
   return accessLog({ ...about, reader: (first) => bestReader(readers, first) });
 });
 
-class SpacedLineReader implements LineReader {
-  readonly #fields: readonly (Field | undefined)[];
-  readonly #behind: string;
-  readonly #tokens = new Tokens();
-
-  constructor(fields: readonly (Field | undefined)[], behind: string) {
-    this.#fields = fields;
-    this.#behind = behind;
-  }
-
-  take(line: string, request: LoggedRequest): boolean {
-    const behind = this.#behind === '' ? 0 : line.indexOf(this.#behind);
-    // The server's own log holds more than requests.
-    if (behind < 0) return false;
-    const tokens = this.#tokens;
-    tokens.split(line, behind + this.#behind.length, this.#fields.length);
-    tokens.take(this.#fields, request);
-    return true;
-  }
+function spacedReader(fields: readonly (Field | undefined)[], marker: string): LineReader {
+  const tokens = new Tokens();
+  return {
+    take(line, request) {
+      const start = line.indexOf(marker);
+      // The server's own log holds more than requests.
+      if (start < 0) return false;
+      tokens.split(line, start + marker.length, fields.length);
+      tokens.take(fields, request);
+      return true;
+    },
+  };
 }

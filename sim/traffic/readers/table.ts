@@ -1,6 +1,6 @@
 import { InputError } from '../../input/input-error.ts';
 import type { RecordedOperation } from '../request.ts';
-import { BadField, type LineParser, operationOf, type TraceFormat, type TraceRecord, wholeNumber } from './format.ts';
+import { BadField, type LineParser, type TraceFormat, type TraceRecord } from './format.ts';
 
 /** One line of a table: its fields by the names of their columns. Every method throws BadField if the field is missing or malformed. */
 export class Row {
@@ -15,7 +15,7 @@ export class Row {
     this.index = index;
   }
 
-  /** The field as it stands; undefined where the line is too short, or the table has no such column. */
+  /** The raw field; undefined where the line is too short, or the table has no such column. */
   cell(column: string): string | undefined {
     return this.#cells[this.#columns.indexOf(column)]?.trim();
   }
@@ -27,7 +27,10 @@ export class Row {
   }
 
   whole(column: string): number {
-    return wholeNumber(column, this.cell(column));
+    const found = this.cell(column);
+    const value = found !== undefined && /^\d+$/.test(found) ? Number(found) : Number.NaN;
+    if (!Number.isSafeInteger(value)) throw new BadField(column, found, 'a whole number from 0');
+    return value;
   }
 
   /** A number from 0, with or without a fraction. */
@@ -39,7 +42,9 @@ export class Row {
   }
 
   operation(column: string, words: ReadonlyMap<string, RecordedOperation>): RecordedOperation {
-    return operationOf(column, this.cell(column), words);
+    const op = words.get(this.cell(column) ?? '');
+    if (!op) throw new BadField(column, this.cell(column), [...words.keys()].join(', '));
+    return op;
   }
 }
 
@@ -49,7 +54,7 @@ type About = Omit<TraceFormat, 'matches' | 'parser' | 'recordBytes'>;
 interface Table extends About {
   readonly separator: string;
   /** None for a line that is no request for an object. */
-  record(row: Row): TraceRecord | readonly TraceRecord[] | undefined;
+  record(row: Row): TraceRecord | readonly TraceRecord[];
 }
 
 /** A table whose columns are known by their order; a line may have any of these forms, recognised by its length. */
@@ -74,7 +79,7 @@ export function plainTable({ separator, forms, header, mark, notes = [], record,
         const longest = forms.reduce((a, b) => (b.length > a.length ? b : a));
         const columns = forms.find(({ length }) => length === cells.length) ?? longest;
         if (cells.length > columns.length)
-          throw new BadField('line', line, `${columns.length} fields at the most: ${columns.join(', ')}`);
+          throw new BadField('line', line, `${columns.length} fields at most: ${columns.join(', ')}`);
         return recordsOf(record(new Row(columns, cells, lines++)));
       },
       notes: () => notes,
@@ -118,13 +123,20 @@ export function headedTable({ separator, needs, mark, aliases = {}, record, ...a
   return { ...about, isHeaded: true, parser, matches: (line) => isHeader(line) && mark?.test(line) !== false };
 }
 
-function recordsOf(found: TraceRecord | readonly TraceRecord[] | undefined): readonly TraceRecord[] {
-  if (found === undefined) return [];
-  return isList(found) ? found : [found];
+/** A format of binary records of equal length. */
+interface BinaryTable extends About {
+  readonly recordBytes: number;
+  matches(record: Buffer): boolean;
+  record(record: Buffer): TraceRecord | readonly TraceRecord[];
 }
 
-function isList(found: TraceRecord | readonly TraceRecord[]): found is readonly TraceRecord[] {
-  return Array.isArray(found);
+export function binaryTable({ matches, record, ...about }: BinaryTable): TraceFormat {
+  const parse = (text: string) => recordsOf(record(Buffer.from(text, 'latin1')));
+  return { ...about, matches: (text) => matches(Buffer.from(text, 'latin1')), parser: () => ({ parse }) };
+}
+
+function recordsOf(found: TraceRecord | readonly TraceRecord[]): readonly TraceRecord[] {
+  return 'op' in found ? [found] : found;
 }
 
 function canRead(parser: LineParser, line: string): boolean {

@@ -4,11 +4,10 @@ import { azureBlob } from './azure-blob.ts';
 import { alibabaBlock, diskSim, k5Cloud, tencentCbs } from './block-devices.ts';
 import { dockerRegistry } from './docker-registry.ts';
 import type { TraceFormat } from './format.ts';
+import { vscsi2 } from './libcachesim.ts';
 import { metaCache } from './meta.ts';
 import { formatOf, unknownFormat } from './registry.ts';
-import { vscsi2 } from './vscsi.ts';
-import { wikiBench } from './wikibench.ts';
-import { wikimedia2016 } from './wikimedia.ts';
+import { wikiBench, wikimedia2016 } from './wikimedia.ts';
 
 /** Records of the last of some lines. */
 function read(format: TraceFormat, ...lines: readonly string[]) {

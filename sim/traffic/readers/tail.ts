@@ -45,7 +45,7 @@ export function tailOf(rows: readonly (readonly string[])[]): Tail {
     names[first] = 'received';
   } else if (first >= 0 && second < 0 && !columns[first]?.includes('0')) {
     names[first] = 'microseconds';
-    notes.push(`the number at the end of a line is taken for its duration in µs, as %D; ${REMEDY}`);
+    notes.push(`the number at the end of a line is assumed to be its duration in µs, as %D; ${REMEDY}`);
   }
   const unread = columns.filter(
     (texts, at) =>

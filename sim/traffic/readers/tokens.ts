@@ -22,7 +22,7 @@ export class Tokens {
   readonly #to = new Int32Array(MOST);
   #line = '';
 
-  /** Splits a line, from this place on, into so many fields at the most. */
+  /** Splits a line, from `start` on, into at most `most` fields. */
   split(line: string, start: number, most = MOST): void {
     this.#line = line;
     const length = line.length;

@@ -1,6 +1,6 @@
 import { plainTable, words } from './table.ts';
 
-const operations = words({
+const twitterOperations = words({
   get: ['get', 'gets'],
   put: ['set', 'add', 'replace', 'cas', 'append', 'prepend', 'incr', 'decr'],
   delete: ['delete'],
@@ -23,7 +23,7 @@ export const twitter = plainTable({
   record: (row) => {
     row.whole('key size');
     const sizeBytes = row.whole('value size');
-    const op = row.operation('operation', operations);
+    const op = row.operation('operation', twitterOperations);
     row.whole('TTL');
     return {
       timeMs: row.whole('time') * 1000,

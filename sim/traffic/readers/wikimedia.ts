@@ -1,5 +1,5 @@
 import { BadField } from './format.ts';
-import { PACE_MS, plainTable } from './table.ts';
+import { PACE_MS, plainTable, words } from './table.ts';
 
 /**
  * Requests to Wikimedia's content delivery network in 2019, with or without a header; files of text have no type of image.
@@ -45,6 +45,30 @@ export const wikimedia2016 = plainTable({
       op: 'get',
       key: `${row.text('hash')}${row.cell('query')}`,
       sizeBytes: row.whole('size'),
+    };
+  },
+});
+
+const changes = words({ get: ['-'], put: ['save'] });
+
+/**
+ * Requests to Wikipedia in 2007 (Urdaneta et al., Computer Networks 2009): a counter, seconds from 1970 with ms, address, and `save` where a
+ * page was changed. There are no sizes.
+ */
+export const wikiBench = plainTable({
+  name: 'wikibench',
+  title: 'WikiBench 2007',
+  gridMs: 0,
+  hasEpoch: true,
+  unknownSizeBytes: 16 * 1024,
+  separator: ' ',
+  forms: [['counter', 'time', 'address', 'change']],
+  record: (row) => {
+    row.whole('counter');
+    return {
+      timeMs: Math.round(row.decimal('time') * 1000),
+      op: row.operation('change', changes),
+      key: row.text('address').replace(/^https?:\/\//, ''),
     };
   },
 });

@@ -1,5 +1,6 @@
 import type { RecordedOperation } from '../request.ts';
-import { BadField, type LineParser, type TraceFormat, type TraceRecord } from './format.ts';
+import { BadField } from './format.ts';
+import { binaryTable } from './table.ts';
 
 /** By the number of the method; the others (TRACE, OPTIONS, CONNECT, unknown) are not for objects. */
 const methods: readonly RecordedOperation[] = ['get', 'head', 'put', 'put', 'delete'];
@@ -20,23 +21,16 @@ const isInSeason = (timeS: number) => timeS >= SEASON.fromS && timeS < SEASON.un
  * As in a common log: POST and PUT → put, a GET that was answered 304 → head, 404 means that there is no such object, and
  * the size is that of an answer 200. Whole seconds are the grid.
  */
-export const worldCup98: TraceFormat = {
+export const worldCup98 = binaryTable({
   name: 'world-cup-98',
   title: 'World Cup 98, binary',
   gridMs: 1000,
   hasEpoch: true,
   unknownSizeBytes: 4096,
   recordBytes: 20,
-  matches: (text) => {
-    const record = Buffer.from(text, 'latin1');
-    return isInSeason(record.readUInt32BE(0)) && record.readUInt8(16) < METHODS && record.readUInt8(18) < TYPES;
-  },
-  parser: () => parser,
-};
-
-const parser: LineParser = {
-  parse(text: string): readonly TraceRecord[] {
-    const record = Buffer.from(text, 'latin1');
+  matches: (record) =>
+    isInSeason(record.readUInt32BE(0)) && record.readUInt8(16) < METHODS && record.readUInt8(18) < TYPES,
+  record(record) {
     const timeS = record.readUInt32BE(0);
     const method = record.readUInt8(16);
     if (!isInSeason(timeS))
@@ -46,15 +40,13 @@ const parser: LineParser = {
     if (op === undefined) return [];
     const answer = record.readUInt8(17) & 63;
     const sizeBytes = record.readUInt32BE(12);
-    return [
-      {
-        timeMs: timeS * 1000,
-        op: op === 'get' && answer === status.notModified ? 'head' : op,
-        key: `object/${record.readUInt32BE(8)}`,
-        client: String(record.readUInt32BE(4)),
-        ...(op === 'get' && answer === status.ok && sizeBytes !== NO_SIZE ? { sizeBytes } : {}),
-        missing: answer === status.notFound,
-      },
-    ];
+    return {
+      timeMs: timeS * 1000,
+      op: op === 'get' && answer === status.notModified ? 'head' : op,
+      key: `object/${record.readUInt32BE(8)}`,
+      client: String(record.readUInt32BE(4)),
+      ...(op === 'get' && answer === status.ok && sizeBytes !== NO_SIZE ? { sizeBytes } : {}),
+      missing: answer === status.notFound,
+    };
   },
-};
+});

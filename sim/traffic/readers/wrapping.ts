@@ -1,6 +1,6 @@
 import { InputError } from '../../input/input-error.ts';
 import type { LineParser, TraceFormat } from './format.ts';
-import { isObject } from './json-line.ts';
+import { isObject, tryJson } from './json-line.ts';
 
 /** Removes what a log collector added to a program's line; undefined if it added nothing. */
 type Unwrap = (line: string) => string | undefined;
@@ -32,13 +32,9 @@ const UNWRAPS: readonly Unwrap[] = [
     (member): Unwrap =>
       (line) => {
         if (!line.startsWith('{') || !line.includes(`"${member}"`)) return undefined;
-        try {
-          const object: unknown = JSON.parse(line);
-          const text = isObject(object) ? object[member] : undefined;
-          return typeof text === 'string' ? text.trimEnd() : undefined;
-        } catch {
-          return undefined;
-        }
+        const object = tryJson(line);
+        const text = isObject(object) ? object[member] : undefined;
+        return typeof text === 'string' ? text.trimEnd() : undefined;
       },
   ),
 ];
@@ -54,36 +50,24 @@ export function wrappedFormat(
   for (const unwrap of UNWRAPS) {
     const unwrapped = lines.flatMap((line) => unwrap(line) ?? []);
     const format = unwrapped.length > lines.length / 2 ? formatOf(unwrapped) : undefined;
-    if (format !== undefined) return { ...format, parser: () => new WrappedParser(format.parser(), unwrap) };
+    if (format !== undefined) return { ...format, parser: () => unwrapping(format.parser(), unwrap) };
   }
   return undefined;
 }
 
-class WrappedParser implements LineParser {
-  readonly #parser: LineParser;
-  readonly #unwrap: Unwrap;
-
-  constructor(parser: LineParser, unwrap: Unwrap) {
-    this.#parser = parser;
-    this.#unwrap = unwrap;
-  }
-
-  parse(line: string) {
-    const inner = this.#unwrap(line) ?? line;
-    try {
-      return this.#parser.parse(inner);
-    } catch (error) {
-      // Collectors also forward the server's other messages.
-      if (error instanceof InputError && !REQUEST.test(inner)) return [];
-      throw error;
-    }
-  }
-
-  rest() {
-    return this.#parser.rest?.() ?? [];
-  }
-
-  notes() {
-    return this.#parser.notes?.() ?? [];
-  }
+function unwrapping(parser: LineParser, unwrap: Unwrap): LineParser {
+  return {
+    parse(line) {
+      const inner = unwrap(line) ?? line;
+      try {
+        return parser.parse(inner);
+      } catch (error) {
+        // Collectors also forward the server's other messages.
+        if (error instanceof InputError && !REQUEST.test(inner)) return [];
+        throw error;
+      }
+    },
+    rest: () => parser.rest?.() ?? [],
+    notes: () => parser.notes?.() ?? [],
+  };
 }

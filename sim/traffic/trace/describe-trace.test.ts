@@ -3,9 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { sharedData } from '../../testdata/traffic.ts';
-import { describeTrace } from './describe-trace.ts';
+import { describeTrace, zipfExponent } from './describe-trace.ts';
 import { readTrace } from './read-trace.ts';
-import { zipfExponent } from './zipf-exponent.ts';
 
 describe('the Zipf exponent', () => {
   it.each([0.3, 0.83, 1, 1.4, 3])('is estimated from counts that follow it (%d)', (exponent) => {

@@ -1,33 +1,13 @@
-import type { RecordedOperation } from '../request.ts';
 import { tallyKeys, tallyOperations, tallyTimes } from './tally.ts';
-import type { Trace, TraceOrigin } from './trace.ts';
-import { zipfExponent } from './zipf-exponent.ts';
+import type { Trace } from './trace.ts';
 
 const HOTTEST = 10;
 
 /** Summary of a trace, to decide how to replay it. */
-export interface TraceDescription {
-  readonly origin: TraceOrigin;
-  readonly requests: number;
-  readonly durationMs: number;
-  /** Number of distinct clients; 0 if the trace names none. */
-  readonly clients: number;
-  readonly keys: number;
-  /** Share of the keys with a single request. */
-  readonly onceShare: number;
-  /** See {@link zipfExponent}; absent where there is one key only. */
-  readonly zipf?: number;
-  /** Requests of each operation that occurs. */
-  readonly mix: Partial<Record<RecordedOperation, number>>;
-  /** Over all objects, by the first size recorded for each. */
-  readonly objectBytes: { readonly median: number; readonly p99: number; readonly max: number; readonly sum: number };
-  readonly hottest: readonly { readonly key: string; readonly requests: number; readonly sizeBytes: number }[];
-  /** Requests in each bin of time; the last one may be cut short. */
-  readonly rate: { readonly binMs: number; readonly requests: readonly number[] };
-}
+export type TraceDescription = ReturnType<typeof describeTrace>;
 
 /** Sums up a trace; over time in at most `bins` steps of whole seconds. */
-export function describeTrace(trace: Trace, bins: number): TraceDescription {
+export function describeTrace(trace: Trace, bins: number) {
   const { counts, byRank } = tallyKeys(trace);
   const sorted = byRank.map((key) => counts[key] ?? 0);
   const zipf = zipfExponent(sorted);
@@ -38,11 +18,14 @@ export function describeTrace(trace: Trace, bins: number): TraceDescription {
     origin: trace.origin,
     requests: trace.count,
     durationMs: trace.durationMs,
+    /** 0 if the trace names none. */
     clients: trace.clientCount,
     keys: trace.keys.length,
+    /** Share of the keys with a single request. */
     onceShare: sorted.filter((count) => count === 1).length / trace.keys.length,
     ...(zipf === undefined ? {} : { zipf }),
     mix: tallyOperations(trace.op),
+    /** Over all objects, by the first size recorded for each. */
     objectBytes: {
       median: quantile(0.5),
       p99: quantile(0.99),
@@ -56,4 +39,42 @@ export function describeTrace(trace: Trace, bins: number): TraceDescription {
     })),
     rate: { binMs, requests: tallyTimes(trace.timeMs, binMs, trace.durationMs) },
   };
+}
+
+const LARGEST = 16;
+/** Steps of the binary search: the error is below 0.0001. */
+const STEPS = 18;
+
+/**
+ * The Zipf exponent under which these counts per key are most likely (the estimator of Clauset, Shalizi & Newman,
+ * "Power-law distributions in empirical data", 2009, on ranks up to the number of keys). It is the one under which the mean of
+ * the rank's logarithm is the counted one. Too high if most keys have one or two requests: chance then orders the ranks.
+ *
+ * @param counts - From the hottest key on.
+ * @returns from 0 (all keys equally popular) to 16 (almost only the first); undefined for fewer than two keys
+ */
+export function zipfExponent(counts: Uint32Array): number | undefined {
+  if (counts.length < 2) return undefined;
+  const logs = Float64Array.from(counts, (_, index) => Math.log(index + 1));
+  const wanted = meanLog(logs, (_, index) => counts[index] ?? 0);
+  let low = 0;
+  let high = LARGEST;
+  for (let step = 0; step < STEPS; step++) {
+    const middle = (low + high) / 2;
+    if (meanLog(logs, (log) => Math.exp(-middle * log)) > wanted) low = middle;
+    else high = middle;
+  }
+  return high === LARGEST / (1 << STEPS) ? 0 : (low + high) / 2;
+}
+
+function meanLog(logs: Float64Array, weightOf: (log: number, index: number) => number): number {
+  let sum = 0;
+  let total = 0;
+  for (let index = 0; index < logs.length; index++) {
+    const log = logs[index] ?? 0;
+    const weight = weightOf(log, index);
+    sum += weight * log;
+    total += weight;
+  }
+  return sum / total;
 }

@@ -17,38 +17,22 @@ export function freeMemory(): number {
 }
 
 /** Refuses a trace that does not fit into memory. It does so early: the share of the file that has been read predicts the total. */
-export class MemoryLimit {
-  readonly #path: string;
-  readonly #freeBytes: () => number;
-  #checked = 0;
-
-  constructor(path: string, freeBytes: () => number) {
-    this.#path = path;
-    this.#freeBytes = freeBytes;
-  }
-
-  /**
-   * @param share of the kept requests that has been read, as estimated
-   * @throws TrafficError if there is no room for all of them
-   */
-  check(requests: number, keys: number, share: number): void {
-    if (requests < this.#checked + CHECKED_EVERY) return;
-    this.#checked = requests;
+export function memoryLimit(path: string, available: () => number) {
+  let checked = 0;
+  return (requests: number, keys: number, share: number): void => {
+    if (requests < checked + CHECKED_EVERY) return;
+    checked = requests;
     const expected = requests / share;
     const neededBytes = Math.max(expected * SORTED_BYTES, expected * DESCRIBED_BYTES + keys * DESCRIBED_KEY_BYTES);
-    const freeBytes = this.#freeBytes() + requests * READ_BYTES;
+    const freeBytes = available() + requests * READ_BYTES;
     if (neededBytes <= freeBytes) return;
-    const found = `${inMillions(expected)} million requests need ${inGigabytes(neededBytes)} GB of memory, and ${inGigabytes(freeBytes)} GB are free`;
+    const found = `${twoDigits(expected / 1e6)} million requests need ${twoDigits(neededBytes / 1e9)} GB of memory, and ${twoDigits(freeBytes / 1e9)} GB are free`;
     throw new TrafficError(
-      `trace ${this.#path}: about ${found}; accepted: a part of it (--from and --until), or a file with a sample of its lines`,
+      `trace ${path}: about ${found}; accepted: a part of it (--from and --until), or a file with a sample of its lines`,
     );
-  }
+  };
 }
 
-function inMillions(count: number): string {
-  return String(Number((count / 1e6).toPrecision(2)));
-}
-
-function inGigabytes(bytes: number): string {
-  return String(Number((bytes / 1e9).toPrecision(2)));
+function twoDigits(value: number): number {
+  return Number(value.toPrecision(2));
 }

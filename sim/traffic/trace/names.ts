@@ -1,5 +1,4 @@
-import { Column } from './column.ts';
-import { growingBuffer } from './growing-buffer.ts';
+import { Column, growingBuffer } from './column.ts';
 
 /** Texts by their numbers, from 0. */
 export interface Names extends Iterable<string> {

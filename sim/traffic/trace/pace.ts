@@ -77,13 +77,13 @@ export class TracePacing {
   /** The lowest time scale that reaches this mean number of requests per second; rounded down by up to 1 %, to be readable. */
   timeScaleFor(perS: number): number {
     if (perS >= this.perS(this.once)) return readable((perS * this.#part.durationMs) / (this.#part.count * SECOND_MS));
-    return readable(least(this.once, (timeScale) => this.perS(timeScale) >= perS));
+    return readable(bisect(0, this.once, (timeScale) => this.perS(timeScale) >= perS));
   }
 
   /** The highest time scale, up to this one, at which no second has more than `mostPerS` requests. */
   smoothUpTo(timeScale: number, mostPerS: number): number {
     const isSteep = (each: number) => busiestStretch(this.#part, each * SECOND_MS).requests > mostPerS;
-    return isSteep(timeScale) ? readable(least(timeScale, isSteep)) : timeScale;
+    return isSteep(timeScale) ? readable(bisect(0, timeScale, isSteep)) : timeScale;
   }
 
   /** How the trace is replayed at this time scale: repeatedly if it would end too early. */
@@ -130,9 +130,9 @@ function partOf(survey: TraceSurvey, fromMs: number, untilMs: number): TraceSurv
   };
 }
 
-/** The lowest number up to `most` that is enough. All higher ones must be enough, too. */
-function least(most: number, isEnough: (value: number) => boolean): number {
-  let [low, high] = [0, most];
+/** The lowest number from `least` to `most` that is enough. All higher ones must be enough, too. */
+export function bisect(least: number, most: number, isEnough: (value: number) => boolean): number {
+  let [low, high] = [least, most];
   for (let step = 0; step < STEPS; step++) {
     const middle = (low + high) / 2;
     if (isEnough(middle)) high = middle;

@@ -1,6 +1,6 @@
 import { TrafficError } from '../traffic-error.ts';
 import { TraceBuilder } from './builder.ts';
-import { freeMemory, MemoryLimit } from './memory-limit.ts';
+import { freeMemory, memoryLimit } from './memory-limit.ts';
 import { type ScannedTrace, type ScanOptions, scanTrace } from './scan-trace.ts';
 import type { Trace } from './trace.ts';
 
@@ -45,10 +45,10 @@ function inSeconds(ms: number): string {
 
 function scanInto(builder: TraceBuilder, path: string, options: ReadOptions): Promise<ScannedTrace> {
   const { fromMs = 0, untilMs, freeBytes = freeMemory, onProgress } = options;
-  const limit = new MemoryLimit(path, freeBytes);
+  const checkMemory = memoryLimit(path, freeBytes);
   const isWhole = fromMs === 0 && untilMs === undefined;
   const progress = (share: number) => {
-    limit.check(builder.requests, builder.keys, isWhole ? share : 1);
+    checkMemory(builder.requests, builder.keys, isWhole ? share : 1);
     onProgress?.(share);
   };
   return scanTrace(path, { ...options, onProgress: progress }, (record, format) => builder.add(record, format));

@@ -3,7 +3,7 @@ import { mixPair, toUnit } from '../hash.ts';
 /**
  * Spreads requests that share a tick of a coarse clock over that tick, in place, without changing their
  * order: the moments are sorted uniform draws, so that a Poisson process stays one. A replay without this
- * is an artificial load of batches. Ticks that stand closer than `gridMs` don't overlap.
+ * is an artificial load of batches. Ticks that are closer than `gridMs` don't overlap.
  *
  * @param timeMs ascending times
  * @param joined 1 where a request was issued together with the one before it: it gets the same moment
@@ -26,28 +26,16 @@ export function spreadTicks(
       until++;
     }
     const widthMs = Math.min(gridMs, (timeMs[until] ?? nextMs) - tickMs);
-    spreadOne(timeMs, joined, from, until, groups, widthMs, earlier);
+    // Distances of exponential draws, scaled to the tick's width, are those of sorted uniform ones.
+    const draw = (group: number) => -Math.log(toUnit(mixPair(earlier + from, group)));
+    let total = 0;
+    for (let group = 0; group <= groups; group++) total += draw(group);
+    let sum = 0;
+    let group = 0;
+    for (let i = from; i < until; i++) {
+      if (i === from || joined[i] === 0) sum += draw(group++);
+      timeMs[i] = (timeMs[i] ?? 0) + (sum / total) * widthMs;
+    }
     from = until;
-  }
-}
-
-/** Distances of exponential draws, scaled to the tick's width, are those of sorted uniform ones. */
-function spreadOne(
-  timeMs: Float64Array,
-  joined: Uint8Array,
-  from: number,
-  until: number,
-  groups: number,
-  widthMs: number,
-  earlier: number,
-) {
-  const draw = (group: number) => -Math.log(toUnit(mixPair(earlier + from, group)));
-  let total = 0;
-  for (let group = 0; group <= groups; group++) total += draw(group);
-  let sum = 0;
-  let group = 0;
-  for (let i = from; i < until; i++) {
-    if (i === from || joined[i] === 0) sum += draw(group++);
-    timeMs[i] = (timeMs[i] ?? 0) + (sum / total) * widthMs;
   }
 }

@@ -39,9 +39,7 @@ describe('objects larger than the store may hold', () => {
     const plan = planOf({ largest: 2e6 }, 1_000, large);
     expect([...plan.keySpace]).toEqual([{ key: 'a', sizeBytes: 2e6 }]);
     expect(drain(plan.source(testStreams('a'))).map(({ sizeBytes }) => sizeBytes)).toEqual(Array(10).fill(2e6));
-    expect(plan.notes).toEqual([
-      expect.stringMatching(/^objects larger than 2 MB, 1 of 1, are played as large as that/),
-    ]);
+    expect(plan.notes).toEqual([expect.stringMatching(/^objects larger than 2 MB, 1 of 1, are reduced to that size/)]);
     expect(planOf({ largest: 2e6 }).notes).toEqual([]);
   });
 });

@@ -1,9 +1,7 @@
-import type { RandomStream } from '../../host.ts';
 import type { LoadPlan, LoggedAnswers, Replay } from '../load-plan.ts';
 import { traceFormats } from '../readers/registry.ts';
-import { operations, type StoredObject, type TrafficRequest } from '../request.ts';
+import { operations, type StoredObject, type Streams, type TrafficRequest, type TrafficSource } from '../request.ts';
 import type { TraceSpec } from '../schema.ts';
-import type { Streams, TrafficSource } from '../source.ts';
 import { firstWhere } from './sorted-order.ts';
 import type { Trace } from './trace.ts';
 
@@ -66,7 +64,37 @@ export class TracePlan implements LoadPlan {
   }
 
   source(streams: Streams): TrafficSource {
-    return new TraceSource(this.#trace, this.#spec, this.durationMs, streams);
+    const trace = this.#trace;
+    const { sample, loops, timeScale, clients } = this.#spec;
+    const sampleStream = streams('traffic:sample');
+    const clientStream = streams('traffic:clients');
+    // Converted to strings once, since the store hashes the key of every request.
+    const keys = [...trace.keys];
+    const sizeBytes = trace.keySizeBytes.slice();
+    const request: TrafficRequest = { atMs: 0, op: 'get', key: '', sizeBytes: 0, client: 0 };
+    let position = 0;
+    return {
+      next: () => {
+        while (position < loops * trace.count) {
+          const i = position % trace.count;
+          const atMs = ((trace.timeMs[i] ?? 0) + Math.floor(position / trace.count) * trace.durationMs) / timeScale;
+          if (atMs >= this.durationMs) break;
+          position++;
+          if (sample < 1 && sampleStream.next() >= sample) continue;
+          const key = trace.key[i] ?? 0;
+          const client = trace.client[i] ?? -1;
+          const recorded = trace.sizeBytes[i] ?? -1;
+          request.atMs = atMs;
+          request.op = operations[trace.op[i] ?? 0] ?? 'get';
+          if (request.op === 'put' && recorded >= 0) sizeBytes[key] = recorded;
+          request.key = keys[key] ?? '';
+          request.sizeBytes = sizeBytes[key] ?? 0;
+          request.client = client >= 0 ? client : clientStream.below(clients);
+          return request;
+        }
+        return undefined;
+      },
+    };
   }
 
   describe(): string {
@@ -86,7 +114,7 @@ export class TracePlan implements LoadPlan {
 function withoutLarger(trace: Trace, mostBytes: number): Trace {
   const larger = trace.keySizeBytes.reduce((count, bytes) => count + (bytes > mostBytes ? 1 : 0), 0);
   const cut = (column: Float64Array) => column.map((bytes) => Math.min(bytes, mostBytes));
-  const note = `objects larger than ${mostBytes / 1e6} MB, ${larger} of ${trace.keys.length}, are played as large as that, since a node has to read each out in one piece and in time; --set traffic.largest=SIZE changes it`;
+  const note = `objects larger than ${mostBytes / 1e6} MB, ${larger} of ${trace.keys.length}, are reduced to that size, because a node must read each in one piece before the timeout; --set traffic.largest=SIZE changes it`;
   const notes = larger === 0 ? [] : [note];
   const { origin, keySizeBytes, sizeBytes } = trace;
   return {
@@ -108,66 +136,5 @@ function countBefore(timeMs: Float64Array, limitMs: number): number {
 function* storedObjects(trace: Trace): Generator<StoredObject> {
   for (let i = 0; i < trace.keys.length; i++) {
     if (trace.storedBefore[i] === 1) yield { key: trace.keys.at(i) ?? '', sizeBytes: trace.keySizeBytes[i] ?? 0 };
-  }
-}
-
-class TraceSource implements TrafficSource {
-  readonly #trace: Trace;
-  readonly #spec: TraceSpec;
-  readonly #durationMs: number;
-  readonly #sampleStream: RandomStream;
-  readonly #clientStream: RandomStream;
-  readonly #request: TrafficRequest = { atMs: 0, op: 'get', key: '', sizeBytes: 0, client: 0 };
-  /** Converted to strings once, since the store hashes the key of every request. */
-  readonly #keys: readonly string[];
-  /** Size of each object as last put. */
-  readonly #sizeBytes: Float64Array;
-  #index = 0;
-  #loop = 0;
-
-  constructor(trace: Trace, spec: TraceSpec, durationMs: number, streams: Streams) {
-    this.#trace = trace;
-    this.#spec = spec;
-    this.#durationMs = durationMs;
-    this.#sampleStream = streams('traffic:sample');
-    this.#clientStream = streams('traffic:clients');
-    this.#keys = [...trace.keys];
-    this.#sizeBytes = trace.keySizeBytes.slice();
-  }
-
-  next(): TrafficRequest | undefined {
-    const i = this.#nextIndex();
-    if (i < 0) return undefined;
-    const trace = this.#trace;
-    const key = trace.key[i] ?? 0;
-    const op = operations[trace.op[i] ?? 0] ?? 'get';
-    const client = trace.client[i] ?? -1;
-    const recorded = trace.sizeBytes[i] ?? -1;
-    if (op === 'put' && recorded >= 0) this.#sizeBytes[key] = recorded;
-    const request = this.#request;
-    request.atMs = this.#atMs(i);
-    request.op = op;
-    request.key = this.#keys[key] ?? '';
-    request.sizeBytes = this.#sizeBytes[key] ?? 0;
-    request.client = client >= 0 ? client : this.#clientStream.below(this.#spec.clients);
-    return request;
-  }
-
-  /** Index of the next request that is played, -1 at the end. */
-  #nextIndex(): number {
-    const { sample, loops } = this.#spec;
-    for (;;) {
-      if (this.#index === this.#trace.count) {
-        this.#index = 0;
-        this.#loop++;
-      }
-      if (this.#loop >= loops || this.#atMs(this.#index) >= this.#durationMs) return -1;
-      const i = this.#index++;
-      if (sample === 1 || this.#sampleStream.next() < sample) return i;
-    }
-  }
-
-  #atMs(index: number): number {
-    return ((this.#trace.timeMs[index] ?? 0) + this.#loop * this.#trace.durationMs) / this.#spec.timeScale;
   }
 }

@@ -6,7 +6,7 @@ export interface TraceOrigin {
   /** Name of the format. */
   readonly format: string;
   readonly bytes: number;
-  /** SHA-256 of the file as it lies on the disk, in hex. */
+  /** SHA-256 of the file as stored on disk, in hex. */
   readonly sha256: string;
   readonly lines: number;
   /** Malformed lines that were skipped. */
