@@ -23,7 +23,7 @@ export default defineScenario({
   // Starts all nodes that stand by.
   faults: [at('4s').addNodes(dataNodes)],
   variants: { default: {}, '8-mb-per-s': limited(8e6), '4-mb-per-s': limited(4e6) },
-  // Five seeds do not tell the limits from the default.
+  // Five seeds show no significant difference between the limits and the default.
   seeds: 10,
   answeredBy: ['getP99Ms', 'timeToBalanceMs', 'availability'],
 });

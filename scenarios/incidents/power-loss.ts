@@ -21,7 +21,7 @@ const OTHERS = [
 /** With as many chunks as a store has, chance puts some on every group that it may choose: here each group has a partition. */
 const randomWithinFour: PlacementDefinition<unknown> = {
   name: 'random-within-four',
-  summary: 'The first replica stands anywhere, the others on any two of the four nodes after it.',
+  summary: 'The first replica is on any node, the others on any two of the four nodes after it.',
   source: 'Random replication as at Facebook, in A. Cidon et al., "Copysets" (ATC 2013).',
   complexity: 'Look-up O(replicas); no memory.',
   weakness: 'Most combinations of three nodes hold all replicas of something.',

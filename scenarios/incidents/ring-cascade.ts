@@ -1,6 +1,6 @@
 import { defineScenario } from 'evenkeel';
 
-/** Four nodes on one ring, each able to answer for every key, as caches are; one of them serves about so many reads a second. */
+/** Four nodes on one ring, each able to answer for every key, as caches are; READS_PER_S is the capacity of one. */
 const NODES = 4;
 const READS_PER_S = 118;
 /** The hot key's share of all reads, and the utilization of its owner. */

@@ -4,8 +4,7 @@ import type { Mutant } from './mutant.ts';
 export const CHECK_MUTANTS: readonly Mutant[] = [
   {
     id: 'check-reads-back-in-a-rush',
-    description:
-      'a store is filled and read back with as many operations at a time as ever, however many of them time out',
+    description: 'filling and reading back the store do not lower their concurrency when operations time out',
     edits: [
       {
         file: 'sim/experiment/workload/bulk.ts',
@@ -14,12 +13,12 @@ export const CHECK_MUTANTS: readonly Mutant[] = [
       },
     ],
     expects: ['I8-answers', 'start'],
-    because: 'that alone keeps the store overloaded, with no fault in sight',
+    because: 'that alone keeps the store overloaded, without any fault',
     focus: 'short-timeouts',
   },
   {
     id: 'check-looks-for-first-blocks-only',
-    description: 'all blocks of an object are taken to lie in the partition of its first one',
+    description: 'all blocks of an object are assumed to be in the partition of its first one',
     edits: [
       {
         file: 'sim/check/block-layout.ts',
@@ -28,7 +27,7 @@ export const CHECK_MUTANTS: readonly Mutant[] = [
       },
     ],
     expects: ['I1'],
-    because: 'a loss of another block, allowed and reported, is held against the store',
+    because: 'an allowed and reported loss of another block counts as a violation',
     focus: 'lost-blocks',
   },
   {

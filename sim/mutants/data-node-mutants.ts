@@ -17,7 +17,7 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'data-goes-on-after-failed-sync',
-    description: 'a failed sync is taken for a good one',
+    description: 'a failed sync is treated as successful',
     edits: [
       {
         file: 'sim/store/datanode/disk/commit-queue.ts',
@@ -26,7 +26,7 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
       },
     ],
     expects: ['I1'],
-    because: 'what the disk never had is acknowledged',
+    because: 'data that never reached the disk is acknowledged',
     focus: 'failing-syncs',
   },
   {
@@ -179,7 +179,7 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
       },
     ],
     expects: ['I8-leftovers'],
-    because: 'blocks stay that metadata knows nothing of any more',
+    because: 'blocks remain that metadata no longer tracks',
     focus: 'leftovers',
   },
 ];

@@ -13,7 +13,7 @@ export const METADATA_MUTANTS: readonly Mutant[] = [
       },
     ],
     expects: ['I2', 'I2-linearizable', 'I3'],
-    because: 'a late repetition undoes what others have written since',
+    because: 'a late retry undoes later writes',
     focus: 'elections',
   },
   {
@@ -27,7 +27,7 @@ export const METADATA_MUTANTS: readonly Mutant[] = [
       },
     ],
     expects: [...LOSS, 'I4'],
-    because: 'the log is another one, and all that was acknowledged is forgotten',
+    because: 'the new log lacks all acknowledged writes',
     focus: 'lone-member',
   },
   {
@@ -41,7 +41,7 @@ export const METADATA_MUTANTS: readonly Mutant[] = [
       },
     ],
     expects: ['I2', 'I2-linearizable'],
-    because: 'no order of the operations explains a condition that held and could not',
+    because: 'no order of the operations explains why the condition held',
   },
   {
     id: 'metadata-copies-without-counting',

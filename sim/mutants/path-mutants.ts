@@ -55,8 +55,8 @@ export const PATH_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'sim/store/gateway/health/director.ts',
-        find: 'sound: keep(all, isSound),',
-        replace: 'sound: keep(this.#pool.table, isSound),',
+        find: 'healthy: keep(all, isHealthy),',
+        replace: 'healthy: keep(this.#pool.table, isHealthy),',
       },
     ],
     expects: ['I15'],
@@ -64,7 +64,7 @@ export const PATH_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'map-is-asked-for-once',
-    description: 'a process that missed the news of a map never asks whether there is a newer one',
+    description: 'a process that missed a map notification never polls for a newer map',
     edits: [
       {
         file: MAPS,
@@ -123,10 +123,10 @@ export const PATH_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'client-remembers-the-wrong-body',
-    description: 'the body of the version before is kept with the newest one',
+    description: 'the previous version’s body is cached under the newest version',
     edits: [{ file: 'sim/store/client/object-cache.ts', find: ': same?.body;', replace: ': known?.body;' }],
     expects: ['I2', 'I2-linearizable', 'I11'],
-    because: 'a read gives what was there before, as if it were the newest',
+    because: 'a read returns stale data as the newest version',
   },
   {
     id: 'raft-draws-from-the-machine',

@@ -119,7 +119,7 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
   },
   {
     id: 'raft-drops-pre-vote',
-    description: 'a member that was cut off raises its term time and again, and deposes the leader when it returns',
+    description: 'a member that was cut off keeps raising its term, and deposes the leader when it returns',
     edits: [
       {
         file: 'sim/store/raft/core/member.ts',
@@ -138,8 +138,8 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'sim/store/raft/joining-member.ts',
-        find: "this.#state = 'asks whether to found';\n    this.onTimer();",
-        replace: 'this.#listener.onNoGroup();',
+        find: "this.#state = 'discovering';\n    this.onTimer();",
+        replace: 'this.#onNoGroup();',
       },
     ],
     expects: [...LOSS, 'I4', 'I5', 'exception'],
@@ -174,7 +174,7 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
       },
     ],
     expects: ['I5-disruption'],
-    because: 'one broken link is enough to depose leaders over and over, though a majority is whole',
+    because: 'one broken link is enough to depose leaders over and over, though a majority is connected',
     focus: 'elections',
   },
   {

@@ -54,7 +54,7 @@ export const policies: readonly PolicyInfo[] = [
     name: 'panic-threshold',
     component: 'gateway',
     setting: 'panicShare',
-    summary: 'Reads from all replicas alike when too few nodes are sound to carry the load.',
+    summary: 'Reads from all replicas alike when too few nodes are healthy to carry the load.',
     source: 'Envoy, panic threshold.',
     complexity: 'O(1) a request.',
     weakness: 'Sends requests to nodes that are known to be ill.',

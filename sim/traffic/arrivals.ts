@@ -3,7 +3,7 @@ import type { RandomStream } from '../host.ts';
 import { closedLoopSchema } from './closed-loop.ts';
 import { numberField, strict } from './fields.ts';
 import { kindsFor } from './kinds.ts';
-import { duration } from './units.ts';
+import { positiveDuration } from './units.ts';
 
 /**
  * When requests arrive, at unit rate: a rate curve then stretches this time, so that any arrivals follow any
@@ -18,8 +18,6 @@ export interface Arrivals {
 
 const poisson: Arrivals = { gap: (stream) => stream.exponential(1), describe: () => 'Poisson' };
 const constant: Arrivals = { gap: () => 1, describe: () => 'constant' };
-
-const length = duration.refine((value) => value > 0, 'accepted: longer than 0 ms');
 
 /** Independent requests of many clients. */
 const poissonSchema = strict({ kind: z.literal('poisson') });
@@ -38,7 +36,7 @@ const mmppSchema = strict({
   /** Share of the time that is burst. */
   share: numberField('a number between 0 and 1', (value) => value > 0 && value < 1).default(0.1),
   /** Mean length of a burst at the traffic's base rate; at twice that rate bursts are half as long. */
-  burst: length.default(1000),
+  burst: positiveDuration.default(1000),
 });
 
 /**
@@ -49,8 +47,8 @@ const mmppSchema = strict({
 const onOffSchema = strict({
   kind: z.literal('on-off'),
   /** Mean lengths at the traffic's base rate. */
-  on: length.default(1000),
-  off: length.default(1000),
+  on: positiveDuration.default(1000),
+  off: positiveDuration.default(1000),
   /** Tail exponent: the nearer to 1, the longer the longest; below 2 the variance is infinite. */
   shape: numberField('a number above 1', (value) => value > 1).default(1.5),
 });

@@ -34,11 +34,13 @@ export const shapedMixSchema = strict({
 /** Draws requests by weight. */
 export class Mix {
   readonly #names: readonly ShapeName[];
+  readonly #shapes: readonly RequestShape[];
   readonly #upTo: readonly number[];
   readonly #total: number;
 
   constructor(weights: Weights) {
     this.#names = shapeNames.filter((name) => (weights[name] ?? 0) > 0);
+    this.#shapes = this.#names.map((name) => shapes[name]);
     let sum = 0;
     this.#upTo = this.#names.map((name) => {
       sum += weights[name] ?? 0;
@@ -49,16 +51,16 @@ export class Mix {
 
   /** True if no request that it draws needs details. */
   get plain(): boolean {
-    return this.#names.every((name) => !('detail' in shapes[name]));
+    return this.#shapes.every(({ detail }) => detail === undefined);
   }
 
   draw(stream: RandomStream): RequestShape {
     const at = stream.next() * this.#total;
-    for (let i = 0; i < this.#names.length; i++) {
-      const name = this.#names[i];
-      if (name && at < (this.#upTo[i] ?? 0)) return shapes[name];
+    for (let i = 0; i < this.#shapes.length; i++) {
+      const shape = this.#shapes[i];
+      if (shape && at < (this.#upTo[i] ?? 0)) return shape;
     }
-    return shapes[this.#names[this.#names.length - 1] ?? 'get'];
+    return this.#shapes.at(-1) ?? shapes.get;
   }
 
   /** `get 90 %, put 10 %` */

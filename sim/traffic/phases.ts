@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { fraction, notNegative, strict, wholeFromOne } from './fields.ts';
 import { kindsFor } from './kinds.ts';
 import { TrafficError } from './traffic-error.ts';
-import { duration } from './units.ts';
+import { duration, positiveDuration } from './units.ts';
 
 /** One knot of a rate factor over time; between knots the factor is linear. Two knots at one time make a step. */
 export interface FactorKnot {
@@ -37,8 +37,6 @@ interface PhaseContext {
   readonly durationMs: number;
 }
 
-const longerThanZero = duration.refine((value) => value > 0, 'accepted: longer than 0 ms');
-
 /** The new rate: a multiple of the base rate, or per second. */
 const level = { rateFactor: notNegative.optional(), rate: notNegative.optional() };
 
@@ -52,7 +50,7 @@ const hotKey = strict({
   share: fraction,
   rank: wholeFromOne.optional(),
   /** After this time another key becomes the hot one. */
-  moveEvery: longerThanZero.optional(),
+  moveEvery: positiveDuration.optional(),
 });
 
 /** The rate changes at once, temporarily or permanently. */
@@ -97,7 +95,7 @@ const hotKeySchema = strict({
 const diurnalSchema = strict({
   kind: z.literal('diurnal'),
   /** From one peak to the next: scale a day down to what a run can last. */
-  period: longerThanZero,
+  period: positiveDuration,
   /** When the first peak is; by default in the middle of the period, so that the traffic begins at night. */
   peak: duration.optional(),
   /** Amplitude, relative to the mean: at 0.5 the peak has three times the rate of the night. */
@@ -116,7 +114,7 @@ const thunderingHerdSchema = strict({
   kind: z.literal('thundering-herd'),
   at: duration,
   duration,
-  within: longerThanZero.default(1_000),
+  within: positiveDuration.default(1_000),
 });
 
 /** How the traffic changes over time. */

@@ -8,7 +8,7 @@ import { phaseKinds } from './phases.ts';
 import { popularityKinds } from './popularity.ts';
 import type { TraceFormat } from './readers/format.ts';
 import { sizeKinds } from './sizes.ts';
-import { byteSize, duration, timeUnit } from './units.ts';
+import { byteSize, duration, positiveDuration, timeUnit } from './units.ts';
 import { type WorkloadName, withWorkload } from './workloads.ts';
 
 const maxKeys = 1 << 30;
@@ -28,7 +28,7 @@ const common = {
   /** The most read key gets this many times its gets, on top of all other requests. */
   hottestKeyFactor: wholeFromOne.optional(),
   /** Unanswered requests are sent again when the store answers again, all within this time: a thundering herd after each recovery. */
-  herd: duration.refine((value) => value > 0, 'accepted: longer than 0 ms').optional(),
+  herd: positiveDuration.optional(),
 };
 
 /** Traffic drawn from distributions. */
@@ -41,7 +41,7 @@ export const generatedSchema = strict({
     popularity: popularityKinds.schema.default({ kind: 'zipf', exponent: 0.99 }),
     prefix: z.string().default('object/'),
     /** After this time each key hands its popularity to the next: a working set that drifts through all keys. */
-    drift: duration.refine((value) => value > 0, 'accepted: longer than 0 ms').optional(),
+    drift: positiveDuration.optional(),
   }).refine(({ popularity, drift }) => drift === undefined || popularity.kind !== 'latest', {
     path: ['drift'],
     message: 'latest keys drift by themselves; accepted: no drift',

@@ -38,6 +38,8 @@ export function quantity<Parsed extends number | string>(what: string, parse: (v
 /** A span of time: a number of ms, or a text with a unit. Gives ms, 0 or more. */
 export const duration = quantity("ms from 0, or a text such as '250ms', '60s', '5m', '2h'", parseDuration);
 
+export const positiveDuration = duration.refine((value) => value > 0, 'accepted: longer than 0 ms');
+
 /** A size: a number of bytes, or a text with a unit. Gives whole bytes, 0 or more. */
 export const byteSize = quantity("bytes from 0, or a text such as '512b', '64kb', '64 KiB', '1gb'", parseByteSize);
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { PlacementDefinition, PlacementNode, PlacementTable } from './placement.ts';
 import { murmurPoint, murmurPoints } from './ring.ts';
-import { byName } from './shared/by-name.ts';
+import { inNaturalOrder } from './shared/by-name.ts';
 import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
 import { HashRing } from './shared/hash-ring.ts';
 import { placementByRing } from './shared/owner-stream.ts';
@@ -25,7 +25,7 @@ function tokensOf(nodes: readonly PlacementNode[], count: number, before?: Place
   });
   const rings = new Map([...inZones].map(([zone, owned]) => [zone, new TokenRing(owned)]));
   const places = new Map(nodes.map(({ id }, place) => [id, place]));
-  for (const node of byName(nodes.filter(({ id }) => !had.has(id)))) {
+  for (const node of inNaturalOrder(nodes.filter(({ id }) => !had.has(id)))) {
     const place = places.get(node.id) ?? 0;
     const ring = rings.get(node.zone);
     const found = ring?.join(place, count) ?? [...murmurPoints(node, count)];

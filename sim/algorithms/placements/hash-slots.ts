@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { NodeId } from '../../host.ts';
 import type { PlacementDefinition, PlacementNode, PlacementTable } from './placement.ts';
-import { slotCount, slotOfNumber } from './shared/crc16.ts';
+import { slotCount, slotOfKey } from './shared/crc16.ts';
 import { PreferredFirst } from './shared/preferred-first.ts';
 import { createSlots, rebalanceSlots } from './shared/redis-slots.ts';
 
@@ -56,7 +56,7 @@ export const hashSlots: PlacementDefinition<z.infer<typeof options>> = {
     const picker = new PreferredFirst(nodes);
     return {
       replicas(partition, count) {
-        const slot = slotOfNumber(partition);
+        const slot = slotOfKey(String(partition));
         return picker.pick(slot, [places[slot] ?? -1], count);
       },
       table: () => toTable(nodes, places),

@@ -1,6 +1,7 @@
 import { z } from 'zod';
+import { byName } from '../../names.ts';
 import type { PlacementDefinition, PlacementNode } from './placement.ts';
-import { byName } from './shared/by-name.ts';
+import { inNaturalOrder } from './shared/by-name.ts';
 import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
 import { StreamPlacement } from './shared/owner-stream.ts';
 
@@ -9,12 +10,12 @@ const options = z.strictObject({ unequalWeights });
 /** The first nodes of all zones, then the second ones, and so on: zones by name, nodes by number. */
 function alternated(nodes: readonly PlacementNode[]): PlacementNode[] {
   const met = new Map<string, number>();
-  const ranked = byName(nodes).map((node) => {
+  const ranked = inNaturalOrder(nodes).map((node) => {
     const round = met.get(node.zone) ?? 0;
     met.set(node.zone, round + 1);
     return { node, round };
   });
-  ranked.sort((a, b) => a.round - b.round || (a.node.zone < b.node.zone ? -1 : 1));
+  ranked.sort((a, b) => a.round - b.round || byName(a.node.zone, b.node.zone));
   return ranked.map(({ node }) => node);
 }
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { PlacementDefinition } from './placement.ts';
-import { byName } from './shared/by-name.ts';
+import { inNaturalOrder } from './shared/by-name.ts';
 import { checkEqualWeights, unequalWeights } from './shared/equal-weights.ts';
 import { placementByCircle } from './shared/owner-stream.ts';
 
@@ -16,6 +16,10 @@ export const modulo: PlacementDefinition<z.infer<typeof options>> = {
   options,
   create: (nodes, chosen) => {
     checkEqualWeights('modulo', nodes, chosen.unequalWeights);
-    return placementByCircle(byName(nodes), Int32Array.from(nodes.keys()), (partition) => partition % nodes.length);
+    return placementByCircle(
+      inNaturalOrder(nodes),
+      Int32Array.from(nodes.keys()),
+      (partition) => partition % nodes.length,
+    );
   },
 };

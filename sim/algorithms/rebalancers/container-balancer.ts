@@ -1,9 +1,17 @@
 import { z } from 'zod';
 import type { NodeId } from '../../host.ts';
 import type { RebalancerDefinition, RebalanceView } from './rebalancer.ts';
-import { holdMs, type Layout, type LayoutNode, type LayoutPartition, type Step } from './shared/layout.ts';
-import { layoutRebalancer } from './shared/standstill.ts';
-import { fullBesideMean, fullPercent, meanPercent, sized } from './shared/utilisation.ts';
+import {
+  fullPercent,
+  holdMs,
+  type Layout,
+  type LayoutNode,
+  type LayoutPartition,
+  meanPercent,
+  type Step,
+  sized,
+} from './shared/layout.ts';
+import { fullBesideMean, layoutRebalancer } from './shared/standstill.ts';
 
 const GIB = 1024 * 1024 * 1024;
 

@@ -1,14 +1,7 @@
 import { z } from 'zod';
 import { type AlgorithmRegistry, createAlgorithm, registeredName } from '../algorithm.ts';
-import type { ServingChange, Traffic } from '../cluster-map.ts';
-import type {
-  PlannedMove,
-  RebalancePartition,
-  Rebalancer,
-  RebalancerDefinition,
-  RebalanceView,
-  Standstill,
-} from './rebalancer.ts';
+import type { Traffic } from '../cluster-map.ts';
+import type { PlannedMove, RebalancePartition, Rebalancer, RebalancerDefinition } from './rebalancer.ts';
 import { Layout, type LayoutNode, minBy } from './shared/layout.ts';
 
 type Others = AlgorithmRegistry<undefined, Rebalancer>;
@@ -35,62 +28,54 @@ type Options = z.output<ReturnType<typeof optionsOver>>;
 /** A key counts as this much hotter when its copies are to be removed, so that one near the limit keeps them. */
 const HYSTERESIS = 1.5;
 
-class HotKeys implements Rebalancer {
-  readonly #options: Options;
-  readonly #over: Rebalancer;
-
-  constructor(given: Options, over: Rebalancer) {
-    this.#options = given;
-    this.#over = over;
+function hotKeys({ share, maxReaders, leastPerS, keepMs }: Options, over: Rebalancer): Rebalancer {
+  function readersFor(reads: number, mean: number, replicas: number): number {
+    if (reads < leastPerS) return 0;
+    const nodes = Math.ceil(reads / (share * mean));
+    return Math.min(maxReaders, Math.max(0, nodes - replicas));
   }
 
-  plan(view: RebalanceView): readonly PlannedMove[] {
-    const moves = this.#over.plan(view);
-    const moving = new Set(moves.map(({ partition }) => partition));
-    const layout = new Layout(view, 0);
-    const mean = meanHeat(layout);
-    const copies: PlannedMove[] = [];
-    for (const partition of view.partitions) {
-      const { number, joining, replicas, readers = [] } = partition;
-      if (joining.length > 0 || moving.has(number)) continue;
-      const reads = topReadsOf(partition);
-      if (readers.length >= this.#readersFor(reads, mean, replicas.length)) continue;
-      const to = coolest(layout, partition);
-      const [from] = replicas;
-      if (to === undefined || from === undefined) continue;
-      // Keeps the next hot partition from choosing the same node.
-      to.heat += reads / (replicas.length + readers.length + 1);
-      const why = `one key is read ${reads.toFixed(0)} times a second, from ${replicas.length + readers.length} nodes`;
-      copies.push({ partition: number, from, to: to.id, cause: 'heat', asReader: true, why });
-    }
-    return [...moves, ...copies];
-  }
-
-  serve(view: RebalanceView): readonly ServingChange[] {
-    const mean = meanHeat(new Layout(view, 0));
-    const changes = [...(this.#over.serve?.(view) ?? [])];
-    for (const partition of view.partitions) {
-      const { number, replicas, readers = [], movedMs } = partition;
-      const node = readers.at(-1);
-      if (node === undefined || movedMs + this.#options.keepMs > view.nowMs) continue;
-      const reads = topReadsOf(partition);
-      if (readers.length <= this.#readersFor(HYSTERESIS * reads, mean, replicas.length)) continue;
-      const why = `its hottest key is read ${reads.toFixed(0)} times a second`;
-      changes.push({ kind: 'retire', partition: number, node, why });
-    }
-    return changes;
-  }
-
-  whyNone(view: RebalanceView): Standstill {
-    const { rule, nodes } = this.#over.whyNone?.(view) ?? { rule: 'no replica has to move', nodes: [] };
-    return { rule: `no key is hot enough for one more copy; ${rule}`, nodes };
-  }
-
-  #readersFor(reads: number, mean: number, replicas: number): number {
-    if (reads < this.#options.leastPerS) return 0;
-    const nodes = Math.ceil(reads / (this.#options.share * mean));
-    return Math.min(this.#options.maxReaders, Math.max(0, nodes - replicas));
-  }
+  return {
+    plan(view) {
+      const moves = over.plan(view);
+      const moving = new Set(moves.map(({ partition }) => partition));
+      const layout = new Layout(view, 0);
+      const mean = meanHeat(layout);
+      const copies: PlannedMove[] = [];
+      for (const partition of view.partitions) {
+        const { number, joining, replicas, readers = [] } = partition;
+        if (joining.length > 0 || moving.has(number)) continue;
+        const reads = topReadsOf(partition);
+        if (readers.length >= readersFor(reads, mean, replicas.length)) continue;
+        const to = coolest(layout, partition);
+        const [from] = replicas;
+        if (to === undefined || from === undefined) continue;
+        // Keeps the next hot partition from choosing the same node.
+        to.heat += reads / (replicas.length + readers.length + 1);
+        const why = `one key is read ${reads.toFixed(0)} times a second, from ${replicas.length + readers.length} nodes`;
+        copies.push({ partition: number, from, to: to.id, cause: 'heat', asReader: true, why });
+      }
+      return [...moves, ...copies];
+    },
+    serve(view) {
+      const mean = meanHeat(new Layout(view, 0));
+      const changes = [...(over.serve?.(view) ?? [])];
+      for (const partition of view.partitions) {
+        const { number, replicas, readers = [], movedMs } = partition;
+        const node = readers.at(-1);
+        if (node === undefined || movedMs + keepMs > view.nowMs) continue;
+        const reads = topReadsOf(partition);
+        if (readers.length <= readersFor(HYSTERESIS * reads, mean, replicas.length)) continue;
+        const why = `its hottest key is read ${reads.toFixed(0)} times a second`;
+        changes.push({ kind: 'retire', partition: number, node, why });
+      }
+      return changes;
+    },
+    whyNone(view) {
+      const { rule, nodes } = over.whyNone?.(view) ?? { rule: 'no replica has to move', nodes: [] };
+      return { rule: `no key is hot enough for one more copy; ${rule}`, nodes };
+    },
+  };
 }
 
 /** Reads per second of its most-read key, from all nodes that serve it. */
@@ -131,8 +116,7 @@ export function hotKeysOver(others: Others): RebalancerDefinition<Options> {
     complexity: 'That of the other rebalancer, and O(partitions + hot partitions × nodes) per plan',
     weakness: 'Copies whole partitions for one key, and helps no writes: they go to all copies.',
     options,
-    create(_context, chosen): Rebalancer {
-      return new HotKeys(chosen, createAlgorithm('rebalancer', others, chosen.over, chosen.overOptions, undefined));
-    },
+    create: (_context, chosen) =>
+      hotKeys(chosen, createAlgorithm('rebalancer', others, chosen.over, chosen.overOptions, undefined)),
   };
 }

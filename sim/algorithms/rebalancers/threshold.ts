@@ -1,8 +1,7 @@
 import { z } from 'zod';
 import type { RebalancerDefinition } from './rebalancer.ts';
-import { holdMs, type Layout, type LayoutNode } from './shared/layout.ts';
-import { layoutRebalancer } from './shared/standstill.ts';
-import { fullBesideMean, fullPercent, meanPercent, sized } from './shared/utilisation.ts';
+import { fullPercent, holdMs, type Layout, type LayoutNode, meanPercent, sized } from './shared/layout.ts';
+import { fullBesideMean, layoutRebalancer } from './shared/standstill.ts';
 
 const options = z.strictObject({
   thresholdPercent: z

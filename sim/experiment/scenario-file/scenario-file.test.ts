@@ -84,6 +84,12 @@ describe('a scenario as YAML or JSON', () => {
     );
   });
 
+  it('reports an alias without an anchor as an error in the file', async () => {
+    expect(await mistake(load(YAML.replace('{ count: 6 }', '*nodes'), 'alias.yaml'))).toMatch(
+      /^alias\.yaml: Unresolved alias.*nodes$/,
+    );
+  });
+
   it('blames no line for what the command line sets', async () => {
     expect(await mistake(load(YAML, 'set.yaml', 'traffic.rate=-1'))).toBe(
       'set.yaml: traffic.rate: found -1; accepted: a number above 0',

@@ -15,7 +15,13 @@ export class ScenarioText {
       throw new UserError(errors.map(({ message, pos: [at] }) => `${file}${this.#place(at)}: ${message}`).join('\n'));
     // Only editors use it.
     if (isMap(this.#document.contents)) this.#document.delete('$schema');
-    this.raw = this.#document.toJS();
+    try {
+      this.raw = this.#document.toJS();
+    } catch (error) {
+      // The library throws this for an alias without an anchor.
+      if (error instanceof ReferenceError) throw new UserError(`${file}: ${error.message}`);
+      throw error;
+    }
   }
 
   /** The position, as `:12:5`, of the path with which a message begins, or of the unknown key that it names. */

@@ -3,12 +3,12 @@ import { type GatewayError, type GatewayReply, type GatewayRequest, isGatewayRep
 import type { Peer } from '../peer-rotation.ts';
 import type { StoreClient } from './client.ts';
 
-/** A gateway's answer that is no error. */
+/** A gateway's successful answer. */
 export type BlockReply = Exclude<GatewayReply, { kind: 'gateway.error' }>;
 
 /** Receives the result of fetching or storing a block. Exactly one of `onBlock` and `onBlockFailed` is called, once. */
 export interface BlockHandler {
-  /** What is wrong with an answer, undefined if nothing: a faulty one is asked for again. */
+  /** Returns what is wrong with an answer, if anything. A faulty answer is retried. */
   faultInBlock(tag: number, reply: BlockReply): string | undefined;
   onBlock(tag: number, reply: BlockReply): void;
   /** Given up; `error` is the last one seen. */

@@ -51,9 +51,4 @@ export class CopyOperation extends MetadataOperation {
         return false;
     }
   }
-
-  protected giveUp(error: string, mayTakeEffect: boolean): void {
-    if (mayTakeEffect) this.leaveUnknown(error, 0);
-    else this.fail(error);
-  }
 }

@@ -25,9 +25,4 @@ export class DeleteOperation extends MetadataOperation {
     else this.succeed({ kind: 'precondition-failed', generation }, 0);
     return true;
   }
-
-  protected giveUp(error: string, mayTakeEffect: boolean): void {
-    if (mayTakeEffect) this.leaveUnknown(error, 0);
-    else this.fail(error);
-  }
 }

@@ -19,12 +19,11 @@ const ALL: Wanted['ranges'] = [];
 const MAX_LOOKUPS = 3;
 
 /**
- * A read: metadata names the newest version, then its blocks are fetched side by side and put together. The answer is one
+ * A read: metadata names the newest version, then its blocks are fetched in parallel and joined. The answer is one
  * version or nothing, never a mixture.
  */
 export class GetOperation extends BlockwiseOperation implements MetadataHandler, TimerHandler {
   readonly #range: ByteRange | undefined;
-  #state: 'lookup' | 'cached' | 'fetch' = 'lookup';
   #lookup: Lookup;
   #asked: MetadataCall | undefined;
   #version: ObjectVersion | undefined;
@@ -46,10 +45,6 @@ export class GetOperation extends BlockwiseOperation implements MetadataHandler,
     this.#lookup = new Lookup(client, key, staleWithinMs);
   }
 
-  get state(): string {
-    return this.#state;
-  }
-
   start(): void {
     const cached = this.#lookup.cached();
     if (cached === undefined) this.#ask();
@@ -63,7 +58,6 @@ export class GetOperation extends BlockwiseOperation implements MetadataHandler,
   }
 
   #readSoon(version: ObjectVersion): void {
-    this.#state = 'cached';
     this.#version = version;
     // The handler is never called before this returns, even if everything is cached.
     this.client.host.timers.after(0, this, 0);
@@ -118,7 +112,6 @@ export class GetOperation extends BlockwiseOperation implements MetadataHandler,
 
   #ask(): void {
     this.#lookups += 1;
-    this.#state = 'lookup';
     this.#asked = this.client.metadata.ask(this.#lookup.request(), this.deadlineMs, this, 0);
   }
 
@@ -138,7 +131,7 @@ export class GetOperation extends BlockwiseOperation implements MetadataHandler,
     }
     this.allowFor(Math.min(version.sizeBytes, range?.lengthBytes ?? version.sizeBytes));
     const body = this.client.cache?.bodyOf(version);
-    if (body !== undefined) this.#give(version, range === undefined ? body : part(body, range));
+    if (body !== undefined) this.#deliver(version, range === undefined ? body : part(body, range));
     else if (range === undefined) this.#fetch(version.blocks, ALL);
     else {
       const { blocks, ranges } = within(version, range);
@@ -147,7 +140,6 @@ export class GetOperation extends BlockwiseOperation implements MetadataHandler,
   }
 
   #fetch(blocks: Wanted['blocks'], ranges: Wanted['ranges']): void {
-    this.#state = 'fetch';
     this.#ranges = ranges;
     this.#parts = new Array<Body | undefined>(blocks.length);
     this.transfer(blocks);
@@ -157,16 +149,16 @@ export class GetOperation extends BlockwiseOperation implements MetadataHandler,
     const version = this.#version;
     if (version === undefined) throw new Error('a get ended its fetch before its lookup');
     const body = joined(this.#parts);
-    const isLone = this.#range === undefined && version.blocks.length === 1;
+    const isSingleBlock = this.#range === undefined && version.blocks.length === 1;
     // One block only: so a range of it is cut the same way here as on a data node.
-    if (isLone) this.client.cache?.confirm(version, 0, body);
+    if (isSingleBlock) this.client.cache?.confirm(version, 0, body);
     // Each block's checksum was verified on arrival: that of one whole block is the body's.
     const isOneBlock = this.blocks.length === 1 && this.#ranges[0] === undefined;
-    this.#give(version, body, isOneBlock ? this.blocks[0]?.checksum : undefined);
+    this.#deliver(version, body, isOneBlock ? this.blocks[0]?.checksum : undefined);
   }
 
   /** `known`: the checksum of the body's bytes, if it was just verified. */
-  #give(version: ObjectVersion, body: Body, known?: number): void {
+  #deliver(version: ObjectVersion, body: Body, known?: number): void {
     const whole = this.#range === undefined;
     const checksum = known ?? crc32c(body.bytes);
     const result = { kind: 'object', generation: version.generation, body, checksum } as const;

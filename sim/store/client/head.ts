@@ -35,10 +35,6 @@ export class HeadOperation extends MetadataOperation implements TimerHandler {
     return true;
   }
 
-  protected giveUp(error: string): void {
-    this.fail(error);
-  }
-
   protected found({ generation, sizeBytes }: ObjectVersion): void {
     this.succeed({ kind: 'version', generation, sizeBytes }, 0);
   }

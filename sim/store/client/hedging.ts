@@ -20,7 +20,6 @@ export class Hedging {
     return valueMs === undefined ? undefined : valueMs * MARGIN;
   }
 
-  /** A get begins. */
   began(): void {
     this.#budget.earn();
   }
@@ -38,7 +37,6 @@ export class Hedging {
     this.#latencies.record(Number.POSITIVE_INFINITY);
   }
 
-  /** Takes one hedge out of the budget, if there is one. */
   spend(): boolean {
     return this.#budget.spend();
   }

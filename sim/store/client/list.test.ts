@@ -1,8 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { OutcomeLog, Rig } from '../testdata/rig.ts';
-import type { ListQuery } from './list-query.ts';
-import { listToken, readListToken } from './list-token.ts';
+import { type ListQuery, listToken, readListToken } from './list-query.ts';
 import type { Result } from './outcome.ts';
 
 type Page = Extract<Result, { kind: 'page' }>;
@@ -123,7 +122,7 @@ describe('the token of a listing', () => {
     ];
     for (const query of refused)
       expect(() => rig.client.list(query, received, 0)).toThrow(
-        /^token: found '.*', accepted: what a page of the same/,
+        /^token: found '.*', accepted: the next token of a page with the same/,
       );
     expect([rig.metadata.received, received.outcomes, rig.client.open]).toEqual([[], [], 0]);
   });

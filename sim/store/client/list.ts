@@ -1,7 +1,6 @@
 import type { MetadataReply } from '../messages/metadata.ts';
 import type { StoreClient } from './client.ts';
-import type { ListQuery } from './list-query.ts';
-import { type ListPosition, listToken } from './list-token.ts';
+import { type ListPosition, type ListQuery, listToken } from './list-query.ts';
 import { MetadataOperation } from './metadata-operation.ts';
 import type { OutcomeHandler } from './outcome.ts';
 
@@ -58,10 +57,6 @@ export class ListOperation extends MetadataOperation {
       more: next !== undefined,
     });
     return true;
-  }
-
-  protected giveUp(error: string): void {
-    this.fail(error);
   }
 
   get #after(): string {

@@ -6,15 +6,14 @@ import { Operation } from './operation.ts';
 export abstract class MetadataOperation extends Operation implements MetadataHandler {
   #call: MetadataCall | undefined;
 
-  get state(): string {
-    return 'asking';
-  }
-
   /** Ends the operation if the reply is of an expected kind; else returns false. */
   protected abstract take(reply: MetadataReply): boolean;
 
   /** Ends the operation without a result. A write may still take effect. */
-  protected abstract giveUp(error: string, mayTakeEffect: boolean): void;
+  #giveUp(error: string, mayTakeEffect: boolean): void {
+    if (mayTakeEffect && (this.name === 'copy' || this.name === 'delete')) this.leaveUnknown(error, 0);
+    else this.fail(error);
+  }
 
   protected ask(request: MetadataRequest): void {
     this.#call = this.client.metadata.ask(request, this.deadlineMs, this, 0);
@@ -22,12 +21,12 @@ export abstract class MetadataOperation extends Operation implements MetadataHan
 
   onMetadata(_tag: number, reply: MetadataReply): void {
     this.countMetadataAttempts(this.#call?.tries ?? 1);
-    if (!this.take(reply)) this.giveUp(refusalOf(reply), this.#call?.mayTakeEffect === true || !isRefusal(reply));
+    if (!this.take(reply)) this.#giveUp(refusalOf(reply), this.#call?.mayTakeEffect === true || !isRefusal(reply));
   }
 
   onMetadataFailed(_tag: number, mayTakeEffect: boolean): void {
     this.countMetadataAttempts(this.#call?.tries ?? 1);
-    this.giveUp(mayTakeEffect ? 'unanswered' : 'metadata-unavailable', mayTakeEffect);
+    this.#giveUp(mayTakeEffect ? 'unanswered' : 'metadata-unavailable', mayTakeEffect);
   }
 }
 
@@ -38,7 +37,6 @@ export function isRefusal(reply: MetadataReply): reply is Refusal {
   return reply.kind === 'metadata.bad-request' || reply.kind === 'object.conflict';
 }
 
-/** Why metadata did not do what it was asked, in words. */
 export function refusalOf(reply: MetadataReply): string {
   return isRefusal(reply) ? reply.detail : `metadata answered ${reply.kind}`;
 }

@@ -100,10 +100,9 @@ export class ObjectCache {
     if (entry.chargedBytes > this.#limitBytes) return;
     this.#entries.set(key, entry);
     this.#usedBytes += entry.chargedBytes;
-    for (const [oldest, { chargedBytes }] of this.#entries) {
+    for (const [oldest, evicted] of this.#entries) {
       if (this.#usedBytes <= this.#limitBytes) return;
-      this.#entries.delete(oldest);
-      this.#usedBytes -= chargedBytes;
+      this.#remove(oldest, evicted);
     }
   }
 

@@ -38,9 +38,6 @@ export abstract class Operation {
     this.from = from;
   }
 
-  /** What it waits for, for people who inspect a running system. */
-  abstract readonly state: string;
-
   /** Undefined unless this is a conditional write. */
   protected condition: Condition | undefined;
   /** The source key of a copy, or the own key of a put of a range. */
@@ -52,7 +49,7 @@ export abstract class Operation {
     return this.#ended;
   }
 
-  /** Lets the deadline follow the size, where the settings say so. */
+  /** Extends the deadline by the transfer time at `minBytesPerS`. */
   protected allowFor(sizeBytes: number): void {
     const { deadlineMs, minBytesPerS } = this.client.config;
     if (minBytesPerS !== undefined) this.deadlineMs = this.startedMs + deadlineMs + (1_000 * sizeBytes) / minBytesPerS;
@@ -75,28 +72,23 @@ export abstract class Operation {
 
   /** `checksum` is that of the whole object, where it was read or written as a whole. */
   protected succeed(result: Result, sizeBytes: number, checksum = 0, listing?: Listing): void {
+    // A failed condition read and wrote no generation.
+    const generation = result.kind !== 'precondition-failed' && 'generation' in result ? result.generation : 0;
     const outcome = { status: 'ok', result, attempts: this.#attempts } as const;
-    this.#end(outcome, sizeBytes, generationOf(result), checksum, '', listing);
+    this.#end(outcome, sizeBytes, generation, checksum, listing);
   }
 
   /** Did not take effect and never will. `checksum` is what a write would have written. */
   protected fail(error: string, checksum = 0): void {
-    this.#end({ status: 'failed', error, attempts: this.#attempts }, 0, 0, checksum, error);
+    this.#end({ status: 'failed', error, attempts: this.#attempts }, 0, 0, checksum);
   }
 
   /** A write that may take effect. `checksum` is what would then be read. */
   protected leaveUnknown(error: string, checksum: number): void {
-    this.#end({ status: 'unknown', error, attempts: this.#attempts }, 0, 0, checksum, error);
+    this.#end({ status: 'unknown', error, attempts: this.#attempts }, 0, 0, checksum);
   }
 
-  #end(
-    outcome: Outcome,
-    sizeBytes: number,
-    generation: number,
-    checksum: number,
-    error: string,
-    listing?: Listing,
-  ): void {
+  #end(outcome: Outcome, sizeBytes: number, generation: number, checksum: number, listing?: Listing): void {
     if (this.#ended) throw new Error(`${this.name} of '${this.key}' ended twice`);
     this.#ended = true;
     const { host } = this.client;
@@ -115,7 +107,7 @@ export abstract class Operation {
       checksum,
       attempts: this.#blockAttempts,
       metadataAttempts: this.#metadataAttempts,
-      error,
+      error: outcome.status === 'ok' ? '' : outcome.error,
       condition: this.condition,
       from: this.from,
       consumed: this.consumed,
@@ -124,23 +116,5 @@ export abstract class Operation {
     host.trace.emit(event);
     this.client.ended();
     this.#handler.onOutcome(this.#tag, outcome);
-  }
-}
-
-/** The generation that was read or written; 0 if there is none, or a condition failed. */
-function generationOf(result: Result): number {
-  switch (result.kind) {
-    case 'object':
-    case 'version':
-    case 'found':
-    case 'stored':
-    case 'copied':
-    case 'deleted':
-      return result.generation;
-    case 'missing':
-    case 'page':
-    case 'list-compacted':
-    case 'precondition-failed':
-      return 0;
   }
 }

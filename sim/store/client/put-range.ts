@@ -14,7 +14,7 @@ import { PutOperation } from './put.ts';
 /** How often a range is applied to the newest version before the write fails with `conflict`. */
 const MAX_ROUNDS = 8;
 
-/** Tells the answer to a lookup from that to a commit. */
+/** Tag of lookups; commits have 0. */
 const LOOKUP = 1;
 
 /** Bytes to write into an object. They may reach beyond its end, but leave no gap. */
@@ -56,10 +56,6 @@ export class PutRangeOperation extends PutOperation {
     super(client, key, patch.body, condition, handler, tag, attributes, key);
     this.#patch = patch;
     this.#wanted = condition;
-  }
-
-  override get state(): string {
-    return this.#lookup === undefined ? super.state : 'lookup';
   }
 
   protected override begin(partitions: number): void {

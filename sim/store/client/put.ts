@@ -31,7 +31,6 @@ export class PutOperation extends BlockwiseOperation implements MetadataHandler,
   #replaces: BlockSpan | undefined;
   /** Size of the blocks that the new version keeps of the old one. */
   #keptBytes = 0;
-  #state: 'map' | 'storing' | 'committing' = 'map';
   #timer: TimerId = 0;
   #acked: (readonly NodeId[])[] = [];
   #commit: MetadataCall | undefined;
@@ -58,10 +57,6 @@ export class PutOperation extends BlockwiseOperation implements MetadataHandler,
     this.#condition = condition;
     this.#attributes = attributes;
     this.#checksum = crc32c(body.bytes);
-  }
-
-  get state(): string {
-    return this.#state;
   }
 
   /** The number of partitions is not known yet: {@link start} follows, or the deadline. */
@@ -178,13 +173,11 @@ export class PutOperation extends BlockwiseOperation implements MetadataHandler,
   }
 
   #store(blocks: readonly BlockRef[]): void {
-    this.#state = 'storing';
     this.#acked = [];
     this.transfer(blocks);
   }
 
   protected onAllBlocks(): void {
-    this.#state = 'committing';
     if (this.#token === '') {
       this.#token = this.client.nextId();
       this.#committedMs = this.client.host.clock.nowMs();

@@ -1,9 +1,9 @@
-import { writeUtf8 } from '../../algorithms/hashes/hash.ts';
+import { utf8 } from '../../algorithms/hashes/hash.ts';
 import type { Body } from '../../host.ts';
 import type { ByteRange } from '../messages/block.ts';
+import { isCount } from '../messages/shape.ts';
 import type { Condition } from '../model.ts';
-import type { ListQuery } from './list-query.ts';
-import { type ListPosition, readListToken } from './list-token.ts';
+import { type ListPosition, type ListQuery, readListToken } from './list-query.ts';
 
 /** Longest key, in bytes of UTF-8, as in Amazon S3. */
 export const MAX_KEY_BYTES = 1_024;
@@ -73,7 +73,7 @@ export function checkList(query: ListQuery): CheckedList {
     throw new InvalidRequest(
       'token',
       `'${token.slice(0, 40)}'`,
-      'what a page of the same prefix and delimiter gave as next',
+      'the next token of a page with the same prefix and delimiter',
     );
   return { limit, position };
 }
@@ -92,10 +92,6 @@ function checkText(field: string, text: string, least: number): void {
   if (LONE_SURROGATE.test(text)) throw new InvalidRequest(field, 'half a surrogate pair', accepted);
   // A UTF-16 unit makes one to three bytes, so short and very long texts need no counting.
   if (text.length * 3 <= MAX_KEY_BYTES) return;
-  const bytes = text.length > MAX_KEY_BYTES ? text.length : writeUtf8(text, new Uint8Array(text.length * 3));
+  const bytes = text.length > MAX_KEY_BYTES ? text.length : utf8(text).length;
   if (bytes > MAX_KEY_BYTES) throw new InvalidRequest(field, `${bytes} bytes or more`, accepted);
-}
-
-function isCount(value: number): boolean {
-  return Number.isSafeInteger(value) && value >= 0;
 }

@@ -2,7 +2,6 @@ import type { AttemptOutcome } from '../../algorithms/balancers/balancer.ts';
 import type { StoreEvent } from '../events.ts';
 import type { Gateway } from './gateway.ts';
 import type { PooledBackend } from './health/backend-pool.ts';
-import type { HealthReporter } from './health/health-reporter.ts';
 import type { Verdict } from './traffic-window.ts';
 
 /** What an attempt at a data node is made for. */
@@ -18,11 +17,9 @@ export interface AttemptPurpose {
 /** Counts the attempts of reads and writes at data nodes: for limits, metrics, the retry budget, health and the trace. */
 export class Attempts {
   readonly #gateway: Gateway;
-  readonly #reporter: HealthReporter;
 
-  constructor(gateway: Gateway, reporter: HealthReporter) {
+  constructor(gateway: Gateway) {
     this.#gateway = gateway;
-    this.#reporter = reporter;
   }
 
   /** Whether a data node has had enough time to answer what was sent at `sentMs`, whatever the caller's deadline. */
@@ -41,7 +38,7 @@ export class Attempts {
   /** Called once for each attempt that was sent. Returns how long it took, in ms. */
   ended(backend: PooledBackend, purpose: AttemptPurpose, outcome: AttemptOutcome, verdict: Verdict): number {
     const { op, partition, sentMs, isRetry } = purpose;
-    const { host, metrics, budget, guard } = this.#gateway;
+    const { host, metrics, budget, guard, reporter } = this.#gateway;
     backend.inFlight -= 1;
     metrics.attempts += 1;
     if (outcome === 'timeout') metrics.timeouts += 1;
@@ -53,14 +50,9 @@ export class Attempts {
     else if (verdict === 'fault') budget.ended?.(false);
     const latencyMs = host.clock.nowMs() - sentMs;
     guard.ended(backend, verdict, sentMs);
-    this.#reporter.attemptEnded(backend, op, outcome, verdict, latencyMs);
+    reporter.attemptEnded(backend, op, outcome, verdict, latencyMs);
     const event: StoreEvent = { kind: 'attempt', backend: backend.id, partition, outcome, latencyMs, retry: isRetry };
     host.trace.emit(event);
     return latencyMs;
-  }
-
-  /** A read was answered, `latencyMs` after its first attempt was sent. */
-  readAnswered(latencyMs: number): void {
-    this.#reporter.gotAnswer(latencyMs);
   }
 }

@@ -2,45 +2,26 @@ import type { DataRefusal } from '../messages/block.ts';
 import type { GatewayError } from '../messages/gateway.ts';
 import type { Verdict } from './traffic-window.ts';
 
-/** The error that a client gets for a data node's refusal. */
-export function errorOf(refusal: DataRefusal): GatewayError {
-  switch (refusal) {
-    case 'absent':
-    case 'overloaded':
-    case 'no-space':
-    case 'bad-request':
-      return refusal;
-    case 'conflict':
-      return 'bad-request';
-    case 'corrupt':
-    case 'io-error':
-      return 'bad-gateway';
-    case 'stale-epoch':
-    case 'generation':
-    case 'fenced':
-      return 'unavailable';
-  }
-}
-
 /**
- * What a refusal says about the data node: a fault if another replica might have served the request; no fault if the node was
- * right to refuse.
+ * For each refusal of a data node: the client's error, and the verdict on the node. It is a fault if another replica might have served
+ * the request, and no fault if the node was right to refuse.
  */
-export function verdictOf(refusal: DataRefusal): Verdict {
-  switch (refusal) {
-    case 'corrupt':
-    case 'io-error':
-    case 'overloaded':
-    case 'fenced':
-      return 'fault';
-    case 'absent':
-    case 'conflict':
-    case 'stale-epoch':
-    case 'generation':
-    case 'bad-request':
-    case 'no-space':
-      return 'success';
-  }
+const REFUSALS: Readonly<Record<DataRefusal, { readonly error: GatewayError; readonly verdict: Verdict }>> = {
+  absent: { error: 'absent', verdict: 'success' },
+  'no-space': { error: 'no-space', verdict: 'success' },
+  'bad-request': { error: 'bad-request', verdict: 'success' },
+  conflict: { error: 'bad-request', verdict: 'success' },
+  'stale-epoch': { error: 'unavailable', verdict: 'success' },
+  generation: { error: 'unavailable', verdict: 'success' },
+  fenced: { error: 'unavailable', verdict: 'fault' },
+  overloaded: { error: 'overloaded', verdict: 'fault' },
+  corrupt: { error: 'bad-gateway', verdict: 'fault' },
+  'io-error': { error: 'bad-gateway', verdict: 'fault' },
+};
+
+/** Replies are not validated, so an unknown refusal must not end the process. */
+export function meaningOf(refusal: DataRefusal) {
+  return REFUSALS[refusal] ?? REFUSALS['io-error'];
 }
 
 /** Whether the same request may succeed later. Such errors carry Retry-After. */

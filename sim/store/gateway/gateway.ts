@@ -61,7 +61,8 @@ export class Gateway implements Service, MapListener, GatewayView {
   readonly health: PassiveHealth<PooledBackend>;
   readonly guard: BackendGuard;
   readonly metrics = new GatewayMetrics();
-  readonly attempts: Attempts;
+  readonly attempts = new Attempts(this);
+  readonly reporter: HealthReporter;
   readonly stragglers: StragglerReporter;
   /** For pauses before retries. */
   readonly jitter: RandomStream;
@@ -72,7 +73,7 @@ export class Gateway implements Service, MapListener, GatewayView {
   readonly #maps: MapCache;
   readonly #layers: readonly Middleware[];
   readonly #enter: Next;
-  readonly #succeed: (config: GatewayConfig, predecessor: Gateway) => void;
+  readonly #startSuccessor: (config: GatewayConfig, predecessor: Gateway) => void;
   #predecessor: Gateway | undefined;
   #serving = false;
   /** The newest map that the predecessor had when this gateway took over. */
@@ -80,14 +81,14 @@ export class Gateway implements Service, MapListener, GatewayView {
   /** How this gateway first learned that a newer map exists. */
   #mapVia: 'push' | 'stale-answer' | 'refresh' = 'refresh';
 
-  /** @param succeed - Starts another gateway on the same host, in the place of the given one. */
+  /** @param startSuccessor - Starts another gateway on the same host, in the place of the given one. */
   constructor(
     host: Host,
     config: GatewayConfig,
-    succeed: (config: GatewayConfig, predecessor: Gateway) => void,
+    startSuccessor: (config: GatewayConfig, predecessor: Gateway) => void,
     predecessor: Gateway | undefined,
   ) {
-    this.#succeed = succeed;
+    this.#startSuccessor = startSuccessor;
     this.#predecessor = predecessor;
     this.host = host;
     this.config = config;
@@ -106,7 +107,7 @@ export class Gateway implements Service, MapListener, GatewayView {
     this.jitter = host.random.stream('retry-backoff');
     const channel = new MetadataChannel(host, config);
     this.stragglers = new StragglerReporter(host, channel, config.confirmEveryMs);
-    this.attempts = new Attempts(this, new HealthReporter(host, channel, this.#pool, config));
+    this.reporter = new HealthReporter(host, channel, this.#pool, config);
     this.#maps = new MapCache(host, channel, config.mapPollMs, this);
     this.#layers = createLayers(host, config.middleware, config);
     this.#enter = compose(this.#layers, (context) => this.#proxy(context));
@@ -177,7 +178,7 @@ export class Gateway implements Service, MapListener, GatewayView {
   }
 
   reload(settings = this.config): void {
-    this.#succeed(inForce(settings), this);
+    this.#startSuccessor(inForce(settings), this);
   }
 
   onMessage(message: Message, _from: NodeId): void {

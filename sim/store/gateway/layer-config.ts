@@ -52,13 +52,4 @@ export type AdaptiveConcurrencyConfig = z.infer<typeof adaptiveConcurrencySchema
 export type AccessLogConfig = z.infer<typeof accessLogSchema>;
 
 /** The gateway settings that layers may use. */
-export interface LayerSettings {
-  readonly zone: string;
-  readonly retryAfterMs: number;
-  readonly deadlineMarginMs: number;
-  readonly maxInFlight: number;
-  readonly maxInFlightPerClient: number;
-  readonly maxBodyBytes: number;
-  readonly adaptiveConcurrency: AdaptiveConcurrencyConfig;
-  readonly accessLog: AccessLogConfig;
-}
+export type LayerSettings = z.output<z.ZodObject<typeof layerSettings>> & { readonly zone: string };

@@ -2,9 +2,9 @@ import { parseOptions } from '../../algorithms/algorithm.ts';
 import type { Host } from '../../host.ts';
 import { didYouMean } from '../../names.ts';
 import { AccessLog } from './access-log.ts';
-import { AdaptiveConcurrency } from './adaptive-concurrency.ts';
+import { adaptiveConcurrency } from './adaptive-concurrency.ts';
 import type { LayerSettings } from './layer-config.ts';
-import { Deadline, MaxBody, MaxInFlight, MaxPerClient } from './limits.ts';
+import { deadline, maxBody, maxInFlight, maxPerClient } from './limits.ts';
 import type { LayerDefinition, Middleware } from './middleware.ts';
 
 /** Builds a layer for one gateway. */
@@ -12,14 +12,11 @@ type LayerFactory = (host: Host, settings: LayerSettings) => Middleware;
 
 const LAYERS: ReadonlyMap<string, LayerFactory> = new Map<string, LayerFactory>([
   ['access-log', (host, settings) => new AccessLog(host, settings.accessLog)],
-  ['deadline', (host, settings) => new Deadline(host, settings.deadlineMarginMs)],
-  ['max-body', (_host, settings) => new MaxBody(settings.maxBodyBytes)],
-  ['max-per-client', (_host, settings) => new MaxPerClient(settings.maxInFlightPerClient, settings.retryAfterMs)],
-  ['max-in-flight', (_host, settings) => new MaxInFlight(settings.maxInFlight, settings.retryAfterMs)],
-  [
-    'adaptive-concurrency',
-    (host, settings) => new AdaptiveConcurrency(host, settings.adaptiveConcurrency, settings.retryAfterMs),
-  ],
+  ['deadline', deadline],
+  ['max-body', maxBody],
+  ['max-per-client', maxPerClient],
+  ['max-in-flight', maxInFlight],
+  ['adaptive-concurrency', adaptiveConcurrency],
 ]);
 
 /** A shipped layer by its name, or a custom one with its options. */

@@ -1,8 +1,7 @@
 import type { GatewayError, GatewayReply } from '../messages/gateway.ts';
-import type { AnswerObserver } from './request-context.ts';
 
 /** A gateway's counters since its start. */
-export class GatewayMetrics implements AnswerObserver {
+export class GatewayMetrics {
   /** Well-formed requests that came in. */
   requests = 0;
   /** Answered with data. */
@@ -31,16 +30,11 @@ export class GatewayMetrics implements AnswerObserver {
   panics = 0;
 
   onAnswer(reply: GatewayReply): void {
-    switch (reply.kind) {
-      case 'gateway.data':
-        this.data += 1;
-        return;
-      case 'gateway.stored':
-        this.stored += 1;
-        return;
-      case 'gateway.error':
-        this.errors[reply.error] += 1;
-        if (reply.error === 'overloaded' && reply.attempts === 0) this.sheds += 1;
+    if (reply.kind === 'gateway.data') this.data += 1;
+    else if (reply.kind === 'gateway.stored') this.stored += 1;
+    else {
+      this.errors[reply.error] += 1;
+      if (reply.error === 'overloaded' && reply.attempts === 0) this.sheds += 1;
     }
   }
 }

@@ -3,11 +3,11 @@ import type { Exchange, Message } from '../../host.ts';
 import type { GatewayReply } from '../messages/gateway.ts';
 import { getRequest, testBlock } from '../testdata/rig.ts';
 import { compose, type Middleware, type Next } from './middleware.ts';
-import { type AnswerObserver, RequestContext } from './request-context.ts';
+import { RequestContext } from './request-context.ts';
 
 const OK: GatewayReply = { kind: 'gateway.stored', acked: [], epoch: 1, attempts: 1 };
 
-const nobody: AnswerObserver = { onAnswer: () => {} };
+const nobody = { onAnswer: () => {} };
 
 /** An exchange that keeps what was answered. */
 class Answers implements Exchange {

@@ -84,12 +84,12 @@ describe('a read through the gateway', () => {
   });
 
   it.each([
-    { retryBudget: { kind: 'leaky-bucket', ratio: 0, minPerS: 1, ttlMs: 1_000 }, sound: 0, later: 2 },
-    { retryBudget: { kind: 'throttling', maxTokens: 4, tokenRatio: 0.5 }, sound: 0, later: 1 },
+    { retryBudget: { kind: 'leaky-bucket', ratio: 0, minPerS: 1, ttlMs: 1_000 }, healthy: 0, later: 2 },
+    { retryBudget: { kind: 'throttling', maxTokens: 4, tokenRatio: 0.5 }, healthy: 0, later: 1 },
     // Eight successes give back the four tokens that were lost.
-    { retryBudget: { kind: 'throttling', maxTokens: 4, tokenRatio: 0.5 }, sound: 8, later: 2 },
-  ])('keeps to the budget that was chosen: $retryBudget.kind, $sound sound reads later', (choice) => {
-    const { retryBudget, sound, later } = choice;
+    { retryBudget: { kind: 'throttling', maxTokens: 4, tokenRatio: 0.5 }, healthy: 8, later: 2 },
+  ])('keeps to the budget that was chosen: $retryBudget.kind, $healthy healthy reads later', (choice) => {
+    const { retryBudget, healthy, later } = choice;
     const rig = rigWith([1, 2, 3], { gateway: { retryBudget, passiveHealth: { maxFails: 0 } } });
     let fail = true;
     for (const node of rig.data) node.script = () => (fail ? node.refusal('corrupt') : undefined);
@@ -99,7 +99,7 @@ describe('a read through the gateway', () => {
     };
     expect([attempts(), attempts(), attempts()]).toEqual([2, 1, 1]);
     fail = false;
-    for (let i = 0; i < sound; i++) rig.ask(ask);
+    for (let i = 0; i < healthy; i++) rig.ask(ask);
     fail = true;
     rig.run(1_100);
     expect(attempts()).toBe(later);

@@ -4,7 +4,7 @@ import type { AbortHandler, CallFailure, CallHandler, CallId, Message, TimerHand
 import { type DataRequest, isDataReply, type NodeLoad } from '../messages/block.ts';
 import type { GatewayError, GatewayRequest } from '../messages/gateway.ts';
 import type { AttemptPurpose } from './attempts.ts';
-import { errorOf, verdictOf } from './errors.ts';
+import { meaningOf } from './errors.ts';
 import type { Gateway } from './gateway.ts';
 import { CIRCUIT_OPEN, type PooledBackend } from './health/backend-pool.ts';
 import type { Route } from './health/director.ts';
@@ -111,7 +111,7 @@ export class ReadProxy
       // It would be malformed for the next one too.
       this.#settle('failed', 'success');
       this.#refuse('bad-request');
-    } else this.#failed('failed', verdictOf(refusal), errorOf(refusal));
+    } else this.#failed('failed', meaningOf(refusal).verdict, meaningOf(refusal).error);
   }
 
   onCallFailed(_tag: number, failure: CallFailure): void {
@@ -289,7 +289,7 @@ export class ReadProxy
 
   /** There are no replicas, their circuits are open, or they are at their limits. */
   #whyNoneEligible(): GatewayError {
-    return this.#untried().some(({ bars }) => (bars & CIRCUIT_OPEN) === 0) ? 'overloaded' : 'unavailable';
+    return this.#untried().some(({ exclusions }) => (exclusions & CIRCUIT_OPEN) === 0) ? 'overloaded' : 'unavailable';
   }
 
   /** The caller's deadline came first. The node is at fault only if it had enough time. */
@@ -298,14 +298,14 @@ export class ReadProxy
     else this.#settle('cancelled', 'nothing');
   }
 
-  /** The open attempt is over: gives its backend, whose count of open requests falls. */
+  /** Ends the open attempt, and returns its backend. */
   #settle(outcome: AttemptOutcome, verdict: Verdict): PooledBackend {
     const backend = this.#backend;
     if (backend === undefined) throw new Error('a read got an answer before it was sent');
     this.#state = 'picking';
     const latencyMs = this.#gateway.attempts.ended(backend, this, outcome, verdict);
     this.#gateway.balancer.onDone(backend, outcome, latencyMs);
-    if (outcome === 'ok') this.#gateway.attempts.readAnswered(this.sentMs - this.#startedMs + latencyMs);
+    if (outcome === 'ok') this.#gateway.reporter.gotAnswer(this.sentMs - this.#startedMs + latencyMs);
     this.#gateway.guard.queue.freed(backend);
     return backend;
   }

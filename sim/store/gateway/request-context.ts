@@ -2,6 +2,7 @@ import type { Backend } from '../../algorithms/balancers/balancer.ts';
 import type { Exchange } from '../../host.ts';
 import type { GatewayError, GatewayReply, GatewayRequest } from '../messages/gateway.ts';
 import { isTransient } from './errors.ts';
+import type { GatewayMetrics } from './metrics.ts';
 
 /** What a layer may do to a request that has passed it. */
 export interface LayerHooks {
@@ -12,11 +13,6 @@ export interface LayerHooks {
   director?(context: RequestContext, replicas: readonly Backend[]): readonly Backend[];
   /** Returns the answer, or another in its place. Called once for each request that it let in. */
   modifyResponse?(context: RequestContext, reply: GatewayReply): GatewayReply;
-}
-
-/** Is notified of each answer as it is sent. */
-export interface AnswerObserver {
-  onAnswer(reply: GatewayReply): void;
 }
 
 /**
@@ -32,14 +28,19 @@ export class RequestContext {
   /** How many layers have been entered; the answer passes back through exactly these. */
   depth = 0;
   readonly #layers: readonly LayerHooks[];
-  readonly #observer: AnswerObserver;
+  readonly #metrics: Pick<GatewayMetrics, 'onAnswer'>;
   #answered = false;
 
-  constructor(request: GatewayRequest, exchange: Exchange, layers: readonly LayerHooks[], observer: AnswerObserver) {
+  constructor(
+    request: GatewayRequest,
+    exchange: Exchange,
+    layers: readonly LayerHooks[],
+    metrics: Pick<GatewayMetrics, 'onAnswer'>,
+  ) {
     this.request = request;
     this.exchange = exchange;
     this.#layers = layers;
-    this.#observer = observer;
+    this.#metrics = metrics;
   }
 
   get answered(): boolean {
@@ -64,7 +65,7 @@ export class RequestContext {
     for (let layer = Math.min(this.depth, this.#layers.length) - 1; layer >= 0; layer--) {
       final = this.#layers[layer]?.modifyResponse?.(this, final) ?? final;
     }
-    this.#observer.onAnswer(final);
+    this.#metrics.onAnswer(final);
     this.exchange.reply(final);
   }
 

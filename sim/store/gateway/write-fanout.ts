@@ -3,7 +3,7 @@ import type { AbortHandler, CallFailure, CallHandler, CallId, Message, NodeId } 
 import { type DataRequest, isDataReply } from '../messages/block.ts';
 import type { GatewayError, GatewayRequest } from '../messages/gateway.ts';
 import type { AttemptPurpose } from './attempts.ts';
-import { errorOf, verdictOf } from './errors.ts';
+import { meaningOf } from './errors.ts';
 import type { Gateway } from './gateway.ts';
 import type { PooledBackend } from './health/backend-pool.ts';
 import type { Route } from './health/director.ts';
@@ -88,7 +88,8 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
     else {
       this.#gateway.noticeEpoch(response.epoch);
       if (response.refusal === 'stale-epoch') this.#fencedEpoch = Math.max(this.#fencedEpoch, response.epoch);
-      this.#failed(position, 'failed', verdictOf(response.refusal), errorOf(response.refusal));
+      const { verdict, error } = meaningOf(response.refusal);
+      this.#failed(position, 'failed', verdict, error);
     }
   }
 
@@ -246,7 +247,7 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
     });
   }
 
-  /** The call to a target is over: gives the target, whose count of open requests falls. */
+  /** Ends the call to a target, and returns the target. */
   #ended(position: number, outcome: AttemptOutcome, verdict: Verdict): PooledBackend {
     const backend = this.#targets[position];
     if (backend === undefined) throw new Error(`a write got an answer from its target ${position}, which it never had`);

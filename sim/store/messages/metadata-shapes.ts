@@ -1,17 +1,9 @@
-import { writeUtf8 } from '../../algorithms/hashes/hash.ts';
+import { utf8 } from '../../algorithms/hashes/hash.ts';
 import type { Message } from '../../host.ts';
 import type { BlockRef, BlockSpan, VersionRef } from '../model.ts';
 import { parseSerial } from '../serial.ts';
-import type { HealthReport, MetadataRequest, NodeHealth, ReadRequest } from './metadata.ts';
-import type {
-  Heartbeat,
-  InventoryBlock,
-  NodeDescription,
-  NodeInventory,
-  NodeLeave,
-  PartitionTraffic,
-  TransferReport,
-} from './node.ts';
+import type { HealthReport, MetadataRequest, NodeHealth } from './metadata.ts';
+import type { InventoryBlock, NodeDescription, PartitionTraffic, TransferReport } from './node.ts';
 import {
   amount,
   type Check,
@@ -42,15 +34,8 @@ interface RequestLimits {
   readonly writeQuorum: number;
 }
 
-/** Checks of some kinds of requests, by kind. */
-type RequestChecks<Kind extends MetadataRequest['kind']> = { readonly [Each in Kind]: Check };
-
-/** The fields of one kind of request. */
-function request<Kind extends MetadataRequest['kind']>(
-  fields: Shape<Omit<Extract<MetadataRequest, { readonly kind: Kind }>, 'kind'>>,
-): Check {
-  return record(fields);
-}
+/** A check for each field of each kind of request. */
+type RequestShapes = { readonly [Request in MetadataRequest as Request['kind']]: Shape<Omit<Request, 'kind'>> };
 
 function isKey(value: unknown): value is string {
   return typeof value === 'string' && value !== '' && isShort(value);
@@ -61,7 +46,7 @@ const key = is(`1 to ${MAX_KEY_BYTES} bytes of UTF-8`, isKey);
 /** Three bytes a unit is the most, so short keys need not be counted. */
 function isShort(value: string): boolean {
   if (value.length * 3 <= MAX_KEY_BYTES) return true;
-  return value.length <= MAX_KEY_BYTES && writeUtf8(value, new Uint8Array(value.length * 3)) <= MAX_KEY_BYTES;
+  return value.length <= MAX_KEY_BYTES && utf8(value).length <= MAX_KEY_BYTES;
 }
 
 const token = is(
@@ -86,20 +71,13 @@ function partitionOf(partitions: number): Check {
 const MAX_LIST_LIMIT = 1_000;
 const attributes = optional(texts(256 * 1024));
 
-type ObjectRequest =
-  | ReadRequest
-  | Extract<
-      MetadataRequest,
-      { kind: 'object.commit' | 'object.copy' | 'object.compose' | 'object.delete' | 'blocks.confirmed' }
-    >;
-
 /** What clients and gateways ask. */
-function objectRequests({ partitions }: RequestLimits): RequestChecks<ObjectRequest['kind']> {
+function objectRequests({ partitions }: RequestLimits) {
   const partition = partitionOf(partitions);
   const limit = is(`1 to ${MAX_LIST_LIMIT}`, (value) => isCount(value) && value >= 1 && value <= MAX_LIST_LIMIT);
   return {
-    'object.lookup': request<'object.lookup'>({ key, staleWithinMs: optional(amount) }),
-    'object.commit': request<'object.commit'>({
+    'object.lookup': { key, staleWithinMs: optional(amount) },
+    'object.commit': {
       key,
       token,
       condition,
@@ -109,31 +87,31 @@ function objectRequests({ partitions }: RequestLimits): RequestChecks<ObjectRequ
       replaces: optional(record<BlockSpan>({ first: count, count })),
       sizeBytes: count,
       controlBytes: optional(count),
-    }),
-    'object.copy': request<'object.copy'>({ key, from: key, token, condition }),
-    'object.compose': request<'object.compose'>({
+    },
+    'object.copy': { key, from: key, token, condition },
+    'object.compose': {
       key,
       token,
       condition,
       sources: list(record<VersionRef>({ key, generation: count })),
       consume: flag,
       attributes,
-    }),
-    'object.delete': request<'object.delete'>({ key, token, condition }),
-    'object.list': request<'object.list'>({
+    },
+    'object.delete': { key, token, condition },
+    'object.list': {
       prefix: text,
       after: text,
       limit,
       delimiter: optional(text),
       revision: optional(count),
       attributes: optional(list(name)),
-    }),
-    'map.get': request<'map.get'>({ knownEpoch: count }),
-    'config.get': request<'config.get'>({ knownVersion: count }),
-    'blocks.confirmed': request<'blocks.confirmed'>({
+    },
+    'map.get': { knownEpoch: count },
+    'config.get': { knownVersion: count },
+    'blocks.confirmed': {
       confirmed: list(record({ id: name, partition, node: name })),
       controlBytes: optional(count),
-    }),
+    },
   };
 }
 
@@ -154,10 +132,8 @@ function faultInCommit(
   return total === sizeBytes ? undefined : `sizeBytes: found ${sizeBytes}, accepted: the sum over the blocks, ${total}`;
 }
 
-type NodeRequest = 'node.register' | (Heartbeat | NodeInventory | NodeLeave | HealthReport)['kind'];
-
 /** Requests in which data nodes report their state, and gateways that of data nodes. */
-function nodeRequests({ partitions, zones }: RequestLimits): RequestChecks<NodeRequest> {
+function nodeRequests({ partitions, zones }: RequestLimits) {
   const partition = partitionOf(partitions);
   const capacityBytes = is('a number above 0', (value) => typeof value === 'number' && value > 0);
   const zone: Check = (value) =>
@@ -185,8 +161,8 @@ function nodeRequests({ partitions, zones }: RequestLimits): RequestChecks<NodeR
   const traffic = { partition, requestsPerS: amount, bytesPerS: amount, writtenBytesPerS: amount, topKeyPerS: amount };
   const attempts = { node: name, attempts: count, failures: count, timeouts: count, p50Ms: amount };
   return {
-    'node.register': request<'node.register'>({ node, cluster: text }),
-    'node.heartbeat': request<'node.heartbeat'>({
+    'node.register': { node, cluster: text },
+    'node.heartbeat': {
       id: name,
       incarnation: count,
       epoch: count,
@@ -204,23 +180,23 @@ function nodeRequests({ partitions, zones }: RequestLimits): RequestChecks<NodeR
       digests: list(digestOf(partition)),
       traffic: list(record<PartitionTraffic>(traffic)),
       controlBytes: amount,
-    }),
-    'node.inventory': request<'node.inventory'>({
+    },
+    'node.inventory': {
       id: name,
       incarnation: count,
       commandId: count,
       partition,
       blocks: list(record<InventoryBlock>({ id: name, sizeBytes: count, checksum: count, ageMs: amount })),
       controlBytes: amount,
-    }),
-    'node.leave': request<'node.leave'>({ id: name, incarnation: count }),
-    'health.report': request<'health.report'>({
+    },
+    'node.leave': { id: name, incarnation: count },
+    'health.report': {
       windowMs: positive,
       getP99Ms: optional(amount),
       gets: count,
       nodes: list(record<NodeHealth>(attempts)),
       controlBytes: amount,
-    }),
+    },
   };
 }
 
@@ -247,19 +223,19 @@ const named = (what: string): Check => is(what, (value) => name(value) === undef
 const member = named('the name of a metadata node');
 
 /** What operators ask for. */
-const adminRequests: RequestChecks<Extract<MetadataRequest['kind'], `admin.${string}`>> = {
-  'admin.drain': request<'admin.drain'>({ node: name, epoch }),
-  'admin.undrain': request<'admin.undrain'>({ node: name, epoch }),
-  'admin.weight': request<'admin.weight'>({ node: name, weight: positive, epoch }),
-  'admin.member': request<'admin.member'>({ change: oneOf('add', 'remove'), member, epoch }),
-  'admin.lead': request<'admin.lead'>({ to: member, epoch }),
-  'admin.pause': request<'admin.pause'>({ what: oneOf('rebalance', 'repair', 'all'), paused: flag, epoch }),
-  'admin.scrub': request<'admin.scrub'>({ node: optional(named('the name of a data node, or none for all')), epoch }),
-  'admin.configure': request<'admin.configure'>({ text, version: count }),
-  'admin.plan': request<'admin.plan'>({}),
-  'admin.trace': request<'admin.trace'>({ key }),
-  'admin.status': request<'admin.status'>({}),
-  'admin.lost': request<'admin.lost'>({}),
+const adminRequests = {
+  'admin.drain': { node: name, epoch },
+  'admin.undrain': { node: name, epoch },
+  'admin.weight': { node: name, weight: positive, epoch },
+  'admin.member': { change: oneOf('add', 'remove'), member, epoch },
+  'admin.lead': { to: member, epoch },
+  'admin.pause': { what: oneOf('rebalance', 'repair', 'all'), paused: flag, epoch },
+  'admin.scrub': { node: optional(named('the name of a data node, or none for all')), epoch },
+  'admin.configure': { text, version: count },
+  'admin.plan': {},
+  'admin.trace': { key },
+  'admin.status': {},
+  'admin.lost': {},
 };
 
 /** Validates requests to metadata before they are handled. */
@@ -269,12 +245,8 @@ export class RequestCheck {
 
   constructor(settings: RequestLimits) {
     this.#settings = settings;
-    const checks: RequestChecks<MetadataRequest['kind']> = {
-      ...objectRequests(settings),
-      ...nodeRequests(settings),
-      ...adminRequests,
-    };
-    this.#checks = new Map(Object.entries(checks));
+    const shapes: RequestShapes = { ...objectRequests(settings), ...nodeRequests(settings), ...adminRequests };
+    this.#checks = new Map(Object.entries(shapes).map(([kind, shape]) => [kind, record<object>(shape)]));
   }
 
   /** Whether a message is a request to the metadata service; its fields are still to be checked. */

@@ -157,7 +157,7 @@ export type MetadataReply =
     }
   /** The revision asked for is no longer kept: list from the start. */
   | { readonly kind: 'object.list-compacted'; readonly oldestRevision: number }
-  /** Refused for good, and not carried out by this request: the upload, or the repetition, came too late. */
+  /** Refused permanently, and not applied by this request: the upload or the retry came too late. */
   | { readonly kind: 'object.conflict'; readonly detail: string }
   | { readonly kind: 'map'; readonly map: ClusterMap; readonly controlBytes: number }
   | { readonly kind: 'map.unchanged'; readonly epoch: number }
@@ -194,7 +194,7 @@ export type MetadataReply =
   | { readonly kind: 'metadata.not-leader'; readonly hint: NodeId | undefined }
   /** Not accepted, for sure: it changed nothing and never will. */
   | { readonly kind: 'metadata.unavailable'; readonly detail: string }
-  /** Accepted, but its fate is unknown: it may have been carried out, or still may. Safe to repeat with the same token. */
+  /** Accepted, but its outcome is unknown: it may have been carried out, or still may. Safe to repeat with the same token. */
   | { readonly kind: 'metadata.unknown'; readonly detail: string }
   | { readonly kind: 'metadata.bad-request'; readonly detail: string };
 

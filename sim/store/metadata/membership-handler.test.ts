@@ -87,7 +87,7 @@ describe('an operator', () => {
     rig.run(1_000);
     expect(rig.ask(member('remove', second))).toEqual({
       kind: 'admin.refused',
-      detail: `member: without ${second} only 1 of 2 voters would be within reach`,
+      detail: `member: without ${second} only 1 of 2 voters would be reachable`,
     });
     expect(rig.ask(member('remove', first))).toMatchObject({ kind: 'admin.done' });
     expect(rig.ask(member('remove', second))).toEqual({

@@ -6,11 +6,6 @@ import type { RaftLogConfig } from './raft-log-config.ts';
 
 const DRAWS = 1_000_000;
 
-export interface JoiningMemberListener {
-  /** No group exists yet, so this node must bootstrap it with the other initial members. */
-  onNoGroup(): void;
-}
-
 /**
  * A node whose disk is empty, or holds votes and entries that it may no longer rely on. It neither votes nor acknowledges.
  *
@@ -22,16 +17,16 @@ export interface JoiningMemberListener {
 export class JoiningMember implements CallHandler, TimerHandler {
   readonly #host: Host;
   readonly #config: RaftLogConfig;
-  readonly #listener: JoiningMemberListener;
+  readonly #onNoGroup: () => void;
   readonly #peers: readonly NodeId[];
-  readonly #unbegun = new Set<NodeId>();
+  readonly #peersWithoutTerm = new Set<NodeId>();
   #member = '';
-  #state: 'asks whether to found' | 'asks to join' | 'done' = 'asks to join';
+  #state: 'discovering' | 'joining' | 'done' = 'joining';
 
-  constructor(host: Host, config: RaftLogConfig, listener: JoiningMemberListener) {
+  constructor(host: Host, config: RaftLogConfig, onNoGroup: () => void) {
     this.#host = host;
     this.#config = config;
-    this.#listener = listener;
+    this.#onNoGroup = onNoGroup;
     this.#peers = config.initialMembers.filter((peer) => peer !== host.id);
     this.#takeName(host.incarnation);
   }
@@ -42,12 +37,12 @@ export class JoiningMember implements CallHandler, TimerHandler {
 
   /** Bootstraps the group if none exists. */
   bootstrapOrJoin(): void {
-    this.#state = 'asks whether to found';
+    this.#state = 'discovering';
     this.onTimer();
   }
 
   join(why: string): void {
-    this.#state = 'asks to join';
+    this.#state = 'joining';
     this.#report(why);
     this.onTimer();
   }
@@ -65,7 +60,7 @@ export class JoiningMember implements CallHandler, TimerHandler {
   onTimer(): void {
     if (this.#state === 'done') return;
     const { electionTicks, tickMs } = this.#config;
-    const applies = this.#state === 'asks to join';
+    const applies = this.#state === 'joining';
     const request: JoinRequest = { kind: 'raft.join', member: this.#member, applies };
     const { network, timers } = this.#host;
     for (const [tag, peer] of this.#peers.entries()) network.call(peer, request, electionTicks * tickMs, this, tag);
@@ -77,16 +72,16 @@ export class JoiningMember implements CallHandler, TimerHandler {
     const { begun, before } = reply;
     if (before !== undefined && before !== this.#member && generationOf(before) >= generationOf(this.#member)) {
       this.#takeName(Math.floor(generationOf(before)) + 1);
-      if (this.#state === 'asks to join') this.#report(`${before} was there before`);
+      if (this.#state === 'joining') this.#report(`${before} was there before`);
     }
-    if (this.#state !== 'asks whether to found') return;
+    if (this.#state !== 'discovering') return;
     if (begun) {
-      this.#state = 'asks to join';
-      this.#report('its disk is empty, and the group has begun');
+      this.#state = 'joining';
+      this.#report('its disk is empty, and the group already exists');
       return;
     }
-    this.#unbegun.add(this.#peers[tag] ?? '');
-    if (this.#unbegun.size === this.#peers.length) this.#listener.onNoGroup();
+    this.#peersWithoutTerm.add(this.#peers[tag] ?? '');
+    if (this.#peersWithoutTerm.size === this.#peers.length) this.#onNoGroup();
   }
 
   /** The timer retries. */

@@ -90,3 +90,24 @@ export function decodeFrame(bytes: Uint8Array, offset: number): FrameRead {
   const frame = { revision: view.getFloat64(8), text: decoder.decode(payload), checksum: view.getUint32(4) };
   return { kind: 'frame', frame, endBytes: offset + headerBytes + length };
 }
+
+/** Encodes the texts of a snapshot, with an end marker that shows it is complete. */
+export function snapshotFrames(revision: number, texts: readonly string[]): Uint8Array {
+  const frames = new FrameWriter();
+  for (const text of texts) frames.add(revision, text);
+  frames.add(revision, `{"end":${texts.length}}`);
+  return frames.take();
+}
+
+/** Undefined if the snapshot is incomplete or damaged. */
+export function snapshotTexts(bytes: Uint8Array, revision: number): readonly string[] | undefined {
+  const texts: string[] = [];
+  for (let offset = 0; ; ) {
+    const read = decodeFrame(bytes, offset);
+    if (read.kind === 'end') break;
+    if (read.kind !== 'frame' || read.frame.revision !== revision) return undefined;
+    texts.push(read.frame.text);
+    offset = read.endBytes;
+  }
+  return texts.pop() === `{"end":${texts.length}}` ? texts : undefined;
+}

@@ -1,6 +1,6 @@
 import type { DiskHandler, DiskResult, Host } from '../../host.ts';
 import { raftFiles, singleFiles } from './log-files.ts';
-import { decodeFrame } from './log-frame.ts';
+import { decodeFrame, snapshotTexts } from './log-frame.ts';
 
 export interface RecoveryHandler {
   /** The state as of `revision`; called at most once, before any entry. */
@@ -104,7 +104,7 @@ export class LogRecovery implements DiskHandler {
 
   #onSnapshot(bytes: Uint8Array): void {
     const revision = this.#snapshots[0] ?? 0;
-    const frames = wholeSnapshot(bytes, revision);
+    const frames = snapshotTexts(bytes, revision);
     if (frames === undefined) {
       // A crash during a snapshot leaves the previous snapshot and the later logs intact.
       this.#snapshots.shift();
@@ -191,23 +191,4 @@ export class LogRecovery implements DiskHandler {
     const length = this.#lengths.get(file) ?? 0;
     this.#host.disk.read(file, 0, length, length, this, tag);
   }
-}
-
-/** The records of a snapshot, with the marker that shows it is complete. */
-export function snapshotRecords(texts: Iterable<string>): string[] {
-  const records = [...texts];
-  records.push(`{"end":${records.length}}`);
-  return records;
-}
-
-function wholeSnapshot(bytes: Uint8Array, revision: number): readonly string[] | undefined {
-  const texts: string[] = [];
-  for (let offset = 0; ; ) {
-    const read = decodeFrame(bytes, offset);
-    if (read.kind === 'end') break;
-    if (read.kind !== 'frame' || read.frame.revision !== revision) return undefined;
-    texts.push(read.frame.text);
-    offset = read.endBytes;
-  }
-  return texts.pop() === `{"end":${texts.length}}` ? texts : undefined;
 }

@@ -74,7 +74,7 @@ export class MembershipManager {
       return `member: removing ${address} would leave ${left} voters, accepted: ${minVoters} or more`;
     const reachable = this.#reachable() - (this.#isReachable(member) ? 1 : 0);
     if (!this.#keepsMajority(left, reachable))
-      return `member: without ${address} only ${reachable} of ${left} voters would be within reach`;
+      return `member: without ${address} only ${reachable} of ${left} voters would be reachable`;
     return { op: 'remove', node: member };
   }
 

@@ -93,11 +93,11 @@ export class MessageCheck {
     this.#host = host;
   }
 
-  isSoundMessage(found: Message): found is RaftMessage {
+  isValidMessage(found: Message): found is RaftMessage {
     return isRaftMessage(found) && (isValidHeartbeat(found) || this.#passes(message(found)));
   }
 
-  isSoundPart(found: Message): found is SnapshotPart {
+  isValidPart(found: Message): found is SnapshotPart {
     return isSnapshotPart(found) && this.#passes(part(found));
   }
 

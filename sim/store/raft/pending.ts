@@ -74,8 +74,7 @@ export class PendingReads {
     this.#reads.set(read, { handler, tag, untilTick, askedMs, index: undefined });
   }
 
-  /** Sets the read index that the leader returned. */
-  name(read: number, index: number): void {
+  setIndex(read: number, index: number): void {
     const waiting = this.#reads.get(read);
     if (waiting !== undefined) waiting.index = index;
   }
@@ -90,7 +89,6 @@ export class PendingReads {
     }
   }
 
-  /** Fails reads that have timed out. */
   expire(tick: number): void {
     for (const [read, { handler, tag, untilTick }] of this.#reads) {
       if (untilTick > tick) continue;

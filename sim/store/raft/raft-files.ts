@@ -1,6 +1,6 @@
 import type { NodeId } from '../../host.ts';
-import type { Entry, HardState, Membership, Snapshot, SnapshotPoint } from './core/entry.ts';
-import { FrameWriter } from './log-frame.ts';
+import type { Entry, HardState, Snapshot, SnapshotPoint } from './core/entry.ts';
+import { type FrameWriter, snapshotFrames, snapshotTexts } from './log-frame.ts';
 
 /** The first record of every log file: the disk's member, and the group's initial members. */
 export interface Bootstrap {
@@ -75,25 +75,13 @@ export function decodeRecord(index: number, text: string): LogRecord | undefined
 
 export function encodeSnapshot({ index, term, voters, learners, records }: Snapshot): Uint8Array {
   const point: SnapshotPoint = { index, term, voters, learners };
-  const frames = new FrameWriter();
-  frames.add(index, JSON.stringify(point));
-  for (const record of records) frames.add(index, record);
-  frames.add(index, endMark(records.length + 1));
-  return frames.take();
+  return snapshotFrames(index, [JSON.stringify(point), ...records]);
 }
 
 /** Undefined if the snapshot is incomplete. */
-export function decodeSnapshot(texts: readonly string[]): Snapshot | undefined {
-  const [first, ...rest] = texts;
-  if (first === undefined || rest.pop() !== endMark(rest.length + 1)) return undefined;
+export function decodeSnapshot(bytes: Uint8Array, index: number): Snapshot | undefined {
+  const [first, ...rest] = snapshotTexts(bytes, index) ?? [];
+  if (first === undefined) return undefined;
   const point: SnapshotPoint = JSON.parse(first);
   return { ...point, records: rest };
-}
-
-export function bootstrapMembership({ initialMembers }: Bootstrap): Membership {
-  return { voters: initialMembers, learners: [] };
-}
-
-function endMark(texts: number): string {
-  return `{"end":${texts}}`;
 }

@@ -5,9 +5,9 @@ import type { SnapshotSource } from './core/member.ts';
 import { isJoinRequest, isRaftMessage, isSnapshotPart, type JoinReply, type JoinRequest } from './core/messages.ts';
 import { checkRaftSettings } from './core/settings.ts';
 import { addressOf } from './identity.ts';
-import { JoiningMember, type JoiningMemberListener } from './joining-member.ts';
+import { JoiningMember } from './joining-member.ts';
 import { MessageCheck } from './message-check.ts';
-import { type PendingProposals, PendingReads } from './pending.ts';
+import { PendingReads } from './pending.ts';
 import type { Bootstrap } from './raft-files.ts';
 import type { RaftLogConfig } from './raft-log-config.ts';
 import { type LogFileAt, RaftRecovery, type Recovered, type RecoveryHandler } from './raft-recovery.ts';
@@ -15,7 +15,7 @@ import type { LogObserver, ProposalHandler, ReadHandler, ReplicatedLog, StateMac
 import { RunningMember } from './running-member.ts';
 
 const tagFailures = 1;
-/** Reads of two incarnations never share a number, so that a late answer to one is not taken for the other's. */
+/** Reads of two incarnations never share a number, so that a late answer to one is not mistaken for the other's. */
 const readsPerIncarnation = 4_294_967_296;
 
 /**
@@ -27,7 +27,7 @@ const readsPerIncarnation = 4_294_967_296;
  * was started before and finds its disk empty or damaged joins again as a new member (see `membership-manager.ts`).
  */
 export class RaftLog<Command, Result>
-  implements ReplicatedLog<Command, Result>, TimerHandler, SnapshotSource, RecoveryHandler, JoiningMemberListener
+  implements ReplicatedLog<Command, Result>, TimerHandler, SnapshotSource, RecoveryHandler
 {
   readonly #host: Host;
   readonly #machine: StateMachine<Command, Result>;
@@ -90,12 +90,12 @@ export class RaftLog<Command, Result>
     const running = this.#running;
     const { proposals } = this.#applier;
     if (running?.leads !== true) {
-      this.#failLater(proposals, handler, tag, 'not-leader');
+      this.#failLater(handler, tag, 'not-leader');
       return;
     }
     const taken = running.core.propose({ kind: 'command', text: JSON.stringify(command) });
     if (typeof taken === 'number') proposals.add(taken, handler, tag);
-    else this.#failLater(proposals, handler, tag, taken === 'not-leader' ? 'not-leader' : 'unavailable');
+    else this.#failLater(handler, tag, taken === 'not-leader' ? 'not-leader' : 'unavailable');
     running.pump();
   }
 
@@ -150,9 +150,9 @@ export class RaftLog<Command, Result>
     const running = this.#running;
     if (running?.leads !== true) return 'this member does not lead';
     const { voters } = running.core.membership;
-    const heir = voters.find((voter) => addressOf(voter) === node);
-    if (heir === undefined) return `to: found ${node}, accepted: ${voters.map(addressOf).join(', ')}`;
-    running.core.transfer(heir);
+    const transferee = voters.find((voter) => addressOf(voter) === node);
+    if (transferee === undefined) return `to: found ${node}, accepted: ${voters.map(addressOf).join(', ')}`;
+    running.core.transfer(transferee);
     running.pump();
     return undefined;
   }
@@ -160,7 +160,7 @@ export class RaftLog<Command, Result>
   /** Handles a one-way message. False if it is not a Raft message. */
   receive(message: Message): boolean {
     if (!isRaftMessage(message)) return false;
-    if (!this.#check.isSoundMessage(message)) return true;
+    if (!this.#check.isValidMessage(message)) return true;
     if (this.#joiningMember?.isAddressedBy(message) === true) this.#beginAs(this.#joiningMember.member);
     this.#running?.receive(message);
     return true;
@@ -173,7 +173,7 @@ export class RaftLog<Command, Result>
       return true;
     }
     if (!isSnapshotPart(request)) return false;
-    if (this.#running === undefined || !this.#check.isSoundPart(request)) exchange.reply({ kind: 'raft.part-taken' });
+    if (this.#running === undefined || !this.#check.isValidPart(request)) exchange.reply({ kind: 'raft.part-taken' });
     else this.#running.receivePart(request, exchange);
     return true;
   }
@@ -192,12 +192,8 @@ export class RaftLog<Command, Result>
     if (found.bootstrap !== undefined) this.#resume(found.bootstrap, found);
     else if (initialMembers.length > 1)
       this.#ask(initialMembers.includes(id) && incarnation === 1 ? undefined : 'its disk is empty');
-    else if (incarnation === 1) this.onNoGroup();
+    else if (incarnation === 1) this.#beginAs(id);
     else this.#host.abort('raft log: the only member has lost its disk');
-  }
-
-  onNoGroup(): void {
-    this.#beginAs(this.#host.id);
   }
 
   onDamaged(why: string, files: readonly LogFileAt[]): void {
@@ -244,7 +240,7 @@ export class RaftLog<Command, Result>
    * @param lost - Why it cannot continue as the former member; undefined if it may never have been one.
    */
   #ask(lost: string | undefined): void {
-    const joiningMember = new JoiningMember(this.#host, this.#config, this);
+    const joiningMember = new JoiningMember(this.#host, this.#config, () => this.#beginAs(this.#host.id));
     this.#joiningMember = joiningMember;
     if (lost === undefined) joiningMember.bootstrapOrJoin();
     else joiningMember.join(lost);
@@ -274,12 +270,8 @@ export class RaftLog<Command, Result>
   }
 
   /** A proposer's handler is never called before `propose` returns. */
-  #failLater<Result>(
-    pending: PendingProposals<Result>,
-    handler: ProposalHandler<Result>,
-    tag: number,
-    failure: 'not-leader' | 'unavailable',
-  ): void {
+  #failLater(handler: ProposalHandler<Result>, tag: number, failure: 'not-leader' | 'unavailable'): void {
+    const pending = this.#applier.proposals;
     if (!pending.hasFailures) this.#host.timers.after(0, this, tagFailures);
     pending.fail(handler, tag, failure);
   }

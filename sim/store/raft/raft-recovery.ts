@@ -79,7 +79,9 @@ export class RaftRecovery implements DiskHandler {
 
   #onList(files: readonly FileInfo[]): void {
     if (files.some(({ name }) => singleFiles.parse(name) !== undefined)) {
-      this.#host.abort('metadata: members: found several, accepted: 1, for this disk holds the log of a single member');
+      this.#host.abort(
+        'metadata: members: found several, accepted: 1, because this disk holds the log of a single member',
+      );
       return;
     }
     for (const { name, lengthBytes } of files) {
@@ -104,14 +106,7 @@ export class RaftRecovery implements DiskHandler {
   }
 
   #onSnapshot(bytes: Uint8Array): void {
-    const texts: string[] = [];
-    let offset = 0;
-    let read = decodeFrame(bytes, offset);
-    for (; read.kind === 'frame'; read = decodeFrame(bytes, offset)) {
-      texts.push(read.frame.text);
-      offset = read.endBytes;
-    }
-    const snapshot = read.kind === 'end' ? decodeSnapshot(texts) : undefined;
+    const snapshot = decodeSnapshot(bytes, this.#snapshots[this.#position] ?? 0);
     if (snapshot === undefined) {
       // A crash during a snapshot leaves the previous snapshot and the later logs intact.
       this.#position += 1;
@@ -126,10 +121,9 @@ export class RaftRecovery implements DiskHandler {
 
   #readLog(): void {
     const start = this.#logs[this.#position];
-    const { index, term } = this.#snapshot ?? { index: 0, term: 0 };
-    if (start === undefined || start >= index) this.#joinSnapshot(index, term);
+    if (start === undefined || start >= (this.#snapshot?.index ?? 0)) this.#joinSnapshot();
     if (start === undefined) this.#sync();
-    else if (start > this.#reach) this.#damaged(`no entries between ${this.#reach} and ${start}`);
+    else if (start > this.#lastIndex) this.#damaged(`no entries between ${this.#lastIndex} and ${start}`);
     else this.#read(raftFiles.log(start), tagLog);
   }
 
@@ -150,8 +144,7 @@ export class RaftRecovery implements DiskHandler {
     } else if (read.kind === 'torn' && this.#position < this.#logs.length - 1) {
       this.#damaged(`${file}: ends within a record, and is not the last`);
     } else if (read.kind === 'torn') {
-      const { index, term } = this.#snapshot ?? { index: 0, term: 0 };
-      this.#joinSnapshot(index, term);
+      this.#joinSnapshot();
       this.#lengths.set(file, offset);
       this.#host.disk.truncate(file, offset, this, tagTruncate);
     } else {
@@ -188,7 +181,8 @@ export class RaftRecovery implements DiskHandler {
   }
 
   /** Drops entries that the snapshot covers. Later ones stay only if they continue its history. */
-  #joinSnapshot(index: number, term: number): void {
+  #joinSnapshot(): void {
+    const { index, term } = this.#snapshot ?? { index: 0, term: 0 };
     const first = this.#entries[0]?.index ?? index + 1;
     if (first > index) return;
     const same = this.#entries[index - first]?.term === term;
@@ -205,12 +199,12 @@ export class RaftRecovery implements DiskHandler {
 
   #finish(): void {
     const bootstrap = this.#bootstrap;
-    if (this.#hardState.commit > this.#reach) {
-      this.#damaged(`no entries after ${this.#reach}, though ${this.#hardState.commit} is committed`);
+    if (this.#hardState.commit > this.#lastIndex) {
+      this.#damaged(`no entries after ${this.#lastIndex}, though ${this.#hardState.commit} is committed`);
       return;
     }
     if (bootstrap === undefined && this.#snapshot !== undefined) {
-      this.#damaged('a snapshot without the log that goes on from it');
+      this.#damaged('a snapshot without the log that follows it');
       return;
     }
     const index = this.#snapshot?.index ?? 0;
@@ -229,7 +223,7 @@ export class RaftRecovery implements DiskHandler {
   }
 
   /** The last index covered by snapshot and entries. */
-  get #reach(): number {
+  get #lastIndex(): number {
     return this.#entries.at(-1)?.index ?? this.#snapshot?.index ?? 0;
   }
 

@@ -2,19 +2,17 @@ import type { Exchange, Host, NodeId, TimerHandler } from '../../host.ts';
 import type { StoreEvent } from '../events.ts';
 import type { Applier } from './applier.ts';
 import { RaftCore, type Ready } from './core/core.ts';
-import type { SnapshotSource } from './core/member.ts';
+import type { RoleName, SnapshotSource } from './core/member.ts';
 import { mayPrecedeSync, messageBytes, type PartTaken, type RaftMessage, type SnapshotPart } from './core/messages.ts';
-import type { RoleName } from './core/role.ts';
 import { addressOf } from './identity.ts';
 import { MembershipManager } from './membership-manager.ts';
 import type { PendingReads } from './pending.ts';
 import { RaftDisk, type RaftDiskHandler } from './raft-disk.ts';
-import { type Bootstrap, bootstrapMembership } from './raft-files.ts';
+import type { Bootstrap } from './raft-files.ts';
 import type { RaftLogConfig } from './raft-log-config.ts';
 import type { Recovered } from './raft-recovery.ts';
 import type { LogObserver } from './replicated-log.ts';
-import { SnapshotAssembly } from './snapshot-assembly.ts';
-import { type ShippingHandler, SnapshotShipping } from './snapshot-shipping.ts';
+import { SnapshotAssembly, sendSnapshot } from './snapshot-shipping.ts';
 
 export interface MemberParts<Command, Result> {
   readonly host: Host;
@@ -29,12 +27,13 @@ export interface MemberParts<Command, Result> {
  * Drives the core of an active member: writes, sends and applies each Ready. State behind votes and acknowledgements is written first;
  * input that arrives meanwhile is batched into the next Ready.
  */
-export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHandler, ShippingHandler {
+export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHandler {
   readonly core: RaftCore;
   readonly membershipManager: MembershipManager;
   readonly #parts: MemberParts<Command, Result>;
   readonly #disk: RaftDisk;
-  readonly #shipping: SnapshotShipping;
+  /** Cancels the snapshot that is being sent to a member. */
+  readonly #shipments = new Map<NodeId, () => void>();
   readonly #assembly = new SnapshotAssembly();
   #writing: Ready | undefined;
   #pumping = false;
@@ -47,7 +46,7 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
     const { host, config, applier, snapshots } = parts;
     const { snapshot, hardState, entries } = found;
     const { term, vote, commit } = hardState;
-    const base = snapshot ?? { index: 0, term: 0, ...bootstrapMembership(bootstrap) };
+    const base = snapshot ?? { index: 0, term: 0, voters: bootstrap.initialMembers, learners: [] };
     applier.begin(snapshot, commit);
     this.#disk = new RaftDisk(host, this, config.snapshotBytes, bootstrap, found);
     if (found.bootstrap === undefined) this.#disk.bootstrap();
@@ -55,9 +54,6 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
     const start = { ...base, entries, commit, currentTerm: term, vote };
     this.core = new RaftCore(bootstrap.member, config, host.random.stream('raft-election'), snapshots, start);
     this.membershipManager = new MembershipManager(this.core, config.electionTicks);
-    const { tickMs, partBytes } = config;
-    const shipping = { partBytes, timeoutMs: 3 * tickMs, pauseMs: tickMs, tries: config.electionTicks };
-    this.#shipping = new SnapshotShipping(host, shipping, this);
     this.#reported = { term, vote, role: this.core.leadership.role };
     this.#reportState();
   }
@@ -147,10 +143,6 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
     this.#parts.applier.reportFailures();
   }
 
-  onPartTaken(to: NodeId): void {
-    this.core.onSnapshotProgress(to);
-  }
-
   /** Processes Readies until the core is idle or waits for the disk. */
   pump(): void {
     if (this.#pumping) return;
@@ -181,7 +173,7 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
     this.#followLeadership();
     if (snapshot !== undefined) applier.restore(snapshot);
     for (const entry of committed) applier.apply(entry, this.#disk.takeChecksum(entry.index), this.core);
-    for (const { read, index } of readable) reads.name(read, index);
+    for (const { read, index } of readable) reads.setIndex(read, index);
     this.core.advance();
     this.#noteState(ready);
     this.#followLeadership();
@@ -198,7 +190,10 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
     const leads = role === 'leader' && this.core.termAt(applier.revision) === term;
     if (leads === this.#leads) return;
     this.#leads = leads;
-    if (!leads) this.#shipping.clear();
+    if (!leads) {
+      for (const cancel of this.#shipments.values()) cancel();
+      this.#shipments.clear();
+    }
     observer.onLeadership(leads, term);
   }
 
@@ -228,7 +223,18 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
   }
 
   #send(message: RaftMessage): void {
-    if (message.kind === 'raft.snapshot') this.#shipping.ship(message);
-    else this.#parts.host.network.send(addressOf(message.to), { controlBytes: messageBytes(message), ...message });
+    const { host, config } = this.#parts;
+    const { to } = message;
+    if (message.kind !== 'raft.snapshot')
+      return host.network.send(addressOf(to), { controlBytes: messageBytes(message), ...message });
+    this.#shipments.get(to)?.();
+    const cancel = sendSnapshot(
+      host,
+      config,
+      message,
+      () => this.core.onSnapshotProgress(to),
+      () => this.#shipments.delete(to),
+    );
+    this.#shipments.set(to, cancel);
   }
 }

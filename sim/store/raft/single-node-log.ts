@@ -1,8 +1,8 @@
 import type { DiskHandler, DiskResult, Host, NodeId } from '../../host.ts';
 import type { StoreEvent } from '../events.ts';
 import { singleFiles } from './log-files.ts';
-import { FrameWriter } from './log-frame.ts';
-import { LogRecovery, type Recovered, type RecoveryHandler, snapshotRecords } from './log-recovery.ts';
+import { FrameWriter, snapshotFrames } from './log-frame.ts';
+import { LogRecovery, type Recovered, type RecoveryHandler } from './log-recovery.ts';
 import type { LogObserver, ProposalHandler, ReadHandler, ReplicatedLog, StateMachine } from './replicated-log.ts';
 
 const tagAppend = 1;
@@ -177,9 +177,7 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
     if (capacityBytes - usedBytes < 2 * (this.#fileBytes + this.#snapshotBytes)) return;
     const revision = this.#revision;
     const file = singleFiles.snapshot(revision);
-    const frames = new FrameWriter();
-    for (const text of snapshotRecords(this.#machine.snapshot())) frames.add(revision, text);
-    const bytes = frames.take();
+    const bytes = snapshotFrames(revision, [...this.#machine.snapshot()]);
     this.#snapshotting = true;
     this.#snapshotBytes = bytes.length;
     this.#file = singleFiles.log(revision);

@@ -3,7 +3,7 @@ import type { NodeId } from '../../host.ts';
 import type { Delivery, LinkOverlay } from '../../simulator/fabric.ts';
 import { Bench } from '../testdata/bench.ts';
 import { isSnapshotPart, type SnapshotPart } from './core/messages.ts';
-import { SnapshotAssembly } from './snapshot-assembly.ts';
+import { SnapshotAssembly } from './snapshot-shipping.ts';
 
 const partBytes = 400;
 

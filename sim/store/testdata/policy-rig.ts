@@ -1,7 +1,7 @@
+import { GatewayMetrics } from '../gateway/metrics.ts';
 import type { TimerHandler, TimerId } from '../../host.ts';
 import type { MapNode } from '../../algorithms/cluster-map.ts';
 import { PooledBackend } from '../gateway/health/backend-pool.ts';
-import { GatewayMetrics } from '../gateway/metrics.ts';
 import type { Verdict } from '../gateway/traffic-window.ts';
 import type { BackendPolicy, PolicyContext } from '../gateway/health/policy.ts';
 
@@ -79,13 +79,13 @@ export class PolicyRig implements PolicyContext {
     this.nowMs = endMs;
   }
 
-  bar(backend: PooledBackend, bit: number, policy: string, chose: string): void {
-    backend.bars |= bit;
+  exclude(backend: PooledBackend, bit: number, policy: string, chose: string): void {
+    backend.exclusions |= bit;
     this.decide(policy, backend.id, chose);
   }
 
-  lift(backend: PooledBackend, bit: number, policy: string, chose: string): void {
-    backend.bars &= ~bit;
+  readmit(backend: PooledBackend, bit: number, policy: string, chose: string): void {
+    backend.exclusions &= ~bit;
     this.decide(policy, backend.id, chose);
     for (const each of this.#policies) each.returned?.(backend);
   }

@@ -2,7 +2,7 @@ import type { Leadership, Ready } from '../raft/core/core.ts';
 import type { Entry, HardState, SnapshotPoint } from '../raft/core/entry.ts';
 import type { RaftMessage } from '../raft/core/messages.ts';
 import type { Progress } from '../raft/core/progress.ts';
-import type { RoleName } from '../raft/core/role.ts';
+import type { RoleName } from '../raft/core/member.ts';
 
 /** Formats state as etcd's transcripts do, where `0` means no node. */
 

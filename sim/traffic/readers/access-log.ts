@@ -55,9 +55,10 @@ export function accessLog({ reader, matches, ...about }: AccessLog): TraceFormat
 
 function logParser(reader: LineReader, hasSites: boolean): LineParser {
   const translator = new RequestTranslator(hasSites);
+  const request = new LoggedRequest();
   return {
     parse(line) {
-      const request = new LoggedRequest();
+      request.clear();
       return reader.take(line, request) ? translator.recordsOf(request) : [];
     },
     rest: () => translator.rest(),

@@ -1,4 +1,4 @@
-/** A request, as a line of an access log has it. Missing values are '' or -1.  */
+/** A request, as a line of an access log has it. Missing values are '' or -1. The object is reused for every line. */
 export class LoggedRequest {
   /** From 1970. */
   timeMs = -1;
@@ -26,4 +26,23 @@ export class LoggedRequest {
   tookMs = -1;
   /** True if the client disconnected before the end of the response. */
   isCut = false;
+
+  clear(): void {
+    this.timeMs = -1;
+    this.client = '';
+    this.method = '';
+    this.target = '';
+    this.query = '';
+    this.host = '';
+    this.bucket = '';
+    this.object = '';
+    this.call = '';
+    this.status = -1;
+    this.sentBytes = -1;
+    this.receivedBytes = -1;
+    this.objectBytes = -1;
+    this.firstByte = 0;
+    this.tookMs = -1;
+    this.isCut = false;
+  }
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Placement, PlacementNode } from '../placement.ts';
 import { createPlacement } from '../registry.ts';
 import { assignBuckets, type BucketOwners, bucketTable, ranksOf } from './bucket-owners.ts';
-import { byName } from './by-name.ts';
+import { inNaturalOrder } from './by-name.ts';
 
 function nodesOf(ids: readonly string[]): PlacementNode[] {
   return ids.map((id) => ({ id, weight: 1, zone: id, rack: 'r', host: 'h' }));
@@ -12,8 +12,8 @@ describe('the order of names', () => {
   it('is that of their texts, then of their numbers', () => {
     const ids = ['data-10', 'b', 'data-9', 'data-1', '7', 'a2', 'data-', 'data-01'];
     const ordered = ['7', 'a2', 'b', 'data-', 'data-01', 'data-1', 'data-9', 'data-10'];
-    expect(byName(nodesOf(ids)).map(({ id }) => id)).toEqual(ordered);
-    expect(byName(nodesOf([...ids].reverse())).map(({ id }) => id)).toEqual(ordered);
+    expect(inNaturalOrder(nodesOf(ids)).map(({ id }) => id)).toEqual(ordered);
+    expect(inNaturalOrder(nodesOf([...ids].reverse())).map(({ id }) => id)).toEqual(ordered);
   });
 });
 

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../host.ts';
 import { AlgorithmError } from '../../algorithm.ts';
 import type { PlacementNode, PlacementTable } from '../placement.ts';
-import { byName } from './by-name.ts';
+import { inNaturalOrder } from './by-name.ts';
 
 /** The node of each bucket, for algorithms in which any bucket may be empty. */
 export interface BucketOwners {
@@ -20,7 +20,7 @@ export interface BucketOwners {
  * @param before - The previous `bucketTable`; without it the nodes have their buckets in the order of their names.
  */
 export function assignBuckets(members: readonly PlacementNode[], before?: PlacementTable): BucketOwners {
-  const nodes = byName(members);
+  const nodes = inNaturalOrder(members);
   const joiners = new Map<NodeId, number>(nodes.map(({ id }, place) => [id, place]));
   const [buckets = [], vacated = []] = before?.rows ?? [];
   const vacant = [...vacated];
@@ -59,7 +59,7 @@ export function bucketTable({ nodes, places, vacant }: BucketOwners, ...more: re
  * @param before - The ids by bucket until now; without them the nodes are in the order of their names.
  */
 export function ranksOf(members: readonly PlacementNode[], before: readonly NodeId[] = []): PlacementNode[] {
-  const named = byName(members);
+  const named = inNaturalOrder(members);
   if (before.length === 0) return named;
   const joiners = new Map<NodeId, PlacementNode>(named.map((node) => [node.id, node]));
   const ranks = before.map((id) => {

@@ -1,3 +1,4 @@
+import { byName } from '../../../names.ts';
 import type { PlacementNode } from '../placement.ts';
 import { compareIds } from './hash-ring.ts';
 
@@ -11,10 +12,9 @@ function named(node: PlacementNode) {
  * The nodes in the order of their names, numbers by value: `data-9` comes before `data-10`, so that a cluster which
  * numbers its nodes in the order of their joining has the newest last.
  */
-export function byName(nodes: readonly PlacementNode[]): PlacementNode[] {
-  const inOrder = nodes.map(named).sort((a, b) => {
-    if (a.text !== b.text) return a.text < b.text ? -1 : 1;
-    return a.number - b.number || compareIds(a.node, b.node);
-  });
+export function inNaturalOrder(nodes: readonly PlacementNode[]): PlacementNode[] {
+  const inOrder = nodes
+    .map(named)
+    .sort((a, b) => byName(a.text, b.text) || a.number - b.number || compareIds(a.node, b.node));
   return inOrder.map(({ node }) => node);
 }

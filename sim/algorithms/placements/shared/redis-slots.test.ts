@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import recorded from '../../testdata/redis-cli.json' with { type: 'json' };
-import { crc16, slotCount, slotOfKey, slotOfNumber } from './crc16.ts';
+import { crc16, slotCount, slotOfKey } from './crc16.ts';
 import { createSlots, rebalanceSlots, type SlotOwner } from './redis-slots.ts';
 
 // Redis cluster specification, as recorded in hashes.json: the check value, and slots with and without hash tags.
@@ -31,7 +31,6 @@ describe('Redis hash slots', () => {
   it('are by CRC16', () => {
     expect(crc16(new TextEncoder().encode('123456789'))).toBe(0x31c3);
     for (const [key, slot] of slots) expect(slotOfKey(key)).toBe(slot);
-    for (const number of [0, 7, 10, 99, 100, 1234567890]) expect(slotOfNumber(number)).toBe(slotOfKey(String(number)));
   });
 
   it('are created in runs: the documented 0–5460, 5461–10922, 10923–16383 of three masters', () => {

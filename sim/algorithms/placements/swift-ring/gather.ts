@@ -1,4 +1,4 @@
-import { canMove, countTiers, type RingDevice, type RingState, take } from './ring-state.ts';
+import { canMove, countTiers, type RingDevice, type RingState, take, wantedByTier } from './ring-state.ts';
 
 /** Which replicas a rebalance takes from their devices, in Swift's words: gathers. Source: OpenStack Swift, `RingBuilder._gather_parts_…`. */
 
@@ -36,10 +36,7 @@ export function gatherForBalance(state: RingState, start: number, dispersedFirst
 function gatherDispersed(state: RingState, start: number): void {
   const { plan, parts, tree } = state;
   const counts = new Int32Array(tree.tiers.length);
-  const wanted = new Int32Array(tree.tiers.length);
-  for (const { wanted: more, tiers } of state.devices) {
-    for (const tier of tiers) wanted[tier] = (wanted[tier] ?? 0) + Math.max(more, 0);
-  }
+  const wanted = wantedByTier(state);
   for (let offset = 0; offset < parts; offset++) {
     const part = (start + offset) % parts;
     if (!canMove(state, part)) continue;

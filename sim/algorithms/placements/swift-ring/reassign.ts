@@ -1,5 +1,5 @@
 import type { PythonRandom } from '../../hashes/mersenne-twister.ts';
-import { countTiers, type RingState } from './ring-state.ts';
+import { countTiers, type RingState, wantedByTier } from './ring-state.ts';
 import type { Tier } from './tier-tree.ts';
 
 /**
@@ -11,10 +11,7 @@ import type { Tier } from './tier-tree.ts';
  */
 export function reassign(state: RingState, random: PythonRandom): void {
   const { devices, tree, plan, rows, unplaced } = state;
-  const wanted = new Int32Array(tree.tiers.length);
-  for (const { wanted: more, tiers } of devices) {
-    for (const tier of tiers) wanted[tier] = (wanted[tier] ?? 0) + Math.max(more, 0);
-  }
+  const wanted = wantedByTier(state);
   const parts = shuffled([...unplaced.keys()], random);
   const children = childrenInOrder(state, random);
   const counts = new Int32Array(tree.tiers.length);

@@ -71,3 +71,11 @@ export function countTiers(state: RingState, part: number, counts: Int32Array): 
   });
   return placed;
 }
+
+/** How many more replicas the devices of each tier want. */
+export function wantedByTier({ tree, devices }: RingState): Int32Array {
+  const wanted = new Int32Array(tree.tiers.length);
+  for (const { wanted: more, tiers } of devices)
+    for (const tier of tiers) wanted[tier] = (wanted[tier] ?? 0) + Math.max(more, 0);
+  return wanted;
+}

@@ -2,10 +2,10 @@ import { z } from 'zod';
 import type { Rebalancer, RebalancerDefinition, RebalanceView } from '../rebalancer.ts';
 import { evacuate, holdMs, Layout, type LayoutNode, type Step } from '../shared/layout.ts';
 import { dataBesideShare, requestsBesideShare, standstill } from '../shared/standstill.ts';
+import { StoreRules } from './attempts.ts';
 import { Cluster } from './cluster.ts';
 import { limits } from './limits.ts';
 import { type GoalName, goalsInOrder, optimise } from './optimise.ts';
-import { StoreRules } from './store-rules.ts';
 
 const names = Object.keys(goalsInOrder) as GoalName[];
 

@@ -231,3 +231,19 @@ export function minBy<T>(items: readonly T[], score: (item: T) => number): T | u
     undefined,
   );
 }
+
+/** Members whose capacity is known. */
+export function sized(layout: Layout): LayoutNode[] {
+  return layout.members().filter((node) => node.capacityBytes > 0);
+}
+
+/** How much of its capacity a node's partitions fill, in percent; `plusBytes` if it had this many more. */
+export function fullPercent({ bytes, capacityBytes }: LayoutNode, plusBytes = 0): number {
+  return (100 * (bytes + plusBytes)) / capacityBytes;
+}
+
+/** The same percentage over all nodes. */
+export function meanPercent(nodes: readonly LayoutNode[]): number {
+  const capacity = nodes.reduce((sum, node) => sum + node.capacityBytes, 0);
+  return (100 * nodes.reduce((sum, node) => sum + node.bytes, 0)) / capacity;
+}

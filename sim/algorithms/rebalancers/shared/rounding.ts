@@ -1,7 +1,6 @@
 import type { Layout, LayoutNode, LayoutPartition } from './layout.ts';
 import { type Arc, MinCostFlow } from './min-cost-flow.ts';
-import type { Piece } from './relaxation.ts';
-import { ZoneLimits } from './zone-limits.ts';
+import { type Piece, ZoneLimits } from './relaxation.ts';
 
 const tiny = 1e-9;
 

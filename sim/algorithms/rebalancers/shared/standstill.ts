@@ -1,5 +1,5 @@
 import type { RebalancerDefinition, RebalanceView, Standstill } from '../rebalancer.ts';
-import { evacuate, Layout, type LayoutNode } from './layout.ts';
+import { evacuate, fullPercent, Layout, type LayoutNode, meanPercent, sized } from './layout.ts';
 
 type Finding = (node: LayoutNode, layout: Layout) => string;
 
@@ -54,4 +54,11 @@ export function percent(share: number): string {
 function ofShare(node: LayoutNode, nodes: readonly LayoutNode[], what: 'bytes' | 'heat'): string {
   const total = nodes.reduce((sum, other) => sum + other[what], 0);
   return (total === 0 || node.share === 0 ? 0 : node[what] / (node.share * total)).toFixed(2);
+}
+
+/** Describes a node's distance from the mean. */
+export function fullBesideMean(node: LayoutNode, layout: Layout): string {
+  if (node.capacityBytes === 0) return 'its capacity is not known yet';
+  const beyond = fullPercent(node) - meanPercent(sized(layout));
+  return `partitions fill ${fullPercent(node).toFixed(1)} % of it, ${Math.abs(beyond).toFixed(1)} points ${beyond < 0 ? 'below' : 'above'} the mean`;
 }

@@ -5,12 +5,12 @@ import type { PeerHealth } from '../../passive-health.ts';
 import { TrafficWindow } from '../traffic-window.ts';
 
 /**
- * What the map says of a data node as a source of reads: `sound` (up and not gray), `doubtful` (suspect or gray: read only
- * where no sound one can be), `down` (the last resort, for a failure detector may be wrong).
+ * What the map says of a data node as a source of reads: `healthy` (up and not gray), `degraded` (suspect or gray: read only
+ * where no healthy one can be), `down` (the last resort, because a failure detector may be wrong).
  */
-export type Standing = 'sound' | 'doubtful' | 'down';
+export type Standing = 'healthy' | 'degraded' | 'down';
 
-/** Bits of {@link PooledBackend.bars}: why a policy of this gateway leaves the backend out. */
+/** Bits of {@link PooledBackend.exclusions}: why a policy of this gateway leaves the backend out. */
 export const EJECTED = 1;
 export const CIRCUIT_OPEN = 2;
 
@@ -26,7 +26,7 @@ export class PooledBackend implements Backend, PeerHealth {
   retriesInFlight = 0;
   standing: Standing;
   /** Why it is left out, as bits; 0 if it is not. */
-  bars = 0;
+  exclusions = 0;
   /** Share of its weight that it may take by now: 1 unless it is starting slowly. */
   ramp = 1;
   fails = 0;
@@ -43,8 +43,8 @@ export class PooledBackend implements Backend, PeerHealth {
   }
 
   /** True if both the map and all policies consider it healthy. */
-  get isSound(): boolean {
-    return this.standing === 'sound' && this.bars === 0;
+  get isHealthy(): boolean {
+    return this.standing === 'healthy' && this.exclusions === 0;
   }
 }
 
@@ -56,7 +56,7 @@ export class BackendPool {
   #table: readonly PooledBackend[] = [];
   #weights = new Map<NodeId, number>();
 
-  /** @param healthChecks - Without them every backend is taken for sound, whatever the map says of it. */
+  /** @param healthChecks - Without them every backend counts as healthy, whatever the map says of it. */
   constructor(balancer: Balancer, healthChecks = true) {
     this.#balancer = balancer;
     this.#healthChecks = healthChecks;
@@ -89,7 +89,7 @@ export class BackendPool {
         this.#byId.set(node.id, backend);
       }
       backend.zone = node.zone;
-      backend.standing = this.#healthChecks ? standingOf(node) : 'sound';
+      backend.standing = this.#healthChecks ? standingOf(node) : 'healthy';
       backend.index = table.length;
       table.push(backend);
     }
@@ -107,7 +107,7 @@ export class BackendPool {
 
 function standingOf({ liveness, gray }: MapNode): Standing {
   if (liveness === 'down') return 'down';
-  return liveness === 'suspect' || gray ? 'doubtful' : 'sound';
+  return liveness === 'suspect' || gray ? 'degraded' : 'healthy';
 }
 
 function checkNodes({ epoch, nodes }: ClusterMap): void {

@@ -3,8 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { PolicyRig } from '../../testdata/policy-rig.ts';
 import type { Verdict } from '../traffic-window.ts';
 import { CIRCUIT_OPEN } from './backend-pool.ts';
-import { CallWindow } from './call-window.ts';
-import { CircuitBreaker } from './circuit-breaker.ts';
+import { CallWindow, CircuitBreaker } from './circuit-breaker.ts';
 import { policySettings } from './config.ts';
 
 const OPEN_MS = 5_000;
@@ -15,7 +14,7 @@ function rigWith(settings: Readonly<Record<string, unknown>> = {}): PolicyRig {
   return rig;
 }
 
-const isOpen = (rig: PolicyRig, number = 1) => (rig.backend(number).bars & CIRCUIT_OPEN) !== 0;
+const isOpen = (rig: PolicyRig, number = 1) => (rig.backend(number).exclusions & CIRCUIT_OPEN) !== 0;
 const times = (count: number, verdict: Verdict): Verdict[] => Array<Verdict>(count).fill(verdict);
 
 describe('a circuit', () => {

@@ -128,10 +128,4 @@ export type CircuitBreakerConfig = z.infer<typeof circuitBreakerSchema>;
 export type BackendLimitsConfig = z.infer<typeof backendLimitsSchema>;
 export type SlowStartConfig = z.infer<typeof slowStartSchema>;
 
-export interface PolicySettings {
-  readonly outlierEjection?: OutlierEjectionConfig | undefined;
-  readonly circuitBreaker?: CircuitBreakerConfig | undefined;
-  readonly backendLimits?: BackendLimitsConfig | undefined;
-  readonly slowStart?: SlowStartConfig | undefined;
-  readonly panicShare: number;
-}
+export type PolicySettings = z.output<z.ZodObject<typeof policySettings>>;

@@ -33,8 +33,8 @@ describe('the director', () => {
     const map = mapOf(5, { 'data-2': 'suspect', 'data-3': 'down' });
     const partitions = map.partitions.map(({ replicas }) => ({ replicas, joining: ['data-4', 'data-5'] }));
     const route = directed({ ...map, partitions }).route(0);
-    expect(ids(route.sound)).toEqual(['data-1']);
-    expect(ids(route.doubtful)).toEqual(['data-2']);
+    expect(ids(route.healthy)).toEqual(['data-1']);
+    expect(ids(route.degraded)).toEqual(['data-2']);
     expect(ids(route.down)).toEqual(['data-3']);
     expect(ids(route.replicas)).toEqual(['data-1', 'data-2', 'data-3']);
     expect(ids(route.writers)).toEqual(['data-1', 'data-2', 'data-4', 'data-5']);
@@ -45,15 +45,15 @@ describe('the director', () => {
     const map = mapOf(5, { 'data-5': 'down' });
     const partitions = map.partitions.map(({ replicas }) => ({ replicas, joining: [], readers: ['data-4', 'data-5'] }));
     const route = directed({ ...map, partitions }).route(0);
-    expect(ids(route.sound)).toEqual(['data-1', 'data-2', 'data-3', 'data-4']);
+    expect(ids(route.healthy)).toEqual(['data-1', 'data-2', 'data-3', 'data-4']);
     expect(ids(route.writers)).toEqual(['data-1', 'data-2', 'data-3', 'data-4']);
     expect([route.voters, route.full]).toEqual([3, 0]);
   });
 
-  it('takes a gray node for doubtful, and leaves writes to it', () => {
+  it('takes a gray node for degraded, and leaves writes to it', () => {
     const route = directed(withNodes(({ id }) => (id === 'data-2' ? { gray: true } : {}))).route(0);
-    expect(ids(route.sound)).toEqual(['data-1', 'data-3']);
-    expect(ids(route.doubtful)).toEqual(['data-2']);
+    expect(ids(route.healthy)).toEqual(['data-1', 'data-3']);
+    expect(ids(route.degraded)).toEqual(['data-2']);
     expect(route.voters).toBe(3);
   });
 
@@ -64,7 +64,7 @@ describe('the director', () => {
     ).route(0);
     expect(ids(route.writers)).toEqual(['data-2', 'data-3']);
     expect([route.voters, route.full]).toEqual([2, 1]);
-    expect(ids(route.sound)).toEqual(['data-1', 'data-2', 'data-3']);
+    expect(ids(route.healthy)).toEqual(['data-1', 'data-2', 'data-3']);
   });
 
   it('has no route to an unknown partition', () => {

@@ -5,9 +5,9 @@ import type { BackendPool, PooledBackend } from './backend-pool.ts';
 /** Where requests for one partition may go. */
 export interface Route {
   /** For reads: replicas that are up and not gray. */
-  readonly sound: readonly PooledBackend[];
-  /** For reads where no sound one can be had: suspect and gray replicas. */
-  readonly doubtful: readonly PooledBackend[];
+  readonly healthy: readonly PooledBackend[];
+  /** For reads where no healthy one can be had: suspect and gray replicas. */
+  readonly degraded: readonly PooledBackend[];
   /** For reads where nothing else is left: replicas that are thought to be down. */
   readonly down: readonly PooledBackend[];
   /** All of these. */
@@ -22,8 +22,8 @@ export interface Route {
 
 const NONE: readonly PooledBackend[] = [];
 const NOWHERE: Route = {
-  sound: NONE,
-  doubtful: NONE,
+  healthy: NONE,
+  degraded: NONE,
   down: NONE,
   replicas: NONE,
   writers: NONE,
@@ -57,8 +57,8 @@ export class Director {
       const others = joining.length + readers.length === 0 ? NONE : this.#known([...joining, ...readers]);
       const arriving = keep(keep(others, isNotDown), hasRoom);
       return {
-        sound: keep(all, isSound),
-        doubtful: keep(all, isDoubtful),
+        healthy: keep(all, isHealthy),
+        degraded: keep(all, isDegraded),
         down: keep(all, isDown),
         replicas: all,
         writers: arriving.length === 0 ? voters : [...voters, ...arriving],
@@ -85,8 +85,8 @@ export class Director {
 }
 
 const isKnown = (backend: PooledBackend | undefined): backend is PooledBackend => backend !== undefined;
-const isSound = ({ standing }: PooledBackend): boolean => standing === 'sound';
-const isDoubtful = ({ standing }: PooledBackend): boolean => standing === 'doubtful';
+const isHealthy = ({ standing }: PooledBackend): boolean => standing === 'healthy';
+const isDegraded = ({ standing }: PooledBackend): boolean => standing === 'degraded';
 const isDown = ({ standing }: PooledBackend): boolean => standing === 'down';
 const isNotDown = ({ standing }: PooledBackend): boolean => standing !== 'down';
 

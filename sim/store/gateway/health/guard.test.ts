@@ -131,7 +131,7 @@ describe('the policies of a gateway', () => {
     expect(rig.node(1).received.length).toBeLessThan(7);
   });
 
-  it('panic when too few are sound, and calm down again', () => {
+  it('panic when too few are healthy, and calm down again', () => {
     const map = mapOf(3, { 'data-1': 'suspect', 'data-2': 'down' });
     const rig = rigWith({ panicShare: 0.5 }, { map });
     for (let i = 0; i < 30; i++) rig.ask(getRequest(block));
@@ -142,14 +142,14 @@ describe('the policies of a gateway', () => {
     const before = rig.tried().length;
     for (let i = 0; i < 30; i++) rig.ask(getRequest(block));
     expect(rig.tried().slice(before)).not.toContain('data-1');
-    expect(decisions(rig)).toEqual(['gateway-1/panic: sound data nodes']);
+    expect(decisions(rig)).toEqual(['gateway-1/panic: healthy data nodes']);
   });
 
   // Envoy, `recalculatePerPriorityPanic`: no panic while health, times 1.4, is 100 %.
   it.each([
     { down: 2, reached: 5 },
     { down: 3, reached: 7 },
-  ])('panic at the highest threshold only if fewer than 5 of 7 are sound: $down are down', ({ down, reached }) => {
+  ])('panic at the highest threshold only if fewer than 5 of 7 are healthy: $down are down', ({ down, reached }) => {
     const ids = Array.from({ length: 7 }, (_, i) => `data-${i + 1}`);
     const map = mapOf(7, Object.fromEntries(ids.slice(0, down).map((id) => [id, 'down'])));
     const partitions = map.partitions.map(() => ({ replicas: ids, joining: [] }));

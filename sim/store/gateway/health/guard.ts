@@ -17,8 +17,7 @@ import { SlowStart } from './slow-start.ts';
 export type WriteAdmission = 'all' | 'overloaded' | readonly boolean[];
 
 /**
- * Applies the health policies that the settings name, between director and balancer. With none of them on, it costs a pick a look
- * at two numbers for each replica.
+ * Applies the health policies that the settings name, between director and balancer. With none of them on, a pick reads only two numbers per replica.
  */
 export class BackendGuard implements PolicyContext {
   readonly clock: Clock;
@@ -32,7 +31,7 @@ export class BackendGuard implements PolicyContext {
   readonly #policies: readonly BackendPolicy[];
   readonly #panicShare: number;
   readonly #isLimited: boolean;
-  #isRetired = false;
+  isRetired = false;
 
   constructor(
     host: Host,
@@ -65,13 +64,9 @@ export class BackendGuard implements PolicyContext {
     );
   }
 
-  get isRetired(): boolean {
-    return this.#isRetired;
-  }
-
   /** Stops all policies and their reports. */
   retire(): void {
-    this.#isRetired = true;
+    this.isRetired = true;
   }
 
   /** The pool has taken over a new map. */
@@ -117,21 +112,21 @@ export class BackendGuard implements PolicyContext {
     return leftOut;
   }
 
-  bar(backend: PooledBackend, bit: number, policy: string, chose: string, why: string): void {
-    backend.bars |= bit;
+  exclude(backend: PooledBackend, bit: number, policy: string, chose: string, why: string): void {
+    backend.exclusions |= bit;
     this.decide(policy, backend.id, chose, why);
     this.#judgePanic();
   }
 
-  lift(backend: PooledBackend, bit: number, policy: string, chose: string, why: string): void {
-    backend.bars &= ~bit;
+  readmit(backend: PooledBackend, bit: number, policy: string, chose: string, why: string): void {
+    backend.exclusions &= ~bit;
     this.decide(policy, backend.id, chose, why);
     this.#judgePanic();
     this.#returned(backend);
   }
 
   decide(policy: string, subject: string, chose: string, why: string): void {
-    if (this.#isRetired) return;
+    if (this.isRetired) return;
     const event: StoreEvent = { kind: 'decision', by: `${this.#host.id}/${policy}`, subject, chose, why, rejected: [] };
     this.#host.trace.emit(event);
   }
@@ -151,17 +146,17 @@ export class BackendGuard implements PolicyContext {
   #judgePanic(): void {
     const { table } = this.#pool;
     if (this.#panicShare === 0 || table.length === 0) return;
-    const sound = table.reduce((sum, { isSound }) => sum + (isSound ? 1 : 0), 0);
+    const healthy = table.reduce((sum, { isHealthy }) => sum + (isHealthy ? 1 : 0), 0);
     // Envoy's overprovisioning factor is 1.4, so 5 healthy backends of 7 are enough.
-    const isShort = 7 * sound < 5 * table.length;
-    const panic = isShort && sound < this.#panicShare * table.length;
+    const isShort = 7 * healthy < 5 * table.length;
+    const panic = isShort && healthy < this.#panicShare * table.length;
     if (panic === this.selection.panic) return;
     this.selection.panic = panic;
     if (panic) this.metrics.panics += 1;
-    this.decide('panic', 'data nodes', panic ? 'all' : 'sound', `${sound} of ${table.length} are sound`);
+    this.decide('panic', 'data nodes', panic ? 'all' : 'healthy', `${healthy} of ${table.length} are healthy`);
   }
 }
 
-function isClosed({ bars }: PooledBackend): boolean {
-  return (bars & CIRCUIT_OPEN) === 0;
+function isClosed({ exclusions }: PooledBackend): boolean {
+  return (exclusions & CIRCUIT_OPEN) === 0;
 }

@@ -61,7 +61,7 @@ export class LoadProber implements CallHandler, TimerHandler {
   /** A refresh is due. */
   onTimer(): void {
     if (this.#isStopped || this.#balancer.refresh === undefined) return;
-    const pauseMs = this.#balancer.refresh(this.#pool.table.filter(({ isSound }) => isSound));
+    const pauseMs = this.#balancer.refresh(this.#pool.table.filter(({ isHealthy }) => isHealthy));
     if (pauseMs < Number.POSITIVE_INFINITY) this.#host.timers.after(Math.max(LEAST_PAUSE_MS, pauseMs), this, 0);
   }
 

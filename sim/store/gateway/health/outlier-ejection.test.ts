@@ -14,7 +14,8 @@ function rigWith(count: number, settings: Readonly<Record<string, unknown>> = {}
   return rig;
 }
 
-const out = (rig: PolicyRig) => rig.backends.filter(({ bars }) => (bars & EJECTED) !== 0).map(({ id }) => id);
+const out = (rig: PolicyRig) =>
+  rig.backends.filter(({ exclusions }) => (exclusions & EJECTED) !== 0).map(({ id }) => id);
 const times = (count: number, verdict: Verdict): Verdict[] => Array<Verdict>(count).fill(verdict);
 
 describe('outlier ejection', () => {

@@ -50,7 +50,7 @@ export class OutlierEjection implements BackendPolicy, TimerHandler {
 
   update(table: readonly PooledBackend[]): void {
     this.#records = new Map(table.map((backend) => [backend, this.#records.get(backend) ?? recordOf(backend)]));
-    this.#ejected = table.filter(({ bars }) => (bars & EJECTED) !== 0).length;
+    this.#ejected = table.filter(({ exclusions }) => (exclusions & EJECTED) !== 0).length;
   }
 
   ended(backend: PooledBackend, verdict: Verdict): void {
@@ -76,7 +76,7 @@ export class OutlierEjection implements BackendPolicy, TimerHandler {
     this.#judgeSuccessRates();
     this.#judgeFailureShares();
     for (const record of this.#records.values()) {
-      if ((record.backend.bars & EJECTED) !== 0) this.#returnIfDue(record);
+      if ((record.backend.exclusions & EJECTED) !== 0) this.#returnIfDue(record);
       else if (record.multiplier > 0) record.multiplier -= 1;
       record.successes = 0;
       record.faults = 0;
@@ -115,13 +115,13 @@ export class OutlierEjection implements BackendPolicy, TimerHandler {
 
   #eject(record: History, why: string): void {
     const { backend } = record;
-    if ((backend.bars & EJECTED) !== 0) return;
+    if ((backend.exclusions & EJECTED) !== 0) return;
     if (!this.#mayEject()) return;
     this.#ejected += 1;
     record.ejectedMs = this.#context.clock.nowMs();
     record.multiplier += 1;
     this.#context.metrics.ejections += 1;
-    this.#context.bar(backend, EJECTED, NAME, 'eject', `${why}; out for ${this.#outForMs(record)} ms`);
+    this.#context.exclude(backend, EJECTED, NAME, 'eject', `${why}; out for ${this.#outForMs(record)} ms`);
   }
 
   /** Whether the ejection limit allows one more. */
@@ -136,7 +136,7 @@ export class OutlierEjection implements BackendPolicy, TimerHandler {
     if (outMs < this.#outForMs(record)) return;
     this.#ejected -= 1;
     record.faultsInARow = 0;
-    this.#context.lift(record.backend, EJECTED, NAME, 'return', `it was out for ${outMs} ms`);
+    this.#context.readmit(record.backend, EJECTED, NAME, 'return', `it was out for ${outMs} ms`);
   }
 
   #outForMs({ multiplier }: History): number {

@@ -10,7 +10,7 @@ export interface SwitchedOff {
 }
 
 /**
- * Judges backends by this gateway's own requests. It may exclude a backend (a bit in `bars`) or lower the weight that balancers
+ * Judges backends by this gateway's own requests. It may exclude a backend (a bit in `exclusions`) or lower the weight that balancers
  * see (`ramp`), so it works with any balancer. One instance for each gateway.
  */
 export interface BackendPolicy {
@@ -23,7 +23,7 @@ export interface BackendPolicy {
   sent?(backend: PooledBackend): void;
   /** A request that was sent at `sentMs` ended. */
   ended?(backend: PooledBackend, verdict: Verdict, sentMs: number): void;
-  /** A policy has lifted its bar, or passive health leaves it out no longer: data traffic comes back to this backend. */
+  /** A policy or passive health has readmitted the backend. */
   returned?(backend: PooledBackend): void;
 }
 
@@ -35,8 +35,8 @@ export interface PolicyContext {
   /** True once a newer instance has replaced this one. */
   readonly isRetired: boolean;
   /** Excludes a backend or readmits it, reports why, and counts the healthy backends again. */
-  bar(backend: PooledBackend, bit: number, policy: string, chose: string, why: string): void;
-  lift(backend: PooledBackend, bit: number, policy: string, chose: string, why: string): void;
+  exclude(backend: PooledBackend, bit: number, policy: string, chose: string, why: string): void;
+  readmit(backend: PooledBackend, bit: number, policy: string, chose: string, why: string): void;
   /** Reports a change that excludes no backend. */
   decide(policy: string, subject: string, chose: string, why: string): void;
   /** Does passive health leave this backend out now, whatever the policies say? */

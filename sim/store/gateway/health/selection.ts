@@ -7,7 +7,7 @@ const NONE: readonly PooledBackend[] = [];
 
 /**
  * The replicas that a balancer may pick from now: the first non-empty group of these. Healthy ones without any objection;
- * doubtful ones (suspect, gray) without one; ejected ones and those that have just failed, since a read is worth a try; those
+ * degraded ones (suspect, gray) without one; ejected ones and those that have just failed, since a read is worth a try; those
  * that are down. A backend with an open circuit or at a limit is never among them: the read is refused instead.
  *
  * In panic all replicas are eligible but those at a limit. Source: Envoy's panic threshold: when most backends look unhealthy,
@@ -31,10 +31,11 @@ export class Selection {
    * @param tried - Those that this read has tried by the present map.
    */
   eligible(route: Route, tried: readonly PooledBackend[] | undefined, nowMs: number): readonly PooledBackend[] {
-    const { sound } = route;
-    if (tried !== undefined || this.panic || this.#limits !== undefined) return this.#sift(route, tried, nowMs);
-    for (const { fails, bars } of sound) if ((fails | bars) !== 0) return this.#sift(route, tried, nowMs);
-    return sound.length > 0 ? sound : this.#sift(route, tried, nowMs);
+    const { healthy } = route;
+    if (tried !== undefined || this.panic || this.#limits !== undefined) return this.#filter(route, tried, nowMs);
+    for (const { fails, exclusions } of healthy)
+      if ((fails | exclusions) !== 0) return this.#filter(route, tried, nowMs);
+    return healthy.length > 0 ? healthy : this.#filter(route, tried, nowMs);
   }
 
   /** Whether a backend may take another request, whatever its health. */
@@ -44,19 +45,19 @@ export class Selection {
     return backend.inFlight < limits.maxRequests && !(retry && backend.retriesInFlight >= limits.maxRetries);
   }
 
-  #sift(route: Route, tried: readonly PooledBackend[] | undefined, nowMs: number): readonly PooledBackend[] {
+  #filter(route: Route, tried: readonly PooledBackend[] | undefined, nowMs: number): readonly PooledBackend[] {
     const kept = this.#kept;
     kept.length = 0;
     if (this.panic) return this.#keepOpen(route.replicas, tried, true) ? kept : NONE;
-    if (this.#keepClear(route.sound, tried, nowMs) || this.#keepClear(route.doubtful, tried, nowMs)) return kept;
-    if (this.#keepOpen(route.sound, tried, false) || this.#keepOpen(route.doubtful, tried, false)) return kept;
+    if (this.#keepClear(route.healthy, tried, nowMs) || this.#keepClear(route.degraded, tried, nowMs)) return kept;
+    if (this.#keepOpen(route.healthy, tried, false) || this.#keepOpen(route.degraded, tried, false)) return kept;
     return this.#keepOpen(route.down, tried, false) ? kept : NONE;
   }
 
   /** Keeps the backends that no health check excludes. */
   #keepClear(backends: readonly PooledBackend[], tried: readonly PooledBackend[] | undefined, nowMs: number): boolean {
     for (const backend of backends)
-      if (backend.bars === 0 && !this.#health.isOut(backend, nowMs) && this.#isFree(backend, tried))
+      if (backend.exclusions === 0 && !this.#health.isOut(backend, nowMs) && this.#isFree(backend, tried))
         this.#kept.push(backend);
     return this.#kept.length > 0;
   }
@@ -65,10 +66,10 @@ export class Selection {
   #keepOpen(
     backends: readonly PooledBackend[],
     tried: readonly PooledBackend[] | undefined,
-    whateverCircuit: boolean,
+    ignoreCircuits: boolean,
   ): boolean {
     for (const backend of backends)
-      if ((whateverCircuit || (backend.bars & CIRCUIT_OPEN) === 0) && this.#isFree(backend, tried))
+      if ((ignoreCircuits || (backend.exclusions & CIRCUIT_OPEN) === 0) && this.#isFree(backend, tried))
         this.#kept.push(backend);
     return this.#kept.length > 0;
   }

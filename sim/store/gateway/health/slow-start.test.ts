@@ -35,7 +35,7 @@ describe('slow start', () => {
     const policy = rig.start(new SlowStart(rig, config));
     rig.backend(1).standing = 'down';
     policy.update(rig.backends);
-    rig.backend(1).standing = 'sound';
+    rig.backend(1).standing = 'healthy';
     policy.update(rig.backends);
     rig.run(5_000);
     expect(rig.backend(1).ramp).toBe(0.5);
@@ -54,7 +54,7 @@ describe('slow start after failures', () => {
     const policy = rig.start(new SlowStart(rig, config));
     rig.backend(1).standing = 'down';
     policy.update(rig.backends);
-    rig.backend(1).standing = 'sound';
+    rig.backend(1).standing = 'healthy';
     rig.leftOut = rig.backend(1);
     policy.update(rig.backends);
     rig.run(20_000);

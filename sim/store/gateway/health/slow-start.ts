@@ -35,7 +35,7 @@ export class SlowStart implements BackendPolicy, TimerHandler {
     for (const backend of [...this.#starts.keys()]) if (!this.#standings.has(backend)) this.#starts.delete(backend);
     if (before.size === 0) return;
     for (const backend of table)
-      if (backend.standing === 'sound' && before.get(backend) !== 'sound') this.#start(backend, 'it has come up');
+      if (backend.standing === 'healthy' && before.get(backend) !== 'healthy') this.#start(backend, 'it has come up');
   }
 
   returned(backend: PooledBackend): void {

@@ -11,8 +11,7 @@ interface Confirmation {
 const DEADLINE_MS = 2_000;
 
 /**
- * Reports to metadata, in batches, replicas that had a block durably only after its write was answered. A lost report costs
- * repair a needless look, nothing more.
+ * Reports to metadata, in batches, replicas that had a block durably only after its write was answered. A lost report only causes a needless repair check.
  *
  * A report is sent at least `everyMs` after the write's answer. Metadata learns of a block from its object's commit, which the
  * client sends when all blocks are stored, and ignores confirmations that come before that.
@@ -24,7 +23,7 @@ export class StragglerReporter implements TimerHandler, MetadataHandler {
   /** For the report after the next. */
   #fresh: Confirmation[] = [];
   /** For the next report. */
-  #ripe: Confirmation[] = [];
+  #due: Confirmation[] = [];
   #scheduled = false;
   #openReports = 0;
 
@@ -42,17 +41,17 @@ export class StragglerReporter implements TimerHandler, MetadataHandler {
    * `answeredMs`: when the write was answered, on the local monotonic clock.
    */
   confirm(id: string, partition: number, node: NodeId, answeredMs: number): void {
-    const isRipe = this.#host.clock.nowMs() - answeredMs >= this.#everyMs;
-    (isRipe ? this.#ripe : this.#fresh).push({ id, partition, node });
+    const isDue = this.#host.clock.nowMs() - answeredMs >= this.#everyMs;
+    (isDue ? this.#due : this.#fresh).push({ id, partition, node });
     this.#schedule();
   }
 
   onTimer(): void {
     this.#scheduled = false;
-    const confirmed = this.#ripe;
-    this.#ripe = this.#fresh;
+    const confirmed = this.#due;
+    this.#due = this.#fresh;
     this.#fresh = [];
-    if (this.#ripe.length > 0) this.#schedule();
+    if (this.#due.length > 0) this.#schedule();
     if (confirmed.length === 0) return;
     const controlBytes = confirmationBytes(confirmed);
     const deadlineMs = this.#host.clock.nowMs() + DEADLINE_MS;

@@ -1,8 +1,7 @@
 import type { NodeId } from '../../../host.ts';
-import type { Election, Member } from './member.ts';
+import type { Election, Member, Role, RoleName } from './member.ts';
 import type { RaftMessage } from './messages.ts';
 import { voteResult } from './quorum.ts';
-import type { Role, RoleName } from './role.ts';
 
 /** Collects votes: first pre-votes, which do not raise the term, then real ones. */
 export class Candidate implements Role {
@@ -48,8 +47,6 @@ export class Candidate implements Role {
         break;
       case 'raft.vote-reply':
         if (message.pre === this.#pre) this.#count(message.from, message.granted);
-        break;
-      default:
         break;
     }
   }

@@ -11,10 +11,9 @@ import {
 } from './entry.ts';
 import { Follower } from './follower.ts';
 import { Leader, type Refusal } from './leader.ts';
-import { Member, type MemberStart, type ReadableAt, type Roles, type SnapshotSource } from './member.ts';
+import { Member, type MemberStart, type ReadableAt, type RoleName, type Roles, type SnapshotSource } from './member.ts';
 import type { RaftMessage } from './messages.ts';
 import type { Progress } from './progress.ts';
-import type { RoleName } from './role.ts';
 import { checkRaftSettings, type Draw, type RaftSettings } from './settings.ts';
 
 /** The leader as this member knows it, and this member's own role. */

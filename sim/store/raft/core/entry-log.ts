@@ -94,7 +94,7 @@ export class EntryLog {
     const conflict = entries.findIndex((entry) => this.term(entry.index) !== entry.term);
     const first = entries[conflict];
     if (first !== undefined) {
-      if (first.index <= this.#committed) throw new Error(`raft: entry ${first.index} is committed and was to change`);
+      if (first.index <= this.#committed) throw new Error(`raft: committed entry ${first.index} must not change`);
       this.#entries.length = first.index - this.#baseIndex - 1;
       this.#stable = Math.min(this.#stable, first.index - 1);
       this.append(entries.slice(conflict));

@@ -1,6 +1,5 @@
-import type { Member } from './member.ts';
+import type { Member, Role } from './member.ts';
 import type { RaftMessage, RaftMessageOf } from './messages.ts';
-import type { Role } from './role.ts';
 
 /** Accepts the leader's entries, and starts an election when the election timeout passes. */
 export class Follower implements Role {
@@ -38,8 +37,6 @@ export class Follower implements Role {
         break;
       case 'raft.read-reply':
         member.readable.push({ read: message.read, index: message.index });
-        break;
-      default:
         break;
     }
   }

@@ -1,11 +1,10 @@
 import type { NodeId } from '../../../host.ts';
 import type { Membership, Payload } from './entry.ts';
-import type { Member } from './member.ts';
+import type { Member, Role } from './member.ts';
 import type { RaftMessage, RaftMessageOf } from './messages.ts';
 import { Progress } from './progress.ts';
 import { committedIndex, voteResult } from './quorum.ts';
 import { ReadRounds } from './read-rounds.ts';
-import type { Role } from './role.ts';
 
 export type Refusal = 'not-leader' | 'transferring' | 'membership-changing';
 
@@ -45,10 +44,6 @@ export class Leader implements Role {
   /** Ordered by name, voters before learners. */
   get progress(): ReadonlyMap<NodeId, Progress> {
     return this.#progress;
-  }
-
-  get transferee(): NodeId | undefined {
-    return this.#transferee;
   }
 
   /** Returns the index of the new entry, or the reason for refusing it. */
@@ -149,15 +144,13 @@ export class Leader implements Role {
         progress.recentlyActive = true;
         this.#onHeartbeatReply(message, progress);
         break;
-      default:
-        break;
     }
   }
 
   #onAccepted({ from, index }: RaftMessageOf<'raft.append-accepted'>, progress: Progress): void {
     const { id, log } = this.#member;
-    const news = progress.acknowledge(index);
-    if (!news && !(progress.state === 'probe' && progress.match === index)) return;
+    const advanced = progress.acknowledge(index);
+    if (!advanced && !(progress.state === 'probe' && progress.match === index)) return;
     if (progress.state === 'replicate') progress.inflight.freeTo(index);
     else if (progress.state === 'probe') progress.becomeReplicate();
     else if (progress.match + 1 >= log.firstIndex) {
@@ -177,8 +170,8 @@ export class Leader implements Role {
   #onRefused(message: RaftMessageOf<'raft.append-refused'>, progress: Progress): void {
     const { from, index, hintIndex, hintTerm } = message;
     // A whole term is skipped at once, on both sides (Ongaro and Ousterhout, 2014, end of §5.3).
-    const agrees = hintTerm > 0 ? this.#member.log.lastNotAbove(hintIndex, hintTerm).index : hintIndex;
-    if (!progress.refuse(index, agrees)) return;
+    const match = hintTerm > 0 ? this.#member.log.lastNotAbove(hintIndex, hintTerm).index : hintIndex;
+    if (!progress.refuse(index, match)) return;
     if (progress.state === 'replicate') progress.becomeProbe();
     this.#sendAppend(from, progress, true);
   }

@@ -2,8 +2,19 @@ import type { NodeId } from '../../../host.ts';
 import { type Membership, sortedNodes } from './entry.ts';
 import { EntryLog, type LogStart } from './entry-log.ts';
 import { needsSync, type RaftBody, type RaftMessage, type RaftMessageOf } from './messages.ts';
-import type { Role } from './role.ts';
 import type { Draw, RaftSettings } from './settings.ts';
+
+export type RoleName = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
+
+/** The behaviour of a role, with the state that only this role needs. Each change of role makes a new one. */
+export interface Role {
+  readonly name: RoleName;
+  /** Called once, when the member has taken the role. */
+  start(): void;
+  onTick(): void;
+  /** Gets messages of the current term, and those exempt from the term check. */
+  onMessage(message: RaftMessage): void;
+}
 
 /** The state machine's state as of the last entry that was reported as applied. */
 export interface SnapshotSource {
