@@ -157,7 +157,9 @@ describe('failure-log among the faults of a scenario', () => {
     const twice = {
       faults: [1, 2].map((hours) => ({ kind: 'failure-log', file: 'log.csv', repairTime: `${hours}h` })),
     };
-    await expect(played(DAYS, {}, twice)).rejects.toThrow('mine.ts: faults.1: found another pace than that of the log');
+    await expect(played(DAYS, {}, twice)).rejects.toThrow(
+      'mine.ts: faults.1: found a pace that differs from the previous log',
+    );
   });
 
   it('has its format recognised', () => {
