@@ -136,7 +136,7 @@ function layout({ nodes }: ClusterStates, widthPx: number): { places: Place[]; z
   const columns = Math.max(1, Math.floor(blockPx / tile));
   const height = named ? 18 : 10;
   const rowPx = height + (named ? 24 : 9);
-  const places: Place[] = Array.from({ length: nodes.length });
+  const places: Place[] = [];
   const headings: Row[] = [];
   let top = 0;
   for (let first = 0; first < zones.length; first += perRow) {

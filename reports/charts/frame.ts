@@ -1,3 +1,4 @@
+import type { Spec } from 'vega';
 import type { Config } from 'vega-lite';
 import type { Field, PositionDef } from 'vega-lite/types_unstable/channeldef.js';
 import type { LayerSpec, UnitSpec } from 'vega-lite/types_unstable/spec/index.js';
@@ -186,4 +187,9 @@ export function middle(time: TimeAxis, i: number): number {
 
 export function variantColour(i: number): string {
   return `var(--v${i % 8})`;
+}
+
+/** Vega-Lite gives the width of a faceted chart another name. */
+export function widthSignal({ signals }: Spec): string {
+  return signals?.some(({ name }) => name === 'child_width') ? 'child_width' : 'width';
 }

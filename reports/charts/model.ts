@@ -1,9 +1,8 @@
 import type { pageData, timeAxis } from './page-data.ts';
 
 /**
- * What the charts are drawn from: the records of a comparison reduced to at most a few hundred time bins. JSON-able, because
- * the same object is drawn to SVG when the report is written and drawn again by the page's own script. Nothing here knows of
- * the DOM, of Node or of Vega.
+ * The charts' data: the records of a comparison, reduced to a few hundred time bins. It is plain JSON, because it is drawn both when
+ * the report is written and by the page's script.
  */
 
 /** Loads of a node that the heatmap can show. */
@@ -65,7 +64,7 @@ export function defaultChoice(page: PageData, widthPx: number): Choice {
   };
 }
 
-/** When clients of the baseline waited longest after warm-up: what a reader will ask about first. */
+/** The time of the baseline's highest p99 after warm-up. */
 function worstInstant({ time, variants, baseline }: PageData): number {
   const p99 = variants[baseline]?.operations['all']?.p99 ?? [];
   let worst = 0;

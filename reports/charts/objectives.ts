@@ -21,15 +21,12 @@ export function objectivesOf({ slos }: Scorecard) {
  *
  * @param figures - those that sum up a line of the chart in the unit of its axis
  */
-export function objectivesOn(
-  page: PageData,
-  figures: readonly string[],
-): { rows: { y: number }[]; legend: LegendEntry[] } {
+export function objectivesOn(page: PageData, figures: readonly string[]) {
   const found = page.objectives.filter(({ figure }) => figures.includes(figure));
   return {
     rows: found.flatMap(({ limits }) => limits.map((y) => ({ y }))),
     // A line over time may cross the dots although the run as a whole keeps to them.
-    legend: found.map(({ says }) => ['dots', 'bad', `objective for the whole run: ${says}`]),
+    legend: found.map(({ says }): LegendEntry => ['dots', 'bad', `objective for the whole run: ${says}`]),
   };
 }
 

@@ -8,7 +8,7 @@ export interface Surroundings {
   readonly theme?: 'light' | 'dark';
 }
 
-/** Makes a chart's SVG whole on its own: with the colours, the font and the hatchings that it uses. */
+/** Makes a chart's SVG self-contained, with the colours, the font and the hatchings that it uses. */
 export function standalone(svg: string, { style, patterns, theme }: Surroundings): string {
   const colours = (block: RegExp): string =>
     [...(block.exec(style)?.[1] ?? '').matchAll(/(--[a-z0-9]+): ?([^;]+);/g)]

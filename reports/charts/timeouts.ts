@@ -5,12 +5,8 @@ import type { VariantData } from './model.ts';
 /** A latency above this share of a time-out counts as having reached it. */
 const REACHED = 0.9;
 
-/** Time-outs that concern an operation and at which its latencies arrived: others would only stretch the axis. */
-export function timeoutsReached(
-  timeouts: VariantData['timeouts'],
-  operation: string,
-  highestMs: number,
-): VariantData['timeouts'] {
+/** The timeouts that an operation's latencies reached. Others would only stretch the axis. */
+export function timeoutsReached(timeouts: VariantData['timeouts'], operation: string, highestMs: number) {
   return timeouts.filter(
     ({ op, ms }) => (op === 'all' || op === operation || operation === 'all') && highestMs >= REACHED * ms,
   );

@@ -1,3 +1,4 @@
+import { groupBy } from '../../sim/collections.ts';
 import type { RunRecord } from '../../sim/record/schema.ts';
 import type { Transfer } from './model.ts';
 import { naturalOrder, zoneName } from './names.ts';
@@ -5,16 +6,14 @@ import { naturalOrder, zoneName } from './names.ts';
 /** With more nodes than this, the busiest are shown singly, and the others are summed by zone, or over all zones. */
 const MOST_LINES = 24;
 const OWN_LINES = 16;
-const MUCH = 0.1;
+/** A node with less than this share of the busiest one's bytes gets no line of its own. */
+const LEAST_SHARE = 0.1;
 
 /** Lines of the matrix, and on which of them a node is. */
-export interface TransferEnds {
-  readonly names: readonly string[];
-  readonly of: ReadonlyMap<string, number>;
-}
+type TransferEnds = ReturnType<typeof transferEnds>;
 
 /** The senders (`from`) or receivers (`to`) of any variant, sorted by name. If there are many: the busiest, and the others by zone. */
-export function transferEnds(records: readonly RunRecord[], side: 'from' | 'to'): TransferEnds {
+export function transferEnds(records: readonly RunRecord[], side: 'from' | 'to') {
   const bytes = new Map<string, number>();
   for (const { ledger } of records) {
     const here = new Map<string, number>();
@@ -24,17 +23,18 @@ export function transferEnds(records: readonly RunRecord[], side: 'from' | 'to')
   const zones = new Map(records.flatMap((record) => record.nodes.map(({ id, zone }) => [id, zone] as const)));
   const zone = (id: string): string => zones.get(id) ?? '';
   const busiest = [...bytes].sort((a, b) => b[1] - a[1] || naturalOrder(a[0], b[0])).map(([id]) => id);
-  const much = MUCH * (bytes.get(busiest[0] ?? '') ?? 0);
+  const threshold = LEAST_SHARE * (bytes.get(busiest[0] ?? '') ?? 0);
   const own = new Set(
-    busiest.length <= MOST_LINES ? busiest : busiest.slice(0, OWN_LINES).filter((id) => (bytes.get(id) ?? 0) > much),
+    busiest.length <= MOST_LINES
+      ? busiest
+      : busiest.slice(0, OWN_LINES).filter((id) => (bytes.get(id) ?? 0) > threshold),
   );
   const rest = busiest.filter((id) => !own.has(id));
   const byZone = new Set(rest.map(zone)).size <= MOST_LINES - OWN_LINES;
-  const others = new Map<string, number>();
-  for (const id of rest) others.set(byZone ? zone(id) : '', (others.get(byZone ? zone(id) : '') ?? 0) + 1);
+  const groups = groupBy(rest, zone);
   const nameOf = (id: string): string => {
     if (own.has(id)) return id;
-    return byZone ? `${others.get(zone(id))} in ${zoneName(zone(id))}` : `${others.get('')} others`;
+    return byZone ? `${groups.get(zone(id))?.length} in ${zoneName(zone(id))}` : `${rest.length} others`;
   };
   const placed = [...busiest].sort((a, b) => Number(own.has(b)) - Number(own.has(a)) || naturalOrder(a, b));
   const names = [...new Set(placed.map(nameOf))];

@@ -1,8 +1,8 @@
 import { metThroughout, sloKey } from './failures.ts';
 import { formatList, formatSome, formatValue, inSentence, shorten } from './format.ts';
 import { cellOf, rank, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
-import { standingOfBaseline, standings } from './standings.ts';
-import { describeIdentical, SHARE_WITHIN, TIE_WITHIN } from './verdict.ts';
+import { asksForRank, standingOfBaseline } from './standings.ts';
+import { describeIdentical, formatMean, SHARE_WITHIN, TIE_WITHIN } from './verdict.ts';
 
 /** A claim that one variant is significantly better than another in a figure. */
 export interface Claim {
@@ -47,11 +47,6 @@ export function answerOf(card: Scorecard): Answer {
     return { sentence: `One seed names no winner: ${range(row, card.variants)}`, best: [], claims: [] };
   if (asksForRank(card)) return rankOfBaseline(rows, row, card);
   return bestVariants(rows, row, card);
-}
-
-/** Whether the question is how the baseline ranks among the others, rather than which variant is best. */
-export function asksForRank(card: Scorecard): boolean {
-  return (card.asksForOwn && card.variants.length > 2) || standings(card) !== null;
 }
 
 /** The figure that separates the variants: the objective that most of them miss, or else the first in which any differ beyond chance. */
@@ -112,7 +107,7 @@ function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sc
       ? `No variant ${job(1, card)}; nearest ${best.length === 1 ? 'comes' : 'come'} ${namesOf(best, 'and')}: `
       : `Use ${namesOf(best, 'or')}${areSame ? ', the same event by event' : ''}: `;
   return {
-    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${show(against, row)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}${mayBeChance(unlucky)}`,
+    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${formatMean(against, row.unit)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}${mayBeChance(unlucky)}`,
     best: fit.length === 0 ? [] : best,
     claims: [...known.values()],
   };
@@ -165,7 +160,7 @@ function mayBeChance(unfit: Scorecard['fitness']['unfit']): string {
 function alone(rows: readonly ScorecardRow[], card: Scorecard): string {
   const [name = ''] = card.variants;
   const figures = rows.flatMap((row) =>
-    row.cells[0]?.mean == null ? [] : [`${inSentence(row.label)} ${show(row.cells[0], row)}`],
+    row.cells[0]?.mean == null ? [] : [`${inSentence(row.label)} ${formatMean(row.cells[0], row.unit)}`],
   );
   const isMissed = card.slos.some(({ failedSeeds }) => failedSeeds.length > 0);
   const isMet = card.slos.length > 0 && card.slos.every(metThroughout);
@@ -195,7 +190,7 @@ function values(row: ScorecardRow, variants: readonly string[]): string {
     .flatMap((name) => cellOf(row, name) ?? [])
     .slice(0, FEW);
   const worst = shown.map((cell) => formatValue(worstOf(cell, row), row.unit));
-  return `${inSentence(row.label)} ${formatList(shown.map((cell) => show(cell, row)))} (worst seed${shown.length === 1 ? '' : 's'} ${formatList(worst)})`;
+  return `${inSentence(row.label)} ${formatList(shown.map((cell) => formatMean(cell, row.unit)))} (worst seed${shown.length === 1 ? '' : 's'} ${formatList(worst)})`;
 }
 
 /** A warning where a winner's worst seed is far worse than the loser's. */
@@ -218,16 +213,12 @@ function range(row: ScorecardRow, variants: readonly string[]): string {
   const [first, last] = [cellOf(row, order[0]), cellOf(row, order.at(-1))];
   const what = inSentence(row.label);
   if (first === undefined || last === undefined) return `no sample of ${what}`;
-  if (first.mean === last.mean) return `${what} is ${show(first, row)} under every variant`;
-  return `${what} from ${show(first, row)} (${shorten(first.variant)}) to ${show(last, row)} (${shorten(last.variant)})`;
+  if (first.mean === last.mean) return `${what} is ${formatMean(first, row.unit)} under every variant`;
+  return `${what} from ${formatMean(first, row.unit)} (${shorten(first.variant)}) to ${formatMean(last, row.unit)} (${shorten(last.variant)})`;
 }
 
 function ranked({ cells, better }: ScorecardRow, variants: readonly string[]): readonly string[] {
   return rank(cells, better).filter((variant) => variants.includes(variant));
-}
-
-function show(cell: ScorecardCell, { unit }: ScorecardRow): string {
-  return formatValue(cell.mean, unit, cell.atLeast);
 }
 
 function namesOf(variants: readonly string[], word: 'and' | 'or'): string {

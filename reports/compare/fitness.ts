@@ -36,7 +36,7 @@ export function fitnessOf(trials: Trials, slos: readonly SloOutcome[]): Fitness 
       const missed = own.filter(({ failedSeeds, unjudgedSeeds }) => [...failedSeeds, ...unjudgedSeeds].includes(seed));
       if (missed.length > 0) return 'missed an objective';
       if (record.checks.some(isViolated)) return 'violated a check';
-      if (record.checks.some(({ verdict }) => verdict === 'violated')) return 'goes wrong on purpose';
+      if (record.checks.some(({ verdict }) => verdict === 'violated')) return 'violated a check as expected';
       if ((record.figures['lostPartitions']?.value ?? 0) > 0) return 'lost data';
       const open = asked.find(
         (figure) => record.figures[figure]?.atLeast === true || isMissing(trials, figure, variant, i),

@@ -36,15 +36,9 @@ export interface LiveRow {
   readonly verdict: string;
 }
 
-export interface LiveSummary {
-  readonly answer: string;
-  /** Whether both worlds rank the variants alike; null where that is not judged. */
-  readonly order: string | null;
-  readonly tables: readonly { readonly variant: string; readonly rows: readonly LiveRow[] }[];
-  readonly notes: readonly string[];
-}
+export type LiveSummary = ReturnType<typeof liveSummary>;
 
-export function liveSummary({ trials, unjudged, machine, warmUpMs }: LiveComparison): LiveSummary {
+export function liveSummary({ trials, unjudged, machine, warmUpMs }: LiveComparison) {
   const variants = [...new Set(trials.map(({ variant }) => variant))];
   const isJudged = unjudged.length === 0;
   const tables = variants.map((variant) => {
@@ -57,6 +51,7 @@ export function liveSummary({ trials, unjudged, machine, warmUpMs }: LiveCompari
     answer: isJudged
       ? `The simulation is within its target for ${judged.filter(({ isWithin }) => isWithin).length} of ${judged.length} figures measured on real processes`
       : `The simulation is not judged against the real processes: ${unjudged.join('; ')}`,
+    /** Whether simulation and live runs rank the variants alike. */
     order: isJudged ? orderOf(trials, variants) : null,
     tables,
     notes: [

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { RunRecord } from '../../sim/record/schema.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
-import { predictionsOf } from './predictions.ts';
+import { predictionsOf } from './expectations.ts';
 import { arrangeTrials, onlyOf } from './trials.ts';
 
 type Predictions = NonNullable<RunRecord['scenario']['predictions']>;

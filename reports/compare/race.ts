@@ -1,6 +1,7 @@
-import { answeringRow, asksForRank, FEW } from './answer.ts';
+import { answeringRow, FEW } from './answer.ts';
 import { LOOKS } from './certainty.ts';
 import type { Scorecard, ScorecardCell, ScorecardRow } from './scorecard.ts';
+import { asksForRank } from './standings.ts';
 
 /**
  * `seeds: 'auto'`: seeds are added until the answer is decided, and variants that can't win stop early, as in racing methods for algorithm

@@ -2,14 +2,10 @@ import { RUN_STATES, type RunState } from '../../sim/record/schema.ts';
 import type { Trials } from './trials.ts';
 
 /** The run states of one variant after the faults, from best to worst, then the undetermined ones. */
-export interface StateOutcome {
-  readonly variant: string;
-  readonly expected: RunState | null;
-  readonly states: readonly { readonly state: RunState | null; readonly seeds: readonly number[] }[];
-}
+export type StateOutcome = ReturnType<typeof stateOutcomes>[number];
 
 /** The run states of each variant; empty if no run had a fault. */
-export function stateOutcomes(trials: Trials): StateOutcome[] {
+export function stateOutcomes(trials: Trials) {
   const outcomes = trials.variants.map((variant) => {
     const records = trials.ran(variant);
     const states = [...RUN_STATES, null].map((state) => ({

@@ -129,9 +129,7 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
   };
 }
 
-/**
- * Compares every figure over the variants, headline figures first. Headline figures are one family of tests, and all others a second.
- */
+/** Compares every figure over the variants. The headline figures come first and are one family of tests, all others a second. */
 function compareFigures(
   trials: Trials,
   eligible: readonly string[],

@@ -29,7 +29,7 @@ export function standings(card: Scorecard): Standings | null {
   return { figures, order, closer: card.variants.filter((variant) => closer.includes(variant)) };
 }
 
-/** The scorecard with these columns only. What it says of them is still said over all variants. */
+/** The scorecard with these columns only. Its judgements still cover all variants. */
 export function withColumns(card: Scorecard, variants: readonly string[]): Scorecard {
   const shown = <Row extends { readonly variant: string }>(rows: readonly Row[]) =>
     rows.filter(({ variant }) => variants.includes(variant));
@@ -103,4 +103,9 @@ function rankingRow(rows: readonly ScorecardRow[]): ScorecardRow | undefined {
   const separated = rows.some((row) => sure(row) > 0) ? sure : values;
   const most = Math.max(...rows.map(separated));
   return rows.find((row) => 2 * separated(row) >= most);
+}
+
+/** Whether the question is how the baseline ranks among the others, rather than which variant is best. */
+export function asksForRank(card: Scorecard): boolean {
+  return (card.asksForOwn && card.variants.length > 2) || standings(card) !== null;
 }

@@ -52,10 +52,9 @@ export function arrangeTrials(comparison: Comparison, records: readonly RunRecor
     seeds: comparison.seeds,
     baseline: variants.includes(comparison.baseline) ? comparison.baseline : first,
     at,
-    ran: (only) =>
-      (only === undefined ? variants : [only]).flatMap((variant) =>
-        comparison.seeds.flatMap((seed) => at(variant, seed) ?? []),
-      ),
+    ran(variant) {
+      return (variant === undefined ? this.variants : [variant]).flatMap(this.of).filter((record) => record !== null);
+    },
     of: (variant) => comparison.seeds.map((seed) => at(variant, seed)),
   };
 }

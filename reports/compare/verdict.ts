@@ -14,7 +14,7 @@ import {
 } from './format.ts';
 import type { Estimate, PairedDifference } from './paired.ts';
 import { cellOf, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
-import { standingOfBaseline, standings } from './standings.ts';
+import { asksForRank, standingOfBaseline, standings } from './standings.ts';
 
 /**
  * What the comparison shows, in sentences, most important first. A variant is said to beat another only where that is
@@ -31,10 +31,7 @@ export function verdict(card: Scorecard): string[] {
   // If all variants are identical, the answer says so already.
   if (card.alike.some(({ length }) => length === card.variants.length)) return wrong;
   const notes = [...card.alike.map(describeIdentical), ...describeDropped(card)];
-  const ranks = standings(card);
-  if (ranks !== null) return [...wrong, ...standingOfBaseline(card, ranks.figures), ...notes];
-  // For two variants, the sentences below say the same.
-  if (card.asksForOwn && card.variants.length > 2) return [...wrong, ...standingOfBaseline(card, rows), ...notes];
+  if (asksForRank(card)) return [...wrong, ...standingOfBaseline(card, standings(card)?.figures ?? rows), ...notes];
   // A single sound variant among deliberately broken ones has no rival.
   const sound = rows.filter(({ lead }) => shown.length === 0 || lead !== null);
   // Figures with a winner come before ties.

@@ -6,8 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { syntheticRecord } from '../testdata/synthetic.ts';
 import { csvOf } from './csv.ts';
 import { perfettoTrace } from './perfetto.ts';
-import { TABLES } from './tables.ts';
-import { writeTables } from './write.ts';
+import { TABLES, writeTables } from './tables.ts';
 
 const ODD = 'a "quoted",\nbroken name';
 const records = [1, 2].map((seed) => {

@@ -17,7 +17,7 @@ interface TraceEvent {
 const CLUSTER = 1;
 
 /**
- * One run on a time line: a track for each node, with its loads as counters, and spans for what it was, for moves (with the
+ * One run on a time line: a track for each node, with its loads as counters, and spans for its states, moves (with the
  * receiver), requests that were followed, hotspots, faults and reduced redundancy.
  *
  * @see https://docs.google.com/document/d/1CvAClvFfyA5R-PhYUmn5OOQtYMH4h6I0nSsKchNAySU (Trace Event Format)

@@ -1,8 +1,11 @@
+import { join } from 'node:path';
+import { writeWhole } from '../../sim/files.ts';
 import { NODE_STATES, type RunRecord } from '../../sim/record/schema.ts';
+import { csvOf } from './csv.ts';
 
 export type Cell = string | number | null;
 
-/** One table of a comparison. Each row of a file begins with the trial that it is of: variant and seed. */
+/** One table of a comparison. Each row of its file begins with variant and seed. */
 export interface ExportTable {
   readonly name: string;
   /** What a row is, for the reader of a list. */
@@ -187,3 +190,39 @@ export const TABLES: readonly ExportTable[] = [
       ]),
   },
 ];
+
+export const EXPORT_FORMATS = ['csv', 'json'] as const;
+export type ExportFormat = (typeof EXPORT_FORMATS)[number];
+
+/** Writes each table into a file of its own, holding the rows of only one record in memory. */
+export async function writeTables(records: readonly RunRecord[], folder: string, format: ExportFormat) {
+  const written = [];
+  for (const table of TABLES) {
+    const file = join(folder, `${table.name}.${format}`);
+    written.push({ file, row: table.row, rows: await writeTable(table, records, file, format) });
+  }
+  return written;
+}
+
+async function writeTable(table: ExportTable, records: readonly RunRecord[], path: string, format: ExportFormat) {
+  const columns = ['variant', 'seed', ...table.columns];
+  let count = 0;
+  function* text(): Iterable<string> {
+    yield format === 'csv' ? csvOf([columns]) : '[';
+    for (const record of records) {
+      const rows = [...table.rows(record)].map((cells): Cell[] => [record.variant.name, record.seed, ...cells]);
+      if (rows.length === 0) continue;
+      yield format === 'csv' ? `\n${csvOf(rows)}` : `${count > 0 ? ',' : ''}\n${jsonOf(rows, columns)}`;
+      count += rows.length;
+    }
+    yield format === 'csv' ? '\n' : '\n]\n';
+  }
+  await writeWhole(path, text());
+  return count;
+}
+
+function jsonOf(rows: readonly (readonly Cell[])[], columns: readonly string[]): string {
+  return rows
+    .map((cells) => JSON.stringify(Object.fromEntries(columns.map((column, i) => [column, cells[i] ?? null]))))
+    .join(',\n');
+}

@@ -87,7 +87,9 @@ export function fewestSeeds(level: number): number {
 
 function paired({ seeds, worse }: Samples, allowed: number, level: number): Verdict {
   if (seeds.length < fewestSeeds(level))
-    return undecided(`${seeds.length} seeds can't tell a change from chance; accepted: at least ${fewestSeeds(level)}`);
+    return undecided(
+      `${seeds.length} seeds are too few for a significant result; accepted: at least ${fewestSeeds(level)}`,
+    );
   const { value, low, high } = meanWithInterval(worse);
   const exceeding = (sign: 1 | -1): number => signedRankUp(worse.map((difference) => sign * difference - allowed));
   const chance = exceeding(1);

@@ -22,7 +22,7 @@ describe('the wall clock', () => {
     expect(judgeWallClock(timings)[2]?.ratio).toBeCloseTo(1.5, 1);
   });
 
-  it('says so where it is too noisy to tell', () => {
+  it('says so where it is too noisy to judge', () => {
     expect(judgements([timing('a', 1.05, 3)])).toEqual(['inconclusive']);
   });
 

@@ -19,8 +19,8 @@ const LEAST_EFFECT = 0.15;
 const LEVEL = 0.01;
 
 /**
- * Judges how long tasks take: as a ratio to the base, by the test of Mann and Whitney, corrected after Holm for the number of
- * tasks. Times are noisy, so there is a fourth answer beside worse, better and the same: `inconclusive`.
+ * Judges each task's time as a ratio to the base, by the Mann–Whitney test with Holm's correction. Times are noisy, so a result
+ * may be `inconclusive`.
  */
 export function judgeWallClock(timings: readonly Timing[]): readonly JudgedTask[] {
   const chances = holm(timings.map(({ base, head }) => mannWhitney(base, head)));

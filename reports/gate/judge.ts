@@ -42,7 +42,7 @@ export function judgeCase({ baseline, head, policies }: Case, level: number): re
 
 function incomparable(baseline: Measurement | undefined, head: Measurement, policies: Policies): string | undefined {
   if (baseline === undefined) return `no baseline; ${ACCEPT_HINT}`;
-  if (Object.keys(policies).length === 0) return 'the scenario asks for nothing; name figures in its `gate`';
+  if (Object.keys(policies).length === 0) return 'the scenario has no policy; name figures in its `gate`';
   const [base, now] = [baseline.seeds.join(','), head.seeds.join(',')];
   if (base !== now) return `baseline has seeds ${base}, this run ${now}; ${ACCEPT_HINT}`;
   const [broken, cut] = [lengthMismatch(baseline), lengthMismatch(head)];
@@ -66,7 +66,7 @@ function judgeVariant(
   if (base.digest !== now.digest && changedAlgorithms(base.shape, now.shape) === undefined) {
     const changed = base.shape && now.shape ? describeChanges(base.shape, now.shape) : '';
     const what = changed || `its file has changed, or a default (digest ${base.digest} → ${now.digest})`;
-    return [unjudged(scenario, name, '', `another scenario than the baseline's: ${what}; ${ACCEPT_HINT}`)];
+    return [unjudged(scenario, name, '', `the scenario differs from the baseline's: ${what}; ${ACCEPT_HINT}`)];
   }
   const sameCourse = base.fingerprints.every((fingerprint, i) => fingerprint === now.fingerprints[i]);
   const figures = [...new Set([...Object.keys(policies), ...Object.keys(base.figures)])];
@@ -74,7 +74,7 @@ function judgeVariant(
     ...figures.map((figure): JudgedFigure => {
       const [before, after, policy] = [base.figures[figure], now.figures[figure], policies[figure]];
       if (policy === undefined)
-        return unjudged(scenario, name, figure, 'in the baseline, but nothing is asked of it any more');
+        return unjudged(scenario, name, figure, 'in the baseline, but it has no policy any more');
       if (before === undefined) return unjudged(scenario, name, figure, 'not in the baseline');
       if (after === undefined) return unjudged(scenario, name, figure, 'the run has no such figure');
       const { label, unit } = after;

@@ -10,7 +10,7 @@ const measuredFigure = figureSchema.omit({ value: true, atLeast: true }).extend(
 
 const measuredVariant = z.strictObject({
   digest: z.string().describe('of the scenario as this variant runs it'),
-  shape: shapeSchema.optional().describe('by path, all that the digest is of'),
+  shape: shapeSchema.optional().describe('the settings behind the digest, by path'),
   fingerprints: z.array(z.string()).describe('one a seed: equal fingerprints mean identical runs'),
   figures: z.record(z.string(), measuredFigure),
   checks: z

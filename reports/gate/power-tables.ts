@@ -6,7 +6,7 @@ import type { GatePower } from './power.ts';
 import { type FigureRates, type Rate, WORSE } from './power-rates.ts';
 import { describeWorse, placeOf } from './words.ts';
 
-interface Sheet {
+interface Section {
   /** What the numbers are, and how they came about. */
   readonly title: string;
   readonly head: readonly string[];
@@ -25,7 +25,7 @@ export function powerForReadme(power: GatePower): string {
   return sheets.map((sheet) => `${sheet.title}\n\n${markdownTable(sheet.head, sheet.rows)}`).join('\n\n');
 }
 
-function falseAlarms({ wholeRuns, drawn }: GatePower): Sheet {
+function falseAlarms({ wholeRuns, drawn }: GatePower): Section {
   return {
     title: `Harmless changes: gate runs that raise a false alarm. ${wholeRuns.alarms} of ${wholeRuns.runs} whole runs did, of each change against each other. More runs are drawn from the same trials, on each seed two changes by chance:`,
     head: ['', ...sharesOf({ drawn })],
@@ -33,7 +33,7 @@ function falseAlarms({ wholeRuns, drawn }: GatePower): Sheet {
   };
 }
 
-function seen({ drawn }: GatePower, figures: readonly FigureRates[]): Sheet {
+function seen({ drawn }: GatePower, figures: readonly FigureRates[]): Section {
   return {
     title: `A figure that is ${formatPercent(WORSE)} worse: how often that fails the gate. All are drawn runs, with the figure raised by as much:`,
     head: ['figure', 'where', 'seeds', ...sharesOf({ drawn })],
@@ -46,7 +46,7 @@ function seen({ drawn }: GatePower, figures: readonly FigureRates[]): Sheet {
   };
 }
 
-function planted({ drawn, planted: regressions }: GatePower): Sheet {
+function planted({ drawn, planted: regressions }: GatePower): Section {
   return {
     title: 'Real regressions, planted in the code: size and verdict are those of one whole run, the rest is drawn:',
     head: ['planted', 'figure', 'worse by', 'whole run', ...sharesOf({ drawn })],

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { annotations } from './annotations.ts';
 import { junitXml } from './junit.ts';
 import { markdown } from './markdown.ts';
 import {
@@ -11,6 +10,7 @@ import {
   resultSchema,
   type Violation,
 } from './result.ts';
+import { annotations } from './terminal.ts';
 
 const figure = (judgement: Judgement, changes: Partial<JudgedFigure> = {}): JudgedFigure => ({
   scenario: 'crash',

@@ -7,8 +7,8 @@ const number = z.number().nullable();
 const interval = z.tuple([z.number(), z.number()]).readonly().nullable();
 
 /**
- * What became of a figure. `different` is a change that is sure and yet within what is allowed; `unclear` one that looks
- * worse than allowed but may be chance. Only `regressed` and `cannot-judge` fail a gate.
+ * `different` is a significant change within the allowance; `unclear` exceeds the allowance, but not significantly.
+ * Only `regressed` and `cannot-judge` fail a gate.
  */
 const judgement = z.enum(['same', 'different', 'unclear', 'improved', 'regressed', 'cannot-judge']);
 
@@ -23,11 +23,9 @@ const judgedFigure = z.strictObject({
   base: number.describe('mean over the seeds, in the unit'),
   head: number.describe('likewise, of this run'),
   worse: number.describe('by how much, in the unit: below 0 is better'),
-  interval: interval.describe('95 % interval of `worse` over the seeds; null where the seeds are no sample'),
+  interval: interval.describe('95 % interval of `worse` over the seeds; null unless the policy is paired'),
   allowed: number.describe('how much worse it may be, in the unit; null where the policy knows no such limit'),
-  chance: number.describe(
-    'how likely chance alone makes it exceed what is allowed by as much; null where the seeds are no sample',
-  ),
+  chance: number.describe('p-value of exceeding the allowance; null unless the policy is paired'),
   sameCourse: z.boolean().nullable().describe('whether all of its trials have the fingerprints of the baseline'),
   note: z.string(),
 });
@@ -38,7 +36,7 @@ const judgedTask = z.strictObject({
   judgement: z.enum(['same', 'improved', 'regressed', 'inconclusive']),
   ratio: z.number().describe('time of this revision over that of the base, median over the rounds'),
   interval: z.tuple([z.number(), z.number()]).readonly().describe('95 % interval of `ratio`'),
-  chance: z.number().describe('how likely noise alone sets both sides so far apart, corrected for the number of tasks'),
+  chance: z.number().describe('p-value of the difference, corrected for the number of tasks'),
   rounds: z.number().int(),
   note: z.string(),
 });
@@ -66,7 +64,7 @@ export const resultSchema = z.strictObject({
   against: z.string().describe('what it was compared with'),
   figures: z.array(judgedFigure).readonly(),
   violated: z.array(violation).readonly().describe('checks that this run found violated'),
-  wallClock: z.array(judgedTask).readonly().describe('empty where no other revision was there to race against'),
+  wallClock: z.array(judgedTask).readonly().describe('empty unless another revision was timed'),
   divergences: z.array(divergence).readonly().describe('first divergence from the base of each variant that regressed'),
   notes: z.array(z.string()).readonly().describe('what differs between both sides, though it should not matter'),
   reports: z.array(z.string()).readonly().describe('paths of the HTML reports'),
@@ -79,7 +77,7 @@ export type Divergence = z.infer<typeof divergence>;
 export type Judgement = z.infer<typeof judgement>;
 export type Violation = z.infer<typeof violation>;
 
-/** A result of its parts. Violations come first: a wrong store makes every figure meaningless. */
+/** Violations come first: a wrong store makes every figure meaningless. */
 export function resultOf(parts: Omit<GateResult, 'version' | 'verdict'>): GateResult {
   return { version: RESULT_VERSION, verdict: verdictOf(parts), ...parts };
 }

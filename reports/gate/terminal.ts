@@ -1,7 +1,17 @@
 import pc from 'picocolors';
 import { ruledTable } from '../export/terminal.ts';
 import type { GateResult } from './result.ts';
-import { describeDivergence, describeRace, describeViolation, headline, type Row, rowsOf } from './words.ts';
+import {
+  describeDivergence,
+  describeFigure,
+  describeRace,
+  describeTask,
+  describeViolation,
+  failing,
+  headline,
+  type Row,
+  rowsOf,
+} from './words.ts';
 
 const HEAD = ['', 'where', 'figure', 'baseline → now', 'worse by', 'how sure', 'allowed'];
 
@@ -29,4 +39,25 @@ function cellsOf({ judgement, where, figure, before, now, worse, sure, allowed }
 function colour(judgement: Row['judgement']): string {
   if (judgement === 'regressed') return pc.red(judgement);
   return judgement === 'improved' ? pc.green(judgement) : judgement;
+}
+
+/** GitHub shows this many errors for a step, and silently drops the rest. */
+const MOST = 10;
+
+/** Workflow commands that show the failures beside a pull request on GitHub, one a line; none where all is well. */
+export function annotations(result: GateResult): readonly string[] {
+  const slower = result.wallClock.filter(({ judgement }) => judgement === 'regressed');
+  const all = [
+    ...result.violated.map(describeViolation),
+    ...failing(result).map(describeFigure),
+    ...slower.map(describeTask),
+  ];
+  const shown =
+    all.length > MOST ? [...all.slice(0, MOST - 1), `${all.length - MOST + 1} more; see the job's summary`] : all;
+  return shown.map((message) => `::error title=evenkeel gate::${escaped(message)}`);
+}
+
+/** As GitHub's own toolkit escapes the data of a command. */
+function escaped(message: string): string {
+  return message.replaceAll('%', '%25').replaceAll('\r', '%0D').replaceAll('\n', '%0A');
 }

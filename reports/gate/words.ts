@@ -70,7 +70,7 @@ export function describeRace({ wallClock }: GateResult): readonly string[] {
   const unsure = of('inconclusive').map(({ task, note }) => `${task}${note === '' ? '' : ` (${note})`}`);
   return [
     ...[...of('regressed'), ...of('improved')].map(describeTask),
-    ...(unsure.length === 0 ? [] : [`too noisy to tell on the wall clock: ${formatList(unsure)}`]),
+    ...(unsure.length === 0 ? [] : [`too noisy to judge on the wall clock: ${formatList(unsure)}`]),
   ];
 }
 

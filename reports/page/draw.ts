@@ -1,8 +1,8 @@
 import { logger, None, parse, type Spec, View } from 'vega';
 import { compile, type TopLevelSpec } from 'vega-lite';
 import type { Chart } from '../charts/chart.ts';
-import { config, STATIC_WIDTH_PX } from '../charts/frame.ts';
-import { type Choice, defaultChoice, type PageData } from '../charts/model.ts';
+import { config, STATIC_WIDTH_PX, widthSignal } from '../charts/frame.ts';
+import { defaultChoice, type PageData } from '../charts/model.ts';
 
 /** Vega-Lite warns on the console about harmless merges; errors are thrown and stay visible. */
 const SILENT = logger(None);
@@ -19,7 +19,9 @@ export async function draw(chart: Chart, page: PageData): Promise<Drawing> {
   const choice = defaultChoice(page, STATIC_WIDTH_PX - chart.marginPx);
   const { spec } = compile(chart.spec(page), { logger: SILENT });
   hideFromReaders(spec);
-  return { chart, spec, svg: await picture(spec, chart, page, choice) };
+  const view = new View(parse(spec), { renderer: 'none' }).signal(widthSignal(spec), choice.widthPx);
+  for (const [name, rows] of Object.entries(chart.data(page, choice))) view.data(name, [...rows]);
+  return { chart, spec, svg: await render(view, chart.title(page, choice)) };
 }
 
 /** Draws a specification that holds its data as an SVG of this width, axes and legend included. */
@@ -33,11 +35,9 @@ export async function drawFitted(given: TopLevelSpec, widthPx: number, title: st
   } as const;
   const { spec } = compile(given, { config: { ...config, legend }, logger: SILENT });
   const fitted: Spec = { ...spec, width: widthPx, autosize: { type: 'fit-x', contains: 'padding' } };
-  const view = new View(parse(fitted), { renderer: 'none' });
-  const svg = await view.toSVG();
-  view.finalize();
+  const svg = await render(new View(parse(fitted), { renderer: 'none' }), title);
   // Vega numbers clip paths from 1 in each picture, and a page holds one for each width.
-  return slim(svg, title).replace(/(id="|url\(#)clip/g, `$1clip${widthPx}-`);
+  return svg.replace(/(id="|url\(#)clip/g, `$1clip${widthPx}-`);
 }
 
 /** Screen readers get a chart as one named picture with a table behind it, not as single lines and letters. */
@@ -48,14 +48,10 @@ function hideFromReaders({ marks = [] }: Pick<Spec, 'marks'>): void {
   }
 }
 
-async function picture(spec: Spec, chart: Chart, page: PageData, choice: Choice): Promise<string> {
-  const view = new View(parse(spec), { renderer: 'none' });
-  const widthSignal = spec.signals?.some(({ name }) => name === 'child_width') ? 'child_width' : 'width';
-  view.signal(widthSignal, choice.widthPx);
-  for (const [name, rows] of Object.entries(chart.data(page, choice))) view.data(name, [...rows]);
+async function render(view: View, title: string): Promise<string> {
   const svg = await view.toSVG();
   view.finalize();
-  return slim(svg, chart.title(page, choice));
+  return slim(svg, title);
 }
 
 /** Halves a Vega SVG: a tenth of a pixel is enough, and groups need no names where nothing refers to them. */

@@ -58,7 +58,7 @@ function clock(page: PageData): Html {
 <input type="range" min="0" max="${page.time.starts.length - 1}" step="1" value="0" aria-label="Moment"><output aria-live="off"></output></div>`;
 }
 
-/** Hatchings that the heatmap fills nodes with that are not up; once a page. */
+/** Fill patterns for nodes that are not up. A page defines them once. */
 export const PATTERNS = raw(`<svg width="0" height="0" aria-hidden="true" class="patterns"><defs>
 <pattern id="state-down" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="6" height="6" fill="var(--page)"/><rect width="2.4" height="6" fill="var(--state)"/></pattern>
 <pattern id="state-draining" width="8" height="8" patternUnits="userSpaceOnUse"><rect width="8" height="1.6" y="3" fill="var(--state)"/></pattern>

@@ -42,7 +42,7 @@ interface Section {
   readonly content: Html | null;
 }
 
-/** The page's body, in the order in which a reader asks: what came out, how sure, where, when, why, and how to get it again. */
+/** The page's body: the result first, then its evidence, then the replay commands. */
 export function body({ comparison, trials: all, card, standings, page, drawings }: PageParts): Html {
   const trials = standings === null ? all : onlyOf(all, standings.closer);
   const shown = drawnRecords(trials, page.seed);
@@ -160,7 +160,7 @@ function limitations(
   drawings: PageParts['drawings'],
 ): Html {
   const [first] = shown;
-  // Where nothing moved, nothing was paid for it either.
+  // One note that nothing moved is enough.
   const implied = drawings.has('moves') ? [] : CHARTS_BY_SECTION.moves.slice(1).map(({ id }) => id);
   const absent = CHARTS.filter(({ id }) => !drawings.has(id) && !implied.includes(id)).map((chart) => chart.absent);
   const calm = shown.every((record) => record.hotspots.length === 0);

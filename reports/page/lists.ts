@@ -3,7 +3,6 @@ import type { PageData } from '../charts/model.ts';
 import { standstill } from '../compare/explanations.ts';
 import { formatBytes, formatMs, formatNumber, formatPercent, NO_SAMPLE, shorten } from '../compare/format.ts';
 import { type Html, html } from './html.ts';
-import { decisionBehind } from './move-decision.ts';
 
 /** What a list shows at most; the page says how many more there are. */
 const MOST_HOTSPOTS = 30;
@@ -129,4 +128,23 @@ ${names.map(
       return html`<td data-of="${name}"><span>${phase.p99Ms === null ? NO_SAMPLE : formatMs(phase.p99Ms)}</span>${bad > 0 ? html`<span class="bad small">${phase.requests > 0 ? formatPercent(bad / phase.requests) : formatNumber(bad, 9)} not ok</span>` : null}</td>`;
     })}</tr>`,
 )}</tbody></table></div>`;
+}
+
+/** A move starts as soon as its decision is committed, so an older decision belongs to another move. */
+const MOST_LAG_MS = 10_000;
+
+/**
+ * The last decision before a move that names its partition, source and target. Undefined if the move only refills an incomplete
+ * replica, or if the record omits the decision.
+ */
+export function decisionBehind(move: LedgerEntry, { entries }: RunRecord['decisions']): Decision | undefined {
+  return entries.findLast(
+    (decision) => decision.atMs <= move.startMs && decision.atMs >= move.startMs - MOST_LAG_MS && isFor(decision, move),
+  );
+}
+
+/** Rebalancing chooses among moves, repair among nodes that can take the place of a lost one. */
+function isFor({ by, subject, chose }: Decision, { partition, from, to }: LedgerEntry): boolean {
+  if (by === 'rebalance') return subject === `partition ${partition}` && chose === `${from} → ${to}`;
+  return by === 'repair' && subject === `partition ${partition} without ${from}` && chose === to;
 }

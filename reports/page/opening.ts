@@ -59,7 +59,7 @@ function incident({ story, source, url }: NonNullable<RunRecord['scenario']['inc
 
 function lintWarnings({ warnings }: Scorecard): Html | null {
   if (warnings.length === 0) return null;
-  return html`<div class="warnings"><h2>This scenario may not ask what it means to</h2><ul>
+  return html`<div class="warnings"><h2>Warnings about this scenario</h2><ul>
 ${warnings.map(({ path, message }) => html`<li><code>${path}</code>: ${message}.</li>`)}</ul></div>`;
 }
 

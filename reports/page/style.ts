@@ -5,8 +5,8 @@ import { HOME } from '../../sim/installation.ts';
 import { type Html, html, raw } from './html.ts';
 
 /**
- * The style sheet of all pages. Dark colours stand once in `style.css`, for a theme that was chosen; here they are repeated for
- * a system that prefers dark, where no script runs that could choose. Print keeps the light ones.
+ * The style sheet of all pages. `style.css` defines the dark colours for a chosen theme; they are repeated here for
+ * systems that prefer dark and run no scripts. Print keeps the light ones.
  */
 export async function pageStyle(): Promise<string> {
   const style = await readFile(join(HOME, 'reports/page/style.css'), 'utf8');

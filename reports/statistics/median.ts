@@ -4,8 +4,8 @@ import { medianSorted } from 'simple-statistics';
 const OUTSIDE = 0.05;
 
 /**
- * The median with its distribution-free 95 % interval: between the two order statistics that as many values of a binomial
- * with even odds fall outside of (Conover, Practical Nonparametric Statistics, 3.2). Values may have any outliers.
+ * The median with its distribution-free 95 % interval, between two order statistics that the binomial distribution selects
+ * (Conover, Practical Nonparametric Statistics, 3.2). It is robust against outliers.
  *
  * @param values at least one; the interval of fewer than six reaches from the least to the greatest and is narrower than 95 %
  */

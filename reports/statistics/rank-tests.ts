@@ -1,11 +1,11 @@
 import { errorFunction } from 'simple-statistics';
 
-/** Up to this many differences the distribution is counted out; beyond it the normal approximation is as good. */
+/** Up to this many differences the distribution is computed exactly; beyond it the normal approximation is as good. */
 const EXACT_UP_TO = 100;
 
 /**
- * Wilcoxon's signed-rank test (Biometrics Bulletin 1, 1945): how likely differences are that lean up as much as these do, if
- * up and down were equally likely. Differences of 0 are left out; equal sizes share their mean rank, and the distribution is
+ * Wilcoxon's signed-rank test (Biometrics Bulletin 1, 1945): the one-sided p-value for a positive shift.
+ * Differences of 0 are left out; equal sizes share their mean rank, and the distribution is
  * that of exactly these ranks.
  *
  * @param differences of pairs, in any unit
@@ -42,7 +42,7 @@ export function doubledRanks(values: readonly number[]): readonly number[] {
 /** Share of all 2ⁿ choices of signs whose positive ranks sum to at least `sum`. */
 function exactTail(ranks: readonly number[], sum: number): number {
   const total = ranks.reduce((a, b) => a + b, 0);
-  // Shares, not counts: 2¹⁰⁰ choices have no room in an integer.
+  // Shares, not counts: 2¹⁰⁰ choices do not fit into an integer.
   const shares = new Float64Array(total + 1);
   shares[0] = 1;
   let reached = 0;
@@ -63,9 +63,8 @@ function approximateTail(ranks: readonly number[], sum: number): number {
 }
 
 /**
- * The test of Mann and Whitney (Annals of Mathematical Statistics 18, 1947): how likely two samples are that lie as far apart
- * as these, if both came from one distribution. Two-sided, by the normal approximation with corrections for continuity and
- * ties: good from about eight values a side.
+ * The two-sided p-value of the Mann–Whitney test (Annals of Mathematical Statistics 18, 1947), by the normal approximation with
+ * corrections for continuity and ties. Accurate from about eight values on each side.
  *
  * @returns 1 where a side is empty or all values are equal
  */

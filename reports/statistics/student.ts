@@ -22,7 +22,7 @@ export function t975(degrees: number): number {
 }
 
 /**
- * How likely a value of Student's t is that lies at least as far from 0, on either side (Abramowitz & Stegun, Handbook of Mathematical
+ * The two-sided p-value of Student's t (Abramowitz & Stegun, Handbook of Mathematical
  * Functions, 26.7.3 and 26.7.4, exact for whole degrees of freedom).
  */
 export function studentTails(t: number, degrees: number): number {

@@ -14,6 +14,6 @@ export function wilsonInterval(hits: number, trials: number): [low: number, high
   const weight = 1 + (Z * Z) / trials;
   const centre = (share + (Z * Z) / (2 * trials)) / weight;
   const half = (Z * Math.sqrt((share * (1 - share)) / trials + (Z * Z) / (4 * trials * trials))) / weight;
-  // Rounding must not leave a sliver beside certainty.
+  // Rounding must not move an end away from 0 or 1.
   return [hits === 0 ? 0 : centre - half, hits === trials ? 1 : centre + half];
 }

@@ -25,7 +25,6 @@ interface CapacityOptions extends PlanOptions {
   readonly currentRate?: number;
 }
 
-/** `evenkeel capacity <scenario>`: the load that each variant carries within the objectives, or the nodes that a load takes. */
 export function capacityCommand(): Command {
   const command = new Command('capacity')
     .description('find the load that the cluster carries within its objectives, or the data nodes that a load needs')

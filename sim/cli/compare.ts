@@ -14,7 +14,6 @@ interface CompareOptions extends RunOptions, ResultFiles {
   readonly against?: string;
 }
 
-/** `evenkeel compare <scenario>`: all variants over the scenario's seeds; the verdict, the scorecard and the report. */
 export function compareCommand(): Command {
   const command = new Command('compare')
     .description("compare a scenario's variants over several seeds, and write the report")

@@ -40,7 +40,6 @@ const MOST_OUTAGES = 6;
 
 const MIB = 1024 * 1024;
 
-/** `evenkeel durability`: the probability to lose data within a year. */
 export function durabilityCommand(): Command {
   const size = numberBetween(bytesOf, MIB / 16, Number.MAX_SAFE_INTEGER, 'a size from 64kb, such as 20mb or 8tb');
   const command = new Command('durability')

@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { perfettoTrace } from '../../reports/export/perfetto.ts';
-import { EXPORT_FORMATS, type ExportFormat, writeTables } from '../../reports/export/write.ts';
+import { EXPORT_FORMATS, type ExportFormat, writeTables } from '../../reports/export/tables.ts';
 import { placeOf } from '../experiment/scenario-file/find.ts';
 import { UserError } from '../experiment/user-error.ts';
 import { writeWhole } from '../files.ts';
@@ -16,7 +16,6 @@ interface ExportOptions {
   readonly seed?: string;
 }
 
-/** `evenkeel export <folder>`: the data of a report, for other tools. */
 export function exportCommand(): Command {
   return new Command('export')
     .description('write every table of a finished comparison as CSV or JSON, or one run as a trace for Perfetto')

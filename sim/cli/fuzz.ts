@@ -11,8 +11,7 @@ import { FAILED_TRIALS } from '../search/failed-trials.ts';
 import { FOCI, isFocus } from '../search/focus.ts';
 import type { TrialKey } from '../search/fuzz-trial.ts';
 import { replayCommand } from '../search/scenario-file.ts';
-import type { Counts } from '../search/search.ts';
-import { type Finding, type SearchResult, search } from '../search/search.ts';
+import { type Counts, type Finding, type SearchResult, search } from '../search/search.ts';
 import { exitCodeOf } from './failure.ts';
 import { interruptedCode, interruptible } from './interrupt.ts';
 import { jobsOption, parseCount, parseTime, parseWhole } from './options.ts';
@@ -32,7 +31,6 @@ interface FuzzOptions {
   readonly quiet?: true;
 }
 
-/** `evenkeel fuzz`: small clusters, traffic and faults drawn at random; what fails is shrunk and written as a scenario. */
 export function fuzzCommand(): Command {
   return new Command('fuzz')
     .description('search for faults under which the store fails a check; failures are shrunk and written as scenarios')

@@ -11,7 +11,6 @@ import { BALANCER, BALANCER_TEST, CONFIG, SCENARIO, WORKFLOW } from './init-file
 const SCHEMA = 'sim/scenario.schema.json';
 const IGNORED = ['node_modules/', '.evenkeel/', 'reports/out/'];
 
-/** `evenkeel init`: the files of a first project. It asks nothing, and replaces no file. */
 export function initCommand(): Command {
   return new Command('init')
     .description('write a scenario, a balancer with its test and a CI workflow; files that exist stay as they are')

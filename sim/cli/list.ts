@@ -6,7 +6,6 @@ import { findScenario, placeOf, scenarioFolders, scenarioNames } from '../experi
 import { readScenario, unlessOtherModule } from '../experiment/scenario-file/read.ts';
 import { isMistake } from '../experiment/user-error.ts';
 
-/** `evenkeel list [scenarios|algorithms]`: what there is to run and to choose from. */
 export function listCommand(): Command {
   return new Command('list')
     .description('list scenarios or algorithms')

@@ -6,7 +6,6 @@ import { exitCodeOfRuns } from './failure.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles } from './result-files.ts';
 import { writeReports } from './session.ts';
 
-/** `evenkeel merge <folder…>`: combines the shards of a comparison. */
 export function mergeCommand(): Command {
   return withResultFiles(new Command('merge'))
     .description('merge the shards of a comparison; the result equals that of an unsharded run')

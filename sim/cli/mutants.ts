@@ -10,10 +10,10 @@ import { Ledger } from '../search/ledger.ts';
 import { MutantProcess } from '../search/mutant-process.ts';
 import { type Row, tableOf, writeTable } from '../search/report.ts';
 import { LIVENESS_VIOLATED } from './failure.ts';
-import { parseCount, parseTime, parseWhole, requireKnown } from './options.ts';
+import { parseCount, parseNames, parseTime, parseWhole, requireKnown } from './options.ts';
 
 interface MutantOptions {
-  readonly only?: string;
+  readonly only?: readonly string[];
   readonly trials: number;
   readonly seed: number;
   readonly timeLimit: number;
@@ -25,11 +25,10 @@ interface MutantOptions {
 const README = 'sim/search/README.md';
 const LEDGER = 'reports/out/mutants.json';
 
-/** `evenkeel mutants`: does the search find defects that were put into copies of the store? */
 export function mutantsCommand(): Command {
   return new Command('mutants')
     .description('prove the checks: search stores with one known defect each until a check finds it')
-    .option('--only <ids>', 'only these mutants, comma-separated')
+    .option('--only <ids>', 'only these mutants, comma-separated', parseNames)
     .option('--trials <n>', 'maximum trials per mutant', parseCount, 200)
     .option('--seed <n>', 'seed of the first trial', parseWhole, 1)
     .option('--time-limit <time>', 'time limit per mutant, such as 90s', parseTime, 600_000)
@@ -39,7 +38,10 @@ export function mutantsCommand(): Command {
     .action(async ({ only, trials, seed, timeLimit, shrinkRuns, fresh, write }: MutantOptions) => {
       const root = process.cwd();
       const limits = { firstSeed: seed, trials, timeLimitMs: timeLimit, shrinkRuns };
-      const rows = await huntAll(root, chosen(only), limits, fresh === true);
+      const ids = MUTANTS.map(({ id }) => id);
+      requireKnown('--only', only, ids);
+      const chosen = MUTANTS.filter(({ id }) => only?.includes(id) ?? true);
+      const rows = await huntAll(root, chosen, limits, fresh === true);
       printTable(rows, trials);
       if (write) await writeTable(join(root, README), tableOf(rows, limits));
       if (rows.some(({ hunt: { violated } }) => violated.length === 0)) process.exitCode = LIVENESS_VIOLATED;
@@ -80,12 +82,4 @@ function printTable(rows: readonly Row[], trials: number): void {
   });
   const head = ['mutant', 'defect', 'found by', 'at trial', 'seconds'];
   process.stdout.write(`${ruledTable(head, lines, { colWidths: [36, 50, 30, 12, 9] })}\n`);
-}
-
-function chosen(only: string | undefined): readonly Mutant[] {
-  if (only === undefined) return MUTANTS;
-  const ids = MUTANTS.map(({ id }) => id);
-  const wanted = only.split(',').map((id) => id.trim());
-  requireKnown('--only', wanted, ids);
-  return MUTANTS.filter(({ id }) => wanted.includes(id));
 }

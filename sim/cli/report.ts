@@ -6,7 +6,6 @@ import { placeOf } from '../experiment/scenario-file/find.ts';
 import { readComparison } from '../record/comparison-file.ts';
 import { openOption, openReport } from './open-report.ts';
 
-/** `evenkeel report [folder…]`: the pages again, from the records that lie there. */
 export function reportCommand(): Command {
   return new Command('report')
     .description('write the report of a finished comparison again, from its records')

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { UserError } from '../experiment/user-error.ts';
 import { makeFolder, writeWhole } from '../files.ts';
 
-/** Files for CI that get a result beside the terminal. */
+/** Additional output files for CI. */
 export interface ResultFiles {
   readonly junit?: string;
   readonly markdown?: string;

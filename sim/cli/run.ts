@@ -1,12 +1,10 @@
 import { Command } from 'commander';
 import { openReport } from './open-report.ts';
-import type { RunOptions } from './options.ts';
-import { withRunOptions } from './options.ts';
+import { type RunOptions, withRunOptions } from './options.ts';
 import { planSession, runSession } from './session.ts';
 import { printFigures, printJson } from './tables.ts';
 import { reportInputFiles, watch } from './watch.ts';
 
-/** `evenkeel run <scenario…>`: each scenario with one seed by default; its figures, checks and report. */
 export function runCommand(): Command {
   const command = new Command('run')
     .description('run scenarios, by default with seed 1, and write their records and reports')

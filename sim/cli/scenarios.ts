@@ -14,7 +14,6 @@ interface CatalogueOptions extends Pick<RunOptions, 'jobs' | 'cache' | 'out' | '
   readonly seeds: number;
 }
 
-/** `evenkeel scenarios`: all of the catalogue on a few seeds, and one short table of what came out. */
 export function scenariosCommand(): Command {
   return withCacheOptions(new Command('scenarios'))
     .description(

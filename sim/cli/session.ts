@@ -32,7 +32,7 @@ export interface SessionResult extends SessionTrials {
   readonly report: string;
 }
 
-/** A scenario that was loaded and checked, with what the command line wants of it. */
+/** A scenario that was loaded and checked, with the variants and seeds to run. */
 export interface PlannedSession extends Pick<SweepPlan, 'nextRound'> {
   readonly reference: string;
   readonly loaded: LoadedScenario;

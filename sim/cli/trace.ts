@@ -10,10 +10,6 @@ import { surveyTrace } from '../traffic/trace/survey-trace.ts';
 import { type TraceOptions, withTraceOptions } from './options.ts';
 import { CHART_WIDTH, traceDescription } from './trace-description.ts';
 
-interface DescribeCommandOptions extends TraceOptions {
-  readonly json?: true;
-}
-
 interface ProfileCommandOptions extends TraceOptions {
   readonly name?: string;
   readonly source?: string;
@@ -22,7 +18,6 @@ interface ProfileCommandOptions extends TraceOptions {
   readonly out?: string;
 }
 
-/** `evenkeel trace …`: commands that analyse a recorded trace. */
 export function traceCommand(): Command {
   return new Command('trace')
     .description('work with recorded traces')
@@ -30,20 +25,18 @@ export function traceCommand(): Command {
     .addCommand(profileCommand());
 }
 
-/** `evenkeel trace describe FILE`: what is in a trace. */
 function describeCommand(): Command {
   return readingCommand('describe')
     .description(
       'show what is in a recorded trace: requests, keys, operations, sizes, skew, hottest keys, rate over time',
     )
     .option('--json', 'print everything as JSON')
-    .action(async (file: string, { json, ...options }: DescribeCommandOptions) => {
+    .action(async (file: string, { json, ...options }: TraceOptions & { readonly json?: true }) => {
       const description = describeTrace(await readTrace(file, await reading(file, options)), CHART_WIDTH);
       process.stdout.write(json ? `${JSON.stringify(description, null, 2)}\n` : traceDescription(description));
     });
 }
 
-/** `evenkeel trace profile FILE`: a few kilobytes that stand for a trace which can't be committed. */
 function profileCommand(): Command {
   return readingCommand('profile')
     .description('fit a profile to a recorded trace: rate over time, popularity, sizes, mix, re-reference')

@@ -26,7 +26,7 @@ export function independent(name: string, unit: Hazard['unit'], perYear: number)
   return { name, scope: unit, unit, severities: [{ perYear, share: 1 }] };
 }
 
-/** One hazard an outage; several of one scope are told apart by number. */
+/** One hazard for each outage. Several of one scope are numbered. */
 export function outageHazards(outages: readonly DomainOutage[]): readonly Hazard[] {
   return outages.map((outage) => {
     const { scope, perYear, share } = outage;

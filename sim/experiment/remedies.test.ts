@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loggedTimes } from '../record/logged-times.ts';
+import { loggedTimes } from '../record/operations.ts';
 import { remediesOf } from './remedies.ts';
 import { compareTimes } from './resemblance-times.ts';
 import { scenarioSchema } from './scenario.ts';

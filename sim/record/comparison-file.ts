@@ -26,7 +26,10 @@ export async function readComparison(
   known: readonly RunRecord[] = [],
 ): Promise<{ comparison: Comparison; records: RunRecord[] }> {
   const file = join(folder, FILE);
-  const comparison = checked(file, await readJson(file, "a folder written by 'evenkeel run' or 'compare'"));
+  const value = await readJson(file, "a folder written by 'evenkeel run' or 'compare'");
+  const { data: comparison, error } = comparisonSchema.safeParse(value);
+  if (error)
+    throw new RecordError(error.issues.map(({ path, message }) => `${file}: ${path.join('.')}: ${message}`).join('\n'));
   const records = await Promise.all(
     comparison.trials.map(
       (trial) =>
@@ -35,12 +38,4 @@ export async function readComparison(
     ),
   );
   return { comparison, records };
-}
-
-function checked(file: string, value: unknown): Comparison {
-  const parsed = comparisonSchema.safeParse(value);
-  if (parsed.success) return parsed.data;
-  throw new RecordError(
-    parsed.error.issues.map((issue) => `${file}: ${issue.path.join('.')}: ${issue.message}`).join('\n'),
-  );
 }

@@ -81,7 +81,7 @@ export const FIGURES: readonly FigureRule[] = [
   ),
   rule('hotspotSeconds', 'Hot nodes × time', 's', 'lower', (run) => run.hotNodeMs / 1000),
   rule('attemptsPerRequest', 'Attempts per operation', 'ratio', 'lower', (run) => ratio(run.attempts, run.attempted)),
-  rule('remembered', 'Reads without a question to metadata', 'fraction', 'higher', ({ lookups }) =>
+  rule('remembered', 'Reads without a metadata lookup', 'fraction', 'higher', ({ lookups }) =>
     ratio(lookups.cached, lookups.reads),
   ),
   rule('bytesMoved', 'Bytes copied between nodes, until whole again', 'bytes', 'lower', (run) =>
@@ -112,7 +112,7 @@ export const FIGURES: readonly FigureRule[] = [
     (run) => run.redundancy.unavailableMs / 1000,
   ),
   rule('lostPartitions', 'Partitions with lost data', 'count', 'lower', (run) => run.redundancy.mostLost),
-  rule('elections', 'Leaders of metadata elected', 'count', 'lower', (run) => run.elections),
+  rule('elections', 'Metadata leader elections', 'count', 'lower', (run) => run.elections),
   rule('timeToRecoverMs', 'Last fault ended to p99 as before', 'ms', 'lower', timeToRecoverMs),
 ];
 

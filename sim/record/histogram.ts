@@ -177,28 +177,7 @@ export class Histogram {
     exact: { readonly meanMs?: number | null; readonly minMs?: number | null; readonly maxMs?: number | null } = {},
   ): Histogram {
     const histogram = new Histogram(sparse);
-    if (sparse.index.length !== sparse.count.length) {
-      throw new RangeError(
-        `histogram: ${sparse.index.length} in index, ${sparse.count.length} in count; as many are accepted`,
-      );
-    }
-    for (const [i, index] of sparse.index.entries()) {
-      const values = sparse.count[i] ?? 0;
-      if (!(Number.isInteger(index) && index >= 0 && index < histogram.#buckets.length)) {
-        throw new RangeError(`histogram: index[${i}] is ${index}; 0 to ${histogram.#buckets.length - 1} is accepted`);
-      }
-      if (!(Number.isInteger(values) && values >= 0)) {
-        throw new RangeError(`histogram: count[${i}] is ${values}; a whole number, 0 or more, is accepted`);
-      }
-      if (values === 0) continue;
-      const middle = histogram.#middleOf(index);
-      histogram.#buckets[index] = (histogram.#buckets[index] ?? 0) + values;
-      histogram.#widen(index, index);
-      histogram.#count += values;
-      histogram.#sum += middle * values;
-      histogram.#minMs = Math.min(histogram.#minMs, middle * histogram.unitMs);
-      histogram.#maxMs = Math.max(histogram.#maxMs, middle * histogram.unitMs);
-    }
+    histogram.addSparse(sparse);
     if (histogram.#count > 0) {
       histogram.#sum = Math.round(
         typeof exact.meanMs === 'number' ? (exact.meanMs * histogram.#count) / sparse.unitMs : histogram.#sum,
@@ -207,6 +186,32 @@ export class Histogram {
       histogram.#maxMs = exact.maxMs ?? histogram.#maxMs;
     }
     return histogram;
+  }
+
+  /** Adds buckets of the same unit and precision, each at its midpoint. */
+  addSparse(sparse: SparseHistogram): void {
+    if (sparse.index.length !== sparse.count.length) {
+      throw new RangeError(
+        `histogram: ${sparse.index.length} in index, ${sparse.count.length} in count; as many are accepted`,
+      );
+    }
+    for (const [i, index] of sparse.index.entries()) {
+      const values = sparse.count[i] ?? 0;
+      if (!(Number.isInteger(index) && index >= 0 && index < this.#buckets.length)) {
+        throw new RangeError(`histogram: index[${i}] is ${index}; 0 to ${this.#buckets.length - 1} is accepted`);
+      }
+      if (!(Number.isInteger(values) && values >= 0)) {
+        throw new RangeError(`histogram: count[${i}] is ${values}; a whole number, 0 or more, is accepted`);
+      }
+      if (values === 0) continue;
+      const middle = this.#middleOf(index);
+      this.#buckets[index] = (this.#buckets[index] ?? 0) + values;
+      this.#widen(index, index);
+      this.#count += values;
+      this.#sum += middle * values;
+      this.#minMs = Math.min(this.#minMs, middle * this.unitMs);
+      this.#maxMs = Math.max(this.#maxMs, middle * this.unitMs);
+    }
   }
 
   #widen(lowest: number, highest: number): void {

@@ -4,11 +4,7 @@ import { Histogram, type SparseHistogram } from './histogram.ts';
 /** With fewer samples the p99 would be the maximum. */
 export const SAMPLES_OF_P99 = 100;
 
-interface Answers {
-  readonly requests: number;
-  readonly bad: number;
-  readonly latency: SparseHistogram;
-}
+type Answers = Omit<AnswersInSpan, 'latency'> & { readonly latency: SparseHistogram };
 
 /** Results of client operations over several consecutive buckets. */
 export interface AnswersInSpan {
@@ -25,7 +21,6 @@ export interface AnswersInSpan {
  */
 export class LatencyTrack {
   readonly #buckets: Buckets;
-  readonly #scale = { subBucketBits: new Histogram().subBucketBits, unitMs: new Histogram().unitMs };
   readonly #answers: (Answers | undefined)[] = [];
 
   constructor(buckets: Buckets) {
@@ -42,25 +37,16 @@ export class LatencyTrack {
    * each with the index of the next bucket; the last one may be short of requests.
    */
   *spans(from: number): Generator<AnswersInSpan & { readonly next: number }> {
-    let requests = 0;
-    let bad = 0;
-    let index: number[] = [];
-    let count: number[] = [];
-    for (let bucket = from; bucket < this.#buckets.count; bucket++) {
-      const answers = this.#answers[bucket];
-      if (answers !== undefined) {
-        requests += answers.requests;
-        bad += answers.bad;
-        for (const each of answers.latency.index) index.push(each);
-        for (const each of answers.latency.count) count.push(each);
+    for (let next = from; next < this.#buckets.count; ) {
+      const span = { requests: 0, bad: 0, latency: new Histogram() };
+      while (span.requests < SAMPLES_OF_P99 && next < this.#buckets.count) {
+        const answers = this.#answers[next++];
+        if (answers === undefined) continue;
+        span.requests += answers.requests;
+        span.bad += answers.bad;
+        span.latency.addSparse(answers.latency);
       }
-      if (requests < SAMPLES_OF_P99 && bucket + 1 < this.#buckets.count) continue;
-      const latency = Histogram.fromSparse({ ...this.#scale, index, count });
-      yield { requests, bad, latency, next: bucket + 1 };
-      requests = 0;
-      bad = 0;
-      index = [];
-      count = [];
+      yield { ...span, next };
     }
   }
 

@@ -6,16 +6,11 @@ import type { Figure } from './schema.ts';
 /** Figures that are also computed for each load. */
 const PER_LOAD = ['goodputPerS', 'availability', 'getP50Ms', 'getP99Ms', 'putP99Ms'];
 
-/** Name of a figure of one load: `users.getP99Ms`. */
-function loadFigure(load: string, figure: string): string {
-  return `${load}.${figure}`;
-}
-
 /** Names of all figures of a run with these loads, for objectives and policies. */
 export function figureNames(loads: readonly string[]): readonly string[] {
   return [
     ...FIGURES.map(({ name }) => name),
-    ...loads.flatMap((load) => PER_LOAD.map((figure) => loadFigure(load, figure))),
+    ...loads.flatMap((load) => PER_LOAD.map((figure) => `${load}.${figure}`)),
   ];
 }
 
@@ -48,7 +43,7 @@ export class LoadFigures {
       operations.addUnanswered({ clientEnded: 0, stillOpen: open.get(load) ?? 0, byOp: {} });
       const all = figuresOf({ ...run, operations: operations.finish() }, PER_LOAD);
       for (const [name, figure] of Object.entries(all))
-        figures[loadFigure(load, name)] = { ...figure, label: `${figure.label} (${load})` };
+        figures[`${load}.${name}`] = { ...figure, label: `${figure.label} (${load})` };
     }
     return figures;
   }

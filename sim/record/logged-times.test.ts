@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loggedTimes } from './logged-times.ts';
+import { loggedTimes } from './operations.ts';
 import { loggedSchema } from './schema/clients.ts';
 
 const timesOf = (...tookMs: readonly number[]) => loggedTimes([{ op: 'get', tookMs }]);

@@ -4,7 +4,7 @@ import type { Buckets } from './buckets.ts';
 import { Histogram } from './histogram.ts';
 import { LatencyTrack } from './latency-track.ts';
 import { roundGap } from './round.ts';
-import type { OperationRecord } from './schema.ts';
+import type { LoggedTimes, OperationRecord } from './schema.ts';
 
 /** A client operation ended. */
 export type OperationEvent = Extract<StoreEvent, { kind: 'operation' }>;
@@ -166,4 +166,20 @@ export function latencyRecord(histogram: Histogram): OperationRecord['latency'] 
     percentiles: reachable.map((quantile) => [quantile, roundGap(histogram.quantileMs(quantile)) ?? 0]),
     histogram: { subBucketBits, unitMs, index: [...index], count: [...counts] },
   };
+}
+
+/** Grids that logs write their times in, in ms, the coarsest first. */
+const GRIDS_MS = [1_000, 100, 10, 1];
+
+/** Response times of a recorded log, in the record's form, to compare with the simulated ones. */
+export function loggedTimes(
+  answers: readonly { readonly op: string; readonly tookMs: readonly number[] }[],
+): Pick<LoggedTimes, 'gridMs' | 'operations'> {
+  const gridMs = GRIDS_MS.find((grid) => answers.every(({ tookMs }) => tookMs.every((ms) => ms % grid === 0)));
+  const operations = answers.map(({ op, tookMs }) => {
+    const histogram = new Histogram();
+    for (const ms of tookMs) histogram.record(ms);
+    return { op, latency: latencyRecord(histogram) };
+  });
+  return { gridMs: gridMs ?? 0, operations };
 }

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import type { z } from 'zod';
+import { z } from 'zod';
 import { RECORD_VERSION, type RunRecord, recordSchema } from './schema.ts';
 
 /** An invalid or unreadable record. The message is for people and may have several lines. */
@@ -47,7 +47,7 @@ export function checkRecord(value: unknown, where: string): RunRecord {
   if (parsed.success) return parsed.data;
   const lines = parsed.error.issues.slice(0, MOST_ISSUES).map((issue) => {
     const path = issue.code === 'unrecognized_keys' ? [...issue.path, ...issue.keys.slice(0, 1)] : issue.path;
-    return `${where}: ${pathText(path)}: found ${shown(at(value, path))}; accepted: ${accepted(issue)}`;
+    return `${where}: ${z.core.toDotPath(path) || 'the whole file'}: found ${shown(at(value, path))}; accepted: ${accepted(issue)}`;
   });
   const more = parsed.error.issues.length - lines.length;
   if (more > 0) lines.push(`${where}: and ${more} more of the kind`);
@@ -65,14 +65,6 @@ function accepted(issue: z.core.$ZodIssue): string {
     default:
       return issue.message;
   }
-}
-
-function pathText(path: readonly PropertyKey[]): string {
-  if (path.length === 0) return 'the whole file';
-  return path
-    .map((part) => (typeof part === 'number' ? `[${part}]` : `.${String(part)}`))
-    .join('')
-    .replace(/^\./, '');
 }
 
 function at(value: unknown, path: readonly PropertyKey[]): unknown {

@@ -3,7 +3,7 @@ import type { StoreEvent } from '../store/events.ts';
 import { Buckets } from './buckets.ts';
 import { ClusterHistory } from './cluster/cluster-history.ts';
 import type { GaugeSource } from './cluster/gauges.ts';
-import { toHotspot } from './cluster/hotspot-end.ts';
+import { toHotspot } from './cluster/hot-subject.ts';
 import { Hotspots } from './cluster/hotspots.ts';
 import { Imbalance, ownedPeakToMean, storedPeakToMean } from './cluster/imbalance.ts';
 import { Ledger } from './cluster/ledger.ts';

@@ -1,5 +1,5 @@
 import type { Measured } from './figures.ts';
-import type { AnswersInSpan, LatencyTrack } from './latency-track.ts';
+import type { LatencyTrack } from './latency-track.ts';
 
 /** The p99 has recovered if it is below this multiple of its level before the faults. */
 const RECOVERED = 1.5;
@@ -35,24 +35,14 @@ export function timeToRecoverMs(run: Measured): number | AtLeast | null {
   return { atLeast: durationMs - endMs };
 }
 
-interface Limits {
-  readonly p99Ms: number;
-  readonly badShare: number;
-}
-
 /** A span without requests passes, but at least one request must have been answered. */
-function steadyFrom(first: number, track: LatencyTrack, limits: Limits): boolean {
+function steadyFrom(first: number, track: LatencyTrack, limits: { p99Ms: number; badShare: number }): boolean {
   let answered = 0;
   for (const span of track.spans(first)) {
-    if (!good(span, limits)) return false;
+    const p99Ms = span.latency.quantileMs(0.99) ?? Number.POSITIVE_INFINITY;
+    if (span.requests > 0 && (p99Ms > limits.p99Ms || span.bad / span.requests > limits.badShare)) return false;
     answered += span.latency.count;
     if (span.next >= first + STEADY_BUCKETS) break;
   }
   return answered > 0;
-}
-
-function good({ requests, bad, latency }: AnswersInSpan, { p99Ms, badShare }: Limits): boolean {
-  if (requests === 0) return true;
-  const spanP99Ms = latency.quantileMs(0.99);
-  return spanP99Ms !== null && spanP99Ms <= p99Ms && bad / requests <= badShare;
 }

@@ -19,11 +19,11 @@ export const recordSchema = z.strictObject({
     name: z.string(),
     question: z.string(),
     hypothesis: z.string(),
-    digest: z.string().describe('of everything that shapes the run: cluster, traffic, faults, variant'),
+    digest: z.string().describe('hash of cluster, traffic, faults and variant'),
     durationMs: ms,
     warmupMs: ms,
-    traffic: z.string().describe('one readable line'),
-    logged: loggedSchema.optional().describe('of a recorded log that holds how long answers took'),
+    traffic: z.string().describe('a one-line summary'),
+    logged: loggedSchema.optional().describe('latencies in the replayed log, if it has any'),
     replication: count,
     partitions: count,
     slo: z.array(limitsSchema),
@@ -40,7 +40,7 @@ export const recordSchema = z.strictObject({
         }),
       )
       .optional()
-      .describe('which variants the scenario expects ahead of all others in a figure, or behind them'),
+      .describe('the variants that the scenario expects to be best or worst in a figure'),
     hotspot: z.strictObject({ factor: z.number(), forMs: z.number() }),
     incident: z
       .strictObject({ story: z.string(), source: z.string(), url: z.string().optional() })
@@ -49,25 +49,23 @@ export const recordSchema = z.strictObject({
   }),
   variant: z.strictObject({
     name: z.string(),
-    settings: z.record(z.string(), z.string()).describe('what differs, readable: balancer → p2c'),
+    settings: z.record(z.string(), z.string()).describe('its overrides as text, such as balancer → p2c'),
     timeouts: z
       .array(z.strictObject({ what: z.string(), op: z.enum(['get', 'put', 'all']), ms }))
       .default([])
-      .describe('how long a part waits for another: where latencies pile up'),
+      .describe('timeouts between components, at which latencies cluster'),
     defect: z
       .strictObject({ name: z.string(), description: z.string() })
       .optional()
-      .describe('what was broken on purpose in the copy of the store that ran'),
+      .describe('the defect planted in the store for this run'),
     expected: z
       .strictObject({
         runState: z.enum(RUN_STATES).optional(),
-        violates: z
-          .array(z.string())
-          .describe('checks: the first is violated, if any is named, and further ones may be'),
+        violates: z.array(z.string()).describe('ids of checks: the first must be violated, the others may be'),
         figures: z.array(limitsSchema),
       })
       .optional()
-      .describe('what this variant should come to on every seed'),
+      .describe('the expected outcome on every seed'),
   }),
   seed: z.number().int(),
   command: z.string().describe('the exact command that reproduces this record'),
@@ -75,11 +73,7 @@ export const recordSchema = z.strictObject({
   events: count.describe('kernel events'),
   buckets: z.strictObject({ widthMs: z.number().positive(), count }),
   figures: z.record(z.string(), figureSchema).describe('what scorecard and gate compare'),
-  runState: z
-    .enum(RUN_STATES)
-    .nullable()
-    .default(null)
-    .describe('null where nothing struck, or too little came after it (sim/record/run-state.ts)'),
+  runState: z.enum(RUN_STATES).nullable().default(null).describe('state after the faults; null if undetermined'),
   operations: z.array(operationSchema),
   phases: z.array(phaseSchema),
   nodes: z.array(nodeSchema),
@@ -90,11 +84,9 @@ export const recordSchema = z.strictObject({
   ledger: ledgerSchema,
   requests: z
     .strictObject({
-      every: count.describe('one of so many requests was traced'),
+      every: count.describe('one in this many requests was traced'),
       followed: count,
-      entries: z
-        .array(requestSchema)
-        .describe('of each twentieth of the run the slowest that was followed, and the first as one of many'),
+      entries: z.array(requestSchema).describe('the slowest and the first traced request of each twentieth of the run'),
     })
     .optional()
     .describe('absent if the scenario traces none'),
@@ -103,7 +95,7 @@ export const recordSchema = z.strictObject({
   switchedOff: z
     .array(z.strictObject({ policy: z.string(), why: z.string(), nodes: z.array(z.string()) }))
     .optional()
-    .describe('policies that did nothing at the end of the run, by their own rule; absent where all were in force'),
+    .describe('policies that had disabled themselves at the end of the run; absent if none had'),
   checks: z.array(checkSchema),
   notes: z.array(z.string()).describe('limitations: what was thinned or not measured'),
 });

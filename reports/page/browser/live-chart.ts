@@ -1,6 +1,7 @@
 import { changeset, parse, type Spec, View } from 'vega';
 import { expressionInterpreter } from 'vega-interpreter';
 import type { Chart } from '../../charts/chart.ts';
+import { widthSignal } from '../../charts/frame.ts';
 import type { Choice, PageData } from '../../charts/model.ts';
 import { legend } from '../legend.ts';
 import { fillTable, type Table, tableOf } from './table.ts';
@@ -20,7 +21,7 @@ export class LiveChart {
     this.figure = figure;
     this.#page = page;
     this.plot = figure.querySelector<HTMLElement>('.plot') ?? figure;
-    this.#widthSignal = spec.signals?.some(({ name }) => name === 'child_width') ? 'child_width' : 'width';
+    this.#widthSignal = widthSignal(spec);
     this.view = new View(parse(spec, {}, { ast: true }), {
       renderer: 'svg',
       expr: expressionInterpreter,

@@ -11,7 +11,6 @@ import { UserError } from '../../experiment/user-error.ts';
 import { exitCodeOf } from '../failure.ts';
 import { planSuite, runSuite, type SuiteOptions, suiteRun } from './suite.ts';
 
-/** `evenkeel gate accept`: runs the suite and stores its figures as the baselines, with the reason and the changes. */
 export function acceptCommand(): Command {
   return new Command('accept')
     .description('run the gate suite and make its figures the new baselines')

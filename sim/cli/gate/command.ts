@@ -1,8 +1,7 @@
 import { Command } from 'commander';
-import { annotations } from '../../../reports/gate/annotations.ts';
 import { markdown } from '../../../reports/gate/markdown.ts';
 import type { GateResult } from '../../../reports/gate/result.ts';
-import { terminal } from '../../../reports/gate/terminal.ts';
+import { annotations, terminal } from '../../../reports/gate/terminal.ts';
 import { failing } from '../../../reports/gate/words.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { isPackaged } from '../../installation.ts';
@@ -31,7 +30,6 @@ const EXIT_CODES: Readonly<Record<GateResult['verdict'], number>> = {
   'liveness-violated': LIVENESS_VIOLATED,
 };
 
-/** `evenkeel gate`: the gate suite against the committed baselines. `evenkeel gate accept`: makes its figures the baselines. */
 export function gateCommand(): Command {
   const command = withResultFiles(withSuiteOptions(new Command('gate')))
     .description(

@@ -25,7 +25,6 @@ export const RESULT_PLACE = {
   begin: '<!-- written by npm run gate:power -- --write -->',
 };
 
-/** `evenkeel gate power` measures the gate's false alarm rate and detection rate. */
 export function powerCommand(): Command {
   return new Command('power')
     .description(

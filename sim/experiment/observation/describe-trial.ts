@@ -1,4 +1,4 @@
-import { loggedTimes } from '../../record/logged-times.ts';
+import { loggedTimes } from '../../record/operations.ts';
 import type { LoggedTimes, RunRecord } from '../../record/schema.ts';
 import { clientConfigSchema } from '../../store/client/config.ts';
 import { gatewayConfigSchema } from '../../store/gateway/config.ts';

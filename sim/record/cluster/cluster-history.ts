@@ -6,7 +6,7 @@ import { roundTime } from '../round.ts';
 import { type Decision, OPERATOR, type RunRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
 import { Durability } from './durability.ts';
-import type { NodeChange } from './hotspot-end.ts';
+import type { NodeChange } from './hot-subject.ts';
 import type { Ledger } from './ledger.ts';
 import type { NodeTable, ProcessState } from './node-table.ts';
 import { ReplicaTruth } from './replica-truth.ts';

@@ -69,7 +69,7 @@ export class Flows {
     return { flows, movedBackBytes: this.#movedBackBytes, toAndFroBytes: Math.round(this.#toAndFro()) };
   }
 
-  /** Half of what moves changed on each node less what they changed in the end: total variation, discounted by the trend. */
+  /** Gross minus net movement. */
   #toAndFro(): number {
     let bytes = 0;
     for (const [node, received] of this.#received) bytes += Math.min(received, this.#given.get(node) ?? 0);

@@ -1,7 +1,6 @@
 import seedrandom from 'seedrandom';
 import { describe, expect, it } from 'vitest';
-import type { HotEpisode } from './hot-subject.ts';
-import { endReason } from './hotspot-end.ts';
+import { endReason, type HotEpisode } from './hot-subject.ts';
 import { Hotspots } from './hotspots.ts';
 import { NodeTable } from './node-table.ts';
 

@@ -7,9 +7,9 @@ const STEPS = 240;
  * Expected peak-to-mean of the load per weight when each of `requests` goes to a random node in proportion to its
  * weight: the result of random load balancing. Null without requests or nodes.
  *
- * The nodes' counts are taken as independent Poisson variables of the same means. Their fixed sum moves the
- * greatest only in the second order: in the normal limit a multinomial count is a Poisson count less the common
- * excess of all, whose mean is nil, which leaves the expectation of the greatest as it is. Good to 2 % from about 2 requests a node.
+ * The nodes' counts are taken as independent Poisson variables of the same means. Their fixed sum has only a
+ * second-order effect on the maximum: in the normal limit, a multinomial count is a Poisson count minus a common excess
+ * with mean 0. Accurate to 2 % from about 2 requests per node.
  */
 export function randomPeakToMean(requests: number, weights: readonly number[]): number | null {
   const groups = new Map<number, number>();

@@ -10,7 +10,7 @@ const latency = z.strictObject({
     .describe('[quantile in 0..1, latency in ms], ascending; to 5 nines where there are samples'),
   histogram: z
     .strictObject({ subBucketBits: count, unitMs: z.number(), index: z.array(count), count: z.array(count) })
-    .describe('the log-linear histogram itself, sparse: mergeable exactly over seeds (sim/record/histogram.ts)'),
+    .describe('sparse log-linear histogram, which can be merged exactly over seeds'),
 });
 
 /** Results of one kind of operation. */
@@ -19,8 +19,8 @@ export const operationSchema = z.strictObject({
   requests: count,
   ok: count,
   failed: count,
-  unknown: count.describe('may or may not have taken effect; those never answered included'),
-  latency: latency.describe('of the answered requests after warm-up, from arrival to answer'),
+  unknown: count.describe('operations that may or may not have taken effect, including unanswered ones'),
+  latency: latency.describe('from arrival to response, for successful requests after warm-up'),
   series: z.strictObject({
     requests: series,
     failed: series,
@@ -33,9 +33,9 @@ export const operationSchema = z.strictObject({
 
 /** Response times in the recorded log, of the requests that were replayed after warm-up. */
 export const loggedSchema = z.strictObject({
-  timeScale: z.number().positive().describe('how many times as fast as recorded the requests were played'),
-  covers: z.string().describe('what of a request the logged times cover'),
-  gridMs: z.number().nonnegative().describe('the logged times are whole multiples of it; 0 where they are finer'),
+  timeScale: z.number().positive().describe('replay speed relative to the log'),
+  covers: z.string().describe('the part of a request that the logged times cover'),
+  gridMs: z.number().nonnegative().describe('resolution of the logged times; 0 if finer than 1 ms'),
   operations: z.array(z.strictObject({ op: z.string(), latency })),
 });
 
@@ -66,15 +66,15 @@ export const requestSchema = z.strictObject({
   spans: z
     .array(
       z.strictObject({
-        parent: z.number().int().describe('index of the span for which it was done; -1 for the operation itself'),
+        parent: z.number().int().describe('index of the parent span; -1 for the operation itself'),
         node: z.string(),
         what: z.string(),
         fromMs: ms.describe('after the request was sent'),
         toMs: ms.nullable().describe('null if no caller waited for its end'),
-        outcome: z.string().describe("'' if all was well"),
+        outcome: z.string().describe("the error; '' on success"),
       }),
     )
-    .describe('calls, their serving and work of disks, in the order in which they began'),
+    .describe('calls, handlers and disk operations, in order of start'),
 });
 
 export type LoggedTimes = z.infer<typeof loggedSchema>;

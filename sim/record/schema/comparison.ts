@@ -5,52 +5,52 @@ import { count, ms, RECORD_VERSION } from './fields.ts';
 export const firstDivergenceSchema = z.strictObject({
   seed: z.number().int(),
   event: z.string().describe('the first event that differs: when, where, what, and what it was'),
-  decision: z.string().describe("the first decision that fell otherwise; '' where there is none"),
+  decision: z.string().describe("the first decision that differs; '' if there is none"),
 });
 
 /** Response times in the recorded log and in the simulated cluster, both at the log's pace. */
 export const resemblanceSchema = z.strictObject({
-  variant: z.string().describe('what the cluster behind the log is taken to run'),
+  variant: z.string().describe('the variant that the logged cluster is assumed to run'),
   command: z.string().describe('the run that was compared with the log'),
-  covers: z.string().describe('what of a request the logged times cover'),
-  playedMs: ms.describe('how much of the log was played: at its pace, without the faults of the scenario'),
-  perSecond: z.number().describe('requests'),
-  factor: z.number().describe('more than so many times as long, or as short, is too far apart'),
+  covers: z.string().describe('the part of a request that the logged times cover'),
+  playedMs: ms.describe('length of the part that was replayed, at its recorded speed and without faults'),
+  perSecond: z.number().describe('requests per second'),
+  factor: z.number().describe('the largest ratio of two latencies that counts as similar'),
   times: z.array(
     z.strictObject({
       op: z.string(),
       quantile: z.number(),
-      answers: count.describe('in the log'),
+      answers: count.describe('number of logged responses'),
       loggedMs: z.number(),
       lowMs: z.number().describe('95 % interval of what was logged'),
       highMs: z.number(),
       simulatedMs: z.number(),
       apart: z
         .enum(['no', 'perhaps', 'surely'])
-        .describe('too far; perhaps, where chance or the log’s rounding may be why'),
+        .describe('whether they differ by more than the factor; perhaps if noise or rounding may explain it'),
     }),
   ),
   remedies: z
     .array(
       z.strictObject({
-        option: z.string().describe('of the command line'),
+        option: z.string().describe('a command-line option'),
         simulatedMs: z.array(z.number()).describe('in the order of times'),
       }),
     )
-    .describe('settings each of which alone brings the times together: it was tried'),
+    .describe('settings that were tried, each of which alone makes the latencies match'),
 });
 
 /** The replayed part of a recorded trace, and the load for which the results hold. */
 const replaySchema = z.strictObject({
   trace: z.string(),
   fromMs: z.number().describe("when the played part begins, from the trace's first request"),
-  lengthMs: z.number().describe('how long it is'),
-  playedMs: z.number().describe('how long it was played'),
-  times: z.number().describe('how many times over'),
-  timeScale: z.number().describe('how many times as fast as recorded'),
+  lengthMs: z.number().describe('its length in the trace'),
+  playedMs: z.number().describe('its length in the run'),
+  times: z.number().describe('number of repetitions'),
+  timeScale: z.number().describe('replay speed relative to the trace'),
   recordedPerS: z.number().describe('requests per second of that part when it was recorded'),
   requestsPerS: z.number().describe('requests per second that were played'),
-  busyShare: z.number().describe('share of the time for which these keep the data nodes busy at the least'),
+  busyShare: z.number().describe('lower bound of the data nodes’ utilisation at that rate'),
 });
 
 const liveFigureSchema = z.strictObject({
@@ -91,10 +91,7 @@ export const comparisonSchema = z.strictObject({
   command: z.string(),
   variants: z.array(z.string()),
   baseline: z.string().describe('the variant that the others are compared with'),
-  own: z
-    .array(z.string())
-    .default([])
-    .describe('variants that run an algorithm of their author’s: whether it is better than the others is the question'),
+  own: z.array(z.string()).default([]).describe('variants that run a custom algorithm'),
   seeds: z.array(z.number().int()),
   sequential: z.literal(true).optional().describe('the results decided how many seeds each variant ran'),
   trials: z.array(
@@ -103,12 +100,12 @@ export const comparisonSchema = z.strictObject({
   failures: z
     .array(z.strictObject({ variant: z.string(), seed: z.number().int(), failure: z.string() }))
     .default([])
-    .describe('variants that failed by an algorithm of their author’s, and what it did; they have no trials'),
+    .describe('variants whose custom code failed, with the error; they have no trials'),
   warnings: z
     .array(z.strictObject({ path: z.string(), message: z.string() }))
     .default([])
-    .describe('what about the scenario is hardly meant: where in it, why, and what to do'),
-  resemblance: resemblanceSchema.optional().describe('where the traffic is a log that holds how long answers took'),
+    .describe('settings that are valid but probably unintended'),
+  resemblance: resemblanceSchema.optional().describe('present if the traffic is a log with latencies'),
   replay: replaySchema.optional().describe('absent where the traffic is not one recorded trace'),
   live: liveSchema.optional().describe('written by evenkeel live'),
   environment: z.strictObject({
@@ -125,15 +122,15 @@ export const comparisonSchema = z.strictObject({
         .describe('where the first seed that differs diverges from the baseline; null if no event differs'),
     })
     .optional()
-    .describe('where the variants are one, run by the code of two revisions'),
+    .describe('present if one variant was run by two revisions'),
   shard: z
     .strictObject({
       number: z.number().int().min(1),
       of: z.number().int().min(1),
-      inputs: z.string().describe('digest of all that shapes the records, those of the other shards too'),
+      inputs: z.string().describe('hash of the inputs of all shards'),
     })
     .optional()
-    .describe('of a part that is to be merged: which one, counted from 1'),
+    .describe('present in the output of one shard; numbers count from 1'),
 });
 export type Comparison = z.infer<typeof comparisonSchema>;
 export type Resemblance = z.infer<typeof resemblanceSchema>;

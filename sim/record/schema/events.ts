@@ -7,7 +7,7 @@ export const faultSchema = z.strictObject({
   targets: z.array(z.string()),
   startMs: ms,
   endMs: ms.nullable().describe('null: lasted to the end of the run'),
-  effects: count.describe('proof that it fired: what it touched'),
+  effects: count.describe('how often it took effect'),
 });
 
 /** `by` of the answers to an operator's queries: status, plan, trace of a key. */
@@ -15,11 +15,7 @@ export const OPERATOR = 'operator';
 
 export const decisionSchema = z.strictObject({
   atMs: ms,
-  by: z
-    .string()
-    .describe(
-      'the part that decided: failure-detector, repair, rebalancer, gateway …; operator: the answer to a question',
-    ),
+  by: z.string().describe('the component, such as repair; operator for the answer to a query'),
   subject: z.string(),
   chose: z.string(),
   why: z.string(),

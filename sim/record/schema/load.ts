@@ -14,21 +14,17 @@ export const nodeSchema = z.strictObject({
     .strictObject({
       requests: count,
       bytes: z.number(),
-      busyShare: z.number().describe('of the time in which it ran, by `utilisation`'),
+      busyShare: z.number().describe('mean `utilisation` while it ran'),
     })
     .optional()
     .describe('sums of the series over the buckets that begin after warm-up; absent in older records'),
   series: z.strictObject({
-    requests: series.describe(
-      'requests served (data) or called (client); of gateway and metadata, pieces of work that the CPU did, heartbeats included',
-    ),
+    requests: series.describe('requests of data nodes and clients; CPU tasks of others, including heartbeats'),
     errors: series,
     bytes: series.describe('bytes in and out on the wire, headers and control data included'),
     utilisation: series.describe('busy share of the busiest of CPU, disk slots and disk channel, 0 to 1'),
-    queueMean: series.describe(
-      'time-weighted mean of what waits or is in service, of the longer queue of CPU and disk',
-    ),
-    queueMax: series.describe('most at once, of the longer queue'),
+    queueMean: series.describe('time-weighted mean of the longer queue, CPU or disk, including work in service'),
+    queueMax: series.describe('maximum length of the longer queue'),
     storedBytes: series,
     state: z.array(count).describe(`index into ${NODE_STATES.join(', ')}`),
   }),
@@ -36,14 +32,12 @@ export const nodeSchema = z.strictObject({
 
 /** How uneven the load of data nodes was. */
 export const imbalanceSchema = z.strictObject({
-  peakToMean: gappySeries.describe(
-    'of data-node requests in proportion to weight; null where a bucket has fewer than 2 requests a node',
-  ),
+  peakToMean: gappySeries.describe('requests per weight of data nodes; null below 2 requests per node'),
   cov: gappySeries.describe('coefficient of variation'),
   jain: gappySeries,
   gini: gappySeries,
   random: gappySeries.describe('expected peak-to-mean if each request went to a random node: the null model'),
-  storedPeakToMean: gappySeries.describe('of stored bytes in proportion to weight'),
+  storedPeakToMean: gappySeries.describe('stored bytes per weight of data nodes'),
 });
 
 export const hotspotSchema = z.strictObject({

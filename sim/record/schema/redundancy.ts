@@ -3,9 +3,9 @@ import { count, ms, series } from './fields.ts';
 
 /** Redundancy over time. */
 export const durabilitySchema = z.strictObject({
-  underReplicated: series.describe('most partitions at once with fewer than N verified replicas'),
-  unavailable: series.describe('… with none that is up'),
-  lost: series.describe('… with none left at all'),
+  underReplicated: series.describe('peak number of partitions with fewer than N verified replicas'),
+  unavailable: series.describe('peak number of partitions without a replica on a running node'),
+  lost: series.describe('peak number of partitions with lost data'),
   spans: z.array(
     z.strictObject({
       level: z.enum(['under-replicated', 'unavailable', 'lost']),
@@ -43,10 +43,8 @@ export const ledgerSchema = z.strictObject({
   flows: z
     .array(z.strictObject({ cause: z.enum(MOVE_CAUSES), from: z.string(), to: z.string(), bytes: count }))
     .describe('bytes that arrived from time 0 until full redundancy, by cause and pair: the 2,000 largest'),
-  movedBackBytes: count.describe('of all bytes moved: to a former owner of the partition'),
-  toAndFroBytes: count.describe(
-    'of all bytes moved: what nodes were given and gave away again, whichever partitions it was; total variation of what they hold, discounted by its trend',
-  ),
+  movedBackBytes: count.describe('bytes moved to a former owner of the partition'),
+  toAndFroBytes: count.describe('bytes that nodes both received and gave away: gross minus net movement'),
   leastBytes: z
     .number()
     .nullable()

@@ -33,8 +33,8 @@ export const checkSchema = z.strictObject({
         .number()
         .nullable()
         .describe('virtual ms, negative before the run began; null if it has no single time'),
-      node: z.string().describe("'' where it is none"),
-      key: z.string().describe("'' where it is none"),
+      node: z.string().describe("'' if none is involved"),
+      key: z.string().describe("'' if none is involved"),
       event: z.string(),
     })
     .optional()

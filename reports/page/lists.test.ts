@@ -2,8 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { runTrial } from '../../sim/experiment/trial.ts';
 import type { RunRecord } from '../../sim/record/schema.ts';
 import { smallScenario, trialOf, variantOf } from '../../sim/testdata/trials.ts';
-import { decisionTable, movesTable } from './lists.ts';
-import { decisionBehind } from './move-decision.ts';
+import { decisionBehind, decisionTable, movesTable } from './lists.ts';
 
 /** A node is to hold more, another is lost for good: the store itself says what it decided. */
 const scenario = smallScenario({
