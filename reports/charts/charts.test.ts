@@ -139,3 +139,10 @@ describe('charts', () => {
     expect(data.time.starts).toHaveLength(200);
   });
 });
+
+it('opens at the worst instant after warm-up, even if warm-up was slower', () => {
+  const cold = page({ seeds: 1, buckets: 60, variants: ['p2c'] });
+  const { at } = defaultChoice(cold, 900);
+  cold.variants[0]?.operations['all']?.p99.fill(1e6, 0, 1);
+  expect(defaultChoice(cold, 900).at).toBe(at);
+});

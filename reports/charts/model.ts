@@ -67,8 +67,7 @@ export function defaultChoice(page: PageData, widthPx: number): Choice {
 /** The time of the baseline's highest p99 after warm-up. */
 function worstInstant({ time, variants, baseline }: PageData): number {
   const p99 = variants[baseline]?.operations['all']?.p99 ?? [];
-  let worst = 0;
-  for (const [i, value] of p99.entries())
-    if ((time.starts[i] ?? 0) >= time.warmup && (value ?? 0) > (p99[worst] ?? 0)) worst = i;
+  const measured = time.starts.map((start, i) => (start < time.warmup ? -1 : (p99[i] ?? 0)));
+  const worst = measured.indexOf(Math.max(...measured));
   return (time.starts[worst] ?? 0) + time.width / 2;
 }

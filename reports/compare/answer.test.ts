@@ -267,3 +267,9 @@ describe('A/A comparisons', () => {
     expect(chanceOfSparing(3, 3, [0, 0])).toBe(1);
   });
 });
+
+it('does not count a lower bound as meeting a maximum', () => {
+  const { comparison, records } = comparing({ repairMs: { a: [10, 70] } }, { slo: [{ figure: 'repairMs', max: 60 }] });
+  for (const { figures } of records) Object.assign(figures['repairMs'] ?? {}, { atLeast: true });
+  expect(scorecard(comparison, records).slos).toMatchObject([{ metSeeds: 0, unjudgedSeeds: [1], failedSeeds: [2] }]);
+});

@@ -59,10 +59,12 @@ export function sloOutcomes(trials: Trials) {
       const max = slo.max ?? null;
       const min = slo.min ?? null;
       const seeds = trials.dropped.includes(variant) ? records.map(({ seed }) => seed) : trials.seeds;
-      const samples = seeds.map((seed) => ({
-        seed,
-        value: trials.at(variant, seed)?.figures[slo.figure]?.value ?? null,
-      }));
+      const samples = seeds.map((seed) => {
+        const { value = null, atLeast } = trials.at(variant, seed)?.figures[slo.figure] ?? {};
+        // A time that the end of the run cut short may still exceed the maximum.
+        const isOpen = atLeast && value !== null && max !== null && value <= max;
+        return { seed, value: isOpen ? null : value };
+      });
       const judged = samples.flatMap(({ seed, value }) => (value === null ? [] : [{ seed, value }]));
       const failed = judged.filter(({ value }) => (max !== null && value > max) || (min !== null && value < min));
       const values = judged.map(({ value }) => value);
