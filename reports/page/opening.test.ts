@@ -35,7 +35,7 @@ it('shows lint warnings above the picture', () => {
   if (record === undefined) throw new Error('no record');
   const page = (warnings: typeof comparison.warnings) =>
     opening(scorecard({ ...comparison, warnings }, records), record).text;
-  expect(page([])).not.toContain('may not ask');
+  expect(page([])).not.toContain('Warnings about');
   const message = '<code>seeds</code>: one is &lt; 2.';
   const warned = page([{ path: 'seeds', message: 'one is < 2' }]);
   expect(warned.indexOf(message)).toBeGreaterThan(0);

@@ -362,7 +362,7 @@ describe('a run', () => {
       },
     );
     expect(code).toBe(143);
-    expect(stderr).toMatch(/interrupted: \d+ of 30 trials are whole and kept/);
+    expect(stderr).toMatch(/interrupted: \d+ of 30 trials are finished and kept/);
     const { comparison, records } = await readComparison(join(out, 'two-variants'));
     expect(records.length).toBe(comparison.trials.length);
     expect(records.length).toBeGreaterThan(0);
