@@ -140,4 +140,9 @@ describe('I9 needless copies', () => {
       'not-judged: the placement promises nothing',
     );
   });
+
+  it('rounds a minimum of less than one replica up to one', () => {
+    expect(verdict([['load', 10]], 2)).toContain('held');
+    expect(verdict([['load', 50]], 2)).toContain('violated');
+  });
 });

@@ -85,7 +85,8 @@ export class NeedlessCopiesCheck extends Check {
 
   #judge(leastBytes: number, faults: readonly FaultRecord[]): void {
     const replicas = leastBytes / Math.max(1, this.#stored.spreadBytes);
-    const accepted = this.#factor(faults) + DEVIATIONS / Math.sqrt(Math.max(1, replicas));
+    // Replicas move whole, so a minimum of less than one counts as one.
+    const accepted = (this.#factor(faults) + DEVIATIONS / Math.sqrt(Math.max(1, replicas))) / Math.min(1, replicas);
     const unseenBytes = this.#unseenBytes(faults, (accepted * leastBytes) / this.#stored.meanBytes);
     const ratio = this.#movedBytes / leastBytes;
     this.#detail = `${ratio.toFixed(2)} times the least of ${leastBytes} bytes`;
