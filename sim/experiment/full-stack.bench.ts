@@ -8,7 +8,7 @@ import { type ResolvedVariant, resolveVariant } from './load.ts';
 import { type Scenario, type ScenarioInput, scenarioSchema } from './scenario.ts';
 import { playTrial, trafficOf } from './trial.ts';
 import { TrafficDriver } from './workload/driver.ts';
-import { fill } from './workload/fill.ts';
+import { fillStore } from './workload/stock.ts';
 
 /** A cluster of the full-stack benchmark, without faults. */
 export interface FullStackCluster {
@@ -128,7 +128,10 @@ export class FullStack {
     const cluster = new Cluster(kernel, scenario, () => {});
     cluster.start();
     kernel.runUntil(() => cluster.ready, START_MS);
-    fill(cluster, scenario, this.#plan, (isDone) => kernel.runUntil(isDone, Number.POSITIVE_INFINITY));
+    // The gate also runs this file in revisions that have no bulk fill.
+    const fill = fillStore(cluster.clients, this.#plan.keySpace);
+    fill.start();
+    kernel.runUntil(() => fill.done, Number.POSITIVE_INFINITY);
     kernel.run(kernel.nowMs + SETTLE_MS);
     const originMs = kernel.nowMs;
     const loads = this.#plan.loads((purpose) => kernel.stream(purpose));
