@@ -35,6 +35,8 @@ export function judgeFigure(
   if (better === 'neither' && policy.kind !== 'budget' && policy.kind !== 'exact')
     return undecided("has no better and worse; say which with the policy's `better`");
   const [before, after] = [samplesOf(base), samplesOf(head)];
+  if (after === null && policy.kind === 'budget' && head.unit === 'ms')
+    return undecided('no sample on a seed, or the run ended before this time did; try a longer duration');
   if (before === null || after === null)
     return undecided(`no sample on a seed of the ${before === null ? 'baseline' : 'run'}`);
   const worse = after.map((value, i) => (better === 'higher' ? -1 : 1) * (value - (before[i] ?? value)));

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { judge } from './judge.ts';
-import type { MeasuredVariant, Measurement } from './measurement.ts';
+import { type MeasuredVariant, type Measurement, measure } from './measurement.ts';
 import type { Policies } from './policy.ts';
 
 const policies: Policies = { p99: { kind: 'band', worsePercent: 5, worseAbsolute: 0 } };
@@ -114,4 +114,16 @@ describe('the gate', () => {
     const head = measurement([10], v === undefined ? {} : { variants: { v, w: v } });
     expect(judgements(known, head)).toEqual(['same', 'cannot-judge']);
   });
+});
+
+it.each([
+  [{ value: 900 }, 'same'],
+  [{ value: 900, atLeast: true }, 'cannot-judge'],
+  [{ value: 1_100, atLeast: true }, 'regressed'],
+] as const)('judges a repair of %j under a budget of 1 s as %s', (time, judgement) => {
+  const budget: Policies = { repair: { kind: 'budget', max: 1_000 } };
+  const repair = { label: 'repair', unit: 'ms', better: 'lower', ...time } as const;
+  const trial = { scenario: { name: 's', digest: 'd' }, variant: { name: 'v' }, seed: 1, fingerprint: 'f', checks: [] };
+  const head = measure([{ ...trial, figures: { repair } }], ['repair'], budget);
+  expect(judge([{ baseline: head, head, policies: budget }])).toMatchObject([{ judgement }]);
 });

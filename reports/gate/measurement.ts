@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { checkSchema, figureSchema } from '../../sim/record/schema.ts';
+import type { Policies, Policy } from './policy.ts';
 import { shapeSchema } from './shape.ts';
 
 const measuredFigure = figureSchema.omit({ value: true, atLeast: true }).extend({
@@ -61,7 +62,11 @@ export function lengthMismatch({ seeds, variants }: Pick<Measurement, 'seeds' | 
 }
 
 /** Gathers the named figures and all checks of a scenario's records. Seeds ascending; every variant must have run with the same ones. @throws Error otherwise. */
-export function measure(records: readonly MeasuredTrial[], figures: readonly string[]): Measurement {
+export function measure(
+  records: readonly MeasuredTrial[],
+  figures: readonly string[],
+  policies: Policies = {},
+): Measurement {
   const [first] = records;
   if (first === undefined) throw new Error('measure: no records');
   const seeds = [...new Set(records.map(({ seed }) => seed))].sort((a, b) => a - b);
@@ -76,7 +81,7 @@ export function measure(records: readonly MeasuredTrial[], figures: readonly str
     variants[name] = {
       digest: trials[0]?.scenario.digest ?? '',
       fingerprints: trials.map(({ fingerprint }) => fingerprint),
-      figures: Object.fromEntries(figures.flatMap((figure) => figureOver(trials, figure))),
+      figures: Object.fromEntries(figures.flatMap((figure) => figureOver(trials, figure, policies[figure]))),
       checks: checksOver(trials),
     };
   }
@@ -84,11 +89,17 @@ export function measure(records: readonly MeasuredTrial[], figures: readonly str
 }
 
 /** Nothing for a figure that no trial has: the judge then says that it is missing. */
-function figureOver(trials: readonly MeasuredTrial[], figure: string): [string, MeasuredFigure][] {
+function figureOver(trials: readonly MeasuredTrial[], figure: string, policy?: Policy): [string, MeasuredFigure][] {
   const known = trials.map((trial) => trial.figures[figure]).find((candidate) => candidate !== undefined);
   if (known === undefined) return [];
   const { label, unit, better } = known;
-  return [[figure, { label, unit, better, values: trials.map((trial) => trial.figures[figure]?.value ?? null) }]];
+  const max = (policy?.kind === 'budget' ? policy.max : undefined) ?? Number.NEGATIVE_INFINITY;
+  const values = trials.map((trial) => {
+    const { value = null, atLeast } = trial.figures[figure] ?? {};
+    // A time that the end of the run cut short can break a budget, but cannot show that it is kept.
+    return atLeast && value !== null && value <= max ? null : value;
+  });
+  return [[figure, { label, unit, better, values }]];
 }
 
 function checksOver(trials: readonly MeasuredTrial[]): MeasuredVariant['checks'] {

@@ -75,7 +75,8 @@ export async function runSuite(
   for (const session of sessions) {
     const trials = await (known?.(session) ?? runTrials(root, session, options));
     if (!trials.complete) return undefined;
-    const measurement = withShapes(measure(trials.records, Object.keys(session.loaded.scenario.gate)), session.loaded);
+    const { gate } = session.loaded.scenario;
+    const measurement = withShapes(measure(trials.records, Object.keys(gate), gate), session.loaded);
     runs.push({ session, trials, measurement, violations: trials.records.flatMap(violationsOf) });
   }
   return runs;
