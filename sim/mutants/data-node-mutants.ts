@@ -91,12 +91,12 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
     description: 'every other live block of a segment is not copied before the segment is removed',
     edits: [
       {
-        file: 'sim/store/datanode/compaction.ts',
+        file: 'sim/store/datanode/disk/compaction.ts',
         find: 'this.#moved.push(entry);',
         replace: 'this.#moved.push(entry);\n    if (this.#moved.length % 2 === 0) return;',
       },
       {
-        file: 'sim/store/datanode/compaction.ts',
+        file: 'sim/store/datanode/disk/compaction.ts',
         find: 'if (this.#segment.liveBytes > this.#tombstoneBytes) this.#reportUnmet();',
         replace: '',
       },
@@ -110,7 +110,7 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
     description: 'a segment is removed before the copies of its live blocks are durable',
     edits: [
       {
-        file: 'sim/store/datanode/compaction.ts',
+        file: 'sim/store/datanode/disk/compaction.ts',
         find: "this.#state = 'syncing';\n    this.#log.settle(this);\n  }\n\n  onReadFailed",
         replace: "this.#state = 'syncing';\n    this.onDurable();\n  }\n\n  onReadFailed",
       },

@@ -7,9 +7,9 @@ import type { RunRecord } from '../../record/schema.ts';
 import { recordFileName } from '../../record/write.ts';
 import { CALL_LIMIT_MS } from '../custom/hang-watch.ts';
 import { UserError } from '../user-error.ts';
+import { TrialMemory } from './cached-trials.ts';
 import { runRound } from './run-tasks.ts';
 import { nextSweep, plannedTrials, type SweepPlan, type SweepSubject, taskOf } from './sweep-plan.ts';
-import { TrialMemory } from './trial-memory.ts';
 import { takeThreads } from './trial-threads.ts';
 import type { TrialFailure, TrialTask } from './worker.ts';
 

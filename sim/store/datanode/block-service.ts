@@ -2,7 +2,6 @@ import type { Exchange, Message, NodeId, Service } from '../../host.ts';
 import type { EventSink } from '../events.ts';
 import { type DataRefusal, type DataReply, type DataRequest, isProbeRequest } from '../messages/block.ts';
 import { faultInRequest, isDataRequest } from '../messages/block-shapes.ts';
-import { AddOperation, type AddRequest } from './add-operation.ts';
 import type { DataNodeConfig } from './config.ts';
 import { DeleteOperation } from './delete-operation.ts';
 import type { DiskHealth } from './disk/disk-health.ts';
@@ -14,6 +13,7 @@ import { PatchOperation } from './patch-operation.ts';
 import { ReadOperation } from './read-operation.ts';
 import type { TrafficMeter } from './traffic-meter.ts';
 import { UpdateOperation } from './update-operation.ts';
+import { AddOperation, type AddRequest } from './write-operation.ts';
 
 /** Answers requests for blocks. Each is carried by an operation object, which is used again afterwards. */
 export class BlockService implements Service {

@@ -1,14 +1,14 @@
-import type { DiskError, DiskHandler, DiskResult } from '../../host.ts';
+import type { DiskError, DiskHandler, DiskResult } from '../../../host.ts';
+import type { BlockEntry } from './block-index.ts';
+import type { CommitWaiter } from './commit-queue.ts';
 import type { Compactor } from './compactor.ts';
-import type { BlockEntry } from './disk/block-index.ts';
-import type { CommitWaiter } from './disk/commit-queue.ts';
-import type { DiskHealth } from './disk/disk-health.ts';
-import { type BlockLog, chargedBytes } from './disk/log.ts';
-import { LogWrite } from './disk/log-write.ts';
-import { BLOCK, type RecordHeader, verifiedBody } from './disk/record-format.ts';
-import type { Segment } from './disk/segment.ts';
-import { SegmentReader, type SegmentVisitor } from './disk/segment-reader.ts';
-import type { UpkeepPace } from './disk/upkeep-pace.ts';
+import type { DiskHealth } from './disk-health.ts';
+import { type BlockLog, chargedBytes } from './log.ts';
+import { LogWrite } from './log-write.ts';
+import { BLOCK, type RecordHeader, verifiedBody } from './record-format.ts';
+import type { Segment } from './segment.ts';
+import { SegmentReader, type SegmentVisitor } from './segment-reader.ts';
+import type { UpkeepPace } from './upkeep-pace.ts';
 
 /** How the rewriting of a segment ended. `failed`: for lack of space or by a failed read; it may go better later. */
 export type CompactionOutcome = 'removed' | 'damaged' | 'failed';

@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { bareHost, Rig } from '../testdata/data-node-rig.ts';
-import { Rot } from '../testdata/disk-overlays.ts';
-import { deleteRequest, isBlock, type TestBlock, testBlock } from '../testdata/test-block.ts';
+import { bareHost, Rig } from '../../testdata/data-node-rig.ts';
+import { Rot } from '../../testdata/disk-overlays.ts';
+import { deleteRequest, isBlock, type TestBlock, testBlock } from '../../testdata/test-block.ts';
+import { dataNodeConfigSchema } from '../config.ts';
 import { Compactor } from './compactor.ts';
-import { dataNodeConfigSchema } from './config.ts';
-import { DiskHealth } from './disk/disk-health.ts';
-import { BlockLog } from './disk/log.ts';
-import { LogWrite } from './disk/log-write.ts';
-import { UpkeepPace } from './disk/upkeep-pace.ts';
+import { DiskHealth } from './disk-health.ts';
+import { BlockLog } from './log.ts';
+import { LogWrite } from './log-write.ts';
+import { UpkeepPace } from './upkeep-pace.ts';
 
 const SEGMENT_BYTES = 20_000;
 

@@ -1,9 +1,9 @@
-import type { TimerHandler, TimerId } from '../../host.ts';
+import type { TimerHandler, TimerId } from '../../../host.ts';
 import { Compaction, type CompactionOutcome } from './compaction.ts';
-import type { DiskHealth } from './disk/disk-health.ts';
-import type { BlockLog, ShrinkListener } from './disk/log.ts';
-import type { Segment } from './disk/segment.ts';
-import type { UpkeepPace } from './disk/upkeep-pace.ts';
+import type { DiskHealth } from './disk-health.ts';
+import type { BlockLog, ShrinkListener } from './log.ts';
+import type { Segment } from './segment.ts';
+import type { UpkeepPace } from './upkeep-pace.ts';
 
 /** Pause before a failed compaction is retried. */
 const RETRY_MS = 10_000;
