@@ -1,6 +1,6 @@
 import { TrafficError } from '../traffic-error.ts';
 import { accessLog } from './access-log.ts';
-import { type Field, fieldsOf } from './fields.ts';
+import { fieldsOf } from './fields.ts';
 import { BadField, type TraceFormat } from './format.ts';
 
 /** Variables of nginx and directives of Apache, with their names in `fields.ts`. Others are not used. */
@@ -45,6 +45,9 @@ const VARIABLES: Readonly<Record<string, string>> = {
   '%{Host}i': 'host',
 };
 
+/** The most precise first. */
+const DURATIONS = ['microseconds', 'milliseconds', 'seconds'];
+
 const VARIABLE = /(\$\w+|\$\{\w+\}|%[<>]?(?:\{[^}]*\})?[a-z])/i;
 
 /** True if this is a server's log configuration, not the name of a format. */
@@ -54,7 +57,6 @@ export function isCustomFormat(text: string): boolean {
 
 /** The format that nginx's `log_format` or Apache's `LogFormat` describes. @throws TrafficError if it lacks a time or a request */
 export function customFormat(text: string): TraceFormat {
-  const fields: (Field | undefined)[] = [];
   const names: string[] = [];
   // Both configurations have quotes of their own around it.
   const parts = text.replaceAll('\\"', '"').replace(/'\s*'/g, '').split(VARIABLE);
@@ -62,13 +64,15 @@ export function customFormat(text: string): TraceFormat {
     if (i % 2 === 0) return part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, ' +');
     const name = VARIABLES[part.replace(/^\$\{(\w+)\}$/, '$$$1').replace(/^%[<>]/, '%')] ?? '-';
     names.push(name);
-    fields.push(...fieldsOf(name));
     if (part === '%t') return '\\[(.*?)\\]';
     return parts[i - 1]?.endsWith('"') ? '((?:[^"\\\\]|\\\\.)*?)' : '(.*?)';
   });
   const hasTarget = names.includes('request') || names.includes('url');
   if (!hasTarget || !names.some((name) => /time$/i.test(name)))
     throw new TrafficError(`traffic.format: found '${text}'; accepted: a log format with a time and a request`);
+  // A format such as `%T/%D` logs one duration in several units, which must not be added up.
+  const duration = DURATIONS.map((name) => names.indexOf(name)).find((position) => position >= 0);
+  const fields = names.flatMap((name, i) => fieldsOf(DURATIONS.includes(name) && i !== duration ? '-' : name));
   const line = new RegExp(`^${pattern.join('')}$`);
   return accessLog({
     name: 'own-format',

@@ -12,6 +12,9 @@ export interface Field {
 const clock = new LogClock();
 const BYTES = "a whole number or '-'";
 
+/** Unlike the initial -1, it stays negative when further times are added. */
+const UNKNOWN_MS = Number.NEGATIVE_INFINITY;
+
 const WITH_UNIT = /^(?:[a-z_]+=)?"?([\d.]+)([mµun]?s)?"?$/;
 const MS: Readonly<Record<string, number>> = { s: 1000, ms: 1, µs: 1e-3, us: 1e-3, ns: 1e-6 };
 
@@ -196,12 +199,12 @@ function field(name: string, accepted: string, take: Field['take']): Field {
   return { name, accepted, take };
 }
 
-/** Response time, or one of the times that add up to it. Negative if unknown. */
+/** Response time, or one of the times that add up to it. If one of them is negative, the sum is unknown. */
 function duration(unitMs: number): Field {
   return field('duration', 'a number', (request, text, from, to) => {
     const value = Number(text.slice(from, to));
-    if (text[from] === '-') request.tookMs = Number.NEGATIVE_INFINITY;
-    else request.tookMs = Math.max(request.tookMs, 0) + value * unitMs;
+    const sumMs = request.tookMs === UNKNOWN_MS ? UNKNOWN_MS : Math.max(request.tookMs, 0);
+    request.tookMs = text[from] === '-' ? UNKNOWN_MS : sumMs + value * unitMs;
     return !Number.isNaN(request.tookMs);
   });
 }

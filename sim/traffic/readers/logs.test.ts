@@ -172,6 +172,13 @@ describe('a GET', () => {
     expect(found.records).toHaveLength(1);
     if (differs.tookMs === undefined) expect(found.records[0]).not.toHaveProperty('tookMs');
   });
+
+  it.each(['-1 0.100 0.010', '0.010 -1 0.010', '0.010 0.100 -1'])('has no duration if ALB logs %s', (times) => {
+    const line = (logged: string) =>
+      `https 2024-05-13T06:15:00.250000Z app/front/0a1b 192.0.2.7:4111 10.0.3.1:9000 ${logged} 200 200 310 2000 "GET https://a.example:443/a HTTP/2.0" "curl/8.5" - -`;
+    const { records } = read(line(times), line('0.010 0.100 0.010'));
+    expect(records.map(({ tookMs }) => tookMs)).toEqual([undefined, 120]);
+  });
 });
 
 /** A common log of these requests, each as `METHOD URL status bytes`. */
@@ -341,6 +348,10 @@ describe("a log in a server's custom format", () => {
     ],
   ])('is read by the configuration of %s', (_server, format, line) => {
     expect(asked(format, line)).toEqual([{ ...get, timeMs: day('06:15:00.250'), tookMs: 120 }]);
+  });
+
+  it('takes the most precise of several durations, not their sum', () => {
+    expect(asked('%h %l %u %t "%r" %>s %b %T/%D', `${clf} 2/2500000`)).toMatchObject([{ tookMs: 2500 }]);
   });
 
   it('must have a time and a request, and match the lines', () => {
