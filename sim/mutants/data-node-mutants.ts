@@ -54,7 +54,7 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
       },
     ],
     expects: ['I13'],
-    because: 'metadata may have given it up meanwhile',
+    because: 'metadata may have marked it down meanwhile',
     focus: 'cut-off',
   },
   {
@@ -116,7 +116,7 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
       },
     ],
     expects: [...LOSS, 'I8-answers', 'exception'],
-    because: 'a crash of the machine takes the copies, and the originals are gone',
+    because: 'a machine crash loses the copies, and the originals are gone',
     focus: 'compaction',
   },
   {
@@ -151,7 +151,7 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
       },
     ],
     expects: ['I1', 'I8-answers', 'exception'],
-    because: 'a rotten copy takes the place of a good one, until none is good',
+    because: 'corrupt copies replace good ones, until no good one is left',
     focus: 'rot-and-moves',
   },
   {

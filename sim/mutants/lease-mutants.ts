@@ -4,7 +4,7 @@ import type { Mutant } from './mutant.ts';
 export const LEASE_MUTANTS: readonly Mutant[] = [
   {
     id: 'metadata-revokes-leases-early',
-    description: 'a node is given up before its lease has run out',
+    description: 'a node is marked down before its lease has run out',
     edits: [
       {
         file: 'sim/store/metadata/leader/failure-detector.ts',

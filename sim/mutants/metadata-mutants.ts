@@ -104,10 +104,10 @@ export const METADATA_MUTANTS: readonly Mutant[] = [
     description: 'a lagging member merges a snapshot into its state, and drops only keys that have a tombstone in it',
     edits: [
       {
-        file: 'sim/store/metadata/state/restorable-machine.ts',
-        find: 'this.#machine = new MetadataMachine(this.#options);\n    this.#machine.restore(records);',
+        file: 'sim/store/metadata/state/apply.ts',
+        find: 'this.state = new MetadataState(this.state.options);\n    restoreRecords(this.state, records);',
         replace:
-          'const before = this.#machine.state.objects;\n    this.#machine = new MetadataMachine(this.#options);\n    this.#machine.restore(records);\n    const { objects } = this.state;\n    for (const version of before.versions())\n      if (objects.get(version.key) === undefined && !objects.tombstones.has(version.key)) objects.set(version, 0);',
+          'const before = this.state.objects;\n    this.state = new MetadataState(this.state.options);\n    restoreRecords(this.state, records);\n    const { objects } = this.state;\n    for (const version of before.versions())\n      if (objects.get(version.key) === undefined && !objects.tombstones.has(version.key)) objects.set(version, 0);',
       },
     ],
     expects: ['I16', 'I3', ...LOSS],
@@ -125,7 +125,7 @@ export const METADATA_MUTANTS: readonly Mutant[] = [
       },
     ],
     expects: ['I2', 'I2-linearizable', 'I3'],
-    because: 'members that start from one carry out a repetition that others do not',
+    because: 'members restored from a snapshot apply a retry that the others reject',
     focus: 'snapshots',
   },
   {

@@ -32,7 +32,7 @@ export const PATH_MUTANTS: readonly Mutant[] = [
       },
     ],
     expects: ['I1', 'I2-linearizable', 'I8-answers'],
-    because: 'fewer than W disks need to go for it to be lost, or stragglers never get it',
+    because: 'the loss of fewer than W disks loses it, or stragglers never get it',
     focus: 'lone-replicas',
   },
   {

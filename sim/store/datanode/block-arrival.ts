@@ -1,24 +1,13 @@
 import { crc32c } from '../../algorithms/hashes/hash.ts';
-import type {
-  Body,
-  CallFailure,
-  CallHandler,
-  CallId,
-  DiskHandler,
-  DiskResult,
-  Message,
-  TimerHandler,
-  TimerId,
-} from '../../host.ts';
+import type { Body, CallFailure, CallHandler, CallId, DiskResult, Message, TimerHandler, TimerId } from '../../host.ts';
 import { type DataRequest, isDataReply } from '../messages/block.ts';
 import type { BlockRef } from '../model.ts';
+import type { BlockService } from './block-service.ts';
 import type { BlockEntry } from './disk/block-index.ts';
-import type { DiskHealth } from './disk/disk-health.ts';
-import type { BlockLog } from './disk/log.ts';
 import { LogWrite } from './disk/log-write.ts';
-import { headerBytes, verifiedBody } from './disk/record-format.ts';
+import { headerBytes } from './disk/record-format.ts';
 import type { Transfer } from './transfer.ts';
-import { hasBlock } from './write-checks.ts';
+import { hasBlock, intactEntry, reportAccepted } from './write-checks.ts';
 
 /**
  * One block that a transfer brings to this node. If the node already has the block, it only verifies it. Otherwise it asks the
@@ -27,6 +16,7 @@ import { hasBlock } from './write-checks.ts';
 export class BlockArrival extends LogWrite implements CallHandler, TimerHandler {
   readonly block: BlockRef;
   readonly #transfer: Transfer;
+  readonly #service: BlockService;
   #state: 'new' | 'checking' | 'asking' | 'pausing' | 'storing' | 'ended' = 'new';
   #asked = 0;
   #call: CallId = 0;
@@ -36,7 +26,6 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
   /** The epoch that the copy counts as written under. */
   #writerEpoch = 0;
   #lastFailure = 'there is no source';
-  /** Space that is reserved for it. */
   #reservedBytes: number;
 
   /**
@@ -45,37 +34,35 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
   constructor(transfer: Transfer, block: BlockRef, reservedBytes: number) {
     super();
     this.#transfer = transfer;
+    this.#service = transfer.service;
     this.block = block;
     this.#reservedBytes = reservedBytes;
   }
 
-  get state(): string {
-    return this.#state;
-  }
-
   start(): void {
-    const { log, health } = this.#transfer;
-    const entry = presentIn(log, this.block);
+    const { log } = this.#service;
+    const entry = intactEntry(log, this.block);
     if (entry === undefined) this.#ask();
     else if (entry.verified) this.#awaitCommit(entry);
     else {
       this.#state = 'checking';
-      new BlockCheck(log, health, entry, this).start();
+      log.read(entry, { onDisk: (_tag, result) => this.#onChecked(entry, result) }, 0);
     }
   }
 
-  /** The block was read and verified, or was quarantined, or the disk would not read it now. */
-  onChecked(outcome: 'good' | 'bad' | 'unread'): void {
+  #onChecked(checked: BlockEntry, result: DiskResult): void {
+    const { log, health } = this.#service;
+    const isIntact = health.verify(log, checked, result, 'copy') !== undefined;
     if (this.#state !== 'checking') return;
-    const entry = presentIn(this.#transfer.log, this.block);
-    if (outcome === 'good' && entry !== undefined) this.#awaitCommit(entry);
+    const entry = intactEntry(log, this.block);
+    if (isIntact && entry !== undefined) this.#awaitCommit(entry);
     // The block may still be intact, and a second copy would need more space.
-    else if (outcome === 'unread') this.#end('the disk did not read the block that is here');
+    else if (!result.ok && !checked.quarantined) this.#end('the disk did not read the block that is here');
     else this.#ask();
   }
 
   cancel(): void {
-    const { network, timers } = this.#transfer.log.host;
+    const { network, timers } = this.#service.log.host;
     if (this.#state === 'asking') network.cancel(this.#call);
     if (this.#state === 'pausing') timers.cancel(this.#timer);
     if (this.#state === 'storing') return;
@@ -116,7 +103,7 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
   }
 
   #ask(): void {
-    const { log, config } = this.#transfer;
+    const { log, config } = this.#service;
     const { block } = this;
     const source = this.#source;
     if (source === undefined) return this.#end(this.#lastFailure);
@@ -128,7 +115,8 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
   }
 
   #tryNext(failure: string): void {
-    const { sources, config, log } = this.#transfer;
+    const { sources } = this.#transfer;
+    const { config, log } = this.#service;
     this.#lastFailure = `${this.#source ?? ''}: ${failure}`;
     this.#asked += 1;
     if (this.#asked >= config.transferRounds * sources.length) return this.#end(this.#lastFailure);
@@ -138,7 +126,7 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
   }
 
   #store(body: Body, generation: number): void {
-    const { log, fence } = this.#transfer;
+    const { log, fence } = this.#service;
     const { block } = this;
     // A client's write of the same block may have come first.
     const existing = log.index.get(block.partition, block.id);
@@ -156,23 +144,16 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
   }
 
   #awaitCommit(entry: BlockEntry): void {
-    const { log } = this.#transfer;
+    const { log } = this.#service;
     if (log.isDurable(entry)) return this.#end(undefined);
     this.#state = 'storing';
     log.whenDurable(entry, this);
   }
 
   protected override onStored(): void {
-    const { fence, events } = this.#transfer;
-    const entry = this.#entry;
-    if (entry !== undefined) {
-      const { id, partition, generation, checksum } = entry;
-      const writerEpoch = this.#writerEpoch;
-      const nodeEpoch = fence.known;
-      events.emit({ kind: 'block-accepted', id, partition, generation, checksum, writerEpoch, nodeEpoch });
-    }
+    if (this.#entry !== undefined) reportAccepted(this.#service, this.#entry, this.#writerEpoch);
     // It may have waited for another write of the block, which may have found no space.
-    if (presentIn(this.#transfer.log, this.block) === undefined) this.#end('was removed meanwhile');
+    if (intactEntry(this.#service.log, this.block) === undefined) this.#end('was removed meanwhile');
     else this.#end(undefined);
   }
 
@@ -181,7 +162,7 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
   }
 
   protected override undo(): void {
-    if (this.#entry !== undefined) this.#transfer.log.undoPut(this.#entry, this.#previous);
+    if (this.#entry !== undefined) this.#service.log.undoPut(this.#entry, this.#previous);
   }
 
   #end(failure: string | undefined): void {
@@ -194,57 +175,19 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
   /** A block that was here and turned out to be bad has no space reserved yet. */
   #reserve(): boolean {
     if (this.#reservedBytes > 0) return true;
-    const bytes = roomFor(this.block);
+    const bytes = maxCopyBytes(this.block);
     if (!this.#transfer.reserve(bytes)) return false;
     this.#reservedBytes = bytes;
     return true;
   }
 
   #release(): void {
-    this.#transfer.log.space.release(this.#reservedBytes);
+    this.#service.log.space.release(this.#reservedBytes);
     this.#reservedBytes = 0;
   }
 }
 
-/** The block of this id that is here and good, if its content is the one that metadata knows. */
-export function presentIn(log: BlockLog, block: BlockRef): BlockEntry | undefined {
-  const entry = log.index.get(block.partition, block.id);
-  return entry !== undefined && !entry.quarantined && hasBlock(entry, block) ? entry : undefined;
-}
-
 /** The most that a copy may take on the disk: the table of checksums grows with its real length, at most the declared one. */
-export function roomFor({ id, sizeBytes }: BlockRef): number {
+export function maxCopyBytes({ id, sizeBytes }: BlockRef): number {
   return headerBytes(id.length, sizeBytes) + sizeBytes;
-}
-
-/** Reads a block that is already here, to see whether it is still intact. */
-class BlockCheck implements DiskHandler {
-  readonly #log: BlockLog;
-  readonly #health: DiskHealth;
-  readonly #entry: BlockEntry;
-  readonly #listener: BlockArrival;
-
-  constructor(log: BlockLog, health: DiskHealth, entry: BlockEntry, listener: BlockArrival) {
-    this.#log = log;
-    this.#health = health;
-    this.#entry = entry;
-    this.#listener = listener;
-  }
-
-  start(): void {
-    this.#log.read(this.#entry, this, 0);
-  }
-
-  onDisk(_tag: number, result: DiskResult): void {
-    const entry = this.#entry;
-    if (!result.ok) {
-      this.#health.readFailed(this.#log, entry, result.error, 'copy');
-      this.#listener.onChecked(entry.quarantined ? 'bad' : 'unread');
-      return;
-    }
-    const good = result.bytes !== undefined && verifiedBody(result.bytes, entry) !== undefined;
-    if (good) this.#health.readSucceeded(entry);
-    else this.#health.quarantine(this.#log, entry, 'copy');
-    this.#listener.onChecked(good ? 'good' : 'bad');
-  }
 }

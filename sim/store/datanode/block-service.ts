@@ -1,4 +1,4 @@
-import type { Exchange, Message, NodeId, Service } from '../../host.ts';
+import type { Exchange, Message, Service } from '../../host.ts';
 import type { EventSink } from '../events.ts';
 import { type DataRefusal, type DataReply, type DataRequest, isProbeRequest } from '../messages/block.ts';
 import { faultInRequest, isDataRequest } from '../messages/block-shapes.ts';
@@ -6,16 +6,15 @@ import type { DataNodeConfig } from './config.ts';
 import { DeleteOperation } from './delete-operation.ts';
 import type { DiskHealth } from './disk/disk-health.ts';
 import type { BlockLog } from './disk/log.ts';
-import type { EpochFence } from './epoch-fence.ts';
-import type { Lease } from './lease.ts';
-import type { LoadMeter } from './load-meter.ts';
+import { EpochFence } from './epoch-fence.ts';
+import { Lease } from './lease.ts';
+import { LoadMeter } from './load-meter.ts';
 import { PatchOperation } from './patch-operation.ts';
 import { ReadOperation } from './read-operation.ts';
-import type { TrafficMeter } from './traffic-meter.ts';
-import { UpdateOperation } from './update-operation.ts';
-import { AddOperation, type AddRequest } from './write-operation.ts';
+import { TrafficMeter } from './traffic-meter.ts';
+import { type AddRequest, WriteOperation } from './write-operation.ts';
 
-/** Answers requests for blocks. Each is carried by an operation object, which is used again afterwards. */
+/** Answers requests for blocks. Each runs as an operation object; those of reads and writes are pooled. */
 export class BlockService implements Service {
   readonly config: DataNodeConfig;
   readonly events: EventSink;
@@ -29,25 +28,18 @@ export class BlockService implements Service {
   inFlight = 0;
   #copiesOut = 0;
   readonly #reads = new Pool(() => new ReadOperation(this));
-  readonly #adds = new Pool(() => new AddOperation(this));
+  readonly #writes = new Pool(() => new WriteOperation(this));
 
-  constructor(
-    config: DataNodeConfig,
-    log: BlockLog,
-    health: DiskHealth,
-    lease: Lease,
-    fence: EpochFence,
-    meter: LoadMeter,
-    traffic: TrafficMeter,
-  ) {
-    this.config = config;
-    this.events = log.host.trace;
+  constructor(log: BlockLog, health: DiskHealth) {
+    const { clock, trace } = log.host;
+    this.config = log.config;
+    this.events = trace;
     this.log = log;
     this.health = health;
-    this.lease = lease;
-    this.fence = fence;
-    this.meter = meter;
-    this.traffic = traffic;
+    this.lease = new Lease(clock, trace);
+    this.fence = new EpochFence(trace);
+    this.meter = new LoadMeter(clock);
+    this.traffic = new TrafficMeter(clock, log.config);
   }
 
   onRequest(request: Message, exchange: Exchange): void {
@@ -56,7 +48,7 @@ export class BlockService implements Service {
       return;
     }
     if (!isDataRequest(request)) {
-      exchange.reply(this.refusal('bad-request', `kind: found ${request.kind}, accepted are block requests`));
+      exchange.reply(this.refusal('bad-request', `kind: found ${request.kind}, accepted: a block request`));
       return;
     }
     // The caller gave up while the request waited for a processor.
@@ -87,11 +79,11 @@ export class BlockService implements Service {
         this.#reads.take().start(exchange, request.id, request.partition, undefined, undefined, false);
         return;
       case 'block.add':
-        this.#adds.take().start(exchange, request);
+        this.#writes.take().start(exchange, request);
         return;
       case 'block.update':
         if ('base' in request) new PatchOperation(this, exchange, request).start();
-        else new UpdateOperation(this).start(exchange, request);
+        else this.#writes.take().start(exchange, request);
         return;
       case 'block.delete':
         new DeleteOperation(this).start(exchange, request);
@@ -100,20 +92,20 @@ export class BlockService implements Service {
   }
 
   /** Data nodes get no one-way messages. A stray one is ignored. */
-  onMessage(_message: Message, _from: NodeId): void {}
+  onMessage(): void {}
 
   /** Stores the block that a patch has made. The add answers the request and ends it. */
   addPatched(exchange: Exchange, request: AddRequest): void {
-    this.#adds.take().start(exchange, request, true);
+    this.#writes.take().start(exchange, request, true);
   }
 
   /** Each operation calls this once, when it has answered or was aborted. */
-  ended(operation: ReadOperation | AddOperation | PatchOperation | UpdateOperation | DeleteOperation): void {
+  ended(operation: ReadOperation | WriteOperation | PatchOperation | DeleteOperation): void {
     this.inFlight -= 1;
     if (operation instanceof ReadOperation) {
       if (operation.isCopy) this.#copiesOut -= 1;
-      this.#reads.giveBack(operation);
-    } else if (operation instanceof AddOperation) this.#adds.giveBack(operation);
+      this.#reads.release(operation);
+    } else if (operation instanceof WriteOperation) this.#writes.release(operation);
   }
 
   /** A refusal, with the newest epoch known here. */
@@ -121,7 +113,7 @@ export class BlockService implements Service {
     return { kind: 'block.refused', refusal, epoch: this.fence.known, detail };
   }
 
-  /** A client's request was answered: for the recorder. */
+  /** Reports an answered client request to the recorder. */
   served(op: 'read' | 'write', key: string, partition: number, sizeBytes: number, ok: boolean): void {
     this.events.emit({ kind: 'served', op, key, partition, sizeBytes, ok });
   }
@@ -148,7 +140,7 @@ class Pool<T> {
     return this.#free.pop() ?? this.#make();
   }
 
-  giveBack(object: T): void {
+  release(object: T): void {
     this.#free.push(object);
   }
 }

@@ -3,7 +3,6 @@ import type { BlockRef } from '../model.ts';
 import type { BlockEntry } from './disk/block-index.ts';
 import type { BlockLog } from './disk/log.ts';
 import { LogWrite } from './disk/log-write.ts';
-import { headerBytes } from './disk/record-format.ts';
 
 /** Exactly one of the two is called for each block. */
 export interface LoadHandler {
@@ -14,8 +13,7 @@ export interface LoadHandler {
 
 /** Appends a block with a new id to the log. It is no request, so it does not count as traffic. */
 export function loadBlock(log: BlockLog, block: BlockRef, bytes: Uint8Array, handler: LoadHandler): void {
-  if (!log.space.admits(headerBytes(block.id.length, bytes.length) + block.sizeBytes))
-    return handler.onRefused(log.host.id, block.id);
+  if (!log.admits(block, bytes)) return handler.onRefused(log.host.id, block.id);
   const write = new LoadWrite(log, handler);
   write.entry = log.put(block, 1, bytes, write);
 }

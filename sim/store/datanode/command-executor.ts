@@ -1,14 +1,15 @@
-import type { NodeCommand, TransferReport } from '../messages/node.ts';
-import type { MetadataChannel } from '../metadata/channel.ts';
-import { InventoryReport } from './inventory-report.ts';
+import type { InventoryBlock, NodeCommand, TransferReport } from '../messages/node.ts';
+import type { MetadataChannel, MetadataHandler } from '../metadata/channel.ts';
+import type { BlockAt } from '../metadata/state/commands.ts';
+import type { BlockService } from './block-service.ts';
 import type { MetadataAgent } from './metadata-agent.ts';
+import { PeerHealth } from './peer-health.ts';
 import { Removal, type RemovalReason } from './removal.ts';
-import { Transfer, type TransferCommand, type TransferCore } from './transfer.ts';
+import type { Scrubber } from './scrubber.ts';
+import { Transfer, type TransferCommand } from './transfer.ts';
 
-/** The parts of the node that commands need. */
-export interface ExecutorCore extends TransferCore {
-  readonly scrubber: { scrubNow(): void };
-}
+const INVENTORY_FIXED_BYTES = 32;
+const INVENTORY_BYTES_PER_BLOCK = 20;
 
 /**
  * Carries out the orders of the metadata leader. The leader repeats an order until it is reported as done, so each order is first
@@ -16,19 +17,23 @@ export interface ExecutorCore extends TransferCore {
  * repeated.
  */
 export class CommandExecutor {
-  readonly #core: ExecutorCore;
+  readonly service: BlockService;
+  readonly peers: PeerHealth;
+  readonly #scrubber: Scrubber;
   readonly #channel: MetadataChannel;
   readonly #agent: MetadataAgent;
   /** By transfer: under way, or ended and not yet acknowledged. */
   readonly #transfers = new Map<number, Transfer>();
-  readonly #underWay = new Set<number>();
+  readonly #running = new Set<number>();
   readonly #done = new Set<number>();
   #paceBytesPerSecond = Number.POSITIVE_INFINITY;
   /** To be reported with the next heartbeat, in the order in which they ended. */
   readonly unreported: number[] = [];
 
-  constructor(core: ExecutorCore, channel: MetadataChannel, agent: MetadataAgent) {
-    this.#core = core;
+  constructor(service: BlockService, scrubber: Scrubber, channel: MetadataChannel, agent: MetadataAgent) {
+    this.service = service;
+    this.peers = new PeerHealth(service.log.host.clock, service.config);
+    this.#scrubber = scrubber;
     this.#channel = channel;
     this.#agent = agent;
   }
@@ -46,8 +51,8 @@ export class CommandExecutor {
     for (const id of this.#done) if (!repeated.has(id) && !this.unreported.includes(id)) this.#done.delete(id);
     for (const command of commands) {
       const { commandId } = command;
-      if (this.#underWay.has(commandId)) continue;
-      if (!this.#done.has(commandId)) this.#carryOut(command);
+      if (this.#running.has(commandId)) continue;
+      if (!this.#done.has(commandId)) this.#run(command);
       else if (!this.unreported.includes(commandId)) this.unreported.push(commandId);
     }
   }
@@ -60,24 +65,17 @@ export class CommandExecutor {
     }
   }
 
-  onTransferEnded(_transfer: Transfer): void {
-    this.#agent.onNews();
+  onTransferEnded(): void {
+    this.#agent.reportNow();
   }
 
-  /** All are gone, durably; or the disk had no room even for a tombstone. */
-  onRemovalEnded(commandId: number, removed: boolean): void {
-    this.#underWay.delete(commandId);
-    // A removal that found no space is not reported as done, so metadata repeats it.
-    if (removed) this.#finish(commandId);
+  /** A failed command is not reported as done, so metadata repeats it. */
+  #onEnded(commandId: number, succeeded: boolean): void {
+    this.#running.delete(commandId);
+    if (succeeded) this.#finish(commandId);
   }
 
-  /** The inventory was delivered, or metadata was unreachable and will ask again. */
-  onInventoryEnded(commandId: number, noted: boolean): void {
-    this.#underWay.delete(commandId);
-    if (noted) this.#finish(commandId);
-  }
-
-  #carryOut(command: NodeCommand): void {
+  #run(command: NodeCommand): void {
     switch (command.kind) {
       case 'transfer':
         this.#transfer(command);
@@ -97,11 +95,10 @@ export class CommandExecutor {
         this.#finish(command.commandId);
         return;
       case 'inventory':
-        this.#underWay.add(command.commandId);
-        new InventoryReport(this.#core.log, this.#channel, command.commandId, command.partition, this).start();
+        this.#sendInventory(command.commandId, command.partition);
         return;
       case 'scrub':
-        this.#core.scrubber.scrubNow();
+        this.#scrubber.scrubNow();
         this.#finish(command.commandId);
         return;
     }
@@ -111,8 +108,8 @@ export class CommandExecutor {
     // Accepted counts as done: from here on the transfer reports itself.
     this.#finish(command.commandId);
     if (this.#transfers.has(command.transferId)) return;
-    this.#core.fence.claim(this.#core.log.index.partition(command.partition));
-    const transfer = new Transfer(command, this.#core, this.#paceBytesPerSecond, this);
+    this.service.fence.claim(this.service.log.index.partition(command.partition));
+    const transfer = new Transfer(command, this.#paceBytesPerSecond, this);
     this.#transfers.set(command.transferId, transfer);
     transfer.start();
   }
@@ -130,8 +127,8 @@ export class CommandExecutor {
   }
 
   #drop(commandId: number, partition: number, epoch: number): void {
-    const inventory = this.#core.log.index.partition(partition);
-    if (!this.#core.fence.admitDrop(inventory, epoch)) {
+    const inventory = this.service.log.index.partition(partition);
+    if (!this.service.fence.admitDrop(inventory, epoch)) {
       this.#finish(commandId);
       return;
     }
@@ -141,14 +138,30 @@ export class CommandExecutor {
     this.#remove(commandId, [...inventory.entries.values()], 'dropped');
   }
 
-  #remove(
-    commandId: number,
-    blocks: readonly { readonly id: string; readonly partition: number }[],
-    why: RemovalReason,
-  ): void {
-    const { log } = this.#core;
-    this.#underWay.add(commandId);
-    new Removal(log, commandId, blocks, why, this).start();
+  #remove(commandId: number, blocks: readonly BlockAt[], why: RemovalReason): void {
+    this.#running.add(commandId);
+    new Removal(this.service.log, blocks, why, (removed) => this.#onEnded(commandId, removed)).start();
+  }
+
+  #sendInventory(commandId: number, partition: number): void {
+    const { log, config } = this.service;
+    const nowMs = log.host.clock.nowMs();
+    const blocks: InventoryBlock[] = [];
+    let controlBytes = INVENTORY_FIXED_BYTES;
+    for (const entry of log.index.partition(partition).entries.values()) {
+      const { id, sizeBytes, checksum, sinceMs, quarantined } = entry;
+      if (quarantined || !log.isDurable(entry)) continue;
+      blocks.push({ id, sizeBytes, checksum, ageMs: nowMs - sinceMs });
+      controlBytes += id.length + INVENTORY_BYTES_PER_BLOCK;
+    }
+    const { id, incarnation } = log.host;
+    const inventory = { kind: 'node.inventory', id, incarnation, commandId, partition, blocks, controlBytes } as const;
+    const handler: MetadataHandler = {
+      onMetadata: (_tag, reply) => this.#onEnded(commandId, reply.kind === 'inventory.noted'),
+      onMetadataFailed: () => this.#onEnded(commandId, false),
+    };
+    this.#running.add(commandId);
+    this.#channel.ask(inventory, nowMs + config.registerTimeoutMs, handler, 0);
   }
 
   #finish(commandId: number): void {

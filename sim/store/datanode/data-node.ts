@@ -10,13 +10,9 @@ import { type HeldBlock, heldBlocks } from './disk/held-block.ts';
 import { IdentityCheck } from './disk/identity-check.ts';
 import type { BlockLog } from './disk/log.ts';
 import { type OpenedDisk, StartUp } from './disk/start-up.ts';
-import { type PaceLimits, UpkeepPace } from './disk/upkeep-pace.ts';
-import { EpochFence } from './epoch-fence.ts';
-import { Lease } from './lease.ts';
-import { LoadMeter } from './load-meter.ts';
+import { UpkeepPace } from './disk/upkeep-pace.ts';
 import { MetadataAgent } from './metadata-agent.ts';
 import { Scrubber } from './scrubber.ts';
-import { TrafficMeter } from './traffic-meter.ts';
 
 /** A node's membership: `leaving` from {@link DataNode.leave} until nothing that it holds is needed any more. */
 export type Stay = 'staying' | 'leaving' | 'released';
@@ -68,7 +64,7 @@ export class DataNode {
     else loadBlock(this.#log, block, bytes, handler);
   }
 
-  /** Everything that is here; nothing until the disk is open. Changes nothing. */
+  /** The stored blocks; empty until the disk is open. */
   inventory(): Iterable<HeldBlock> {
     return this.#log === undefined ? [] : heldBlocks(this.#log);
   }
@@ -78,7 +74,7 @@ export class DataNode {
     return this.#log?.space.reservedBytes ?? 0;
   }
 
-  /** By file of the log, what it is charged for by the log's own account; undefined until the disk is open. */
+  /** Charged bytes of each segment file, as the log counts them; undefined until the disk is open. */
   charges(): ReadonlyMap<string, number> | undefined {
     return this.#log && new Map(this.#log.segments.map(({ file, chargedBytes }) => [file, chargedBytes]));
   }
@@ -88,14 +84,12 @@ export class DataNode {
     const host = this.#host;
     const config = this.#config;
     this.#log = log;
-    const lease = new Lease(host.clock, host.trace);
-    const meter = new LoadMeter(host.clock);
-    const traffic = new TrafficMeter(host.clock, config);
-    const service = new BlockService(config, log, health, lease, new EpochFence(host.trace), meter, traffic);
-    this.#createCompactor(service).start();
+    const service = new BlockService(log, health);
+    new Compactor(log, health, this.#pace('compaction', service)).start();
     host.network.serve(service);
     const mark = new ClusterMark(host, cluster);
-    const scrubber = this.#createScrubber(service, disk, new IdentityCheck(host, health, diskId, mark));
+    const identity = new IdentityCheck(host, health, diskId, mark);
+    const scrubber = new Scrubber(disk, identity, this.#pace('scrub', service));
     this.#scrubber = scrubber;
     scrubber.start();
     this.#agent = new MetadataAgent(host, service, scrubber, mark, {
@@ -112,11 +106,11 @@ export class DataNode {
     if (this.#leaves) this.#agent.departure.start();
   }
 
-  /** Read at each step, so that they follow changed settings. */
-  #limits(work: 'compaction' | 'scrub'): PaceLimits {
+  /** The limits are getters, so that they follow changed settings. */
+  #pace(work: 'compaction' | 'scrub', service: BlockService): UpkeepPace {
     const config = this.#config;
     const [rate, delay] = [`${work}BytesPerSecond`, `${work}PatienceMs`] as const;
-    return {
+    return new UpkeepPace(this.#host, service, {
       get bytesPerSecond() {
         return config[rate];
       },
@@ -126,21 +120,11 @@ export class DataNode {
       get yieldAboveInFlight() {
         return config.yieldAboveInFlight;
       },
-    };
-  }
-
-  #createCompactor(service: BlockService): Compactor {
-    const limits = this.#limits('compaction');
-    return new Compactor(service.log, service.health, new UpkeepPace(this.#host, service, limits));
-  }
-
-  #createScrubber(service: BlockService, disk: OpenedDisk, identity: IdentityCheck): Scrubber {
-    const limits = this.#limits('scrub');
-    return new Scrubber(disk, identity, new UpkeepPace(this.#host, service, limits));
+    });
   }
 }
 
-/** Boots a data node at each start of its process. `onStarted` is given the node, to look into it and to ask it to leave. */
+/** Boots a data node at each start of its process. `onStarted` receives each new instance. */
 export function dataNode(config: DataNodeConfig, onStarted?: (node: DataNode) => void): Boot {
   return (host) => {
     const node = new DataNode(host, config);

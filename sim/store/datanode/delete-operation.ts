@@ -10,17 +10,12 @@ type DeleteRequest = Extract<DataRequest, { kind: 'block.delete' }>;
 /** One delete: a tombstone, durable before it is answered. Works on a read-only disk too. */
 export class DeleteOperation extends LogWrite {
   readonly #service: BlockService;
-  #state: 'idle' | 'writing' | 'ended' = 'idle';
   #exchange: Exchange | undefined;
   #entries: BlockEntry[] = [];
 
   constructor(service: BlockService) {
     super();
     this.#service = service;
-  }
-
-  get state(): string {
-    return this.#state;
   }
 
   start(exchange: Exchange, request: DeleteRequest): void {
@@ -35,11 +30,9 @@ export class DeleteOperation extends LogWrite {
     const entry = service.log.index.get(partition, id);
     if (entry === undefined) {
       // A repeated delete may overtake the first one's sync: its answer waits for it too.
-      this.#state = 'writing';
       service.log.settle(this);
       return;
     }
-    this.#state = 'writing';
     this.#entries = [entry];
     service.log.remove(this.#entries, this);
   }
@@ -60,7 +53,6 @@ export class DeleteOperation extends LogWrite {
   }
 
   #end(reply: DataReply): void {
-    this.#state = 'ended';
     this.#service.ended(this);
     this.#exchange?.reply(reply);
   }

@@ -2,47 +2,35 @@ import type { Host, TimerHandler } from '../../host.ts';
 import type { MetadataReply } from '../messages/metadata.ts';
 import type { MetadataChannel, MetadataHandler } from '../metadata/channel.ts';
 import type { DataNodeConfig } from './config.ts';
-import type { MetadataAgent } from './metadata-agent.ts';
 
 /**
  * A graceful leave: asks metadata to release this node, and repeats the request until all its data is elsewhere. Until then the
- * node serves as before. Metadata remembers the request, so a restart does not cancel it.
+ * node serves as before, and heartbeats go on until it is stopped.
+ * Metadata remembers the request, so a restart does not cancel it.
  */
 export class Departure implements MetadataHandler, TimerHandler {
   readonly #host: Host;
   readonly #channel: MetadataChannel;
-  readonly #config: Pick<DataNodeConfig, 'leaveEveryMs'>;
-  readonly #agent: MetadataAgent;
-  #state: 'staying' | 'asking' | 'waiting' | 'released' = 'staying';
+  readonly #config: DataNodeConfig;
+  state: 'staying' | 'asking' | 'waiting' | 'released' = 'staying';
 
-  constructor(
-    host: Host,
-    channel: MetadataChannel,
-    config: Pick<DataNodeConfig, 'leaveEveryMs'>,
-    agent: MetadataAgent,
-  ) {
+  constructor(host: Host, channel: MetadataChannel, config: DataNodeConfig) {
     this.#host = host;
     this.#channel = channel;
     this.#config = config;
-    this.#agent = agent;
-  }
-
-  get state(): 'staying' | 'asking' | 'waiting' | 'released' {
-    return this.#state;
   }
 
   /** Does nothing if it is under way already. */
   start(): void {
-    if (this.#state === 'staying') this.#ask();
+    if (this.state === 'staying') this.#ask();
   }
 
   onMetadata(_tag: number, reply: MetadataReply): void {
     if (reply.kind === 'node.leaving' && reply.left) {
-      this.#state = 'released';
-      this.#agent.onReleased();
+      this.state = 'released';
       return;
     }
-    this.#state = 'waiting';
+    this.state = 'waiting';
     this.#host.timers.after(this.#config.leaveEveryMs, this, 0);
   }
 
@@ -56,7 +44,7 @@ export class Departure implements MetadataHandler, TimerHandler {
 
   #ask(): void {
     const { id, incarnation, clock } = this.#host;
-    this.#state = 'asking';
+    this.state = 'asking';
     // A short interval must not shorten the timeout.
     const timeoutMs = Math.max(this.#config.leaveEveryMs, this.#channel.config.metadataTimeoutMs);
     this.#channel.ask({ kind: 'node.leave', id, incarnation }, clock.nowMs() + timeoutMs, this, 0);

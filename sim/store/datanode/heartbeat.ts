@@ -5,7 +5,6 @@ import type { MetadataCall, MetadataChannel, MetadataHandler } from '../metadata
 import type { BlockService } from './block-service.ts';
 import type { CommandExecutor } from './command-executor.ts';
 import type { MetadataAgent } from './metadata-agent.ts';
-import type { PeerHealth } from './peer-health.ts';
 
 const FIXED_BYTES = 64;
 const BYTES_PER_ENTRY = 16;
@@ -30,7 +29,6 @@ export class HeartbeatLoop implements TimerHandler, MetadataHandler {
   readonly #channel: MetadataChannel;
   readonly #service: BlockService;
   readonly #executor: CommandExecutor;
-  readonly #peers: PeerHealth;
   readonly #agent: MetadataAgent;
   #state: 'stopped' | 'resting' | 'beating' = 'stopped';
   #intervalMs = 0;
@@ -39,26 +37,17 @@ export class HeartbeatLoop implements TimerHandler, MetadataHandler {
   #sent = 0;
   /** Not answered yet, the newest last. */
   readonly #open: OpenBeat[] = [];
-  /** There is news that the latest heartbeat does not contain. */
-  #again = false;
+  #hasUnsentReports = false;
 
-  constructor(
-    host: Host,
-    channel: MetadataChannel,
-    service: BlockService,
-    executor: CommandExecutor,
-    peers: PeerHealth,
-    agent: MetadataAgent,
-  ) {
+  constructor(host: Host, channel: MetadataChannel, executor: CommandExecutor, agent: MetadataAgent) {
     this.#host = host;
     this.#channel = channel;
-    this.#service = service;
+    this.#service = executor.service;
     this.#executor = executor;
-    this.#peers = peers;
     this.#agent = agent;
   }
 
-  /** Beats now and then every `intervalMs`. An answer that comes after `leaseMs` renews nothing, and is not awaited. */
+  /** Sends a heartbeat now and every `intervalMs`. An answer that comes after `leaseMs` renews nothing, and is not awaited. */
   start(intervalMs: number, leaseMs: number): void {
     this.stop();
     this.#intervalMs = intervalMs;
@@ -74,7 +63,7 @@ export class HeartbeatLoop implements TimerHandler, MetadataHandler {
 
   /** Sends a heartbeat early. */
   beatNow(): void {
-    if (this.#state === 'beating') this.#again = true;
+    if (this.#state === 'beating') this.#hasUnsentReports = true;
     if (this.#state !== 'resting') return;
     this.#host.timers.cancel(this.#timer);
     this.#send();
@@ -91,7 +80,7 @@ export class HeartbeatLoop implements TimerHandler, MetadataHandler {
     const [answered, ...older] = this.#open.splice(0, position + 1).reverse();
     if (answered === undefined) return;
     for (const { call } of older) call.cancel();
-    if (this.#open.length === 0) this.#rest(answered, reply);
+    if (this.#open.length === 0) this.#onLatestAnswered(answered, reply);
     this.#agent.onBeat(reply, answered.sentAtMs);
   }
 
@@ -101,13 +90,13 @@ export class HeartbeatLoop implements TimerHandler, MetadataHandler {
   }
 
   /** The latest heartbeat was answered, so its reports have arrived. */
-  #rest({ message }: OpenBeat, reply: MetadataReply): void {
+  #onLatestAnswered({ message }: OpenBeat, reply: MetadataReply): void {
     this.#state = 'resting';
     if (reply.kind === 'node.beat') {
       this.#service.health.unreported.splice(0, message.corrupt.length);
       this.#executor.acknowledged(message.doneCommands.length, message.transfers);
     }
-    if (!this.#again) return;
+    if (!this.#hasUnsentReports) return;
     this.#host.timers.cancel(this.#timer);
     this.#timer = this.#host.timers.after(0, this, 0);
   }
@@ -115,7 +104,7 @@ export class HeartbeatLoop implements TimerHandler, MetadataHandler {
   #send(): void {
     const sentAtMs = this.#host.clock.nowMs();
     this.#state = 'beating';
-    this.#again = false;
+    this.#hasUnsentReports = false;
     this.#sent += 1;
     const message = this.#compose();
     const call = this.#channel.ask(message, sentAtMs + this.#leaseMs, this, this.#sent);
@@ -131,7 +120,7 @@ export class HeartbeatLoop implements TimerHandler, MetadataHandler {
       .map(({ partition, digest, blocks }) => [partition, digest, blocks] as const);
     const corrupt = [...health.unreported];
     const transfers = this.#executor.reports;
-    const unreachable = this.#peers.unreachable;
+    const unreachable = this.#executor.peers.unreachable;
     const doneCommands = [...this.#executor.unreported];
     const verified = transfers.reduce((sum, report) => sum + report.verified.length, 0);
     const traffic = this.#service.traffic.report();

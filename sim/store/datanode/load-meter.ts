@@ -1,11 +1,10 @@
 import type { Clock } from '../../host.ts';
 import type { NodeLoad, ProbeReply } from '../messages/block.ts';
 
-/** Reads that are remembered. */
-const REMEMBERED = 64;
+const MAX_SAMPLES = 64;
 
 /** This many reads under similar load are enough for a median. */
-const ENOUGH = 5;
+const MIN_SAMPLES = 5;
 
 /**
  * Measures this node's load for balancers. It remembers how long the latest reads took and how many requests each found in
@@ -17,10 +16,9 @@ const ENOUGH = 5;
  */
 export class LoadMeter {
   readonly #clock: Clock;
-  readonly #latencies = new Float64Array(REMEMBERED);
-  /** Requests in flight when each of them came. */
-  readonly #found = new Int32Array(REMEMBERED);
-  readonly #sorted = new Float64Array(REMEMBERED);
+  readonly #latencies = new Float64Array(MAX_SAMPLES);
+  readonly #inFlightAtStart = new Int32Array(MAX_SAMPLES);
+  readonly #sorted = new Float64Array(MAX_SAMPLES);
   #seen = 0;
 
   constructor(clock: Clock) {
@@ -34,15 +32,14 @@ export class LoadMeter {
   /**
    * A read is about to be answered.
    *
-   * @param startedMs - When it started.
    * @param found - Requests in flight when it came, itself not counted.
    * @param inFlight - Requests that will be left when it is answered.
    */
   measured(startedMs: number, found: number, inFlight: number): NodeLoad {
     const serviceMs = this.#clock.nowMs() - startedMs;
-    const at = this.#seen++ % REMEMBERED;
+    const at = this.#seen++ % MAX_SAMPLES;
     this.#latencies[at] = serviceMs;
-    this.#found[at] = found;
+    this.#inFlightAtStart[at] = found;
     return { kind: 'answer', inFlight, serviceMs };
   }
 
@@ -52,14 +49,15 @@ export class LoadMeter {
   }
 
   #estimate(inFlight: number): number {
-    const known = Math.min(this.#seen, REMEMBERED);
+    const known = Math.min(this.#seen, MAX_SAMPLES);
     if (known === 0) return 0;
-    let alike = 0;
-    for (let reach = 0; alike < Math.min(ENOUGH, known); reach = reach * 2 + 1) {
-      alike = 0;
+    let similar = 0;
+    for (let reach = 0; similar < Math.min(MIN_SAMPLES, known); reach = reach * 2 + 1) {
+      similar = 0;
       for (let at = 0; at < known; at++)
-        if (Math.abs((this.#found[at] ?? 0) - inFlight) <= reach) this.#sorted[alike++] = this.#latencies[at] ?? 0;
+        if (Math.abs((this.#inFlightAtStart[at] ?? 0) - inFlight) <= reach)
+          this.#sorted[similar++] = this.#latencies[at] ?? 0;
     }
-    return this.#sorted.subarray(0, alike).sort()[(alike - 1) >> 1] ?? 0;
+    return this.#sorted.subarray(0, similar).sort()[(similar - 1) >> 1] ?? 0;
   }
 }

@@ -7,7 +7,6 @@ import { CommandExecutor } from './command-executor.ts';
 import { Departure } from './departure.ts';
 import type { ClusterMark } from './disk/cluster-mark.ts';
 import { HeartbeatLoop } from './heartbeat.ts';
-import { PeerHealth } from './peer-health.ts';
 import { type Registered, Registration } from './registration.ts';
 import type { Scrubber } from './scrubber.ts';
 
@@ -21,15 +20,14 @@ export class MetadataAgent {
   readonly departure: Departure;
 
   constructor(host: Host, service: BlockService, scrubber: Scrubber, mark: ClusterMark, node: NodeDescription) {
-    const { config, log, health, fence } = service;
-    const peers = new PeerHealth(host.clock, config);
+    const { config } = service;
     const channel = new MetadataChannel(host, config);
     this.#service = service;
     this.#mark = mark;
-    this.executor = new CommandExecutor({ log, health, fence, peers, scrubber }, channel, this);
-    this.departure = new Departure(host, channel, config, this);
+    this.executor = new CommandExecutor(service, scrubber, channel, this);
+    this.departure = new Departure(host, channel, config);
     this.#registration = new Registration(host, channel, node, mark, config, this);
-    this.#heartbeat = new HeartbeatLoop(host, channel, service, this.executor, peers, this);
+    this.#heartbeat = new HeartbeatLoop(host, channel, this.executor, this);
   }
 
   start(): void {
@@ -37,7 +35,7 @@ export class MetadataAgent {
   }
 
   onRegistered({ cluster, epoch, leaseMs, heartbeatMs }: Registered, sentAtMs: number): void {
-    this.#mark.keep(cluster, () => {
+    this.#mark.persist(cluster, () => {
       const { lease, fence } = this.#service;
       lease.renew(sentAtMs, leaseMs);
       fence.onRegistered(epoch);
@@ -45,7 +43,7 @@ export class MetadataAgent {
     });
   }
 
-  /** Answered. `sentAtMs` is when the beat was first sent. */
+  /** `sentAtMs` is when the heartbeat was first sent. */
   onBeat(reply: MetadataReply, sentAtMs: number): void {
     const { lease, fence } = this.#service;
     if (reply.kind === 'node.beat') {
@@ -60,11 +58,8 @@ export class MetadataAgent {
     }
   }
 
-  /** Heartbeats go on until the process is stopped. */
-  onReleased(): void {}
-
-  /** A command or transfer has ended, and metadata waits for the report. */
-  onNews(): void {
+  /** Sends a heartbeat early, since metadata waits for the end of a transfer. */
+  reportNow(): void {
     this.#heartbeat.beatNow();
   }
 }

@@ -5,8 +5,7 @@ import { patched } from '../messages/byte-range.ts';
 import type { BlockService } from './block-service.ts';
 import type { BlockEntry } from './disk/block-index.ts';
 import type { CommitWaiter } from './disk/commit-queue.ts';
-import { verifiedBody } from './disk/record-format.ts';
-import { damage, fencedOff, hasBlock } from './write-checks.ts';
+import { checksumMismatch, fencedOff, intactEntry } from './write-checks.ts';
 
 /**
  * An update of a range: reads the base block, writes the patch over it, and adds the result under a new id. The base stays as it
@@ -31,8 +30,8 @@ export class PatchOperation implements DiskHandler, CommitWaiter, CallHandler {
 
   start(): void {
     const { block, body, epoch } = this.#request;
-    const damaged = damage(block, body);
-    if (damaged !== undefined) return this.#refuse(this.#service.refusal('bad-request', damaged));
+    const mismatch = checksumMismatch(block, body);
+    if (mismatch !== undefined) return this.#refuse(this.#service.refusal('bad-request', mismatch));
     const fenced = fencedOff(this.#service, block.partition, epoch);
     if (fenced === undefined) this.#readBase();
     else this.#refuse(fenced);
@@ -46,14 +45,9 @@ export class PatchOperation implements DiskHandler, CommitWaiter, CallHandler {
     const entry = this.#entry;
     if (entry === undefined) return;
     const { health, log } = this.#service;
-    const bytes = result.ok && result.bytes !== undefined ? verifiedBody(result.bytes, entry) : undefined;
-    if (bytes !== undefined) {
-      health.readSucceeded(entry);
-      return this.#apply(bytes);
-    }
-    if (result.ok) health.quarantine(log, entry, 'read');
-    else health.readFailed(log, entry, result.error, 'read');
-    this.#fetchBase();
+    const bytes = health.verify(log, entry, result, 'read');
+    if (bytes === undefined) this.#fetchBase();
+    else this.#apply(bytes);
   }
 
   onReply(_tag: number, reply: Message): void {
@@ -68,10 +62,9 @@ export class PatchOperation implements DiskHandler, CommitWaiter, CallHandler {
 
   #readBase(): void {
     const { log } = this.#service;
-    const { block } = this.#request.base;
-    const entry = log.index.get(block.partition, block.id);
+    const entry = intactEntry(log, this.#request.base.block);
     this.#entry = entry;
-    if (entry === undefined || entry.quarantined || !hasBlock(entry, block)) this.#fetchBase();
+    if (entry === undefined) this.#fetchBase();
     else if (log.isDurable(entry)) log.read(entry, this, 0);
     else log.whenDurable(entry, this);
   }

@@ -13,7 +13,6 @@ import { verifiedBody } from './disk/record-format.ts';
  */
 export class ReadOperation implements DiskHandler, CommitWaiter {
   readonly #service: BlockService;
-  #state: 'idle' | 'awaiting-commit' | 'reading' = 'idle';
   #exchange: Exchange | undefined;
   #id = '';
   #partition = 0;
@@ -22,15 +21,11 @@ export class ReadOperation implements DiskHandler, CommitWaiter {
   #entry: BlockEntry | undefined;
   /** When the read began, if its answer must report the load; −1 if not. */
   #startedMs = -1;
-  /** Requests that were in progress then, itself not counted. */
-  #found = 0;
+  /** Excludes this read. */
+  #inFlightAtStart = 0;
 
   constructor(service: BlockService) {
     this.#service = service;
-  }
-
-  get state(): string {
-    return this.#state;
   }
 
   get isCopy(): boolean {
@@ -51,13 +46,13 @@ export class ReadOperation implements DiskHandler, CommitWaiter {
     this.#key = key;
     this.#range = range;
     this.#startedMs = wantsLoad ? this.#service.meter.nowMs() : -1;
-    this.#found = this.#service.inFlight - 1;
-    this.#look();
+    this.#inFlightAtStart = this.#service.inFlight - 1;
+    this.#lookUp();
   }
 
-  /** The write that this read had run into has become durable, or was taken back. */
+  /** The write that this read waited for is durable, or was rolled back. */
   onDurable(): void {
-    this.#look();
+    this.#lookUp();
   }
 
   onDisk(_tag: number, result: DiskResult): void {
@@ -69,7 +64,7 @@ export class ReadOperation implements DiskHandler, CommitWaiter {
     const found = this.isCopy ? 'copy' : 'read';
     if (!result.ok) {
       const givenUp = health.readFailed(log, entry, result.error, found);
-      this.#refuse(givenUp ? 'corrupt' : 'io-error', `the disk says ${result.error}`);
+      this.#refuse(givenUp ? 'corrupt' : 'io-error', `disk read failed: ${result.error}`);
       return;
     }
     const body = result.bytes === undefined ? undefined : verifiedBody(result.bytes, entry);
@@ -82,7 +77,7 @@ export class ReadOperation implements DiskHandler, CommitWaiter {
     this.#answer(entry, body);
   }
 
-  #look(): void {
+  #lookUp(): void {
     const { log } = this.#service;
     if (this.#exchange?.aborted) return this.#end();
     const entry = log.index.get(this.#partition, this.#id);
@@ -93,10 +88,8 @@ export class ReadOperation implements DiskHandler, CommitWaiter {
     } else if (entry.quarantined) {
       this.#refuse('corrupt', 'quarantined');
     } else if (!log.isDurable(entry)) {
-      this.#state = 'awaiting-commit';
       log.whenDurable(entry, this);
     } else {
-      this.#state = 'reading';
       this.#entry = entry;
       log.read(entry, this, 0);
     }
@@ -128,7 +121,7 @@ export class ReadOperation implements DiskHandler, CommitWaiter {
   #reply(body: Body, checksum: number, generation: number): DataReply {
     if (this.#startedMs < 0) return { kind: 'block.data', body, checksum, generation };
     const { meter, inFlight } = this.#service;
-    const load = meter.measured(this.#startedMs, this.#found, inFlight - 1);
+    const load = meter.measured(this.#startedMs, this.#inFlightAtStart, inFlight - 1);
     return { kind: 'block.data', body, checksum, generation, load };
   }
 
@@ -140,7 +133,6 @@ export class ReadOperation implements DiskHandler, CommitWaiter {
   }
 
   #end(): void {
-    this.#state = 'idle';
     this.#exchange = undefined;
     this.#entry = undefined;
     this.#service.ended(this);
@@ -148,5 +140,5 @@ export class ReadOperation implements DiskHandler, CommitWaiter {
 }
 
 function rangeFault({ startBytes, lengthBytes }: ByteRange, sizeBytes: number): string {
-  return `range: found ${lengthBytes} bytes from ${startBytes}, accepted are parts of the block's ${sizeBytes} bytes`;
+  return `range: found ${lengthBytes} bytes from ${startBytes}, accepted: a part of the block's ${sizeBytes} bytes`;
 }

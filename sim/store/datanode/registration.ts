@@ -38,10 +38,6 @@ export class Registration implements MetadataHandler, TimerHandler {
     this.#agent = agent;
   }
 
-  get state(): string {
-    return this.#state;
-  }
-
   /** Does nothing if it is under way already. */
   start(): void {
     if (this.#state === 'idle') this.#ask();

@@ -1,5 +1,5 @@
 import type { EventSink, StoreEvent } from '../events.ts';
-import type { CommandExecutor } from './command-executor.ts';
+import type { BlockAt } from '../metadata/state/commands.ts';
 import type { BlockEntry } from './disk/block-index.ts';
 import type { BlockLog } from './disk/log.ts';
 import { LogWrite } from './disk/log-write.ts';
@@ -7,39 +7,26 @@ import { LogWrite } from './disk/log-write.ts';
 /** Tombstones in one append. */
 const BATCH_BLOCKS = 1_024;
 
-/** Why metadata wants blocks gone. */
 export type RemovalReason = Extract<StoreEvent, { kind: 'block-removed' }>['why'];
 
 /** Removes many blocks on metadata's order, in batches. Blocks that are not here count as removed. */
 export class Removal extends LogWrite {
   readonly #log: BlockLog;
-  readonly #commandId: number;
-  readonly #blocks: readonly { readonly id: string; readonly partition: number }[];
+  readonly #blocks: readonly BlockAt[];
   readonly #why: RemovalReason;
   readonly #events: EventSink;
-  readonly #executor: CommandExecutor;
-  #state: 'removing' | 'settling' | 'ended' = 'removing';
+  readonly #onEnded: (removed: boolean) => void;
+  #state: 'removing' | 'settling' = 'removing';
   #next = 0;
   #batch: BlockEntry[] = [];
 
-  constructor(
-    log: BlockLog,
-    commandId: number,
-    blocks: readonly { readonly id: string; readonly partition: number }[],
-    why: RemovalReason,
-    executor: CommandExecutor,
-  ) {
+  constructor(log: BlockLog, blocks: readonly BlockAt[], why: RemovalReason, onEnded: (removed: boolean) => void) {
     super();
     this.#log = log;
-    this.#commandId = commandId;
     this.#blocks = blocks;
     this.#why = why;
     this.#events = log.host.trace;
-    this.#executor = executor;
-  }
-
-  get state(): string {
-    return this.#state;
+    this.#onEnded = onEnded;
   }
 
   start(): void {
@@ -65,7 +52,7 @@ export class Removal extends LogWrite {
   }
 
   override onDurable(): void {
-    if (this.#state === 'settling') this.#end(true);
+    if (this.#state === 'settling') this.#onEnded(true);
     else super.onDurable();
   }
 
@@ -77,15 +64,10 @@ export class Removal extends LogWrite {
   }
 
   protected override onNoSpace(): void {
-    this.#end(false);
+    this.#onEnded(false);
   }
 
   protected override undo(): void {
     this.#log.undoRemove(this.#batch);
-  }
-
-  #end(removed: boolean): void {
-    this.#state = 'ended';
-    this.#executor.onRemovalEnded(this.#commandId, removed);
   }
 }

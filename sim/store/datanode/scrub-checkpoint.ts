@@ -1,22 +1,20 @@
 import { crc32c } from '../../algorithms/hashes/hash.ts';
 import type { Disk, DiskHandler, DiskResult, FileInfo } from '../../host.ts';
+import { ascii } from './disk/disk-identity.ts';
 
-/** The file that says how far the scrub has come. */
 export const SCRUB_FILE = 'scrub';
 
 const PREFIX = 'evenkeel-scrub 1';
 /** The file is started again when it is longer. */
-const LARGEST_BYTES = 4_096;
+const MAX_FILE_BYTES = 4_096;
 
-/** A place in the log. */
 export interface LogPosition {
   readonly segment: number;
   readonly offset: number;
 }
 
-/** How far one pass has come. */
 export interface ScrubProgress {
-  /** Where the pass began: it goes round from there. */
+  /** Where the pass began: it wraps around to end there. */
   readonly from: LogPosition;
   /** Everything from the start up to here, wrapping around, was verified. */
   readonly upTo: LogPosition;
@@ -24,7 +22,6 @@ export interface ScrubProgress {
   readonly corrupt: number;
 }
 
-/** Orders places by segment, then by offset. */
 export function comparePositions(a: LogPosition, b: LogPosition): number {
   return a.segment - b.segment || a.offset - b.offset;
 }
@@ -37,7 +34,7 @@ export function encodeProgress(progress: ScrubProgress | undefined): string {
   return `${line} ${checksumOf(line)}\n`;
 }
 
-/** What the last whole line says; undefined if there is none, or it says that no pass is under way. */
+/** Parses the last intact line; undefined if there is none, or no pass is under way. */
 export function decodeProgress(text: string): ScrubProgress | undefined {
   for (const line of text.split('\n').reverse()) {
     const end = line.lastIndexOf(' ');
@@ -77,12 +74,12 @@ export class ScrubCheckpoint implements DiskHandler {
   }
 
   write(progress: ScrubProgress | undefined): void {
-    if (this.#lengthBytes > LARGEST_BYTES) {
+    if (this.#lengthBytes > MAX_FILE_BYTES) {
       this.#disk.remove(SCRUB_FILE, this, 0);
       this.#lengthBytes = 0;
     }
     const line = encodeProgress(progress);
-    const bytes = Uint8Array.from(line, (character) => character.charCodeAt(0));
+    const bytes = ascii(line);
     this.#lengthBytes += bytes.length;
     this.#disk.append(SCRUB_FILE, bytes, bytes.length, this, 0);
     this.#disk.sync(SCRUB_FILE, this, 0);
@@ -100,7 +97,7 @@ export class ScrubCheckpoint implements DiskHandler {
 const NOWHERE: LogPosition = { segment: 0, offset: 0 };
 
 function checksumOf(line: string): string {
-  return crc32c(Uint8Array.from(line, (character) => character.charCodeAt(0))).toString(16);
+  return crc32c(ascii(line)).toString(16);
 }
 
 function textOf(bytes: Uint8Array): string {

@@ -1,6 +1,5 @@
 import type { BlockEntry } from './disk/block-index.ts';
-import { type BlockLog, chargedBytes } from './disk/log.ts';
-import { headerBytes } from './disk/record-format.ts';
+import { type BlockLog, chargedBytes, recordBytes } from './disk/log.ts';
 import type { Segment } from './disk/segment.ts';
 import { comparePositions, type LogPosition, type ScrubProgress } from './scrub-checkpoint.ts';
 
@@ -22,7 +21,7 @@ export class ScrubPass {
   readonly beganMs: number;
   readonly from: LogPosition;
   readonly #log: BlockLog;
-  /** In the order in which they are looked at. */
+  /** In scrub order. */
   readonly #entries: readonly BlockEntry[];
   #next = 0;
   #upTo: LogPosition;
@@ -49,7 +48,7 @@ export class ScrubPass {
     return new ScrubPass(log, [...entries.slice(first), ...entries.slice(0, first)], from);
   }
 
-  /** Goes on with the pass of the process before this one. */
+  /** Resumes the pass of the previous process. */
   static resume(log: BlockLog, { from, upTo, blocks, corrupt }: ScrubProgress): ScrubPass {
     const left = (entry: BlockEntry): boolean => {
       const position = positionOf(entry);
@@ -106,11 +105,6 @@ export class ScrubPass {
     this.#upTo = { segment: segment.number, offset: endOffset };
     return { segment, offset, lengthBytes: endOffset - offset, chargedBytes: charge, entries };
   }
-}
-
-/** Real length of a block's record. */
-export function recordBytes(entry: BlockEntry): number {
-  return headerBytes(entry.id.length, entry.lengthBytes) + entry.lengthBytes;
 }
 
 function positionOf({ segment, offset }: BlockEntry): LogPosition {

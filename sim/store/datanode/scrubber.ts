@@ -4,14 +4,15 @@ import type { BlockEntry } from './disk/block-index.ts';
 import type { DiskHealth } from './disk/disk-health.ts';
 import type { IdentityCheck } from './disk/identity-check.ts';
 import type { BlockLog } from './disk/log.ts';
+import { chargedBytes, recordBytes } from './disk/log.ts';
 import { verifiedBody } from './disk/record-format.ts';
 import type { OpenedDisk } from './disk/start-up.ts';
 import type { TurnHandler, UpkeepPace } from './disk/upkeep-pace.ts';
 import { ScrubCheckpoint } from './scrub-checkpoint.ts';
-import { recordBytes, type ScrubBatch, ScrubPass } from './scrub-pass.ts';
+import { type ScrubBatch, ScrubPass } from './scrub-pass.ts';
 
 /**
- * Reads and verifies every block, and the names of the disk, again and again. Bit rot in data that is never requested is found in
+ * Reads and verifies every block, and the names of the disk, periodically. Bit rot in data that is never requested is found in
  * no other way, and is harmless only while another copy is good (Schwarz et al., "Disk scrubbing in large archival storage
  * systems", MASCOTS 2004).
  *
@@ -32,9 +33,9 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
   #batch: ScrubBatch | undefined;
   /** Blocks of a batch that could not be read as a whole: read one by one. */
   #single: BlockEntry[] = [];
-  #notedMs = 0;
+  #checkpointedMs = 0;
   /** A full pass was requested, and the current one may have missed some blocks. */
-  #again = false;
+  #isPassRequested = false;
   /** The scrub was turned off during a pass, which ends before its next read. */
   #stopping = false;
 
@@ -48,18 +49,13 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
     this.#stream = log.host.random.stream('scrub');
   }
 
-  get state(): string {
-    return this.#state;
-  }
-
-  /** From now on passes follow each other. */
   start(): void {
     const { config } = this.#log;
     if (config.scrub === 'off') return;
     this.#checkpoint.read((progress) => {
       // An order may have come first.
       if (this.#state !== 'off') return;
-      if (progress === undefined) this.#rest(config.scrubPassMs * this.#stream.next());
+      if (progress === undefined) this.#schedulePass(config.scrubPassMs * this.#stream.next());
       else this.#begin(ScrubPass.resume(this.#log, progress));
     });
   }
@@ -70,13 +66,13 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
     if (this.#pass !== undefined) return;
     this.#log.host.timers.cancel(this.#timer);
     if (scrub === 'off') this.#state = 'off';
-    else this.#rest(this.#log.config.scrubPassMs * this.#stream.next());
+    else this.#schedulePass(this.#log.config.scrubPassMs * this.#stream.next());
   }
 
   /** A whole pass, as soon as possible: at once, or after the one under way. Also where the scrub is off. */
   scrubNow(): void {
     if (this.#pass !== undefined) {
-      this.#again = true;
+      this.#isPassRequested = true;
       return;
     }
     this.#log.host.timers.cancel(this.#timer);
@@ -109,10 +105,10 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
     else if (batch.entries.length > 1) this.#single = [...batch.entries].reverse();
     else {
       const [entry] = batch.entries;
-      const stands = entry !== undefined && this.#isInPlace(entry, batch.segment, batch.offset);
-      if (stands && this.#health.readFailed(this.#log, entry, result.error, 'scrub')) pass.corrupt += 1;
+      const isInPlace = entry !== undefined && this.#isInPlace(entry, batch.segment, batch.offset);
+      if (isInPlace && this.#health.readFailed(this.#log, entry, result.error, 'scrub')) pass.corrupt += 1;
     }
-    if (this.#single.length === 0) this.#note(pass);
+    if (this.#single.length === 0) this.#checkpointIfDue(pass);
     this.#queue();
   }
 
@@ -121,9 +117,9 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
     for (const entry of batch.entries) {
       const lengthBytes = recordBytes(entry);
       const record = bytes.subarray(at, at + lengthBytes);
-      const stands = this.#isInPlace(entry, batch.segment, batch.offset + at);
+      const isInPlace = this.#isInPlace(entry, batch.segment, batch.offset + at);
       at += lengthBytes;
-      if (!stands) continue;
+      if (!isInPlace) continue;
       pass.blocks += 1;
       if (verifiedBody(record, entry) !== undefined) this.#health.readSucceeded(entry);
       else {
@@ -143,8 +139,7 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
     for (let entry = this.#single.pop(); entry !== undefined; entry = this.#single.pop()) {
       const { segment, offset } = entry;
       if (!this.#isInPlace(entry, segment, offset)) continue;
-      const charge = recordBytes(entry) - entry.lengthBytes + entry.sizeBytes;
-      return { segment, offset, lengthBytes: recordBytes(entry), chargedBytes: charge, entries: [entry] };
+      return { segment, offset, lengthBytes: recordBytes(entry), chargedBytes: chargedBytes(entry), entries: [entry] };
     }
     return pass.next(this.#log.config.scrubWindowBytes);
   }
@@ -155,7 +150,7 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
 
   #begin(pass: ScrubPass): void {
     this.#pass = pass;
-    this.#notedMs = this.#log.host.clock.nowMs();
+    this.#checkpointedMs = this.#log.host.clock.nowMs();
     this.#state = 'reading';
     this.#identity.run(() => this.#queue());
   }
@@ -172,22 +167,22 @@ export class Scrubber implements TimerHandler, TurnHandler, DiskHandler {
     this.#stopping = false;
     this.#events.emit({ kind: 'scrub-pass', blocks, corrupt });
     if (!pass.isEmpty) this.#checkpoint.write(undefined);
-    if (this.#again) {
-      this.#again = false;
+    if (this.#isPassRequested) {
+      this.#isPassRequested = false;
       this.#begin(this.#newPass());
     } else if (config.scrub === 'off') this.#state = 'off';
-    else this.#rest(Math.max(0, beganMs + config.scrubPassMs - host.clock.nowMs()));
+    else this.#schedulePass(Math.max(0, beganMs + config.scrubPassMs - host.clock.nowMs()));
   }
 
-  #rest(ms: number): void {
+  #schedulePass(ms: number): void {
     this.#state = 'resting';
     this.#timer = this.#log.host.timers.after(ms, this, 0);
   }
 
-  #note(pass: ScrubPass): void {
+  #checkpointIfDue(pass: ScrubPass): void {
     const nowMs = this.#log.host.clock.nowMs();
-    if (nowMs - this.#notedMs < this.#log.config.scrubCheckpointMs) return;
-    this.#notedMs = nowMs;
+    if (nowMs - this.#checkpointedMs < this.#log.config.scrubCheckpointMs) return;
+    this.#checkpointedMs = nowMs;
     this.#checkpoint.write(pass.progress);
   }
 }

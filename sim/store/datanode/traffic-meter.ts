@@ -3,16 +3,15 @@ import type { PartitionTraffic } from '../messages/node.ts';
 import type { DataNodeConfig } from './config.ts';
 
 /** The most partitions that one heartbeat reports. */
-const NAMED = 64;
+const MAX_REPORTED = 64;
 
 /** A partition that serves less than a request in a hundred seconds is forgotten. */
-const FORGOTTEN_PER_S = 0.01;
+const MIN_REQUESTS_PER_S = 0.01;
 
-/** Reads that are noted before they are counted. */
-const NOTED = 256;
+const BUFFERED_READS = 256;
 
 /** The clients' traffic on one partition. */
-class Served {
+class PartitionCounters {
   readonly partition: number;
   /** Since the last beat. */
   requests = 0;
@@ -66,7 +65,7 @@ class TopKey {
     least.reads++;
   }
 
-  /** The window is over. @returns how often a key was read in it for certain. */
+  /** Ends the window. @returns a lower bound of the top key's reads in it. */
   next(): number {
     const most = this.#counters.reduce((reads, counter) => Math.max(reads, counter.reads - counter.error), 0);
     this.#counters.length = 0;
@@ -77,18 +76,18 @@ class TopKey {
 /**
  * The traffic that this node serves, by partition, as reported to metadata: rates over a sliding window.
  *
- * Reads are noted first and counted later, many at once. The counters of a partition have mostly left the processor's cache by
+ * Reads are buffered and counted in batches. The counters of a partition have mostly left the processor's cache by
  * its next read, and waiting for memory once for many reads is what makes counting cheap.
  */
 export class TrafficMeter {
   readonly #clock: Clock;
   readonly #config: Pick<DataNodeConfig, 'trafficWindowMs'>;
-  readonly #partitions = new Map<number, Served>();
+  readonly #partitions = new Map<number, PartitionCounters>();
   /** Reads that are not counted yet: key, partition and size of each. */
-  readonly #keys = new Array<string>(NOTED).fill('');
-  readonly #numbers = new Int32Array(NOTED);
-  readonly #sizes = new Float64Array(NOTED);
-  #noted = 0;
+  readonly #keys = new Array<string>(BUFFERED_READS).fill('');
+  readonly #numbers = new Int32Array(BUFFERED_READS);
+  readonly #sizes = new Float64Array(BUFFERED_READS);
+  #buffered = 0;
   #reportedMs: number;
   #windowStartMs: number;
 
@@ -100,11 +99,11 @@ export class TrafficMeter {
   }
 
   onRead(key: string, partition: number, sizeBytes: number): void {
-    const place = this.#noted++;
+    const place = this.#buffered++;
     this.#keys[place] = key;
     this.#numbers[place] = partition;
     this.#sizes[place] = sizeBytes;
-    if (this.#noted === NOTED) this.#countReads();
+    if (this.#buffered === BUFFERED_READS) this.#countReads();
   }
 
   onWrite(partition: number, sizeBytes: number): void {
@@ -121,21 +120,21 @@ export class TrafficMeter {
     const byRate = [...this.#partitions.values()].sort(
       (a, b) => b.requestsPerS - a.requestsPerS || a.partition - b.partition,
     );
-    return byRate.slice(0, NAMED).map(({ partition, requestsPerS, bytesPerS, writtenBytesPerS, topKeyPerS }) => {
+    return byRate.slice(0, MAX_REPORTED).map(({ partition, requestsPerS, bytesPerS, writtenBytesPerS, topKeyPerS }) => {
       return { partition, requestsPerS, bytesPerS, writtenBytesPerS, topKeyPerS };
     });
   }
 
   #countReads(): void {
-    for (let place = 0; place < this.#noted; place++)
+    for (let place = 0; place < this.#buffered; place++)
       this.#count(this.#numbers[place] ?? 0, this.#sizes[place] ?? 0).keys.onRead(this.#keys[place] ?? '');
-    this.#noted = 0;
+    this.#buffered = 0;
   }
 
-  #count(partition: number, sizeBytes: number): Served {
+  #count(partition: number, sizeBytes: number): PartitionCounters {
     let traffic = this.#partitions.get(partition);
     if (traffic === undefined) {
-      traffic = new Served(partition);
+      traffic = new PartitionCounters(partition);
       this.#partitions.set(partition, traffic);
     }
     traffic.requests += 1;
@@ -154,7 +153,7 @@ export class TrafficMeter {
       traffic.requests = 0;
       traffic.bytes = 0;
       traffic.writtenBytes = 0;
-      if (traffic.requestsPerS < FORGOTTEN_PER_S) this.#partitions.delete(partition);
+      if (traffic.requestsPerS < MIN_REQUESTS_PER_S) this.#partitions.delete(partition);
     }
   }
 

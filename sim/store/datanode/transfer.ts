@@ -1,23 +1,12 @@
 import type { NodeId, TimerHandler, TimerId } from '../../host.ts';
-import type { EventSink } from '../events.ts';
 import type { NodeCommand, TransferReport } from '../messages/node.ts';
-import { BlockArrival, presentIn, roomFor } from './block-arrival.ts';
+import { BlockArrival, maxCopyBytes } from './block-arrival.ts';
+import type { BlockService } from './block-service.ts';
 import type { CommandExecutor } from './command-executor.ts';
-import type { DataNodeConfig } from './config.ts';
-import type { DiskHealth } from './disk/disk-health.ts';
-import type { BlockLog } from './disk/log.ts';
-import type { EpochFence } from './epoch-fence.ts';
 import type { PeerHealth } from './peer-health.ts';
+import { intactEntry } from './write-checks.ts';
 
 export type TransferCommand = Extract<NodeCommand, { kind: 'transfer' }>;
-
-/** What a transfer may use of its data node. */
-export interface TransferCore {
-  readonly log: BlockLog;
-  readonly health: DiskHealth;
-  readonly fence: EpochFence;
-  readonly peers: PeerHealth;
-}
 
 /**
  * Fills this node with the blocks of one partition, for a repair or a move. Blocks that are missing or bad here are copied from
@@ -28,21 +17,18 @@ export interface TransferCore {
  * metadata knew of this disk. Blocks that do not fit fail.
  */
 export class Transfer implements TimerHandler {
-  readonly events: EventSink;
   readonly command: TransferCommand;
-  readonly log: BlockLog;
-  readonly health: DiskHealth;
-  readonly fence: EpochFence;
+  readonly service: BlockService;
   readonly peers: PeerHealth;
   readonly sources: readonly NodeId[];
   readonly #executor: CommandExecutor;
   #state: 'copying' | 'done' | 'failed' | 'cancelled' = 'copying';
   readonly #arrivals = new Set<BlockArrival>();
   /** By position: space that is reserved for a block until it is begun; undefined if there was none. */
-  readonly #room: (number | undefined)[] = [];
+  readonly #reservedBytes: (number | undefined)[] = [];
   /** Index of the block to begin next. */
   #next = 0;
-  /** Before this moment nothing more is asked of a source. */
+  /** The rate limit delays the next request until this time. */
   #pacedUntilMs = 0;
   #timer: TimerId = 0;
   #bytesPerSecond: number;
@@ -54,24 +40,13 @@ export class Transfer implements TimerHandler {
   #detail = '';
 
   /** Goes at the rate of its command, and no faster than `paceBytesPerSecond`. */
-  constructor(command: TransferCommand, core: TransferCore, paceBytesPerSecond: number, executor: CommandExecutor) {
+  constructor(command: TransferCommand, paceBytesPerSecond: number, executor: CommandExecutor) {
     this.command = command;
-    this.events = core.log.host.trace;
-    this.log = core.log;
-    this.health = core.health;
-    this.fence = core.fence;
-    this.peers = core.peers;
-    this.sources = command.sources.filter((source) => source !== core.log.host.id);
+    this.service = executor.service;
+    this.peers = executor.peers;
+    this.sources = command.sources.filter((source) => source !== this.service.log.host.id);
     this.#bytesPerSecond = Math.min(command.bytesPerSecond, paceBytesPerSecond);
     this.#executor = executor;
-  }
-
-  get state(): string {
-    return this.#state;
-  }
-
-  get config(): DataNodeConfig {
-    return this.log.config;
   }
 
   get report(): TransferReport {
@@ -89,23 +64,23 @@ export class Transfer implements TimerHandler {
 
   start(): void {
     for (const block of this.command.blocks) {
-      const bytes = presentIn(this.log, block) === undefined ? roomFor(block) : 0;
-      this.#room.push(this.reserve(bytes) ? bytes : undefined);
+      const bytes = intactEntry(this.service.log, block) === undefined ? maxCopyBytes(block) : 0;
+      this.#reservedBytes.push(this.reserve(bytes) ? bytes : undefined);
     }
     this.#pump();
   }
 
   /** Reserves space on the disk. Returns false, and does nothing, if there is not enough. */
   reserve(bytes: number): boolean {
-    return this.log.space.reserve('repair', bytes, this.command.fillTo);
+    return this.service.log.space.reserve('repair', bytes, this.command.fillTo);
   }
 
   /** Requests no more blocks. Blocks that are being written are finished and stay. */
   cancel(): void {
     if (this.#state !== 'copying') return;
     this.#state = 'cancelled';
-    this.log.host.timers.cancel(this.#timer);
-    for (const bytes of this.#room.slice(this.#next)) this.log.space.release(bytes ?? 0);
+    this.service.log.host.timers.cancel(this.#timer);
+    for (const bytes of this.#reservedBytes.slice(this.#next)) this.service.log.space.release(bytes ?? 0);
     for (const arrival of this.#arrivals) arrival.cancel();
     this.#arrivals.clear();
   }
@@ -113,7 +88,7 @@ export class Transfer implements TimerHandler {
   /** Limits the rate from now on, also for blocks that are already waiting. */
   pace(paceBytesPerSecond: number): void {
     const bytesPerSecond = Math.min(this.command.bytesPerSecond, paceBytesPerSecond);
-    const { clock, timers } = this.log.host;
+    const { clock, timers } = this.service.log.host;
     const nowMs = clock.nowMs();
     const waitMs = Math.max(0, this.#pacedUntilMs - nowMs);
     this.#pacedUntilMs = nowMs + (waitMs * this.#bytesPerSecond) / bytesPerSecond;
@@ -130,7 +105,7 @@ export class Transfer implements TimerHandler {
 
   /** A block is about to be copied: what follows has to wait until the bandwidth allows it. */
   pay(sizeBytes: number): void {
-    const nowMs = this.log.host.clock.nowMs();
+    const nowMs = this.service.log.host.clock.nowMs();
     const costMs = (1000 * sizeBytes) / this.#bytesPerSecond;
     this.#pacedUntilMs = Math.max(this.#pacedUntilMs, nowMs) + costMs;
   }
@@ -140,7 +115,7 @@ export class Transfer implements TimerHandler {
     const { transferId, cause, partition } = this.command;
     this.#copiedBlocks += 1;
     this.#copiedBytes += sizeBytes;
-    this.events.emit({ kind: 'copied', transferId, cause, partition, from, sizeBytes });
+    this.service.events.emit({ kind: 'copied', transferId, cause, partition, from, sizeBytes });
   }
 
   /** A block is here, verified and durable, if there is no `failure`. */
@@ -165,18 +140,18 @@ export class Transfer implements TimerHandler {
     if (this.#state !== 'copying' || this.#next < this.command.blocks.length || this.#arrivals.size > 0) return;
     if (this.#failed > 0) this.#detail = `${this.#failed} blocks not copied; ${this.#detail}`;
     this.#state = this.#failed === 0 ? 'done' : 'failed';
-    this.#executor.onTransferEnded(this);
+    this.#executor.onTransferEnded();
   }
 
   #begin(): void {
     const { blocks } = this.command;
-    const { clock, timers } = this.log.host;
+    const { clock, timers } = this.service.log.host;
     while (this.#state === 'copying' && this.#next < blocks.length) {
-      if (this.#arrivals.size >= this.config.transferWindow || this.#timer !== 0) return;
+      if (this.#arrivals.size >= this.service.config.transferWindow || this.#timer !== 0) return;
       const block = blocks[this.#next];
       if (block === undefined) return;
-      const room = this.#room[this.#next];
-      if (room === undefined) {
+      const reservedBytes = this.#reservedBytes[this.#next];
+      if (reservedBytes === undefined) {
         this.#next += 1;
         this.#fail(block.id, 'no-space');
         continue;
@@ -187,7 +162,7 @@ export class Transfer implements TimerHandler {
         return;
       }
       this.#next += 1;
-      const arrival = new BlockArrival(this, block, room);
+      const arrival = new BlockArrival(this, block, reservedBytes);
       this.#arrivals.add(arrival);
       arrival.start();
     }

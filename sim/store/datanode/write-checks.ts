@@ -4,17 +4,17 @@ import type { DataReply } from '../messages/block.ts';
 import type { BlockRef } from '../model.ts';
 import type { BlockService } from './block-service.ts';
 import type { BlockEntry } from './disk/block-index.ts';
+import type { BlockLog } from './disk/log.ts';
 
-/** Compares what has arrived with its checksum, before any I/O: what is wrong, or undefined. */
-export function damage(block: BlockRef, body: Body): string | undefined {
+/** Describes a checksum mismatch; undefined if the body is intact. */
+export function checksumMismatch(block: BlockRef, body: Body): string | undefined {
   const checksum = crc32c(body.bytes);
   if (checksum === block.checksum) return undefined;
-  return `block.checksum: found ${block.checksum}, accepted is the CRC32C of the body that arrived, ${checksum}`;
+  return `block.checksum: found ${block.checksum}, accepted: the CRC32C of the body that arrived, ${checksum}`;
 }
 
-/** The detail of a conflict: the id is here with other content than `block`'s. */
 export function conflict(existing: BlockEntry, block: BlockRef): string {
-  return `block.id: found ${block.id} with checksum ${block.checksum} and ${block.sizeBytes} bytes, accepted is the content that is here, checksum ${existing.checksum} and ${existing.sizeBytes} bytes`;
+  return `block.id: found ${block.id} with checksum ${block.checksum} and ${block.sizeBytes} bytes, accepted: the stored content, checksum ${existing.checksum} and ${existing.sizeBytes} bytes`;
 }
 
 /** Checks that a writer may write here now: the node's lease, then the writer's map. The refusal, or undefined. */
@@ -25,7 +25,7 @@ export function fencedOff(service: BlockService, partition: number, epoch: numbe
     const oldest = fence.oldest(log.index.partition(partition));
     return service.refusal(
       'stale-epoch',
-      `epoch: found ${epoch}, accepted for partition ${partition} is ${oldest} or newer`,
+      `epoch: found ${epoch}, accepted: ${oldest} or newer for partition ${partition}`,
     );
   }
   return undefined;
@@ -35,19 +35,23 @@ export function fencedOff(service: BlockService, partition: number, epoch: numbe
  * A write that is durable is not acknowledged if it took so long that the lease ran out meanwhile, or that the partition was
  * dropped here as of a newer map. The refusal, or undefined.
  */
-export function lapse(service: BlockService, { id, partition }: BlockEntry, epoch: number): DataReply | undefined {
+export function fencedMeanwhile(
+  service: BlockService,
+  { id, partition }: BlockEntry,
+  epoch: number,
+): DataReply | undefined {
   const { lease, fence, log } = service;
   if (!lease.isHeld) return service.refusal('fenced', 'the lease has run out meanwhile');
   if (log.index.get(partition, id) !== undefined || fence.oldest(log.index.partition(partition)) <= epoch)
     return undefined;
   return service.refusal(
     'stale-epoch',
-    `epoch: found ${epoch}, under a newer one partition ${partition} was dropped here`,
+    `epoch: found ${epoch}, but partition ${partition} was dropped at a newer epoch`,
   );
 }
 
 /** Reports a durable write that was routed by the map of `writerEpoch`. */
-export function accepted(service: BlockService, entry: BlockEntry, writerEpoch: number): void {
+export function reportAccepted(service: BlockService, entry: BlockEntry, writerEpoch: number): void {
   const { id, partition, generation, checksum } = entry;
   const nodeEpoch = service.fence.known;
   service.events.emit({ kind: 'block-accepted', id, partition, generation, checksum, writerEpoch, nodeEpoch });
@@ -61,4 +65,10 @@ export function hasBlock(entry: BlockEntry, block: BlockRef): boolean {
 /** Whether the stored content is that of `block`, in its real length too. */
 export function hasContent(entry: BlockEntry, block: BlockRef, body: Body): boolean {
   return hasBlock(entry, block) && entry.lengthBytes === body.bytes.length;
+}
+
+/** The stored block, unless it is quarantined or has other content. */
+export function intactEntry(log: BlockLog, block: BlockRef): BlockEntry | undefined {
+  const entry = log.index.get(block.partition, block.id);
+  return entry !== undefined && !entry.quarantined && hasBlock(entry, block) ? entry : undefined;
 }

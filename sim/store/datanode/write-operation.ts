@@ -1,19 +1,21 @@
 import type { Exchange } from '../../host.ts';
-import type { DataReply, DataRequest } from '../messages/block.ts';
+import type { DataRefusal, DataReply, DataRequest } from '../messages/block.ts';
 import type { BlockService } from './block-service.ts';
 import type { BlockEntry } from './disk/block-index.ts';
 import { LogWrite } from './disk/log-write.ts';
-import { headerBytes } from './disk/record-format.ts';
-import { accepted, conflict, damage, fencedOff, hasContent, lapse } from './write-checks.ts';
+import { checksumMismatch, conflict, fencedMeanwhile, fencedOff, hasContent, reportAccepted } from './write-checks.ts';
 
 export type AddRequest = Extract<DataRequest, { kind: 'block.add' }>;
+type WriteRequest = AddRequest | Extract<DataRequest, { ifGeneration: number }>;
 
-/** One add. Adding the same content again succeeds, once the first is durable; other content is a conflict. */
-export class AddOperation extends LogWrite {
+/**
+ * Adds a block, or updates one in place if it has the expected generation. A repeated write succeeds once the first is durable.
+ */
+export class WriteOperation extends LogWrite {
   readonly #service: BlockService;
   #state: 'idle' | 'awaiting-duplicate' | 'writing' = 'idle';
   #exchange: Exchange | undefined;
-  #request: AddRequest | undefined;
+  #request: WriteRequest | undefined;
   #entry: BlockEntry | undefined;
   #previous: BlockEntry | undefined;
   /** This node made the block from a patch, so the writer has yet to learn its checksum. */
@@ -24,17 +26,13 @@ export class AddOperation extends LogWrite {
     this.#service = service;
   }
 
-  get state(): string {
-    return this.#state;
-  }
-
-  start(exchange: Exchange, request: AddRequest, isPatched = false): void {
+  start(exchange: Exchange, request: WriteRequest, isPatched = false): void {
     this.#isPatched = isPatched;
     this.#exchange = exchange;
     this.#request = request;
-    const damaged = isPatched ? undefined : damage(request.block, request.body);
-    if (damaged === undefined) this.#begin(request);
-    else this.#refuse(this.#service.refusal('bad-request', damaged));
+    const mismatch = isPatched ? undefined : checksumMismatch(request.block, request.body);
+    if (mismatch === undefined) this.#begin(request);
+    else this.#refuse('bad-request', mismatch);
   }
 
   override onDurable(): void {
@@ -44,50 +42,56 @@ export class AddOperation extends LogWrite {
     else if (request !== undefined) this.#begin(request);
   }
 
-  #begin(request: AddRequest): void {
+  #begin(request: WriteRequest): void {
     const service = this.#service;
     const fenced = fencedOff(service, request.block.partition, request.epoch);
-    if (fenced !== undefined) this.#refuse(fenced);
-    else if (this.#exchange?.aborted) this.#refuse(service.refusal('overloaded', 'the caller has given up'));
+    if (fenced !== undefined) this.#end(fenced);
+    else if (this.#exchange?.aborted) this.#refuse('overloaded', 'the caller has given up');
     else this.#write(request);
   }
 
-  #write(request: AddRequest): void {
+  #write(request: WriteRequest): void {
     const { log } = this.#service;
     const { block, body } = request;
     const existing = log.index.get(block.partition, block.id);
-    if (existing !== undefined && !existing.quarantined) {
-      if (!hasContent(existing, block, body)) {
-        this.#refuse(this.#service.refusal('conflict', conflict(existing, block)));
-      } else if (log.isDurable(existing)) {
-        this.#succeed(existing.generation, true);
-      } else {
-        this.#state = 'awaiting-duplicate';
-        log.whenDurable(existing, this);
-      }
-      return;
+    const generation = request.kind === 'block.add' ? (existing?.generation ?? 1) : request.ifGeneration + 1;
+    if (existing?.generation === generation && !existing.quarantined && hasContent(existing, block, body)) {
+      if (log.isDurable(existing)) return this.#succeed(generation, true);
+      this.#state = 'awaiting-duplicate';
+      return log.whenDurable(existing, this);
     }
-    if (!log.space.admits(headerBytes(block.id.length, body.bytes.length) + block.sizeBytes)) {
-      this.#refuse(this.#service.refusal('no-space', 'read-only: the disk is full'));
-      return;
-    }
+    const refusal = this.#failedPrecondition(request, existing);
+    if (refusal !== undefined) return this.#end(refusal);
+    if (!log.admits(block, body.bytes)) return this.#refuse('no-space', 'read-only: the disk is full');
     this.#state = 'writing';
     this.#previous = existing;
-    this.#entry = log.put(block, existing?.generation ?? 1, body.bytes, this);
+    this.#entry = log.put(block, generation, body.bytes, this);
+  }
+
+  #failedPrecondition(request: WriteRequest, existing: BlockEntry | undefined): DataReply | undefined {
+    const service = this.#service;
+    if (request.kind === 'block.add') {
+      if (existing === undefined || existing.quarantined) return undefined;
+      return service.refusal('conflict', conflict(existing, request.block));
+    }
+    if (existing === undefined) return service.refusal('absent', '');
+    if (existing.generation === request.ifGeneration) return undefined;
+    const detail = `ifGeneration: found ${request.ifGeneration}, accepted: ${existing.generation}`;
+    return service.refusal('generation', detail);
   }
 
   protected override onStored(): void {
     const request = this.#request;
     const entry = this.#entry;
     if (request === undefined || entry === undefined) return;
-    accepted(this.#service, entry, request.epoch);
-    const lapsed = lapse(this.#service, entry, request.epoch);
-    if (lapsed === undefined) this.#succeed(entry.generation, false);
-    else this.#refuse(lapsed);
+    reportAccepted(this.#service, entry, request.epoch);
+    const fenced = fencedMeanwhile(this.#service, entry, request.epoch);
+    if (fenced === undefined) this.#succeed(entry.generation, false);
+    else this.#end(fenced);
   }
 
   protected override onNoSpace(): void {
-    this.#refuse(this.#service.refusal('no-space', 'the disk is full'));
+    this.#refuse('no-space', 'the disk is full');
   }
 
   protected override undo(): void {
@@ -96,14 +100,14 @@ export class AddOperation extends LogWrite {
 
   #succeed(generation: number, existed: boolean): void {
     const checksum = this.#isPatched ? this.#request?.block.checksum : undefined;
-    this.#end({ kind: 'block.stored', generation, existed, checksum }, true);
+    this.#end({ kind: 'block.stored', generation, existed, checksum });
   }
 
-  #refuse(reply: DataReply): void {
-    this.#end(reply, false);
+  #refuse(refusal: DataRefusal, detail: string): void {
+    this.#end(this.#service.refusal(refusal, detail));
   }
 
-  #end(reply: DataReply, ok: boolean): void {
+  #end(reply: DataReply): void {
     const request = this.#request;
     const exchange = this.#exchange;
     this.#state = 'idle';
@@ -112,9 +116,12 @@ export class AddOperation extends LogWrite {
     this.#entry = undefined;
     this.#previous = undefined;
     if (request === undefined || exchange === undefined) return;
-    const { partition, sizeBytes } = request.block;
-    if (ok) this.#service.traffic.onWrite(partition, sizeBytes);
-    this.#service.served('write', request.key, partition, sizeBytes, ok);
+    if (request.kind === 'block.add') {
+      const { partition, sizeBytes } = request.block;
+      const ok = reply.kind === 'block.stored';
+      if (ok) this.#service.traffic.onWrite(partition, sizeBytes);
+      this.#service.served('write', request.key, partition, sizeBytes, ok);
+    }
     exchange.reply(reply);
     this.#service.ended(this);
   }

@@ -2,58 +2,42 @@ import type { AdminLosses, AdminState } from '../messages/admin.ts';
 import { type MetadataReply, type MetadataRequest, mapBytes } from '../messages/metadata.ts';
 import { traceKey } from './key-trace.ts';
 import type { Leader } from './leader/leader.ts';
-import type { PlacementTargets } from './moves/placement-targets.ts';
-import type { CheckedPlan } from './moves/rebalancing.ts';
 import { nodeStatuses } from './node-status.ts';
+import type { Planner } from './planner.ts';
+import { refused } from './replies.ts';
+import { staleEpoch } from './state/state.ts';
 
 /** Operator requests that do not change the state, and so need no log entry. */
-export type AdminQuestion = Extract<
-  MetadataRequest,
-  { kind: 'admin.status' | 'admin.plan' | 'admin.trace' | 'admin.lost' | 'admin.scrub' }
->;
+const QUERIES = ['admin.status', 'admin.plan', 'admin.trace', 'admin.lost', 'admin.scrub'] as const;
+type AdminQuery = Extract<MetadataRequest, { kind: (typeof QUERIES)[number] }>;
 
-export function isAdminQuestion(request: MetadataRequest): request is AdminQuestion {
-  switch (request.kind) {
-    case 'admin.status':
-    case 'admin.plan':
-    case 'admin.trace':
-    case 'admin.lost':
-    case 'admin.scrub':
-      return true;
-    default:
-      return false;
-  }
-}
-
-export interface DryRunner {
-  /** The moves of one round with unlimited tokens, and their benefit. Changes nothing. */
-  planNow(): CheckedPlan;
-  readonly targets: PlacementTargets;
+export function isAdminQuery(request: MetadataRequest): request is AdminQuery {
+  return QUERIES.some((kind) => kind === request.kind);
 }
 
 /** Answers operators' queries: status, reasons and plans. */
 export class AdminHandler {
   readonly #leader: Leader;
-  readonly #forecaster: DryRunner;
+  readonly #planner: Planner;
 
-  constructor(leader: Leader, forecaster: DryRunner) {
+  constructor(leader: Leader, planner: Planner) {
     this.#leader = leader;
-    this.#forecaster = forecaster;
+    this.#planner = planner;
   }
 
   /** The caller has confirmed that the state is current. */
-  answer(request: AdminQuestion): MetadataReply {
+  answer(request: AdminQuery): MetadataReply {
     const { state, clock } = this.#leader;
     switch (request.kind) {
       case 'admin.status':
         return this.#status();
       case 'admin.plan': {
-        const plan = this.#forecaster.planNow();
+        const plan = this.#planner.planNow();
         const lines = plan.moves.length + (plan.whyNone?.rejected.length ?? 0);
         return { kind: 'admin.planned', epoch: state.map.epoch, ...plan, controlBytes: 32 + 64 * lines };
       }
       case 'admin.trace': {
-        const targets = this.#forecaster.targets.current();
+        const targets = this.#planner.targets.current();
         const trace = traceKey(state, request.key, targets, clock.nowMs());
         return { kind: 'admin.traced', ...trace, controlBytes: 64 + 256 * trace.blocks.length };
       }
@@ -88,16 +72,13 @@ export class AdminHandler {
     };
   }
 
-  #scrub({ node: wanted, epoch }: Extract<AdminQuestion, { kind: 'admin.scrub' }>): MetadataReply {
+  #scrub({ node: wanted, epoch }: Extract<AdminQuery, { kind: 'admin.scrub' }>): MetadataReply {
     const { state, outbox, ids } = this.#leader;
-    if (epoch !== 'any' && epoch !== state.map.epoch)
-      return { kind: 'admin.refused', detail: `epoch: found ${epoch}, accepted: ${state.map.epoch}, or 'any'` };
+    if (epoch !== 'any' && epoch !== state.map.epoch) return refused(staleEpoch(state, epoch));
     const alive = state.nodes.all().flatMap(({ description, liveness }) => (liveness === 'down' ? [] : description.id));
     const nodes = wanted === undefined ? alive : alive.filter((id) => id === wanted);
-    if (nodes.length === 0) {
-      const detail = `node: found ${wanted ?? 'none that is not down'}, accepted: ${alive.join(', ')}`;
-      return { kind: 'admin.refused', detail };
-    }
+    if (nodes.length === 0)
+      return refused(`node: found ${wanted ?? 'none that is not down'}, accepted: ${alive.join(', ')}`);
     for (const node of nodes) {
       const isOrdered = [...outbox.waiting(node)].some(({ kind }) => kind === 'scrub');
       if (!isOrdered) outbox.add(node, { kind: 'scrub', commandId: ids.next() });

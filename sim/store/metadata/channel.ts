@@ -35,8 +35,8 @@ type ChannelHost = Pick<Host, 'clock' | 'timers' | 'random' | 'network'>;
 
 const BACKOFF_DOUBLINGS = 4;
 
-/** A member that could not answer a read is passed over for so long, then one read tries it again: see `PassiveHealth`. */
-const PASSED_OVER = { maxFails: 1, failTimeoutMs: 2_000, countTimeouts: true };
+/** A member that could not answer a read is skipped for this long, then one read tries it again: see `PassiveHealth`. */
+const READER_HEALTH = { maxFails: 1, failTimeoutMs: 2_000, countTimeouts: true };
 
 /**
  * The caller's side of the metadata service: keeps to the member that answered last, follows leader hints, also to members
@@ -62,7 +62,7 @@ export class MetadataChannel {
     this.config = config;
     this.retries = retries;
     this.jitter = host.random.stream('metadata-backoff');
-    this.#readers = config.metadataReads === 'any' ? new PeerRotation(config.metadata, PASSED_OVER, 0) : undefined;
+    this.#readers = config.metadataReads === 'any' ? new PeerRotation(config.metadata, READER_HEALTH, 0) : undefined;
   }
 
   /** Asks, and keeps asking until `deadlineMs` on the local monotonic clock. */
@@ -85,7 +85,7 @@ export class MetadataChannel {
     if (reader !== undefined) this.#readers?.health.answered(reader);
   }
 
-  /** `member` gave no answer, or could not find one: reads pass it over for a while. */
+  /** `member` gave no answer, or could not find one: reads skip it for a while. */
   failed(member: NodeId, failure: CallFailure): void {
     const reader = this.#readers?.get(member);
     if (reader !== undefined) this.#readers?.health.failed(reader, failure, this.host.clock.nowMs());
@@ -116,7 +116,7 @@ export class MetadataCall implements CallHandler, TimerHandler {
   #tries = 0;
   #mayTakeEffect = false;
   /** Members at which earlier attempts may have caused work that was wasted. */
-  readonly #troubled: NodeId[] = [];
+  readonly #wastedAt: NodeId[] = [];
 
   constructor(
     channel: MetadataChannel,
@@ -189,7 +189,7 @@ export class MetadataCall implements CallHandler, TimerHandler {
       response.kind === 'metadata.unknown'
     ) {
       if (response.kind !== 'metadata.unavailable') this.#mayTakeEffect = true;
-      this.#noteTrouble();
+      this.#recordWaste();
       this.#channel.failed(this.#asked, 'refused');
       this.#channel.moveOn(this.#asked, undefined);
       this.#retry();
@@ -207,7 +207,7 @@ export class MetadataCall implements CallHandler, TimerHandler {
   onCallFailed(_tag: number, failure: CallFailure): void {
     if (failure !== 'refused') {
       this.#mayTakeEffect = true;
-      this.#noteTrouble();
+      this.#recordWaste();
     }
     this.#channel.failed(this.#asked, failure);
     this.#channel.moveOn(this.#asked, undefined);
@@ -219,9 +219,8 @@ export class MetadataCall implements CallHandler, TimerHandler {
     else this.attempt();
   }
 
-  /** The attempt may have caused work at the member that was wasted. */
-  #noteTrouble(): void {
-    this.#troubled.push(this.#asked);
+  #recordWaste(): void {
+    this.#wastedAt.push(this.#asked);
     this.#channel.retries?.ended?.(false);
   }
 
@@ -231,9 +230,9 @@ export class MetadataCall implements CallHandler, TimerHandler {
    */
   #mayAsk(member: NodeId): boolean {
     const { retries, config } = this.#channel;
-    if (retries === undefined || this.#troubled.length === 0) return true;
-    const alike = config.metadataReads === 'any' && isReadRequest(this.#request);
-    return !(alike || this.#troubled.includes(member)) || retries.spend();
+    if (retries === undefined || this.#wastedAt.length === 0) return true;
+    const isServedByAny = config.metadataReads === 'any' && isReadRequest(this.#request);
+    return !(isServedByAny || this.#wastedAt.includes(member)) || retries.spend();
   }
 
   #retry(): void {

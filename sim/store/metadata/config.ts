@@ -205,32 +205,14 @@ export const metadataConfigSchema = z
     expect(c.writeQuorum <= c.replication, 'writeQuorum', c.writeQuorum, `at most replication, ${c.replication}`);
     const nodes = c.expectedNodes ?? c.replication;
     expect(nodes >= c.replication, 'expectedNodes', nodes, `at least replication, ${c.replication}`);
-    expect(c.leaseMs >= 3 * c.heartbeatMs, 'leaseMs', c.leaseMs, `at least 3 heartbeats, ${3 * c.heartbeatMs}`);
-    expect(
-      c.suspectAfterMs >= c.heartbeatMs,
-      'suspectAfterMs',
-      c.suspectAfterMs,
-      `at least heartbeatMs, ${c.heartbeatMs}`,
-    );
-    expect(
-      c.downAfterMs >= c.suspectAfterMs,
-      'downAfterMs',
-      c.downAfterMs,
-      `at least suspectAfterMs, ${c.suspectAfterMs}`,
-    );
-    expect(c.downAfterMs >= c.leaseMs, 'downAfterMs', c.downAfterMs, `at least leaseMs, ${c.leaseMs}`);
-    expect(
-      c.replaceAfterMs >= 2 * c.downAfterMs,
-      'replaceAfterMs',
-      c.replaceAfterMs,
-      `at least twice downAfterMs, ${2 * c.downAfterMs}`,
-    );
-    expect(
-      c.tombstoneMs >= c.garbageGraceMs,
-      'tombstoneMs',
-      c.tombstoneMs,
-      `at least garbageGraceMs, ${c.garbageGraceMs}`,
-    );
+    const atLeast = (field: Extract<keyof typeof c, `${string}Ms`>, name: string, minMs: number) =>
+      expect(c[field] >= minMs, field, c[field], `at least ${name}, ${minMs}`);
+    atLeast('leaseMs', '3 heartbeats', 3 * c.heartbeatMs);
+    atLeast('suspectAfterMs', 'heartbeatMs', c.heartbeatMs);
+    atLeast('downAfterMs', 'suspectAfterMs', c.suspectAfterMs);
+    atLeast('downAfterMs', 'leaseMs', c.leaseMs);
+    atLeast('replaceAfterMs', 'twice downAfterMs', 2 * c.downAfterMs);
+    atLeast('tombstoneMs', 'garbageGraceMs', c.garbageGraceMs);
     const { nearFull, noBackfill, readOnly, repair } = c.capacity;
     const ordered = nearFull <= noBackfill && noBackfill <= readOnly && readOnly <= repair;
     const ratios = `${nearFull}, ${noBackfill}, ${readOnly}, ${repair}`;

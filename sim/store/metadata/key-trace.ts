@@ -1,6 +1,7 @@
 import type { NodeId } from '../../host.ts';
 import type { AdminTraced, BlockTrace, HolderTrace } from '../messages/admin.ts';
 import type { BlockRef } from '../model.ts';
+import { seconds } from './node-status.ts';
 import { isMember } from './state/node-table.ts';
 import type { Partition } from './state/partition.ts';
 import type { MetadataState } from './state/state.ts';
@@ -106,8 +107,4 @@ function differences(state: MetadataState, partition: Partition, placement: read
   if (partition.movedMs !== undefined)
     words.push(`a replica last moved ${seconds(state.timeMs - partition.movedMs)} ago`);
   return words;
-}
-
-function seconds(ms: number): string {
-  return `${(ms / 1_000).toFixed(1)} s`;
 }

@@ -1,49 +1,55 @@
-import type { Exchange, NodeId } from '../../host.ts';
-import { isReadRequest, type MetadataReply, mapBytes, type ReadRequest } from '../messages/metadata.ts';
-import type { LogFailure, ReadHandler } from '../raft/replicated-log.ts';
+import type { Exchange, Network, NodeId } from '../../host.ts';
+import {
+  isReadRequest,
+  type MapChanged,
+  type MetadataReply,
+  mapBytes,
+  type ReadRequest,
+} from '../messages/metadata.ts';
+import type { LogFailure, ReadHandler, ReplicatedLog } from '../raft/replicated-log.ts';
 import type { MetadataSettings } from './config.ts';
 import { PendingRequests } from './pending-requests.ts';
+import { noMap, notLeader, unavailable } from './replies.ts';
+import type { MetadataMachine } from './state/apply.ts';
+import type { Command, CommandResult } from './state/commands.ts';
 import { listPage } from './state/listing.ts';
-import type { MetadataState } from './state/state.ts';
-
-export interface ReadLog {
-  readonly leader: NodeId | undefined;
-  readonly revision: number;
-  read(handler: ReadHandler, tag: number): void;
-  isFreshWithin(ms: number): boolean;
-}
-
-/** Registers processes that want to be notified of later epochs. */
-export interface Watchers {
-  watch(node: NodeId): void;
-}
 
 /**
  * Answers reads on any member, leading or not: at once if the caller accepts a stale answer and the state is known to be fresh
  * enough, otherwise when the log confirms that the state has everything that was acknowledged before.
  */
 export class LookupHandler implements ReadHandler {
-  readonly #log: ReadLog;
-  readonly #machine: { readonly state: MetadataState };
+  readonly #log: ReplicatedLog<Command, CommandResult>;
+  readonly #machine: MetadataMachine;
   readonly #settings: MetadataSettings;
-  readonly #watchers: Watchers;
+  readonly #network: Network;
+  /** Processes that have asked this member for the map. They are notified of every later epoch. */
+  readonly #watchers = new Set<NodeId>();
+  #notifiedEpoch = 0;
   readonly #waiting = new PendingRequests();
 
   constructor(
-    log: ReadLog,
-    machine: { readonly state: MetadataState },
+    log: ReplicatedLog<Command, CommandResult>,
+    machine: MetadataMachine,
     settings: MetadataSettings,
-    watchers: Watchers,
+    network: Network,
   ) {
     this.#log = log;
     this.#machine = machine;
     this.#settings = settings;
-    this.#watchers = watchers;
+    this.#network = network;
   }
 
-  /** Answers a read now or later. */
+  notifyWatchers(): void {
+    const { epoch } = this.#machine.state.map;
+    if (epoch <= this.#notifiedEpoch) return;
+    this.#notifiedEpoch = epoch;
+    const changed: MapChanged = { kind: 'map.changed', epoch };
+    for (const node of this.#watchers) this.#network.send(node, changed);
+  }
+
   take(request: ReadRequest, exchange: Exchange): void {
-    if (request.kind === 'map.get') this.#watchers.watch(exchange.from);
+    if (request.kind === 'map.get') this.#watchers.add(exchange.from);
     const withinMs = request.kind === 'object.lookup' ? request.staleWithinMs : undefined;
     if (withinMs !== undefined && this.#log.isFreshWithin(withinMs)) exchange.reply(this.#answer(request));
     else this.#log.read(this, this.#waiting.enter(request, exchange));
@@ -58,8 +64,8 @@ export class LookupHandler implements ReadHandler {
   onReadFailed(tag: number, failure: LogFailure): void {
     const reply: MetadataReply =
       failure === 'not-leader'
-        ? { kind: 'metadata.not-leader', hint: this.#log.leader }
-        : { kind: 'metadata.unavailable', detail: 'no majority of the members confirms that the state is current' };
+        ? notLeader(this.#log.leader)
+        : unavailable('no majority of the members confirms that the state is current');
     this.#waiting.leave(tag).reply(reply);
   }
 
@@ -70,7 +76,7 @@ export class LookupHandler implements ReadHandler {
       return { kind: 'config', version, text: version === request.knownVersion ? undefined : text };
     }
     // Without a first map nothing was written. The caller belongs to another cluster, or is too early.
-    if (!state.created) return this.#noMap(state);
+    if (!state.created) return noMap(state, this.#settings);
     switch (request.kind) {
       case 'object.lookup': {
         const version = state.objects.get(request.key);
@@ -82,11 +88,5 @@ export class LookupHandler implements ReadHandler {
         if (request.knownEpoch >= state.map.epoch) return { kind: 'map.unchanged', epoch: state.map.epoch };
         return { kind: 'map', map: state.map, controlBytes: mapBytes(state.map) };
     }
-  }
-
-  #noMap(state: MetadataState): MetadataReply {
-    const expected = this.#settings.expectedNodes ?? this.#settings.replication;
-    const detail = `no map yet: ${state.nodes.size} of ${expected} expected nodes have registered`;
-    return { kind: 'metadata.unavailable', detail };
   }
 }

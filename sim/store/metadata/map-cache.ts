@@ -23,7 +23,7 @@ export class MapCache implements MetadataHandler, TimerHandler {
   #announcedEpoch = 0;
   #askedEpoch = 0;
   /** An epoch that was reported, but that metadata did not know when asked later. It is not worth another request. */
-  #falseEpoch = 0;
+  #unconfirmedEpoch = 0;
   #refreshing = false;
   #isStopped = false;
 
@@ -55,7 +55,7 @@ export class MapCache implements MetadataHandler, TimerHandler {
 
   /** A message has named `epoch`: fetches the map if that epoch is newer. */
   noticeEpoch(epoch: number): void {
-    if (epoch <= this.epoch || epoch === this.#falseEpoch) return;
+    if (epoch <= this.epoch || epoch === this.#unconfirmedEpoch) return;
     if (epoch > this.#announcedEpoch) this.#announcedEpoch = epoch;
     this.#refresh();
   }
@@ -64,7 +64,7 @@ export class MapCache implements MetadataHandler, TimerHandler {
   onMessage(message: Message): boolean {
     if (!isMapChanged(message)) return false;
     // The member that answered may have been behind, and may know the epoch by now.
-    this.#falseEpoch = 0;
+    this.#unconfirmedEpoch = 0;
     this.noticeEpoch(message.epoch);
     return true;
   }
@@ -87,7 +87,7 @@ export class MapCache implements MetadataHandler, TimerHandler {
     if (this.#announcedEpoch > this.#askedEpoch) {
       this.#refresh();
     } else {
-      this.#falseEpoch = this.#announcedEpoch;
+      this.#unconfirmedEpoch = this.#announcedEpoch;
       this.#announcedEpoch = 0;
     }
   }

@@ -1,20 +1,11 @@
 import type { Exchange, Host, NodeId, TimerHandler } from '../../host.ts';
 import type { GroupRequest, MetadataReply } from '../messages/metadata.ts';
+import type { RaftLog } from '../raft/raft-log.ts';
 import type { LogFailure, ProposalHandler } from '../raft/replicated-log.ts';
 import type { MetadataSettings } from './config.ts';
-import type { MetadataState } from './state/state.ts';
-
-/** A log whose members can change. */
-export interface Group {
-  readonly leader: NodeId | undefined;
-  changeMember(
-    change: 'add' | 'remove',
-    node: NodeId,
-    handler: ProposalHandler<undefined>,
-    tag: number,
-  ): string | undefined;
-  handOver(node: NodeId): string | undefined;
-}
+import { refused } from './replies.ts';
+import type { MetadataMachine } from './state/apply.ts';
+import type { Command, CommandResult } from './state/commands.ts';
 
 /**
  * Carries out operators' orders about the members of the group, on the leader: it adds and removes members one by one, and hands
@@ -23,8 +14,8 @@ export interface Group {
 export class MembershipHandler implements ProposalHandler<undefined>, TimerHandler {
   readonly #host: Host;
   readonly #settings: MetadataSettings;
-  readonly #machine: { readonly state: MetadataState };
-  readonly #group: Group | undefined;
+  readonly #machine: MetadataMachine;
+  readonly #group: RaftLog<Command, CommandResult> | undefined;
   readonly #changes = new Map<number, Exchange>();
   #lastTag = 0;
   #handover: { readonly to: NodeId; readonly exchange: Exchange; readonly untilMs: number } | undefined;
@@ -33,8 +24,8 @@ export class MembershipHandler implements ProposalHandler<undefined>, TimerHandl
   constructor(
     host: Host,
     settings: MetadataSettings,
-    machine: { readonly state: MetadataState },
-    group: Group | undefined,
+    machine: MetadataMachine,
+    group: RaftLog<Command, CommandResult> | undefined,
   ) {
     this.#host = host;
     this.#settings = settings;
@@ -42,19 +33,18 @@ export class MembershipHandler implements ProposalHandler<undefined>, TimerHandl
     this.#group = group;
   }
 
-  /** Answers a request about the group now or later. */
   take(request: GroupRequest, exchange: Exchange): void {
     const { epoch } = this.#machine.state.map;
     const group = this.#group;
     if (request.epoch !== 'any' && request.epoch !== epoch)
-      reply(exchange, refused(`epoch: found ${request.epoch}, accepted: ${epoch} or 'any'`));
-    else if (group === undefined) reply(exchange, refused('the log has one member and is not replicated'));
+      exchange.reply(refused(`epoch: found ${request.epoch}, accepted: ${epoch} or 'any'`));
+    else if (group === undefined) exchange.reply(refused('the log has one member and is not replicated'));
     else if (request.kind === 'admin.lead') this.#handOver(group, request.to, exchange);
     else {
       this.#lastTag += 1;
       const why = group.changeMember(request.change, request.member, this, this.#lastTag);
       if (why === undefined) this.#changes.set(this.#lastTag, exchange);
-      else reply(exchange, refused(why));
+      else exchange.reply(refused(why));
     }
   }
 
@@ -73,43 +63,35 @@ export class MembershipHandler implements ProposalHandler<undefined>, TimerHandl
     const { to, exchange, untilMs } = handover;
     const done = this.#group?.leader === to;
     if (!done && this.#host.clock.nowMs() < untilMs) {
-      this.#watch();
+      this.#pollHandover();
       return;
     }
     this.#handover = undefined;
-    reply(exchange, done ? this.#done() : refused(`to: found ${to}, which did not take over in time`));
+    exchange.reply(done ? this.#done() : refused(`to: found ${to}, which did not take over in time`));
   }
 
-  #handOver(group: Group, to: NodeId, exchange: Exchange): void {
+  #handOver(group: RaftLog<Command, CommandResult>, to: NodeId, exchange: Exchange): void {
     const { tickMs, electionTicks } = this.#settings.raft;
     const why = this.#handover === undefined ? group.handOver(to) : 'leadership is being handed over';
     if (why !== undefined) {
-      reply(exchange, refused(why));
+      exchange.reply(refused(why));
       return;
     }
     this.#handover = { to, exchange, untilMs: this.#host.clock.nowMs() + 2 * electionTicks * tickMs };
-    this.#watch();
+    this.#pollHandover();
   }
 
-  #watch(): void {
+  #pollHandover(): void {
     this.#host.timers.after(this.#settings.raft.tickMs / 2, this, 0);
   }
 
   #answer(tag: number, answer: MetadataReply): void {
     const exchange = this.#changes.get(tag);
     this.#changes.delete(tag);
-    if (exchange !== undefined) reply(exchange, answer);
+    exchange?.reply(answer);
   }
 
   #done(): MetadataReply {
     return { kind: 'admin.done', epoch: this.#machine.state.map.epoch };
   }
-}
-
-function reply(exchange: Exchange, answer: MetadataReply): void {
-  exchange.reply(answer);
-}
-
-function refused(detail: string): MetadataReply {
-  return { kind: 'admin.refused', detail };
 }

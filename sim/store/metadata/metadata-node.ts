@@ -3,13 +3,10 @@ import { createPlacement } from '../../algorithms/placements/registry.ts';
 import { createRebalancer } from '../../algorithms/rebalancers/registry.ts';
 import type { Boot, Host, NodeId } from '../../host.ts';
 import { changeSettings, differences } from '../change-settings.ts';
-import type { StoreEvent } from '../events.ts';
-import type { MapChanged } from '../messages/metadata.ts';
 import { RaftLog } from '../raft/raft-log.ts';
 import { defaultRaftLogConfig } from '../raft/raft-log-config.ts';
 import type { LogObserver, ReplicatedLog } from '../raft/replicated-log.ts';
 import { SingleNodeLog } from '../raft/single-node-log.ts';
-import { AdminHandler } from './admin-handler.ts';
 import { Announcer } from './announcer.ts';
 import { type MetadataConfig, type MetadataSettings, parseMetadataConfig, READ_AT_START } from './config.ts';
 import { Dispatcher } from './dispatcher.ts';
@@ -17,20 +14,11 @@ import { bootstrapIfNew } from './leader/bootstrap.ts';
 import { Leader } from './leader/leader.ts';
 import { LookupHandler } from './lookup-handler.ts';
 import { MembershipHandler } from './membership-handler.ts';
-import { NodeIntake } from './node-intake.ts';
 import { Planner } from './planner.ts';
 import { MetadataService } from './service.ts';
+import { MetadataMachine } from './state/apply.ts';
 import type { BlockAt, Command, CommandResult } from './state/commands.ts';
-import { RestorableMachine } from './state/restorable-machine.ts';
-import {
-  accountsFor,
-  type Backlog,
-  backlogOf,
-  condemnedIds,
-  type KnownCopy,
-  knownCopies,
-  type MetadataView,
-} from './view.ts';
+import { accountsFor, type Backlog, backlogOf, type KnownCopy, knownCopies, type MetadataView } from './view.ts';
 
 /**
  * A member of the metadata service. It keeps the log and the state, and answers reads from it. While it leads, it also accepts
@@ -56,10 +44,10 @@ export function metadataNode(config: MetadataConfig, onStart?: (view: MetadataVi
 class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView {
   readonly #host: Host;
   readonly #settings: MetadataSettings;
-  readonly #machine: RestorableMachine;
+  readonly #machine: MetadataMachine;
   readonly #log: ReplicatedLog<Command, CommandResult> & { start(): void };
   readonly #dispatcher: Dispatcher;
-  readonly #watchers: MapWatchers;
+  readonly #lookups: LookupHandler;
   #leader: Leader | undefined;
   #announcer: Announcer | undefined;
   #planner: Planner | undefined;
@@ -67,8 +55,7 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
   constructor(host: Host, settings: MetadataSettings) {
     this.#host = host;
     this.#settings = settings;
-    this.#machine = new RestorableMachine(settings);
-    this.#watchers = new MapWatchers(host);
+    this.#machine = new MetadataMachine(settings);
     const { members, raft, snapshotBytes } = settings;
     const group =
       members.length === 1
@@ -80,14 +67,9 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
             snapshotBytes,
           });
     const log = group ?? new SingleNodeLog(host, this.#machine, this, snapshotBytes);
-    const reads = new LookupHandler(log, this.#machine, settings, this.#watchers);
-    this.#dispatcher = new Dispatcher(
-      settings,
-      log,
-      group,
-      reads,
-      new MembershipHandler(host, settings, this.#machine, group),
-    );
+    const membership = new MembershipHandler(host, settings, this.#machine, group);
+    this.#lookups = new LookupHandler(log, this.#machine, settings, host.network);
+    this.#dispatcher = new Dispatcher(settings, log, group, this.#lookups, membership);
     this.#log = log;
   }
 
@@ -132,7 +114,7 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
   }
 
   condemned(): Iterable<string> {
-    return condemnedIds(this.#machine.state);
+    return Array.from(this.#machine.state.condemned.entries(), ([id]) => id);
   }
 
   backlog(): Backlog | undefined {
@@ -145,22 +127,17 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
     this.#leader = undefined;
     this.#planner = undefined;
     this.#announcer = undefined;
-    this.#dispatcher.leading = undefined;
+    this.#dispatcher.leaderService = undefined;
     if (!leads) return;
     const { state } = this.#machine;
     const leader = new Leader(this.#host, this.#settings, state, this.#log, term);
     this.#leader = leader;
     this.#announcer = new Announcer(this.#host, state);
     this.#planner = new Planner(leader);
-    const service = new MetadataService(
-      leader,
-      new NodeIntake(leader, this.#planner),
-      new AdminHandler(leader, this.#planner),
-    );
-    this.#dispatcher.leading = service;
+    this.#dispatcher.leaderService = new MetadataService(leader, this.#planner);
     // A single member refuses calls until its log is recovered.
     if (this.#settings.members.length === 1) this.#host.network.serve(this.#dispatcher);
-    this.#emit({ kind: 'election', term, leader: this.#host.id });
+    leader.emit({ kind: 'election', term, leader: this.#host.id });
     if (state.created) this.#announcer.announceInherited();
     bootstrapIfNew(leader);
     this.#planner.start();
@@ -168,36 +145,6 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
 
   onCommitted(_revision: number, command: Command, result: CommandResult): void {
     this.#announcer?.onCommitted(command, result);
-    this.#watchers.onEpoch(this.#machine.state.map.epoch);
-  }
-
-  #emit(event: StoreEvent): void {
-    this.#host.trace.emit(event);
-  }
-}
-
-/**
- * Processes that have asked this member for the map. They are notified of every later epoch as soon as it is applied here,
- * leading or not.
- */
-class MapWatchers {
-  readonly #host: Host;
-  readonly #nodes = new Set<NodeId>();
-  #epoch = 0;
-
-  constructor(host: Host) {
-    this.#host = host;
-  }
-
-  /** From now on `node` is notified of every new epoch. */
-  watch(node: NodeId): void {
-    this.#nodes.add(node);
-  }
-
-  onEpoch(epoch: number): void {
-    if (epoch <= this.#epoch) return;
-    this.#epoch = epoch;
-    const changed: MapChanged = { kind: 'map.changed', epoch };
-    for (const node of this.#nodes) this.#host.network.send(node, changed);
+    this.#lookups.notifyWatchers();
   }
 }

@@ -54,7 +54,6 @@ export class NodeIntake {
     safeMode.onContact(node.id);
     outbox.clear(node.id);
     this.#planner.onRestart(node.id);
-    this.#planner.inventories.onRestart(node.id);
     this.#planner.createMapIfReady();
     return {
       kind: 'node.registered',
@@ -77,8 +76,8 @@ export class NodeIntake {
     safeMode.onContact(beat.id);
     usage.report(beat.id, beat.usedBytes, beat.capacityBytes, beat.readOnly);
     traffic.report(beat.id, beat.traffic);
-    outliers.noteDisk(beat.id, beat.diskFailing);
-    if (beat.unreachable.length > 0) peers.noteUnreachable(beat.id, beat.unreachable, state.nodes.size, nowMs);
+    outliers.onDiskHealth(beat.id, beat.diskFailing);
+    if (beat.unreachable.length > 0) peers.onUnreachable(beat.id, beat.unreachable, state.nodes.size, nowMs);
     const dropped: number[] = [];
     for (const commandId of beat.doneCommands) {
       const command = outbox.find(beat.id, commandId);
@@ -101,9 +100,9 @@ export class NodeIntake {
     const { host, outliers, peers, state } = this.#leader;
     const { pace } = this.#planner.control;
     const nowMs = host.clock.nowMs();
-    peers.noteReport(gateway, report, state.nodes.size, nowMs);
-    outliers.noteReport(gateway, report, nowMs);
-    pace.noteReport(gateway, report, nowMs);
+    peers.onReport(gateway, report, state.nodes.size, nowMs);
+    outliers.onReport(gateway, report, nowMs);
+    pace.onReport(gateway, report, nowMs);
   }
 
   /** An object was committed. Its blocks fill their holders before the next heartbeat reports it. */

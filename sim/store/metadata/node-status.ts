@@ -23,15 +23,15 @@ function reasonsFor(
   { liveness, membership, gray, fullness, replaced, because }: NodeRecord,
 ): string[] {
   const reasons: string[] = [];
-  const say = (what: string, aspect: NodeAspect) => {
+  const add = (what: string, aspect: NodeAspect) => {
     const { why, sinceMs } = because[aspect];
     const since = `for ${seconds(clock.nowMs() - sinceMs)}`;
     reasons.push(why === '' ? `${what} ${since}` : `${what} ${since}: ${why}`);
   };
-  if (liveness !== 'up') say(replaced ? `${liveness} and given up` : liveness, 'liveness');
-  if (membership !== 'active') say(membership, 'membership');
-  if (gray) say('gray', 'gray');
-  if (fullness !== 'ok') say(fullness, 'fullness');
+  if (liveness !== 'up') add(replaced ? `${liveness} and given up` : liveness, 'liveness');
+  if (membership !== 'active') add(membership, 'membership');
+  if (gray) add('gray', 'gray');
+  if (fullness !== 'ok') add(fullness, 'fullness');
   return reasons;
 }
 
@@ -56,7 +56,7 @@ function livenessNext(leader: Leader, record: NodeRecord): string {
     if (silentMs > settings.suspectAfterMs) {
       const downInMs = Math.max(0, settings.downAfterMs - silentMs);
       return safeMode.active
-        ? `judged after safe mode: ${safeMode.words()}`
+        ? `judged after safe mode: ${safeMode.describe()}`
         : `down in ${seconds(downInMs)} unless it sends a heartbeat`;
     }
     const heldMs = Math.max(detector.heldMs(record, clock.nowMs()), peers.leftMs(id, host.clock.nowMs()));
@@ -80,6 +80,6 @@ function owned({ state }: Leader, { description }: NodeRecord): number {
   return count;
 }
 
-function seconds(ms: number): string {
+export function seconds(ms: number): string {
   return `${(ms / 1_000).toFixed(1)} s`;
 }

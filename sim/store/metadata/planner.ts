@@ -5,7 +5,7 @@ import { Collector } from './leader/collector.ts';
 import { Inventories } from './leader/inventories.ts';
 import { Judge } from './leader/judge.ts';
 import type { Leader } from './leader/leader.ts';
-import { giveUpNodes } from './leader/replacement.ts';
+import { replaceDownNodes } from './leader/replacement.ts';
 import { OpenTransfers } from './moves/open-transfers.ts';
 import { Pacing } from './moves/pacing.ts';
 import { PlacementTargets } from './moves/placement-targets.ts';
@@ -15,8 +15,6 @@ import { Reservations } from './moves/reservations.ts';
 import { TransferControl } from './moves/transfer-control.ts';
 import { Upkeep } from './moves/upkeep.ts';
 import type { CommandResult } from './state/commands.ts';
-
-const apart = 'all replicas are in distinct zones';
 
 /** Garbage collection is never urgent, so it skips planning rounds. */
 const roundsPerCollection = 4;
@@ -101,9 +99,9 @@ export class Planner implements TimerHandler, ReadHandler, ProposalHandler<Comma
     if (owners.length === 0) return;
     this.#creating = true;
     const { degraded } = this.targets;
-    const why = degraded === undefined ? apart : together(degraded);
-    this.#leader.decide({ by: 'placement', subject: 'first map', chose: `${records.length} nodes`, why, rejected: [] });
-    const placedBy = this.targets.news();
+    const why = describeSpread(degraded);
+    this.#leader.decide({ by: 'placement', subject: 'first map', chose: `${records.length} nodes`, why });
+    const placedBy = this.targets.uncommittedOrigin();
     this.#leader.propose({ kind: 'map.create', atMs: clock.nowMs(), owners, placedBy });
   }
 
@@ -111,6 +109,7 @@ export class Planner implements TimerHandler, ReadHandler, ProposalHandler<Comma
   onRestart(node: NodeId): void {
     this.control.onRestart(node);
     this.#pacing.onRestart(node);
+    this.inventories.onRestart(node);
   }
 
   /** A dry run: the moves that would start now, and their benefit. */
@@ -130,10 +129,7 @@ export class Planner implements TimerHandler, ReadHandler, ProposalHandler<Comma
       if (state.partition(partition)?.replicas.includes(to)) traffic.tookOver(partition, from, to, clock.nowMs());
       this.control.close(transfer, end.outcome);
     }
-    // A move that the log skipped releases its tokens.
-    for (const transfer of transfers.all()) {
-      if (transfer.kind === 'move' && !state.moves.has(transfer.transferId)) this.control.close(transfer, 'cancelled');
-    }
+    this.#closeUncommittedMoves();
     for (const move of result.begun) {
       const transfer = transfers.get(move.transferId);
       if (transfer !== undefined) this.control.order(transfer);
@@ -142,6 +138,11 @@ export class Planner implements TimerHandler, ReadHandler, ProposalHandler<Comma
 
   onProposalFailed(): void {
     this.#changing = false;
+    this.#closeUncommittedMoves();
+  }
+
+  /** Releases the tokens of moves that the log skipped or lost. */
+  #closeUncommittedMoves(): void {
     const { state } = this.#leader;
     const { transfers } = this.control;
     for (const transfer of transfers.all()) {
@@ -155,15 +156,15 @@ export class Planner implements TimerHandler, ReadHandler, ProposalHandler<Comma
     if (degraded === this.#degraded) return;
     this.#degraded = degraded;
     const chose = degraded === undefined ? 'distinct zones' : `replicas share a ${degraded}`;
-    const why = degraded === undefined ? apart : together(degraded);
-    this.#leader.decide({ by: 'placement', subject: 'replicas', chose, why, rejected: [] });
+    const why = describeSpread(degraded);
+    this.#leader.decide({ by: 'placement', subject: 'replicas', chose, why });
   }
 
   #plan(): void {
     const { state, clock, safeMode } = this.#leader;
     const { transfers } = this.control;
-    if (!safeMode.active) giveUpNodes(this.#leader);
-    this.#upkeep.stateLosses();
+    if (!safeMode.active) replaceDownNodes(this.#leader);
+    this.#upkeep.markLostBlocks();
     this.#upkeep.reportReplicas();
     this.#round += 1;
     if (this.#round % roundsPerCollection === 0) {
@@ -184,12 +185,13 @@ export class Planner implements TimerHandler, ReadHandler, ProposalHandler<Comma
     const serving = [...this.#upkeep.unfitReaders(), ...this.#rebalancing.serving];
     if (begin.length + end.length + drop.length + serving.length === 0) return;
     this.#changing = true;
-    const placedBy = begin.length > 0 ? this.targets.news() : undefined;
+    const placedBy = begin.length > 0 ? this.targets.uncommittedOrigin() : undefined;
     const change = { begin, end, drop, serving, placedBy };
     this.#leader.propose({ kind: 'moves.change', atMs: clock.nowMs(), ...change }, this);
   }
 }
 
-function together(degraded: string): string {
+function describeSpread(degraded: string | undefined): string {
+  if (degraded === undefined) return 'all replicas are in distinct zones';
   return `warning: placement does not keep all replicas in distinct ${degraded}s`;
 }

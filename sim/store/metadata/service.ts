@@ -2,11 +2,13 @@ import type { Exchange } from '../../host.ts';
 import type { LeaderRequest, MetadataReply, MetadataRequest } from '../messages/metadata.ts';
 import type { Heartbeat } from '../messages/node.ts';
 import type { LogFailure, ProposalHandler, ReadHandler } from '../raft/replicated-log.ts';
-import { type AdminHandler, isAdminQuestion } from './admin-handler.ts';
+import { AdminHandler, isAdminQuery } from './admin-handler.ts';
 import type { Leader } from './leader/leader.ts';
-import type { NodeIntake } from './node-intake.ts';
+import { NodeIntake } from './node-intake.ts';
 import { PendingRequests } from './pending-requests.ts';
+import type { Planner } from './planner.ts';
 import { commandFor } from './proposals.ts';
+import { badRequest, noMap, notLeader, refused, unavailable } from './replies.ts';
 import type { Command, CommandResult } from './state/commands.ts';
 
 /** Answers the requests that need the leader. Changes are answered when they are durable and applied. */
@@ -16,10 +18,10 @@ export class MetadataService implements ProposalHandler<CommandResult>, ReadHand
   readonly #admin: AdminHandler;
   readonly #waiting = new PendingRequests();
 
-  constructor(leader: Leader, intake: NodeIntake, admin: AdminHandler) {
+  constructor(leader: Leader, planner: Planner) {
     this.#leader = leader;
-    this.#intake = intake;
-    this.#admin = admin;
+    this.#intake = new NodeIntake(leader, planner);
+    this.#admin = new AdminHandler(leader, planner);
   }
 
   /** Answers a valid request now or later. */
@@ -73,14 +75,14 @@ export class MetadataService implements ProposalHandler<CommandResult>, ReadHand
       default:
         if (this.#leader.state.created)
           this.#propose(commandFor(request, this.#leader.clock.nowMs()), request, exchange);
-        else exchange.reply(this.#noMap());
+        else exchange.reply(noMap(this.#leader.state, this.#leader.settings));
     }
   }
 
   onReadable(tag: number): void {
     const request = this.#waiting.request(tag);
     const exchange = this.#waiting.leave(tag);
-    if (isAdminQuestion(request)) exchange.reply(this.#admin.answer(request));
+    if (isAdminQuery(request)) exchange.reply(this.#admin.answer(request));
     else if (request.kind === 'node.heartbeat') this.#onHeartbeat(request, exchange);
   }
 
@@ -121,27 +123,9 @@ export class MetadataService implements ProposalHandler<CommandResult>, ReadHand
   }
 
   #failed(failure: LogFailure): MetadataReply {
-    if (failure === 'not-leader') return { kind: 'metadata.not-leader', hint: this.#leader.log.leader };
+    if (failure === 'not-leader') return notLeader(this.#leader.log.leader);
     return failure === 'unknown'
       ? { kind: 'metadata.unknown', detail: 'the outcome of the log entry is unknown' }
       : unavailable('the log is not accepting entries');
   }
-
-  #noMap(): MetadataReply {
-    const { state, settings } = this.#leader;
-    const expected = settings.expectedNodes ?? settings.replication;
-    return unavailable(`no map yet: ${state.nodes.size} of ${expected} expected nodes have registered`);
-  }
-}
-
-function badRequest(detail: string): MetadataReply {
-  return { kind: 'metadata.bad-request', detail };
-}
-
-function unavailable(detail: string): MetadataReply {
-  return { kind: 'metadata.unavailable', detail };
-}
-
-function refused(detail: string): MetadataReply {
-  return { kind: 'admin.refused', detail };
 }

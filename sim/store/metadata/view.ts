@@ -95,10 +95,6 @@ export function accountsFor(state: MetadataState, node: NodeId, block: BlockAt):
   return partition.isHolder(node) && (partition.blocks.has(block.id) || partition.garbage.has(block.id));
 }
 
-export function* condemnedIds({ condemned }: MetadataState): Generator<string, void> {
-  for (const [id] of condemned.entries()) yield id;
-}
-
 export function backlogOf({ state, clock, outbox }: Leader, transfers: TransferTable): Backlog {
   return {
     repairs: repairTasks(state, clock.nowMs()).length,

@@ -1,14 +1,7 @@
 import type { DiskHandler, DiskResult, Host } from '../../host.ts';
 import { raftFiles, singleFiles } from './log-files.ts';
 import { decodeFrame, snapshotTexts } from './log-frame.ts';
-
-export interface RecoveryHandler {
-  /** The state as of `revision`; called at most once, before any entry. */
-  onSnapshot(revision: number, records: readonly string[]): void;
-  /** The entries after it, in order, without a gap. */
-  onEntry(revision: number, text: string, checksum: number): void;
-  onRecovered(found: Recovered): void;
-}
+import type { SingleNodeLog } from './single-node-log.ts';
 
 export interface Recovered {
   /** The file to append to. */
@@ -32,9 +25,9 @@ const tagSync = 5;
  * off, since nothing on it was acknowledged. Any other damage (a wrong checksum, a gap, no snapshot to start from) ends the
  * process, since acknowledged data may be missing. So does an empty disk, except at the node's very first start.
  */
-export class LogRecovery implements DiskHandler {
+export class LogRecovery<Command, Result> implements DiskHandler {
   readonly #host: Host;
-  readonly #handler: RecoveryHandler;
+  readonly #log: SingleNodeLog<Command, Result>;
   readonly #lengths = new Map<string, number>();
   #snapshots: number[] = [];
   #logs: number[] = [];
@@ -45,9 +38,9 @@ export class LogRecovery implements DiskHandler {
   #position = 0;
   #firstLog = 0;
 
-  constructor(host: Host, handler: RecoveryHandler) {
+  constructor(host: Host, log: SingleNodeLog<Command, Result>) {
     this.#host = host;
-    this.#handler = handler;
+    this.#log = log;
   }
 
   start(): void {
@@ -114,7 +107,7 @@ export class LogRecovery implements DiskHandler {
     this.#revision = revision;
     this.#startRevision = revision;
     this.#snapshotBytes = bytes.length;
-    this.#handler.onSnapshot(revision, frames);
+    this.#log.onSnapshot(revision, frames);
     this.#startLogs();
   }
 
@@ -141,7 +134,7 @@ export class LogRecovery implements DiskHandler {
       const read = decodeFrame(bytes, offset);
       if (read.kind === 'frame' && read.frame.revision === this.#revision + 1) {
         this.#revision += 1;
-        this.#handler.onEntry(this.#revision, read.frame.text, read.frame.checksum);
+        this.#log.onEntry(this.#revision, read.frame.text, read.frame.checksum);
         offset = read.endBytes;
       } else if (read.kind === 'end') {
         break;
@@ -180,7 +173,7 @@ export class LogRecovery implements DiskHandler {
     if (this.#snapshotBytes > 0) used.unshift(singleFiles.snapshot(this.#startRevision));
     const stale = [...this.#lengths.keys()].filter((name) => !used.includes(name));
     const lengthBytes = this.#lengths.get(file) ?? 0;
-    this.#handler.onRecovered({ file, lengthBytes, snapshotBytes: this.#snapshotBytes, used, stale });
+    this.#log.onRecovered({ file, lengthBytes, snapshotBytes: this.#snapshotBytes, used, stale });
   }
 
   #currentFile(): string {

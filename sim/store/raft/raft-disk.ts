@@ -4,15 +4,7 @@ import { raftFiles } from './log-files.ts';
 import { FrameWriter } from './log-frame.ts';
 import { type Bootstrap, encodeSnapshot, writeBootstrap, writeEntry, writeState } from './raft-files.ts';
 import type { LogFileAt, Recovered } from './raft-recovery.ts';
-
-export interface RaftDiskHandler {
-  /** The data passed to `write` or `install` is durable. */
-  onWritten(): void;
-  /** The snapshot that `cut` was given is durable: nothing before it is needed any more. */
-  onSnapshotDurable(index: number): void;
-  /** There is no space for the records given to `write`; they wait for `retry`. */
-  onDiskFull(): void;
-}
+import type { RunningMember } from './running-member.ts';
 
 const tagAppend = 1;
 const tagSync = 2;
@@ -31,9 +23,9 @@ const tagBesideAppend = 8;
  * nothing (Rebello et al., "Can Applications Recover from fsync Failures?", USENIX ATC 2020). After a full disk the file is
  * unchanged, and the same records are written when there is space.
  */
-export class RaftDisk implements DiskHandler {
+export class RaftDisk<Command, Result> implements DiskHandler {
   readonly #host: Host;
-  readonly #handler: RaftDiskHandler;
+  readonly #member: RunningMember<Command, Result>;
   readonly #minSnapshotBytes: number;
   readonly #bootstrap: Bootstrap;
   #fileIndex: number;
@@ -52,13 +44,13 @@ export class RaftDisk implements DiskHandler {
 
   constructor(
     host: Host,
-    handler: RaftDiskHandler,
+    member: RunningMember<Command, Result>,
     minSnapshotBytes: number,
     bootstrap: Bootstrap,
     found: Pick<Recovered, 'fileIndex' | 'lengthBytes' | 'snapshotBytes' | 'files' | 'checksums'>,
   ) {
     this.#host = host;
-    this.#handler = handler;
+    this.#member = member;
     this.#minSnapshotBytes = minSnapshotBytes;
     this.#bootstrap = bootstrap;
     this.#fileIndex = found.fileIndex;
@@ -147,8 +139,8 @@ export class RaftDisk implements DiskHandler {
     } else if (!result.ok) {
       this.#host.abort(`raft log: ${raftFiles.log(this.#fileIndex)}: ${result.error}`);
     } else if (tag === tagSync) {
-      if (this.#full) this.#handler.onDiskFull();
-      else this.#handler.onWritten();
+      if (this.#full) this.#member.onDiskFull();
+      else this.#member.onWritten();
     } else if (tag === tagCutSync) {
       this.#onCutSync();
     } else if (tag === tagInstallSync && this.#installing !== undefined) {
@@ -158,7 +150,7 @@ export class RaftDisk implements DiskHandler {
     } else if (tag === tagInstalledSync) {
       this.#installing = undefined;
       this.#removeBefore(this.#fileIndex);
-      this.#handler.onWritten();
+      this.#member.onWritten();
     } else if (tag === tagStartSync) {
       this.#removeBefore(this.#fileIndex);
     }
@@ -172,7 +164,7 @@ export class RaftDisk implements DiskHandler {
     if (cutting.syncs > 0) return;
     this.#cutting = undefined;
     this.#removeBefore(cutting.index);
-    this.#handler.onSnapshotDurable(cutting.index);
+    this.#member.onSnapshotDurable(cutting.index);
   }
 
   #begin(index: number, state: HardState | undefined, entries: readonly Entry[]): void {

@@ -7,7 +7,7 @@ import { mayPrecedeSync, messageBytes, type PartTaken, type RaftMessage, type Sn
 import { addressOf } from './identity.ts';
 import { MembershipManager } from './membership-manager.ts';
 import type { PendingReads } from './pending.ts';
-import { RaftDisk, type RaftDiskHandler } from './raft-disk.ts';
+import { RaftDisk } from './raft-disk.ts';
 import type { Bootstrap } from './raft-files.ts';
 import type { RaftLogConfig } from './raft-log-config.ts';
 import type { Recovered } from './raft-recovery.ts';
@@ -27,11 +27,11 @@ export interface MemberParts<Command, Result> {
  * Drives the core of an active member: writes, sends and applies each Ready. State behind votes and acknowledgements is written first;
  * input that arrives meanwhile is batched into the next Ready.
  */
-export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHandler {
+export class RunningMember<Command, Result> implements TimerHandler {
   readonly core: RaftCore;
   readonly membershipManager: MembershipManager;
   readonly #parts: MemberParts<Command, Result>;
-  readonly #disk: RaftDisk;
+  readonly #disk: RaftDisk<Command, Result>;
   /** Cancels the snapshot that is being sent to a member. */
   readonly #shipments = new Map<NodeId, () => void>();
   readonly #assembly = new SnapshotAssembly();
@@ -122,6 +122,7 @@ export class RunningMember<Command, Result> implements TimerHandler, RaftDiskHan
     this.pump();
   }
 
+  /** The data passed to the disk's `write` or `install` is durable. */
   onWritten(): void {
     const ready = this.#writing;
     this.#writing = undefined;

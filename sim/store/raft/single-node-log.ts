@@ -2,7 +2,7 @@ import type { DiskHandler, DiskResult, Host, NodeId } from '../../host.ts';
 import type { StoreEvent } from '../events.ts';
 import { singleFiles } from './log-files.ts';
 import { FrameWriter, snapshotFrames } from './log-frame.ts';
-import { LogRecovery, type Recovered, type RecoveryHandler } from './log-recovery.ts';
+import { LogRecovery, type Recovered } from './log-recovery.ts';
 import type { LogObserver, ProposalHandler, ReadHandler, ReplicatedLog, StateMachine } from './replicated-log.ts';
 
 const tagAppend = 1;
@@ -25,7 +25,7 @@ interface Entry<Command, Result> {
  * beside it while entries go on into a new file; when the snapshot is durable, what it covers is removed. So the
  * disk holds at most a few times the state, and snapshots cost no more writing than the entries did.
  */
-export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Result>, DiskHandler, RecoveryHandler {
+export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Result>, DiskHandler {
   readonly term: number;
   readonly #host: Host;
   readonly #machine: StateMachine<Command, Result>;
@@ -93,6 +93,7 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
     return this.#state === 'leading';
   }
 
+  /** Recovery calls this at most once, then `onEntry` for each later entry, in order. */
   onSnapshot(revision: number, records: readonly string[]): void {
     this.#machine.restore(records);
     this.#revision = revision;

@@ -16,7 +16,7 @@ export interface BlockEntry {
   headerChecksum: number;
   segment: Segment;
   offset: number;
-  /** Number of the oldest segment in which a record of this id may stand: what a tombstone must cover. */
+  /** Number of the oldest segment that may hold a record of this id. A tombstone must cover it. */
   oldestSegment: number;
   /** The commit group that makes it durable; see `CommitQueue.isDurable`. */
   commit: number;
@@ -51,12 +51,12 @@ export class PartitionInventory {
   }
 }
 
-/** What the log holds: by partition and id, where the block stands. Rebuilt from the log at each start. */
+/** The position of each block in the log, by partition and id. Rebuilt from the log at each start. */
 export class BlockIndex {
   readonly #partitions = new Map<number, PartitionInventory>();
   /** The same, ascending, since each heartbeat reports all of them. Undefined when there is a new one. */
   #inOrder: readonly PartitionInventory[] | undefined;
-  /** The block last put under each id: ids are unique, so this finds what is asked for in one step. */
+  /** The block last put under each id: ids are unique, so one look-up is enough. */
   readonly #byId = new Map<string, BlockEntry>();
   /** One id was stored in two partitions, so a single look-up is not enough. */
   #hasDuplicateIds = false;

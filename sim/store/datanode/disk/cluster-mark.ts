@@ -13,9 +13,9 @@ const SYNCED = 1;
 export class ClusterMark implements DiskHandler {
   readonly #host: Host;
   #cluster: string;
-  #onKept: () => void = () => {};
+  #onDurable: () => void = () => {};
 
-  /** @param cluster - As the disk has it; '' for none yet. */
+  /** @param cluster - The stored id; '' for none yet. */
   constructor(host: Host, cluster: string) {
     this.#host = host;
     this.#cluster = cluster;
@@ -25,14 +25,14 @@ export class ClusterMark implements DiskHandler {
     return this.#cluster;
   }
 
-  /** Calls back once the disk has it; at once if it has it already. */
-  keep(cluster: string, onKept: () => void): void {
+  /** Stores the id unless one is stored, and calls back when it is durable. */
+  persist(cluster: string, onDurable: () => void): void {
     if (this.#cluster !== '') {
-      onKept();
+      onDurable();
       return;
     }
     this.#cluster = cluster;
-    this.#onKept = onKept;
+    this.#onDurable = onDurable;
     const bytes = encodeName('cluster', cluster);
     const { disk } = this.#host;
     disk.append(IDENTITY_FILE, bytes, bytes.length, this, APPENDED);
@@ -40,7 +40,7 @@ export class ClusterMark implements DiskHandler {
   }
 
   onDisk(tag: number, result: DiskResult): void {
-    if (!result.ok) this.#host.abort(`disk check failed: the name of the cluster cannot be noted: ${result.error}`);
-    else if (tag === SYNCED) this.#onKept();
+    if (!result.ok) this.#host.abort(`disk check failed: the cluster id cannot be written: ${result.error}`);
+    else if (tag === SYNCED) this.#onDurable();
   }
 }

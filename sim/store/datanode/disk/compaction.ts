@@ -1,4 +1,4 @@
-import type { DiskError, DiskHandler, DiskResult } from '../../../host.ts';
+import type { DiskHandler, DiskResult } from '../../../host.ts';
 import type { BlockEntry } from './block-index.ts';
 import type { CommitWaiter } from './commit-queue.ts';
 import type { Compactor } from './compactor.ts';
@@ -10,7 +10,7 @@ import type { Segment } from './segment.ts';
 import { SegmentReader, type SegmentVisitor } from './segment-reader.ts';
 import type { UpkeepPace } from './upkeep-pace.ts';
 
-/** How the rewriting of a segment ended. `failed`: for lack of space or by a failed read; it may go better later. */
+/** How the rewriting of a segment ended. `failed`: for lack of space or by a failed read; a retry may succeed. */
 export type CompactionOutcome = 'removed' | 'damaged' | 'failed';
 
 /**
@@ -25,7 +25,7 @@ export class Compaction implements SegmentVisitor, CommitWaiter, DiskHandler {
   readonly #owner: Compactor;
   readonly #moved: BlockEntry[] = [];
   #state: 'copying' | 'syncing' | 'removing' | 'ended' = 'copying';
-  /** Live bytes of the tombstones that were met: the ledger counts them until the segment is gone. */
+  /** Live bytes of the tombstones read so far: the ledger counts them until the segment is gone. */
   #tombstoneBytes = 0;
   #failed = false;
   #damaged = false;
@@ -46,7 +46,6 @@ export class Compaction implements SegmentVisitor, CommitWaiter, DiskHandler {
   }
 
   start(): void {
-    const { config, host, salt } = this.#log;
     const segment = this.#segment;
     segment.state = 'compacting';
     if (segment.liveBytes === 0) {
@@ -54,17 +53,7 @@ export class Compaction implements SegmentVisitor, CommitWaiter, DiskHandler {
       this.#log.settle(this);
       return;
     }
-    const reader = new SegmentReader(
-      host.disk,
-      segment.file,
-      segment.lengthBytes,
-      'whole',
-      salt,
-      config.scanWindowBytes,
-      this,
-      this.#pace,
-    );
-    reader.start();
+    new SegmentReader(this.#log, segment, 'whole', this, this.#pace).start();
   }
 
   onRecord(header: RecordHeader, offset: number, record: Uint8Array | undefined): void {
@@ -93,7 +82,7 @@ export class Compaction implements SegmentVisitor, CommitWaiter, DiskHandler {
     this.#log.settle(this);
   }
 
-  onReadFailed(_error: DiskError): void {
+  onReadFailed(): void {
     this.#health.operationFailed();
     this.#failed = true;
     this.#end('failed');

@@ -1,7 +1,7 @@
 import type { TimerHandler, TimerId } from '../../../host.ts';
 import { Compaction, type CompactionOutcome } from './compaction.ts';
 import type { DiskHealth } from './disk-health.ts';
-import type { BlockLog, ShrinkListener } from './log.ts';
+import type { BlockLog } from './log.ts';
 import type { Segment } from './segment.ts';
 import type { UpkeepPace } from './upkeep-pace.ts';
 
@@ -9,13 +9,13 @@ import type { UpkeepPace } from './upkeep-pace.ts';
 const RETRY_MS = 10_000;
 
 /**
- * The space of partitions that have left the node is given back once none has left for a while, and after the longer time in any case: a
- * series of moves costs one rewriting, not one each.
+ * The space of dropped partitions is reclaimed after a quiet period, or at the latest after the longer time. So a series of moves
+ * costs one compaction.
  */
 const QUIET_MS = 5_000;
-const MOST_WAIT_MS = 60_000;
+const MAX_WAIT_MS = 60_000;
 /** A smaller dropped share is not worth rewriting a segment. */
-const LEAST_DROPPED = 0.05;
+const MIN_DROPPED_SHARE = 0.05;
 
 const RETRY = 0;
 const RECLAIM = 1;
@@ -32,13 +32,13 @@ const RECLAIM = 1;
  * Compaction keeps to a rate, and starts a segment only when it can reserve space for all its live data. So it never runs out of
  * space half-way, and always frees space on a disk full of dead data.
  */
-export class Compactor implements ShrinkListener, TimerHandler {
+export class Compactor implements TimerHandler {
   readonly #log: BlockLog;
   readonly #health: DiskHealth;
   readonly #pace: UpkeepPace;
   #running: Compaction | undefined;
   /** Segments that could not be rewritten: left alone until they shrink further, or some time has passed. */
-  readonly #given = new Map<Segment, number>();
+  readonly #skipped = new Map<Segment, number>();
 
   #timer: TimerId = 0;
   /** Times of the first and the latest drop whose space is not freed yet; undefined if there is none. */
@@ -50,22 +50,23 @@ export class Compactor implements ShrinkListener, TimerHandler {
     this.#log = log;
     this.#health = health;
     this.#pace = pace;
-    log.listen(this);
+    log.compactor = this;
   }
 
   get running(): Compaction | undefined {
     return this.#running;
   }
 
-  /** Looks for work: at the start, since the index was just rebuilt. */
   start(): void {
     this.#next();
   }
 
+  /** The segment has lost live data, or was sealed. */
   onSegmentShrunk(segment: Segment): void {
     if (this.#running === undefined && this.#isWorthwhile(segment)) this.#next();
   }
 
+  /** Blocks of a partition that has left the node were removed. */
   onDropped(): void {
     const { clock, timers } = this.#log.host;
     const nowMs = clock.nowMs();
@@ -80,11 +81,11 @@ export class Compactor implements ShrinkListener, TimerHandler {
     this.#running = undefined;
     this.#reclaimed.delete(segment);
     if (outcome === 'removed') {
-      this.#given.delete(segment);
+      this.#skipped.delete(segment);
       this.#log.forget(segment);
     } else {
       segment.state = 'sealed';
-      this.#given.set(segment, segment.liveBytes);
+      this.#skipped.set(segment, segment.liveBytes);
     }
     if (outcome === 'failed' && this.#timer === 0) this.#timer = this.#log.host.timers.after(RETRY_MS, this, RETRY);
     this.#next();
@@ -93,7 +94,7 @@ export class Compactor implements ShrinkListener, TimerHandler {
   onTimer(tag: number): void {
     if (tag === RECLAIM) return this.#reclaim();
     this.#timer = 0;
-    this.#given.clear();
+    this.#skipped.clear();
     if (this.#running === undefined) this.#next();
   }
 
@@ -101,13 +102,13 @@ export class Compactor implements ShrinkListener, TimerHandler {
     if (this.#dropped === undefined) return;
     const { clock, timers } = this.#log.host;
     const { firstMs, lastMs } = this.#dropped;
-    const leftMs = Math.min(lastMs + QUIET_MS, firstMs + MOST_WAIT_MS) - clock.nowMs();
+    const leftMs = Math.min(lastMs + QUIET_MS, firstMs + MAX_WAIT_MS) - clock.nowMs();
     if (leftMs > 0) {
       timers.after(leftMs, this, RECLAIM);
       return;
     }
     this.#dropped = undefined;
-    const isWorth = ({ droppedBytes, chargedBytes }: Segment) => droppedBytes > LEAST_DROPPED * chargedBytes;
+    const isWorth = ({ droppedBytes, chargedBytes }: Segment) => droppedBytes > MIN_DROPPED_SHARE * chargedBytes;
     for (const segment of this.#log.segments) if (isWorth(segment)) this.#reclaimed.add(segment);
     const active = this.#log.segments.at(-1);
     if (active !== undefined && this.#reclaimed.has(active) && !this.#log.endSegment()) this.onDropped();
@@ -130,8 +131,8 @@ export class Compactor implements ShrinkListener, TimerHandler {
   #isWorthwhile(segment: Segment): boolean {
     if (segment.state !== 'sealed') return false;
     if (share(segment) >= this.#log.config.compactionLiveShare && !this.#reclaimed.has(segment)) return false;
-    const given = this.#given.get(segment);
-    if (given !== undefined && segment.liveBytes >= given) return false;
+    const skippedAtBytes = this.#skipped.get(segment);
+    if (skippedAtBytes !== undefined && segment.liveBytes >= skippedAtBytes) return false;
     return this.#log.space.mayReserve('compaction', segment.liveBytes);
   }
 }

@@ -1,8 +1,9 @@
-import type { DiskError, Host } from '../../../host.ts';
+import type { DiskError, DiskResult, Host } from '../../../host.ts';
 import type { EventSink, StoreEvent } from '../../events.ts';
 import type { DataNodeConfig } from '../config.ts';
 import type { BlockEntry } from './block-index.ts';
 import type { BlockLog } from './log.ts';
+import { verifiedBody } from './record-format.ts';
 
 type CorruptionFound = Extract<StoreEvent, { kind: 'corruption' }>['found'];
 
@@ -12,7 +13,7 @@ export interface CorruptBlock {
   readonly partition: number;
 }
 
-/** A block that the disk would not read: since when, and how often. */
+/** The failed reads of one block. */
 interface Unreadable {
   readonly sinceMs: number;
   failures: number;
@@ -53,14 +54,22 @@ export class DiskHealth {
     return this.#host.clock.nowMs() - oldest <= failingWindowMs;
   }
 
-  /** An operation of the disk failed. */
   operationFailed(): void {
     this.errors += 1;
     this.#failedAtMs.push(this.#host.clock.nowMs());
     if (this.#failedAtMs.length > this.#config.failingErrors) this.#failedAtMs.shift();
   }
 
-  /** A block could not be read. Returns whether it is given up: then it was quarantined. */
+  /** Records the outcome of a block's read. Returns the body if it is intact. */
+  verify(log: BlockLog, entry: BlockEntry, result: DiskResult, found: CorruptionFound): Uint8Array | undefined {
+    const body = result.ok && result.bytes !== undefined ? verifiedBody(result.bytes, entry) : undefined;
+    if (body !== undefined) this.readSucceeded(entry);
+    else if (result.ok) this.quarantine(log, entry, found);
+    else this.readFailed(log, entry, result.error, found);
+    return body;
+  }
+
+  /** Returns whether the block was quarantined. */
   readFailed(log: BlockLog, entry: BlockEntry, error: DiskError, found: CorruptionFound): boolean {
     this.operationFailed();
     const nowMs = this.#host.clock.nowMs();
@@ -78,7 +87,6 @@ export class DiskHealth {
     return true;
   }
 
-  /** A block was read and is good. */
   readSucceeded(entry: BlockEntry): void {
     entry.verified = true;
     if (this.#unreadable.size > 0) this.#unreadable.delete(entry);

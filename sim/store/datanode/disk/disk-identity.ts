@@ -3,14 +3,14 @@ import { crc32c } from '../../../algorithms/hashes/hash.ts';
 /** The file with the ids of the disk and its cluster. */
 export const IDENTITY_FILE = 'identity';
 
-/** What the file names: the disk, from its first use, and the cluster, from its first registration on. */
-export type Named = 'disk' | 'cluster';
+/** The disk gets its id at first use; the cluster id is stored at the first registration. */
+export type IdentityKind = 'disk' | 'cluster';
 
 /** Written twice, so that one bad sector does not cost the disk its identity. */
 export const NAME_COPIES = 2;
 
 /** Encodes a name as lines that can be appended to the identity file. */
-export function encodeName(what: Named, name: string): Uint8Array {
+export function encodeName(what: IdentityKind, name: string): Uint8Array {
   const named = prefixOf(what) + name;
   // Each copy has its own two newlines, so a damaged newline spoils only one copy.
   const line = `\n${named} ${checksumOf(named)}\n`;
@@ -18,7 +18,7 @@ export function encodeName(what: Named, name: string): Uint8Array {
 }
 
 /** The name in the identity file, once for each intact copy. */
-export function decodeName(what: Named, bytes: Uint8Array): string[] {
+export function decodeName(what: IdentityKind, bytes: Uint8Array): string[] {
   const prefix = prefixOf(what);
   const lines = String.fromCharCode(...bytes).split('\n');
   return lines.flatMap((line) => {
@@ -33,7 +33,7 @@ export function saltOf(diskId: string): number {
   return crc32c(ascii(diskId));
 }
 
-function prefixOf(what: Named): string {
+function prefixOf(what: IdentityKind): string {
   return `evenkeel-${what} 1 `;
 }
 
@@ -41,8 +41,6 @@ function checksumOf(text: string): string {
   return crc32c(ascii(text)).toString(16).padStart(8, '0');
 }
 
-function ascii(text: string): Uint8Array {
-  const bytes = new Uint8Array(text.length);
-  for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
-  return bytes;
+export function ascii(text: string): Uint8Array {
+  return Uint8Array.from(text, (character) => character.charCodeAt(0));
 }

@@ -1,13 +1,13 @@
 import { type BlockLog, chargedBytes } from './log.ts';
 
-/** One block in a node's log, as it stands at the moment. */
+/** The current state of a block in a node's log. */
 export interface HeldBlock {
   readonly id: string;
   readonly partition: number;
   readonly generation: number;
   /** Declared size. */
   readonly sizeBytes: number;
-  /** What it is charged for on disk: its declared size and its header. */
+  /** Declared size plus header. */
   readonly diskBytes: number;
   /** CRC32C of its real bytes, as its header says. */
   readonly checksum: number;

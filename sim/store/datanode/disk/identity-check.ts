@@ -1,7 +1,7 @@
 import type { DiskError, DiskHandler, DiskResult, Host } from '../../../host.ts';
 import type { ClusterMark } from './cluster-mark.ts';
 import type { DiskHealth } from './disk-health.ts';
-import { decodeName, encodeName, IDENTITY_FILE, NAME_COPIES, type Named } from './disk-identity.ts';
+import { decodeName, encodeName, IDENTITY_FILE, type IdentityKind, NAME_COPIES } from './disk-identity.ts';
 
 const LISTED = 0;
 const READ = 1;
@@ -18,7 +18,7 @@ export class IdentityCheck implements DiskHandler {
   readonly #diskId: string;
   readonly #mark: ClusterMark;
   /** The names that the file should hold, as of the start of the check. */
-  #names: readonly (readonly [Named, string])[] = [];
+  #names: (readonly [IdentityKind, string])[] = [];
   #onChecked: (() => void) | undefined;
 
   constructor(host: Host, health: DiskHealth, diskId: string, mark: ClusterMark) {
@@ -32,13 +32,8 @@ export class IdentityCheck implements DiskHandler {
   run(onChecked: () => void): void {
     this.#onChecked = onChecked;
     const { cluster } = this.#mark;
-    this.#names =
-      cluster === ''
-        ? [['disk', this.#diskId]]
-        : [
-            ['disk', this.#diskId],
-            ['cluster', cluster],
-          ];
+    this.#names = [['disk', this.#diskId]];
+    if (cluster !== '') this.#names.push(['cluster', cluster]);
     this.#host.disk.list(this, LISTED);
   }
 

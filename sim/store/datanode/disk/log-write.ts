@@ -1,21 +1,15 @@
-import type { DiskHandler, DiskResult, Host } from '../../../host.ts';
+import type { DiskHandler, DiskResult } from '../../../host.ts';
 import type { CommitWaiter } from './commit-queue.ts';
+import type { BlockLog } from './log.ts';
 import type { Segment } from './segment.ts';
-import type { SpaceBudget } from './space-budget.ts';
-
-/** The part of the log that a write uses. */
-export interface WrittenLog {
-  readonly host: Host;
-  readonly space: SpaceBudget;
-}
 
 /**
  * A write to the log. Exactly one of these is called: `onStored` when it would survive a crash (with `fsync: 'never'`, when it is
  * written), or `onNoSpace` when the disk was full and the log is unchanged.
  */
 export abstract class LogWrite implements DiskHandler, CommitWaiter {
-  #state: 'idle' | 'appending' | 'appended' | 'failed' = 'idle';
-  #log: WrittenLog | undefined;
+  #failed = false;
+  #log: BlockLog | undefined;
   #segment: Segment | undefined;
   #offset = 0;
   #lengthBytes = 0;
@@ -24,19 +18,19 @@ export abstract class LogWrite implements DiskHandler, CommitWaiter {
 
   protected abstract onStored(): void;
   protected abstract onNoSpace(): void;
-  /** Takes back what the log noted of this write when it was issued. */
+  /** Rolls back the log's bookkeeping for this write. */
   protected abstract undo(): void;
 
   /** Called by the log as it issues the append; `syncs` if a commit will follow. */
   begin(
-    log: WrittenLog,
+    log: BlockLog,
     segment: Segment,
     offset: number,
     lengthBytes: number,
     chargedBytes: number,
     syncs: boolean,
   ): void {
-    this.#state = 'appending';
+    this.#failed = false;
     this.#log = log;
     this.#segment = segment;
     this.#offset = offset;
@@ -50,18 +44,17 @@ export abstract class LogWrite implements DiskHandler, CommitWaiter {
     const segment = this.#segment;
     if (segment === undefined) return;
     if (result.ok) {
-      this.#state = 'appended';
       if (!this.#syncs) this.onStored();
       return;
     }
-    this.#state = 'failed';
+    this.#failed = true;
     if (result.error !== 'no-space') {
       this.#log?.host.abort(`append to ${segment.file} failed: ${result.error}`);
       return;
     }
     this.#log?.space.onNoSpace();
     segment.chargedBytes -= this.#chargedBytes;
-    // Unless a later append has set it right already.
+    // A later append may have corrected the length already.
     if (segment.lengthBytes === this.#offset + this.#lengthBytes) segment.lengthBytes = this.#offset;
     this.undo();
     if (!this.#syncs) this.onNoSpace();
@@ -69,7 +62,7 @@ export abstract class LogWrite implements DiskHandler, CommitWaiter {
 
   /** The sync that covers the append has ended. */
   onDurable(): void {
-    if (this.#state === 'failed') this.onNoSpace();
+    if (this.#failed) this.onNoSpace();
     else this.onStored();
   }
 }

@@ -3,26 +3,21 @@ import type { BlockRef } from '../../model.ts';
 import type { DataNodeConfig } from '../config.ts';
 import { type BlockEntry, BlockIndex } from './block-index.ts';
 import { CommitQueue, type CommitWaiter } from './commit-queue.ts';
+import type { Compactor } from './compactor.ts';
 import type { LogWrite } from './log-write.ts';
 import { encodeBlock, encodeTombstone, headerBytes, headerChecksumOf, type RecordHeader } from './record-format.ts';
 import { Segment } from './segment.ts';
 import { SpaceBudget } from './space-budget.ts';
 import { TombstoneLedger } from './tombstone-ledger.ts';
 
-/** Is notified when a segment has lost live data, or is full. */
-export interface ShrinkListener {
-  onSegmentShrunk(segment: Segment): void;
-  /** Partitions, or parts of them, have left the node. */
-  onDropped(): void;
+/** Disk space that a block counts for: its declared size and its header. */
+export function chargedBytes(entry: BlockEntry): number {
+  return headerBytes(entry.id.length, entry.lengthBytes) + entry.sizeBytes;
 }
 
-/** What a block is charged for on disk: its declared size and its header. */
-export function chargedBytes(entry: {
-  readonly id: string;
-  readonly lengthBytes: number;
-  readonly sizeBytes: number;
-}): number {
-  return headerBytes(entry.id.length, entry.lengthBytes) + entry.sizeBytes;
+/** Real length of a block's record. */
+export function recordBytes(entry: BlockEntry): number {
+  return headerBytes(entry.id.length, entry.lengthBytes) + entry.lengthBytes;
 }
 
 /**
@@ -41,7 +36,8 @@ export class BlockLog {
   /** Where header checksums start: see record-format.ts. */
   readonly salt: number;
   readonly #syncs: boolean;
-  #listener: ShrinkListener | undefined;
+  /** Undefined during the start-up scan. */
+  compactor: Compactor | undefined;
 
   constructor(host: Host, config: DataNodeConfig, salt: number) {
     this.host = host;
@@ -52,9 +48,9 @@ export class BlockLog {
     this.#syncs = config.fsync === 'always-group';
   }
 
-  /** From now on `listener` is notified of every segment that shrinks. */
-  listen(listener: ShrinkListener): void {
-    this.#listener = listener;
+  /** Whether there is space for a client's block. */
+  admits({ id, sizeBytes }: BlockRef, body: Uint8Array): boolean {
+    return this.space.admits(headerBytes(id.length, body.length) + sizeBytes);
   }
 
   /** Appends a block, in place of any other of its id. */
@@ -90,7 +86,7 @@ export class BlockLog {
     return entry;
   }
 
-  /** Takes back a put that found no space: `previous` counts again. */
+  /** Rolls back a put that found no space: `previous` counts again. */
   undoPut(entry: BlockEntry, previous: BlockEntry | undefined): void {
     this.#shrink(entry.segment, chargedBytes(entry));
     if (this.index.get(entry.partition, entry.id) !== entry) return;
@@ -126,10 +122,10 @@ export class BlockLog {
   drop(entries: readonly BlockEntry[], write: LogWrite): void {
     for (const entry of entries) entry.segment.droppedBytes += chargedBytes(entry);
     this.remove(entries, write);
-    this.#listener?.onDropped();
+    this.compactor?.onDropped();
   }
 
-  /** Takes back a removal that found no space. Its entries in the ledger stay, and cost nothing but their bytes. */
+  /** Rolls back a removal that found no space. Its entries in the ledger stay, and cost nothing but their bytes. */
   undoRemove(entries: readonly BlockEntry[]): void {
     for (const entry of entries) {
       if (this.index.get(entry.partition, entry.id) !== undefined) continue;
@@ -149,7 +145,7 @@ export class BlockLog {
     entry.commit = this.commits.join(segment, write);
   }
 
-  /** Takes back a relocation that found no space. */
+  /** Rolls back a relocation that found no space. */
   undoRelocation(entry: BlockEntry, from: Segment, offset: number): void {
     const charge = chargedBytes(entry);
     entry.segment.liveBytes -= charge;
@@ -210,8 +206,7 @@ export class BlockLog {
 
   /** Reads a block's whole record. */
   read(entry: BlockEntry, handler: DiskHandler, tag: number): void {
-    const lengthBytes = headerBytes(entry.id.length, entry.lengthBytes) + entry.lengthBytes;
-    this.host.disk.read(entry.segment.file, entry.offset, lengthBytes, chargedBytes(entry), handler, tag);
+    this.host.disk.read(entry.segment.file, entry.offset, recordBytes(entry), chargedBytes(entry), handler, tag);
   }
 
   /** Whether the block would survive a crash, and so may be returned. */
@@ -240,7 +235,7 @@ export class BlockLog {
     return true;
   }
 
-  /** A segment's file is gone for good. */
+  /** Called when a segment's file has been removed. */
   forget(segment: Segment): void {
     this.segments.splice(this.segments.indexOf(segment), 1);
     this.tombstones.onRemoved(segment);
@@ -249,7 +244,7 @@ export class BlockLog {
   /** Ends the active segment, so that compaction may take it. */
   #seal(segment: Segment): void {
     segment.state = 'sealed';
-    this.#listener?.onSegmentShrunk(segment);
+    this.compactor?.onSegmentShrunk(segment);
   }
 
   #activeSegment(): Segment {
@@ -278,7 +273,7 @@ export class BlockLog {
 
   #shrink(segment: Segment, charge: number): void {
     segment.liveBytes -= charge;
-    this.#listener?.onSegmentShrunk(segment);
+    this.compactor?.onSegmentShrunk(segment);
   }
 }
 

@@ -39,7 +39,6 @@ const NO_BYTES = new Uint8Array(0);
 /** Memory for encoded records. It never hands out the same bytes twice, so nodes may share it. */
 const arena = new ByteArena();
 
-/** What a record says, without its body. */
 export interface RecordHeader {
   readonly type: RecordType;
   readonly id: string;
@@ -53,12 +52,12 @@ export interface RecordHeader {
   readonly checksum: number;
   /** The header's own checksum. */
   readonly headerChecksum: number;
-  /** Tombstones: the segments, both included, in which older records of this id may stand. */
+  /** Tombstones: the segments, both included, that may hold older records of this id. */
   readonly firstCovered: number;
   readonly lastCovered: number;
 }
 
-/** What both the index and the record say of a block. */
+/** The fields that the index and the record share. */
 export type BlockFields = Pick<
   RecordHeader,
   'id' | 'partition' | 'generation' | 'sizeBytes' | 'lengthBytes' | 'checksum'
@@ -104,7 +103,7 @@ export function encodeBlock(block: BlockFields, body: Uint8Array, salt: number):
   return encode(BLOCK, block, block.sizeBytes, block.checksum, body, 0, 0, salt);
 }
 
-/** Encodes the tombstone of a block whose records stand in segments `firstCovered` to `lastCovered`. */
+/** Encodes the tombstone of a block whose records are in segments `firstCovered` to `lastCovered`. */
 export function encodeTombstone(
   block: BlockFields,
   firstCovered: number,
@@ -154,7 +153,7 @@ function encode(
 }
 
 /**
- * Parses the header that begins at `at`. `incomplete` means that what stands there may be a header, but the bytes end
+ * Parses the header that begins at `at`. `incomplete` means that a header may begin there, but the bytes end
  * before it does; `invalid` that it is none or fails its checksum.
  */
 export function decodeHeader(bytes: Uint8Array, at: number, salt: number): RecordHeader | 'incomplete' | 'invalid' {

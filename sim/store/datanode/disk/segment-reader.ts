@@ -1,12 +1,14 @@
 import type { Disk, DiskError, DiskHandler, DiskResult } from '../../../host.ts';
+import type { BlockLog } from './log.ts';
 import { decodeHeader, getU32, headerBytes, RECORD_MAGIC, type RecordHeader } from './record-format.ts';
+import type { Segment } from './segment.ts';
 import type { TurnHandler, UpkeepPace } from './upkeep-pace.ts';
 
 /** Receives the records of a segment, in the order of the file. The last call is `onEnd` or `onReadFailed`. */
 export interface SegmentVisitor {
   /** A record with a good header. `record` is all of it when whole records are read, and its body is yet unverified. */
   onRecord(header: RecordHeader, offset: number, record: Uint8Array | undefined): void;
-  /** Bytes that are no record, with a good record after them. */
+  /** Invalid bytes were skipped, and a valid record follows. */
   onUnreadable(): void;
   /** The end. After `readableBytes` there is neither a record nor the beginning of a complete one. */
   onEnd(readableBytes: number): void;
@@ -30,7 +32,7 @@ export class SegmentReader implements DiskHandler, TurnHandler {
   readonly #windowBytes: number;
   readonly #visitor: SegmentVisitor;
   readonly #pace: UpkeepPace | undefined;
-  #state: 'walking' | 'paying' | 'settling' | 'stopped' = 'walking';
+  #state: 'walking' | 'paying' | 'settling' = 'walking';
   #window: Uint8Array = new Uint8Array(0);
   /** Offsets in the file: of the window, of what is looked at next, of the first byte that could not be read. */
   #windowAt = 0;
@@ -40,38 +42,23 @@ export class SegmentReader implements DiskHandler, TurnHandler {
   /** Declared bytes that were read and not charged yet: the next read pays for them. */
   #owedBytes = 0;
 
-  constructor(
-    disk: Disk,
-    file: string,
-    lengthBytes: number,
-    mode: 'skim' | 'whole',
-    salt: number,
-    windowBytes: number,
-    visitor: SegmentVisitor,
-    pace?: UpkeepPace,
-  ) {
-    this.#disk = disk;
-    this.#file = file;
-    this.#lengthBytes = lengthBytes;
+  constructor(log: BlockLog, segment: Segment, mode: 'skim' | 'whole', visitor: SegmentVisitor, pace?: UpkeepPace) {
+    this.#disk = log.host.disk;
+    this.#file = segment.file;
+    this.#lengthBytes = segment.lengthBytes;
     this.#mode = mode;
-    this.#salt = salt;
-    this.#windowBytes = windowBytes;
+    this.#salt = log.salt;
+    this.#windowBytes = log.config.scanWindowBytes;
     this.#visitor = visitor;
     this.#pace = pace;
   }
 
-  /** Begins. The visitor is never called before this returns. */
+  /** The visitor is never called before this returns. */
   start(): void {
     this.#fetch(0, this.#windowBytes);
   }
 
-  /** Stops without calling the visitor again. */
-  stop(): void {
-    this.#state = 'stopped';
-  }
-
   onDisk(_tag: number, result: DiskResult): void {
-    if (this.#state === 'stopped') return;
     if (!result.ok) this.#visitor.onReadFailed(result.error);
     else if (this.#state === 'settling') this.#end();
     else if (this.#state === 'paying') {
@@ -94,9 +81,8 @@ export class SegmentReader implements DiskHandler, TurnHandler {
     else this.#pace.awaitTurn(this);
   }
 
-  /** It may read now: the next window, or a byte that only stands for declared bytes that were not charged yet. */
+  /** Reads the next window, or a byte that only stands for declared bytes that were not charged yet. */
   onTurn(): void {
-    if (this.#state === 'stopped') return;
     const walking = this.#state === 'walking';
     const lengthBytes = walking ? this.#wantedBytes : 1;
     const chargeBytes = this.#owedBytes + (walking ? lengthBytes : 0);
@@ -168,7 +154,6 @@ export class SegmentReader implements DiskHandler, TurnHandler {
   }
 
   #end(): void {
-    this.#state = 'stopped';
     this.#visitor.onEnd(this.#unreadableAt >= 0 ? this.#unreadableAt : this.#at);
   }
 }

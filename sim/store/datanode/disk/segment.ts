@@ -5,7 +5,7 @@ export class Segment {
   readonly file: string;
   /** Real length of the file. */
   lengthBytes = 0;
-  /** What the file is charged for. */
+  /** Disk space by declared sizes. */
   chargedBytes = 0;
   /** The part of `chargedBytes` that is still needed. */
   liveBytes = 0;

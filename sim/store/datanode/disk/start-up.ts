@@ -15,7 +15,7 @@ export interface OpenedDisk {
   readonly cluster: string;
   readonly log: BlockLog;
   readonly health: DiskHealth;
-  /** What was on the disk before. */
+  /** The files found at start-up. */
   readonly files: readonly FileInfo[];
 }
 
@@ -47,7 +47,7 @@ export class StartUp implements DiskHandler, SegmentVisitor {
   #diskId = '';
   #cluster = '';
   #log: BlockLog | undefined;
-  /** Index of the segment that is being walked through. */
+  /** Index of the segment that is being scanned. */
   #scanned = 0;
   #syncsOpen = 0;
 
@@ -122,7 +122,7 @@ export class StartUp implements DiskHandler, SegmentVisitor {
     this.#nextSegment();
   }
 
-  /** Segments are charged for what the disk says: the declared sizes in their headers may have rotted. */
+  /** Takes the segments' sizes from the disk, since the sizes in their headers may be corrupt. */
   #readCharges(files: readonly FileInfo[]): void {
     const charges = new Map(files.map(({ name, chargedBytes }) => [name, chargedBytes]));
     for (const segment of this.#log?.segments ?? []) segment.chargedBytes = charges.get(segment.file) ?? 0;
@@ -135,16 +135,7 @@ export class StartUp implements DiskHandler, SegmentVisitor {
     const segment = log.segments[this.#scanned];
     if (segment === undefined) return this.#sync(log);
     const mode = this.#mayBeUnsynced ? 'whole' : 'skim';
-    const { disk } = this.#host;
-    new SegmentReader(
-      disk,
-      segment.file,
-      segment.lengthBytes,
-      mode,
-      log.salt,
-      this.#config.scanWindowBytes,
-      this,
-    ).start();
+    new SegmentReader(log, segment, mode, this).start();
   }
 
   get #mayBeUnsynced(): boolean {
@@ -189,9 +180,7 @@ export class StartUp implements DiskHandler, SegmentVisitor {
 
   /** What survived a crash may still be only in memory: until it is synced, it must not be taken for stored. */
   #sync(log: BlockLog): void {
-    log.segments.forEach((segment, index) => {
-      if (index < log.segments.length - 1) segment.state = 'sealed';
-    });
+    for (const segment of log.segments.slice(0, -1)) segment.state = 'sealed';
     const unsynced = log.segments.slice(-UNSYNCED_SEGMENTS);
     this.#syncsOpen = unsynced.length;
     for (const segment of unsynced) this.#host.disk.sync(segment.file, this, SYNCED);

@@ -1,6 +1,5 @@
 import type { Segment } from './segment.ts';
 
-/** One tombstone that is still needed. */
 interface Tombstone {
   readonly segment: Segment;
   readonly firstCovered: number;
@@ -9,8 +8,8 @@ interface Tombstone {
 }
 
 /**
- * Which tombstones are still needed. A tombstone says which segments may hold older records of its id; once they are
- * all gone nothing could come back to life at the next start, and the tombstone is garbage like any other.
+ * Tracks which tombstones are still needed. A tombstone says which segments may hold older records of its id; once they are
+ * all gone the block cannot reappear at the next start, and the tombstone is garbage like any other.
  */
 export class TombstoneLedger {
   readonly #segments: readonly Segment[];
@@ -47,7 +46,7 @@ export class TombstoneLedger {
     return segment !== undefined && segment.number <= lastCovered;
   }
 
-  /** A segment has left the log: drops what stood in it and what only it had needed. */
+  /** Drops the tombstones in a removed segment, and those that covered no other segment. */
   onRemoved(removed: Segment): void {
     this.#tombstones = this.#tombstones.filter((tombstone) => {
       if (tombstone.segment === removed) return false;

@@ -11,12 +11,11 @@ export interface Workload {
   readonly inFlight: number;
 }
 
-/** Settings of an {@link UpkeepPace}. */
 export interface PaceLimits {
   readonly bytesPerSecond: number;
   /** Requests in progress beyond which upkeep waits. */
   readonly yieldAboveInFlight: number;
-  /** How long one step may be put off by requests: under constant load upkeep goes slowly, but it goes. */
+  /** Longest delay of one step, so that upkeep makes progress under constant load. */
   readonly maxDelayMs: number;
 }
 
@@ -46,7 +45,7 @@ export class UpkeepPace implements TimerHandler {
   awaitTurn(waiter: TurnHandler): void {
     this.#waiter = waiter;
     this.#sinceMs = Math.max(this.#host.clock.nowMs(), this.#paidUntilMs);
-    this.#look();
+    this.#tryTurn();
   }
 
   /** A step moves this many bytes: the next one waits until the rate allows it. */
@@ -55,17 +54,16 @@ export class UpkeepPace implements TimerHandler {
     this.#paidUntilMs = Math.max(this.#paidUntilMs, nowMs) + (1000 * bytes) / this.#limits.bytesPerSecond;
   }
 
-  /** Ends the wait. */
   cancel(): void {
     this.#host.timers.cancel(this.#timer);
     this.#waiter = undefined;
   }
 
   onTimer(): void {
-    this.#look();
+    this.#tryTurn();
   }
 
-  #look(): void {
+  #tryTurn(): void {
     const waiter = this.#waiter;
     if (waiter === undefined) return;
     const nowMs = this.#host.clock.nowMs();

@@ -4,8 +4,8 @@ import type { BlockAt } from '../state/commands.ts';
 import type { Garbage, Partition } from '../state/partition.ts';
 import type { Leader } from './leader.ts';
 
-const mostPerCommand = 256;
-const mostPerEntry = 1_024;
+const maxPerCommand = 256;
+const maxPerEntry = 1_024;
 
 /**
  * Has data nodes delete what is no longer needed: blocks of replaced and deleted versions once they are old enough, and copies of
@@ -58,7 +58,7 @@ export class Collector {
       for (const node of partition.holders()) {
         if (!state.nodes.isUp(node) || this.hasConfirmed(node, garbage.id)) continue;
         const batch = batches.get(node) ?? [];
-        if (batch.length < mostPerCommand) batch.push({ id: garbage.id, partition: partition.number });
+        if (batch.length < maxPerCommand) batch.push({ id: garbage.id, partition: partition.number });
         batches.set(node, batch);
       }
     }
@@ -76,15 +76,15 @@ export class Collector {
       if (everywhere) blocks.push({ id: garbage.id, partition: partition.number });
     }
     const [oldest] = state.objects.tombstones.values();
-    const toBury =
+    const hasExpiredTombstone =
       oldest !== undefined &&
       oldest.pendingBlocks <= 0 &&
       clock.nowMs() - oldest.sinceMs > this.#leader.settings.tombstoneMs;
-    if (blocks.length === 0 && !toBury) return;
+    if (blocks.length === 0 && !hasExpiredTombstone) return;
     for (const { id } of blocks) this.#confirmed.delete(id);
     // One entry a round would fall behind the writes of a large cluster.
     do {
-      this.#leader.propose({ kind: 'garbage.collected', atMs: clock.nowMs(), blocks: blocks.splice(0, mostPerEntry) });
+      this.#leader.propose({ kind: 'garbage.collected', atMs: clock.nowMs(), blocks: blocks.splice(0, maxPerEntry) });
     } while (blocks.length > 0);
   }
 

@@ -3,27 +3,23 @@ import { blockDigest } from '../../messages/block-digest.ts';
 import type { Heartbeat } from '../../messages/node.ts';
 import type { Partition } from '../state/partition.ts';
 import type { MetadataState } from '../state/state.ts';
-
-/** Looks up whether a node has confirmed the deletion of garbage. */
-export interface Confirmations {
-  hasConfirmed(node: NodeId, id: string): boolean;
-}
+import type { Collector } from './collector.ts';
 
 /**
- * Compares the digests that ride on heartbeats with what the state expects, in one step for each partition. Writes under way
+ * Compares the digests in heartbeats with what the state expects, in one step for each partition. Writes under way
  * make any digest differ for a moment, so what counts is for how long one has differed at every beat.
  */
 export class DigestWatch {
   readonly #state: MetadataState;
-  readonly #confirmations: Confirmations;
+  readonly #collector: Collector;
   /** By node and partition, since when it differs. */
   readonly #differsSince = new Map<NodeId, Map<number, number>>();
-  /** By node, the partitions of which its last beat said that it has blocks. */
+  /** By node, the partitions listed in its last heartbeat. */
   readonly #reported = new Map<NodeId, ReadonlySet<number>>();
 
-  constructor(state: MetadataState, confirmations: Confirmations) {
+  constructor(state: MetadataState, collector: Collector) {
     this.#state = state;
-    this.#confirmations = confirmations;
+    this.#collector = collector;
   }
 
   /** Called after a heartbeat's reports were applied. */
@@ -40,7 +36,7 @@ export class DigestWatch {
   }
 
   /** Finds partitions that a node does not report. Heartbeats list only partitions with blocks, so the node has none of them. */
-  lookForAbsent(nowMs: number): void {
+  compareUnreported(nowMs: number): void {
     for (const partition of this.#state.partitions) {
       for (const node of partition.holders()) {
         const reported = this.#reported.get(node);
@@ -64,7 +60,7 @@ export class DigestWatch {
     const partition = this.#state.partition(number);
     if (partition === undefined) return;
     let differs = this.#differsSince.get(node);
-    if (this.#fits(partition, node, digest) || partition.dropping.has(node)) {
+    if (this.#matches(partition, node, digest) || partition.dropping.has(node)) {
       differs?.delete(number);
       return;
     }
@@ -75,12 +71,12 @@ export class DigestWatch {
     if (!differs.has(number)) differs.set(number, nowMs);
   }
 
-  #fits(partition: Partition, node: NodeId, digest: number): boolean {
+  #matches(partition: Partition, node: NodeId, digest: number): boolean {
     let expected = partition.expectedDigest(node);
     if (digest === expected) return true;
     if (partition.garbage.size === 0 || !partition.isHolder(node)) return false;
     for (const { id, checksum } of partition.garbage.values()) {
-      if (this.#confirmations.hasConfirmed(node, id)) expected = (expected ^ blockDigest(id, checksum)) >>> 0;
+      if (this.#collector.hasConfirmed(node, id)) expected = (expected ^ blockDigest(id, checksum)) >>> 0;
     }
     return digest === expected;
   }

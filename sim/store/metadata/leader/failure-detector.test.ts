@@ -113,15 +113,15 @@ describe('the failure detector', () => {
 describe('peers that cannot reach a node', () => {
   it('make it suspect although it beats, if there are two of them, but never down', () => {
     const { detector, peers, judge } = stage();
-    peers.noteUnreachable('data-2', ['n'], 6, 1_000);
+    peers.onUnreachable('data-2', ['n'], 6, 1_000);
     expect(judge(node('up'), 1_000)).toEqual([]);
-    peers.noteUnreachable('data-3', ['n'], 6, 2_000);
+    peers.onUnreachable('data-3', ['n'], 6, 2_000);
     expect(judge(node('up'), 2_000)).toMatchObject([
       { liveness: 'suspect', why: '2 peers cannot reach it: data-2, data-3' },
     ]);
     for (let ms = 2_000; ms < 60_000; ms += 1_000) {
       detector.beat('n', ms);
-      for (const peer of ['data-2', 'data-3']) peers.noteUnreachable(peer, ['n'], 6, ms);
+      for (const peer of ['data-2', 'data-3']) peers.onUnreachable(peer, ['n'], 6, ms);
       expect(judge(node('suspect'), ms)).toEqual([]);
     }
   });
@@ -131,7 +131,7 @@ describe('peers that cannot reach a node', () => {
     const lengths: number[] = [];
     let nowMs = 0;
     for (let i = 0; i < 3; i++) {
-      for (const peer of ['data-2', 'data-3']) peers.noteUnreachable(peer, ['n'], 6, nowMs);
+      for (const peer of ['data-2', 'data-3']) peers.onUnreachable(peer, ['n'], 6, nowMs);
       const beganMs = nowMs;
       detector.beat('n', nowMs);
       expect(judge(node('up'), nowMs)).toMatchObject([{ liveness: 'suspect' }]);
@@ -146,7 +146,7 @@ describe('peers that cannot reach a node', () => {
 
   it('are ignored if they report most nodes', () => {
     const { peers, judge } = stage();
-    for (const peer of ['data-2', 'data-3']) peers.noteUnreachable(peer, ['n', 'a', 'b', 'c'], 6, 1_000);
+    for (const peer of ['data-2', 'data-3']) peers.onUnreachable(peer, ['n', 'a', 'b', 'c'], 6, 1_000);
     expect(judge(node('up'), 1_000)).toEqual([]);
   });
 
@@ -160,14 +160,14 @@ describe('peers that cannot reach a node', () => {
       nodes: [{ node: 'n', attempts, failures, timeouts: failures, p50Ms: 0 }],
       controlBytes: 0,
     });
-    peers.noteReport('gateway-1', report(9, 9), 6, 1_000);
-    peers.noteReport('gateway-2', report(9, 8), 6, 1_000);
+    peers.onReport('gateway-1', report(9, 9), 6, 1_000);
+    peers.onReport('gateway-2', report(9, 8), 6, 1_000);
     expect(judge(node('up'), 1_000)).toEqual([]);
     const hot = report(90, 90);
     const usual = { node: 'm', attempts: 30, failures: 0, timeouts: 0, p50Ms: 5 };
-    peers.noteReport('gateway-2', { ...hot, nodes: [...hot.nodes, usual] }, 6, 1_000);
+    peers.onReport('gateway-2', { ...hot, nodes: [...hot.nodes, usual] }, 6, 1_000);
     expect(judge(node('up'), 1_000), 'hot, not cut off').toEqual([]);
-    peers.noteReport('gateway-2', report(9, 9), 6, 1_000);
+    peers.onReport('gateway-2', report(9, 9), 6, 1_000);
     expect(judge(node('up'), 1_000)).toMatchObject([{ liveness: 'suspect' }]);
   });
 });

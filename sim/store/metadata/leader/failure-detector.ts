@@ -91,7 +91,7 @@ export class FailureDetector {
     for (const record of nodes) {
       const { description, liveness, membership } = record;
       if (liveness === 'down' || membership === 'left' || !this.#lastBeatMs.has(description.id)) continue;
-      const found = this.#found(record, judgement);
+      const found = this.#assess(record, judgement);
       if (found.liveness === liveness) continue;
       const { id: node, incarnation } = description;
       const falls = found.liveness === 'down' ? this.#falls(record, judgement.clusterMs) : undefined;
@@ -100,7 +100,7 @@ export class FailureDetector {
     return changes;
   }
 
-  #found(record: NodeRecord, { nowMs, clusterMs, mayMarkDown }: Judgement): Pick<LivenessChange, 'liveness' | 'why'> {
+  #assess(record: NodeRecord, { nowMs, clusterMs, mayMarkDown }: Judgement): Pick<LivenessChange, 'liveness' | 'why'> {
     const { id } = record.description;
     const silentMs = this.silentMs(id, nowMs);
     const silent = `silent for ${(silentMs / 1_000).toFixed(1)} s`;
@@ -109,8 +109,8 @@ export class FailureDetector {
       return { liveness: 'down', why: silent };
     if (silentMs > this.#settings.suspectAfterMs) return { liveness: 'suspect', why: silent };
     if (this.heldMs(record, clusterMs) > 0) return { liveness: 'suspect', why: 'flapping' };
-    const accused = this.#peers.verdict(id, nowMs);
-    if (accused !== undefined) return { liveness: 'suspect', why: accused };
+    const reported = this.#peers.verdict(id, nowMs);
+    if (reported !== undefined) return { liveness: 'suspect', why: reported };
     return { liveness: 'up', why: record.falls > 1 ? 'has beaten steadily again' : 'beats again' };
   }
 

@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../host.ts';
 
-const mostDoublings = 6;
+const maxDoublings = 6;
 
 /** The hold-down time after `times` occurrences: it doubles with each repeat, up to 64 times the base. */
 export function holdDownMs(baseMs: number, times: number): number {
-  return baseMs * (1 << Math.max(0, Math.min(times - 1, mostDoublings)));
+  return baseMs * (1 << Math.max(0, Math.min(times - 1, maxDoublings)));
 }
 
 interface Finding {
@@ -13,7 +13,7 @@ interface Finding {
 }
 
 /**
- * The least time for which findings against nodes last. It grows each time that a finding recurs soon, so a node that comes and
+ * The minimum time for which a node stays suspect or gray. It grows with each early relapse, so a node that comes and
  * goes causes few changes: as routers damp flapping routes (RFC 2439), and Envoy ejects outliers.
  */
 export class HoldDown {
@@ -29,11 +29,8 @@ export class HoldDown {
 
   begin(node: NodeId, nowMs: number): void {
     const finding = this.#findings.get(node);
-    if (finding === undefined) this.#findings.set(node, { times: 1, sinceMs: nowMs });
-    else {
-      finding.times = nowMs - finding.sinceMs > this.#forgetMs ? 1 : finding.times + 1;
-      finding.sinceMs = nowMs;
-    }
+    const isRepeat = finding !== undefined && nowMs - finding.sinceMs <= this.#forgetMs;
+    this.#findings.set(node, { times: isRepeat ? finding.times + 1 : 1, sinceMs: nowMs });
   }
 
   /** The remaining hold-down time; 0 if the finding may be cleared. */

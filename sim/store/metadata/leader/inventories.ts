@@ -2,9 +2,10 @@ import type { NodeId } from '../../../host.ts';
 import type { MetadataReply } from '../../messages/metadata.ts';
 import type { Heartbeat, InventoryBlock, NodeInventory } from '../../messages/node.ts';
 import type { ProposalHandler } from '../../raft/replicated-log.ts';
-import type { BlockAt, CommandResult } from '../state/commands.ts';
+import type { BlockAt, CommandResult, PartitionCopy } from '../state/commands.ts';
 import type { Partition } from '../state/partition.ts';
-import { type Confirmations, DigestWatch } from './digest-watch.ts';
+import type { Collector } from './collector.ts';
+import { DigestWatch } from './digest-watch.ts';
 import type { Leader } from './leader.ts';
 
 /** An inventory that a node was asked for, and the state of its partition at that time. */
@@ -12,11 +13,11 @@ interface OpenInventory {
   readonly commandId: number;
   readonly partition: number;
   readonly askedMs: number;
-  readonly thoughtHeld: ReadonlySet<string>;
-  readonly thoughtLacking: ReadonlySet<string>;
+  readonly expectedHeld: ReadonlySet<string>;
+  readonly expectedLacking: ReadonlySet<string>;
 }
 
-const silenceMs = 30_000;
+const inventoryTimeoutMs = 30_000;
 
 /**
  * Finds blocks that nodes hold and should not, and blocks that they should hold and lack. It requests an inventory where a digest
@@ -34,9 +35,9 @@ export class Inventories implements ProposalHandler<CommandResult> {
   #lastTag = 0;
   #dropping = false;
 
-  constructor(leader: Leader, confirmations: Confirmations) {
+  constructor(leader: Leader, collector: Collector) {
     this.#leader = leader;
-    this.#watch = new DigestWatch(leader.state, confirmations);
+    this.#watch = new DigestWatch(leader.state, collector);
   }
 
   /** Called after a heartbeat's reports were applied. */
@@ -58,9 +59,9 @@ export class Inventories implements ProposalHandler<CommandResult> {
     const { state, settings, clock, safeMode } = this.#leader;
     if (safeMode.active) return;
     const nowMs = clock.nowMs();
-    for (const [node, { askedMs }] of this.#open) if (nowMs - askedMs > silenceMs) this.#close(node);
-    this.#watch.lookForAbsent(nowMs);
-    const strays: { readonly partition: number; readonly node: NodeId }[] = [];
+    for (const [node, { askedMs }] of this.#open) if (nowMs - askedMs > inventoryTimeoutMs) this.#close(node);
+    this.#watch.compareUnreported(nowMs);
+    const strays: PartitionCopy[] = [];
     for (const { description, liveness } of state.nodes.all()) {
       const { id } = description;
       if (liveness !== 'up') continue;
@@ -74,7 +75,6 @@ export class Inventories implements ProposalHandler<CommandResult> {
     this.#drop(strays);
   }
 
-  /** A node reports its blocks. */
   onInventory(inventory: NodeInventory): MetadataReply {
     const { id, incarnation, commandId, partition: number } = inventory;
     const { state, clock } = this.#leader;
@@ -91,11 +91,11 @@ export class Inventories implements ProposalHandler<CommandResult> {
     const present = new Map(inventory.blocks.map((block) => [block.id, block]));
     const held: BlockAt[] = [];
     const lacking: BlockAt[] = [];
-    for (const block of open.thoughtLacking) {
+    for (const block of open.expectedLacking) {
       if (partition.lacks(id, block) && isGood(partition, present.get(block)))
         held.push({ id: block, partition: number });
     }
-    for (const block of open.thoughtHeld) {
+    for (const block of open.expectedHeld) {
       if (!partition.blocks.has(block) || partition.lacks(id, block)) continue;
       if (!isGood(partition, present.get(block))) lacking.push({ id: block, partition: number });
     }
@@ -104,7 +104,7 @@ export class Inventories implements ProposalHandler<CommandResult> {
       this.#decide(id, number, 'correct', why);
       this.#leader.propose({ kind: 'node.report', atMs: clock.nowMs(), node: id, held, lacking, dropped: [] });
     }
-    this.#judgeUnknown(id, partition, inventory.blocks);
+    this.#collectOrphans(id, partition, inventory.blocks);
     return { kind: 'inventory.noted' };
   }
 
@@ -121,7 +121,7 @@ export class Inventories implements ProposalHandler<CommandResult> {
   }
 
   /** Blocks that are not in the state. Young ones are uploads that may still be committed. */
-  #judgeUnknown(node: NodeId, { number, blocks, garbage }: Partition, present: readonly InventoryBlock[]): void {
+  #collectOrphans(node: NodeId, { number, blocks, garbage }: Partition, present: readonly InventoryBlock[]): void {
     const { state, settings, clock } = this.#leader;
     const old: BlockAt[] = [];
     const condemned: BlockAt[] = [];
@@ -141,7 +141,7 @@ export class Inventories implements ProposalHandler<CommandResult> {
   }
 
   /** Drops copies on nodes that are no holders. */
-  #drop(strays: readonly { readonly partition: number; readonly node: NodeId }[]): void {
+  #drop(strays: readonly PartitionCopy[]): void {
     if (strays.length === 0 || this.#dropping) return;
     this.#dropping = true;
     for (const { partition, node } of strays)
@@ -164,16 +164,12 @@ export class Inventories implements ProposalHandler<CommandResult> {
   #ask(node: NodeId, partition: Partition, nowMs: number): void {
     const { outbox, ids } = this.#leader;
     const commandId = ids.next();
-    const thoughtLacking = new Set(partition.missing.get(node)?.keys());
-    const thoughtHeld = new Set<string>();
-    for (const id of partition.blocks.keys()) if (!thoughtLacking.has(id)) thoughtHeld.add(id);
-    this.#open.set(node, { commandId, partition: partition.number, askedMs: nowMs, thoughtHeld, thoughtLacking });
-    let asked = this.#askedMs.get(node);
-    if (asked === undefined) {
-      asked = new Map();
-      this.#askedMs.set(node, asked);
-    }
-    asked.set(partition.number, nowMs);
+    const expectedLacking = new Set(partition.missing.get(node)?.keys());
+    const expectedHeld = new Set<string>();
+    for (const id of partition.blocks.keys()) if (!expectedLacking.has(id)) expectedHeld.add(id);
+    this.#open.set(node, { commandId, partition: partition.number, askedMs: nowMs, expectedHeld, expectedLacking });
+    const asked = this.#askedMs.get(node) ?? new Map<number, number>();
+    this.#askedMs.set(node, asked.set(partition.number, nowMs));
     outbox.add(node, { kind: 'inventory', commandId, partition: partition.number });
   }
 
@@ -185,7 +181,7 @@ export class Inventories implements ProposalHandler<CommandResult> {
   }
 
   #decide(node: NodeId, partition: number, chose: string, why: string): void {
-    this.#leader.decide({ by: 'inventory', subject: `partition ${partition} on ${node}`, chose, why, rejected: [] });
+    this.#leader.decide({ by: 'inventory', subject: `partition ${partition} on ${node}`, chose, why });
   }
 }
 

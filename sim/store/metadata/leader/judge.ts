@@ -23,7 +23,7 @@ export class Judge implements ProposalHandler<CommandResult> {
     for (const { description, gray } of leader.state.nodes.all()) {
       if (gray) leader.outliers.begin(description.id, nowMs);
     }
-    if (leader.safeMode.active) this.#reportSafeMode('on', leader.safeMode.words());
+    if (leader.safeMode.active) this.#reportSafeMode('on', leader.safeMode.describe());
   }
 
   round(): void {
@@ -85,9 +85,9 @@ export class Judge implements ProposalHandler<CommandResult> {
       const { id: node, incarnation } = record.description;
       const fullness = usage.level(node, record.fullness);
       if (fullness !== undefined && fullness !== record.fullness) {
-        const why = usage.words(node);
+        const why = usage.describe(node);
         changes.push({ node, incarnation, about: 'fullness', fullness, why });
-        this.#leader.decide({ by: 'capacity', subject: node, chose: fullness, why, rejected: [] });
+        this.#leader.decide({ by: 'capacity', subject: node, chose: fullness, why });
       }
       const turned = this.#grayChange(record, nodes, changes, nowMs);
       if (turned !== undefined) changes.push(turned);
@@ -129,10 +129,10 @@ export class Judge implements ProposalHandler<CommandResult> {
   #reportGray(node: NodeId, why: string): void {
     const gray = this.#leader.state.nodes.get(node)?.gray === true;
     const chose = gray ? 'gray: no data traffic where others can serve' : 'resume data traffic';
-    this.#leader.decideOnce({ by: 'health', subject: node, chose, why, rejected: [] });
+    this.#leader.decideOnce({ by: 'health', subject: node, chose, why });
   }
 
   #reportSafeMode(chose: 'on' | 'off', why: string): void {
-    this.#leader.decide({ by: 'safe-mode', subject: 'cluster', chose, why, rejected: [] });
+    this.#leader.decide({ by: 'safe-mode', subject: 'cluster', chose, why });
   }
 }

@@ -12,6 +12,9 @@ import { PeerReports } from './peer-reports.ts';
 import { ReplicaTraffic } from './replica-traffic.ts';
 import { SafeMode } from './safe-mode.ts';
 
+type DecisionEvent = Extract<StoreEvent, { kind: 'decision' }>;
+type Decision = Omit<DecisionEvent, 'kind' | 'rejected'> & Partial<Pick<DecisionEvent, 'rejected'>>;
+
 /**
  * A leader's volatile state, reset at each election: judgements of nodes and open orders. Its planner keeps the open transfers.
  * Everything else is in the log.
@@ -32,7 +35,7 @@ export class Leader {
   readonly usage: NodeUsage;
   readonly traffic: ReplicaTraffic;
   readonly outbox = new Outbox();
-  readonly #said = new Map<string, string>();
+  readonly #lastOutcomes = new Map<string, string>();
 
   constructor(
     host: Host,
@@ -66,17 +69,17 @@ export class Leader {
     this.host.trace.emit(event);
   }
 
-  /** Leaves a decision in the trace. */
-  decide(decision: Omit<Extract<StoreEvent, { kind: 'decision' }>, 'kind'>): void {
-    this.emit({ kind: 'decision', ...decision });
+  /** Records a decision in the trace. */
+  decide(decision: Decision): void {
+    this.emit({ kind: 'decision', ...decision, rejected: decision.rejected ?? [] });
   }
 
   /** Like {@link decide}, for findings that recur in each round: only changes are reported. */
-  decideOnce(decision: Omit<Extract<StoreEvent, { kind: 'decision' }>, 'kind'>): void {
+  decideOnce(decision: Decision): void {
     const subject = `${decision.by}|${decision.subject}`;
-    const said = `${decision.chose}|${decision.why}`;
-    if (this.#said.get(subject) === said) return;
-    this.#said.set(subject, said);
+    const outcome = `${decision.chose}|${decision.why}`;
+    if (this.#lastOutcomes.get(subject) === outcome) return;
+    this.#lastOutcomes.set(subject, outcome);
     this.decide(decision);
   }
 }

@@ -25,15 +25,7 @@ export class NodeUsage {
   }
 
   report(node: NodeId, usedBytes: number, capacityBytes: number, readOnly: boolean): void {
-    const usage = this.#byNode.get(node);
-    if (usage === undefined) {
-      this.#byNode.set(node, { usedBytes, capacityBytes, readOnly, writtenBytes: 0 });
-      return;
-    }
-    usage.usedBytes = usedBytes;
-    usage.capacityBytes = capacityBytes;
-    usage.readOnly = readOnly;
-    usage.writtenBytes = 0;
+    this.#byNode.set(node, { usedBytes, capacityBytes, readOnly, writtenBytes: 0 });
   }
 
   /** A block was committed there. */
@@ -62,7 +54,7 @@ export class NodeUsage {
     return levels.indexOf(cautious) < levels.indexOf(before) ? now : before;
   }
 
-  words(node: NodeId): string {
+  describe(node: NodeId): string {
     const usage = this.#byNode.get(node);
     if (usage === undefined) return 'has not reported its usage yet';
     const used = `${((100 * usage.usedBytes) / usage.capacityBytes).toFixed(1)} % used`;

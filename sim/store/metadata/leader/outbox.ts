@@ -2,19 +2,15 @@ import type { NodeId } from '../../../host.ts';
 import type { NodeCommand } from '../../messages/node.ts';
 
 /** Commands on one heartbeat's answer; more wait for the next. */
-const mostPerBeat = 32;
+const maxPerHeartbeat = 32;
 
 /** Orders for data nodes. They travel with the answers to heartbeats and are repeated until they are done. */
 export class Outbox {
   readonly #byNode = new Map<NodeId, Map<number, NodeCommand>>();
 
   add(node: NodeId, command: NodeCommand): void {
-    let commands = this.#byNode.get(node);
-    if (commands === undefined) {
-      commands = new Map();
-      this.#byNode.set(node, commands);
-    }
-    commands.set(command.commandId, command);
+    const commands = this.#byNode.get(node) ?? new Map<number, NodeCommand>();
+    this.#byNode.set(node, commands.set(command.commandId, command));
   }
 
   /** A command that still waits for the node. */
@@ -24,24 +20,22 @@ export class Outbox {
 
   /** Takes back a command; undefined if it is done or was never there. */
   remove(node: NodeId, commandId: number): NodeCommand | undefined {
-    const command = this.#byNode.get(node)?.get(commandId);
+    const command = this.find(node, commandId);
     this.#byNode.get(node)?.delete(commandId);
     return command;
   }
 
   /** The commands for the next heartbeat's answer, oldest first. */
   next(node: NodeId): NodeCommand[] {
-    const commands = this.#byNode.get(node);
-    if (commands === undefined || commands.size === 0) return [];
     const next: NodeCommand[] = [];
-    for (const command of commands.values()) {
-      if (next.length === mostPerBeat) break;
+    for (const command of this.waiting(node)) {
+      if (next.length === maxPerHeartbeat) break;
       next.push(command);
     }
     return next;
   }
 
-  /** All that still waits for the node, oldest first. */
+  /** The node's pending commands, oldest first. */
   waiting(node: NodeId): Iterable<NodeCommand> {
     return this.#byNode.get(node)?.values() ?? [];
   }
@@ -52,7 +46,7 @@ export class Outbox {
   }
 }
 
-/** Size of commands on the wire, about. */
+/** Approximate size on the wire. */
 export function commandBytes(commands: readonly NodeCommand[]): number {
   let bytes = 0;
   for (const command of commands) {

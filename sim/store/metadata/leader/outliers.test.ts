@@ -22,7 +22,7 @@ function report(nodes: Readonly<Record<string, Partial<NodeHealth>>>): HealthRep
 function found(times: number, reports: Readonly<Record<string, HealthReport>>): string | undefined {
   const outliers = new Outliers(settings);
   for (let i = 0; i < times; i++) {
-    for (const [gateway, said] of Object.entries(reports)) outliers.noteReport(gateway, said, 1_000 * i);
+    for (const [gateway, said] of Object.entries(reports)) outliers.onReport(gateway, said, 1_000 * i);
   }
   return outliers.found('a', 1_000 * (times - 1));
 }
@@ -52,10 +52,10 @@ describe('an outlier', () => {
     const outliers = new Outliers(settings);
     const latencies = [90, 0, 110, 0, 0, 95];
     for (const [second, p50Ms] of latencies.entries()) {
-      outliers.noteReport('g', report({ a: { p50Ms }, b: {}, c: {} }), 1_000 * second);
+      outliers.onReport('g', report({ a: { p50Ms }, b: {}, c: {} }), 1_000 * second);
     }
     expect(outliers.found('a', 5_000)).toBeDefined();
-    outliers.noteReport('g', report({ a: {}, b: {}, c: {} }), 6_000);
+    outliers.onReport('g', report({ a: {}, b: {}, c: {} }), 6_000);
     expect(outliers.found('a', 6_000)).toBeUndefined();
   });
 
@@ -75,16 +75,16 @@ describe('an outlier', () => {
   it('is not found on a few attempts, nor on old ones', () => {
     expect(found(9, { g: report({ a: { p50Ms: 90, attempts: 7 }, b: {}, c: {} }) })).toBeUndefined();
     const outliers = new Outliers(settings);
-    for (let i = 0; i < 3; i++) outliers.noteReport('g', report({ a: { p50Ms: 90 }, b: {} }), i);
+    for (let i = 0; i < 3; i++) outliers.onReport('g', report({ a: { p50Ms: 90 }, b: {} }), i);
     expect(outliers.found('a', 5_000)).toBeDefined();
     expect(outliers.found('a', 5_010)).toBeUndefined();
   });
 
   it('is a node that reports a failing disk, until it recovers or restarts', () => {
     const outliers = new Outliers(settings);
-    outliers.noteDisk('a', true);
+    outliers.onDiskHealth('a', true);
     expect(outliers.found('a', 0)).toBe('reads of its disk fail');
-    outliers.noteDisk('a', false);
+    outliers.onDiskHealth('a', false);
     expect(outliers.found('a', 0)).toBeUndefined();
   });
 

@@ -5,9 +5,9 @@ import { HoldDown } from './hold-down.ts';
 import { isHot, median } from './load-share.ts';
 
 /** One gateway's observations of one node. */
-interface Record {
+interface Observation {
   /** Windows in a row in which the node was an outlier. */
-  strikes: number;
+  streak: number;
   judgedMs: number;
   why: string;
 }
@@ -21,7 +21,7 @@ export class Outliers {
   readonly #settings: MetadataSettings['gray'];
   readonly #windowMs: number;
   readonly #held: HoldDown;
-  readonly #records = new Map<NodeId, Map<NodeId, Record>>();
+  readonly #records = new Map<NodeId, Map<NodeId, Observation>>();
   readonly #failingDisks = new Set<NodeId>();
 
   constructor(settings: MetadataSettings) {
@@ -31,7 +31,7 @@ export class Outliers {
   }
 
   /** A gateway reports how its attempts went in one window. */
-  noteReport(gateway: NodeId, report: HealthReport, nowMs: number): void {
+  onReport(gateway: NodeId, report: HealthReport, nowMs: number): void {
     for (const health of report.nodes) {
       if (health.attempts < this.#settings.leastAttempts) continue;
       const why = this.#fault(health, report.nodes);
@@ -39,15 +39,15 @@ export class Outliers {
       if (why === undefined && health.p50Ms === 0) continue;
       if (why !== undefined && isHot(health, report.nodes)) continue;
       const record = this.#record(health.node, gateway);
-      if (nowMs - record.judgedMs > this.#windowMs) record.strikes = 0;
-      record.strikes = why === undefined ? 0 : record.strikes + 1;
+      if (nowMs - record.judgedMs > this.#windowMs) record.streak = 0;
+      record.streak = why === undefined ? 0 : record.streak + 1;
       record.judgedMs = nowMs;
       if (why !== undefined) record.why = why;
     }
   }
 
   /** Records the disk health that a heartbeat reports. */
-  noteDisk(node: NodeId, failing: boolean): void {
+  onDiskHealth(node: NodeId, failing: boolean): void {
     if (failing) this.#failingDisks.add(node);
     else if (this.#failingDisks.size > 0) this.#failingDisks.delete(node);
   }
@@ -61,7 +61,7 @@ export class Outliers {
     for (const record of this.#records.get(node)?.values() ?? []) {
       if (nowMs - record.judgedMs > this.#windowMs) continue;
       judged += 1;
-      if (record.strikes < this.#settings.windows) continue;
+      if (record.streak < this.#settings.windows) continue;
       against += 1;
       why ??= record.why;
     }
@@ -83,7 +83,7 @@ export class Outliers {
     this.#failingDisks.delete(node);
   }
 
-  #record(node: NodeId, gateway: NodeId): Record {
+  #record(node: NodeId, gateway: NodeId): Observation {
     let records = this.#records.get(node);
     if (records === undefined) {
       records = new Map();
@@ -91,7 +91,7 @@ export class Outliers {
     }
     let record = records.get(gateway);
     if (record === undefined) {
-      record = { strikes: 0, judgedMs: Number.NEGATIVE_INFINITY, why: '' };
+      record = { streak: 0, judgedMs: Number.NEGATIVE_INFINITY, why: '' };
       records.set(gateway, record);
     }
     return record;

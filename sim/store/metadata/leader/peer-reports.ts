@@ -13,7 +13,7 @@ import { isHot } from './load-share.ts';
 export class PeerReports {
   readonly #settings: MetadataSettings['suspicion'];
   readonly #held: HoldDown;
-  /** By node and accuser, when it was last accused. */
+  /** By node and reporter, the time of the last report. */
   readonly #reports = new Map<NodeId, Map<NodeId, number>>();
   readonly #suspects = new Map<NodeId, string>();
 
@@ -23,28 +23,28 @@ export class PeerReports {
   }
 
   /** A data node could not fetch copies from `unreachable`. */
-  noteUnreachable(peer: NodeId, unreachable: readonly NodeId[], nodes: number, nowMs: number): void {
+  onUnreachable(peer: NodeId, unreachable: readonly NodeId[], nodes: number, nowMs: number): void {
     if (2 * unreachable.length > Math.max(2, nodes)) return;
-    for (const node of unreachable) if (node !== peer) this.#accuse(node, peer, nowMs);
+    for (const node of unreachable) if (node !== peer) this.#record(node, peer, nowMs);
   }
 
   /** A gateway reports how its attempts went. */
-  noteReport(gateway: NodeId, report: HealthReport, nodes: number, nowMs: number): void {
-    let accused = 0;
-    for (const health of report.nodes) if (neverAnswered(health)) accused += 1;
-    if (accused === 0 || 2 * accused > Math.max(2, nodes)) return;
+  onReport(gateway: NodeId, report: HealthReport, nodes: number, nowMs: number): void {
+    let unreachable = 0;
+    for (const health of report.nodes) if (neverAnswered(health)) unreachable += 1;
+    if (unreachable === 0 || 2 * unreachable > Math.max(2, nodes)) return;
     for (const health of report.nodes) {
-      if (neverAnswered(health) && !isHot(health, report.nodes)) this.#accuse(health.node, gateway, nowMs);
+      if (neverAnswered(health) && !isHot(health, report.nodes)) this.#record(health.node, gateway, nowMs);
     }
   }
 
   /** Why the node is suspect despite heartbeats; undefined if it is not. */
   verdict(node: NodeId, nowMs: number): string | undefined {
     if (this.#reports.size === 0 && this.#suspects.size === 0) return undefined;
-    const accusers = this.#accusersOf(node, nowMs);
+    const reporters = this.#reportersOf(node, nowMs);
     const suspect = this.#suspects.get(node);
-    if (accusers.length >= this.#settings.peers) {
-      const why = `${accusers.length} peers cannot reach it: ${accusers.join(', ')}`;
+    if (reporters.length >= this.#settings.peers) {
+      const why = `${reporters.length} peers cannot reach it: ${reporters.join(', ')}`;
       if (suspect === undefined) this.#held.begin(node, nowMs);
       this.#suspects.set(node, why);
       return why;
@@ -65,23 +65,19 @@ export class PeerReports {
     this.#suspects.delete(node);
   }
 
-  #accuse(node: NodeId, accuser: NodeId, nowMs: number): void {
-    let accusers = this.#reports.get(node);
-    if (accusers === undefined) {
-      accusers = new Map();
-      this.#reports.set(node, accusers);
-    }
-    accusers.set(accuser, nowMs);
+  #record(node: NodeId, reporter: NodeId, nowMs: number): void {
+    const reporters = this.#reports.get(node) ?? new Map<NodeId, number>();
+    this.#reports.set(node, reporters.set(reporter, nowMs));
   }
 
-  #accusersOf(node: NodeId, nowMs: number): readonly NodeId[] {
-    const accusers = this.#reports.get(node);
-    if (accusers === undefined) return [];
-    for (const [accuser, saidMs] of accusers) {
-      if (nowMs - saidMs > this.#settings.windowMs) accusers.delete(accuser);
+  #reportersOf(node: NodeId, nowMs: number): readonly NodeId[] {
+    const reporters = this.#reports.get(node);
+    if (reporters === undefined) return [];
+    for (const [reporter, reportedMs] of reporters) {
+      if (nowMs - reportedMs > this.#settings.windowMs) reporters.delete(reporter);
     }
-    if (accusers.size === 0) this.#reports.delete(node);
-    return [...accusers.keys()].sort(byName);
+    if (reporters.size === 0) this.#reports.delete(node);
+    return [...reporters.keys()].sort(byName);
   }
 }
 

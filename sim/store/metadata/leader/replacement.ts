@@ -9,7 +9,7 @@ import { whyGuarded } from './zone-guard.ts';
  * decision and the node's status say so. Then metadata waits until the others return, or until an operator drains the node, which
  * moves its replicas without further conditions.
  */
-export function giveUpNodes(leader: Leader): void {
+export function replaceDownNodes(leader: Leader): void {
   const { state, settings, clock, blockers } = leader;
   const nodes = state.nodes.all().filter((record) => record.membership !== 'left');
   const due = nodes
@@ -39,7 +39,7 @@ export function giveUpNodes(leader: Leader): void {
     members -= 1;
     blockers.delete(id);
     const why = `down for ${((clock.nowMs() - record.downSinceMs) / 1_000).toFixed(0)} s`;
-    leader.decideOnce({ by: 'replacement', subject: id, chose: 'rebuild its replicas elsewhere', why, rejected: [] });
+    leader.decideOnce({ by: 'replacement', subject: id, chose: 'rebuild its replicas elsewhere', why });
     leader.propose({ kind: 'node.replace', atMs: clock.nowMs(), node: id });
   }
 }

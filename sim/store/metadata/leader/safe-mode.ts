@@ -35,18 +35,17 @@ export class SafeMode {
     if (this.#active) this.#awaited.delete(node);
   }
 
-  /** Ends it if it is time. @returns why it ended, only once. */
+  /** Ends safe mode if enough nodes have reported or its time is up. @returns why it ended, only once. */
   end(nowMs: number): string | undefined {
     if (!this.#active) return undefined;
     const reported = this.#known - this.#awaited.size;
     const enough = reported >= this.#share * this.#known;
     if (!enough && nowMs < this.#untilMs) return undefined;
     this.#active = false;
-    return enough ? this.words() : `${this.words()}, but the time limit has passed`;
+    return enough ? this.describe() : `${this.describe()}, but the time limit has passed`;
   }
 
-  /** Describes the progress. */
-  words(): string {
+  describe(): string {
     return `heartbeats from ${this.#known - this.#awaited.size} of ${this.#known} nodes, needs ${(100 * this.#share).toFixed(0)} %`;
   }
 }

@@ -24,8 +24,8 @@ export function whyGuarded(
   }
   const { zone } = record.description;
   const zoneNodes = nodes.filter((other) => other.description.zone === zone);
-  const dark = zoneNodes.length > 1 && zoneNodes.every(isOut);
+  const isZoneOut = zoneNodes.length > 1 && zoneNodes.every(isOut);
   const otherZones = nodes.some((other) => other.description.zone !== zone);
-  if (!dark || !otherZones || limits.wholeZone) return undefined;
+  if (!isZoneOut || !otherZones || limits.wholeZone) return undefined;
   return `all ${zoneNodes.length} nodes of zone ${zone} are ${words.state}`;
 }

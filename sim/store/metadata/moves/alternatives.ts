@@ -7,7 +7,7 @@ import type { StoreEvent } from '../../events.ts';
 export type Rejection = Extract<StoreEvent, { kind: 'decision' }>['rejected'][number];
 
 /** Longer lists of alternatives would be hard to read. */
-const MOST_LISTED = 3;
+const MAX_LISTED = 3;
 
 /** Why a planned move is refused; undefined if it is allowed. */
 type FaultOf = (move: PlannedMove) => string | undefined;
@@ -41,7 +41,7 @@ export class Alternatives {
     const { replicas = [] } = this.#view.partitions[move.partition] ?? {};
     const others = members.filter(({ id }) => id !== move.to && !replicas.includes(id));
     const chosen = held.relative(move.to);
-    const emptier = others.slice(0, MOST_LISTED).filter(({ id }) => held.relative(id) < chosen);
+    const emptier = others.slice(0, MAX_LISTED).filter(({ id }) => held.relative(id) < chosen);
     return (emptier.length > 0 ? emptier : others.slice(0, 1)).map(({ id }) => {
       const compared = `${share(held, id)} × its share, ${move.to} at ${share(held, move.to)}`;
       return { option: id, why: this.#faultOf({ ...move, to: id }) ?? `allowed; it ends at ${compared}` };
@@ -53,7 +53,7 @@ export class Alternatives {
     const [stored, served] = [this.#stored(), this.#served()];
     const [fullest, hottest] = [stored.members.at(-1)?.id, served.members.at(-1)?.id];
     if (fullest === undefined || hottest === undefined) return { why: 'there are no nodes', rejected: [] };
-    const emptiest = stored.members.filter(({ id, accepts }) => accepts && id !== fullest).slice(0, MOST_LISTED);
+    const emptiest = stored.members.filter(({ id, accepts }) => accepts && id !== fullest).slice(0, MAX_LISTED);
     return {
       why: `the fullest node, ${fullest}, holds ${share(stored.held, fullest)} × its share; the hottest, ${hottest}, serves ${share(served.held, hottest)} × its share`,
       rejected: emptiest.map(({ id }) => ({ option: `${fullest} → ${id}`, why: this.#between(fullest, id) })),

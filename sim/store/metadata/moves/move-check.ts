@@ -3,16 +3,13 @@ import type { PlannedMove } from '../../../algorithms/rebalancers/rebalancer.ts'
 import type { NodeId } from '../../../host.ts';
 import type { Leader } from '../leader/leader.ts';
 import type { Partition } from '../state/partition.ts';
+import type { Reservations } from './reservations.ts';
 
 /**
  * Why a planned move must not begin; undefined if it may. Plans come from custom algorithms as well, so every condition is
  * checked.
  */
-export function whyMoveRefused(
-  leader: Leader,
-  move: PlannedMove,
-  reservedBytes: (node: NodeId) => number,
-): string | undefined {
+export function whyMoveRefused(leader: Leader, move: PlannedMove, reservations: Reservations): string | undefined {
   const { state, usage } = leader;
   const partition = state.partition(move.partition);
   if (partition === undefined) return `partition ${move.partition} does not exist`;
@@ -27,8 +24,8 @@ export function whyMoveRefused(
   if (to.liveness !== 'up') return `${move.to} is ${to.liveness}`;
   if (to.gray) return `${move.to} is gray`;
   if (partition.dropping.has(move.to)) return `${move.to} is still dropping its former copy`;
-  const promised = reservedBytes(move.to) + partition.lackedBytes(move.to);
-  const full = usage.whyTooFull(move.to, promised, move.cause === 'repair');
+  const incomingBytes = reservations.bytes(move.to) + partition.lackedBytes(move.to);
+  const full = usage.whyTooFull(move.to, incomingBytes, move.cause === 'repair');
   if (full !== undefined) return full;
   if (isForBalance(move.cause) && !move.asReader) {
     if (barredFrom(leader, partition) === move.to) {
@@ -43,7 +40,7 @@ export function whyMoveRefused(
   return undefined;
 }
 
-/** The node that the partition has left for balance, as long as it must not go back there for that. */
+/** The node that the partition left for balance, while hysteresis forbids its return. */
 export function barredFrom({ clock, settings }: Leader, { balancedFrom, movedMs }: Partition): NodeId | undefined {
   const agoMs = clock.nowMs() - (movedMs ?? Number.NEGATIVE_INFINITY);
   return agoMs < settings.hysteresisMs ? balancedFrom : undefined;

@@ -102,9 +102,9 @@ export class OpenTransfers {
       transfer.detail = 'its target sent no report';
     }
     const partition = state.partition(transfer.partition);
-    const fruitless =
+    const madeNoProgress =
       transfer.ordered.length > 0 && transfer.ordered.every((block) => partition?.lacks(transfer.to, block.id));
-    transfer.attempts = fruitless ? transfer.attempts + 1 : 1;
+    transfer.attempts = madeNoProgress ? transfer.attempts + 1 : 1;
     if (transfer.attempts > settings.transfers.attempts) return 'failed';
     return this.#control.order(transfer);
   }

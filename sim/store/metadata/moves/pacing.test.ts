@@ -7,11 +7,7 @@ const mib = 1024 * 1024;
 const settings = parseMetadataConfig({ members: ['m'] });
 
 function say(pace: TransferPace, getP99Ms: number | undefined, nowMs: number, gets = 100, gateway = 'g'): void {
-  pace.noteReport(
-    gateway,
-    { kind: 'health.report', windowMs: 1_000, getP99Ms, gets, nodes: [], controlBytes: 0 },
-    nowMs,
-  );
+  pace.onReport(gateway, { kind: 'health.report', windowMs: 1_000, getP99Ms, gets, nodes: [], controlBytes: 0 }, nowMs);
 }
 
 describe('the pace of transfers', () => {

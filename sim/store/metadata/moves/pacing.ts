@@ -9,14 +9,14 @@ const reportMs = 3_000;
 /** Minimum interval between changes, so that the effect of one can be measured. */
 const stepMs = 1_000;
 /** With fewer gets in a window a p99 is the slowest of a few. */
-const leastGets = 20;
+const minGets = 20;
 /** Balance waits until p99 has been below this share of its limit for a while. */
-const calmShare = 0.8;
-const calmMs = 3_000;
+const resumeShare = 0.8;
+const resumeAfterMs = 3_000;
 
 interface Latency {
   readonly p99Ms: number;
-  readonly saidMs: number;
+  readonly reportedMs: number;
 }
 
 /**
@@ -27,7 +27,7 @@ export class TransferPace {
   readonly #settings: MetadataSettings['transfers'];
   readonly #byGateway = new Map<NodeId, Latency>();
   #steppedMs = Number.NEGATIVE_INFINITY;
-  #distressMs = Number.NEGATIVE_INFINITY;
+  #overLimitMs = Number.NEGATIVE_INFINITY;
   bytesPerSecond: number;
   /** Why no move for the sake of balance should begin; undefined if it may. */
   blocker: string | undefined;
@@ -37,20 +37,20 @@ export class TransferPace {
     this.bytesPerSecond = settings.transfers.bytesPerSecond;
   }
 
-  noteReport(gateway: NodeId, { getP99Ms, gets }: HealthReport, nowMs: number): void {
-    if (getP99Ms !== undefined && gets >= leastGets) this.#byGateway.set(gateway, { p99Ms: getP99Ms, saidMs: nowMs });
+  onReport(gateway: NodeId, { getP99Ms, gets }: HealthReport, nowMs: number): void {
+    if (getP99Ms !== undefined && gets >= minGets) this.#byGateway.set(gateway, { p99Ms: getP99Ms, reportedMs: nowMs });
   }
 
   /** Called in each round. @returns why the rate was lowered or fully restored; undefined otherwise. */
   step(nowMs: number): string | undefined {
     const { clientP99LimitMs, bytesPerSecond, leastBytesPerSecond, increaseBytesPerSecond } = this.#settings;
     const worstMs = this.#worst(nowMs);
-    const words = `p99 of client gets ${worstMs.toFixed(0)} ms, limit ${clientP99LimitMs} ms`;
+    const reason = `p99 of client gets ${worstMs.toFixed(0)} ms, limit ${clientP99LimitMs} ms`;
     const over = worstMs > clientP99LimitMs;
-    if (worstMs > clientP99LimitMs * (this.blocker === undefined ? 1 : calmShare)) {
-      this.#distressMs = nowMs;
-      this.blocker = words;
-    } else if (nowMs - this.#distressMs > calmMs) this.blocker = undefined;
+    if (worstMs > clientP99LimitMs * (this.blocker === undefined ? 1 : resumeShare)) {
+      this.#overLimitMs = nowMs;
+      this.blocker = reason;
+    } else if (nowMs - this.#overLimitMs > resumeAfterMs) this.blocker = undefined;
     if (nowMs - this.#steppedMs < stepMs) return undefined;
     const before = this.bytesPerSecond;
     if (!over && before === bytesPerSecond) return undefined;
@@ -58,20 +58,20 @@ export class TransferPace {
     this.bytesPerSecond = over
       ? Math.min(bytesPerSecond, Math.max(leastBytesPerSecond, before / 2))
       : Math.min(bytesPerSecond, before + increaseBytesPerSecond);
-    return this.bytesPerSecond < before || this.bytesPerSecond === bytesPerSecond ? words : undefined;
+    return this.bytesPerSecond < before || this.bytesPerSecond === bytesPerSecond ? reason : undefined;
   }
 
   #worst(nowMs: number): number {
     let worstMs = 0;
-    for (const { p99Ms, saidMs } of this.#byGateway.values()) {
-      if (nowMs - saidMs <= reportMs) worstMs = Math.max(worstMs, p99Ms);
+    for (const { p99Ms, reportedMs } of this.#byGateway.values()) {
+      if (nowMs - reportedMs <= reportMs) worstMs = Math.max(worstMs, p99Ms);
     }
     return worstMs;
   }
 }
 
 /** Smaller changes of the rate, as a share, are not sent. */
-const leastChange = 0.1;
+const minChange = 0.1;
 
 /** Sends the rate limit to transfer targets whenever it changes. */
 export class Pacing {
@@ -93,7 +93,7 @@ export class Pacing {
     const why = pace.step(host.clock.nowMs());
     if (why !== undefined && transfers.repairs + transfers.moves > 0) {
       const chose = `${(pace.bytesPerSecond / 1_048_576).toFixed(1)} MiB/s`;
-      this.#leader.decide({ by: 'throttle', subject: 'transfers', chose, why, rejected: [] });
+      this.#leader.decide({ by: 'throttle', subject: 'transfers', chose, why });
     }
     const full = settings.transfers.bytesPerSecond;
     for (const { to, commandId } of transfers.all()) {
@@ -111,7 +111,7 @@ export class Pacing {
   #differs(node: NodeId, rate: number, full: number): boolean {
     const sent = this.#sent.get(node) ?? (this.#leader.log.term === 1 ? full : 0);
     if (sent === rate) return false;
-    return rate === full || Math.abs(rate - sent) >= leastChange * sent;
+    return rate === full || Math.abs(rate - sent) >= minChange * sent;
   }
 
   #send(node: NodeId, bytesPerSecond: number): void {

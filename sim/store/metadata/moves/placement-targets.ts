@@ -39,7 +39,7 @@ export class PlacementTargets {
     const nodes = records.all().filter(isMember).map(toPlacementNode);
     const members = JSON.stringify(nodes);
     if (members === this.#members && placedBy === this.#placedBy) return this.#targets;
-    if (placedBy !== this.#placedBy) this.#last = this.#recall(placedBy);
+    if (placedBy !== this.#placedBy) this.#last = this.#rebuild(placedBy);
     this.#members = members;
     this.#placedBy = placedBy;
     this.#targets = this.#compute(nodes);
@@ -47,7 +47,7 @@ export class PlacementTargets {
   }
 
   /** The placement state to commit with the first owners that the current targets choose; undefined if there is none. */
-  news(): PlacementOrigin | undefined {
+  uncommittedOrigin(): PlacementOrigin | undefined {
     this.current();
     return this.#origin;
   }
@@ -75,10 +75,10 @@ export class PlacementTargets {
     });
   }
 
-  #recall(placedBy: PlacementOrigin | undefined): Placement | string | undefined {
+  #rebuild(placedBy: PlacementOrigin | undefined): Placement | string | undefined {
     if (placedBy === undefined) return undefined;
-    const isOwnNews = this.#origin !== undefined && JSON.stringify(placedBy.nodes) === this.#members;
-    return isOwnNews ? this.#latest : this.#build(placedBy.nodes, placedBy.before);
+    const isLatest = this.#origin !== undefined && JSON.stringify(placedBy.nodes) === this.#members;
+    return isLatest ? this.#latest : this.#build(placedBy.nodes, placedBy.before);
   }
 
   #follow(nodes: readonly PlacementNode[]): Placement | string {

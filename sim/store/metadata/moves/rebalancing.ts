@@ -29,13 +29,11 @@ interface Check {
   readonly later?: string | undefined;
 }
 
-const fine: Check = {};
-
 /** Initial interval between reports of why nothing moves. It doubles each time. */
 const FIRST_GAP_MS = 5_000;
 
 /** With more nodes, the reason is not given for each of them. */
-const MOST_NODES = 100;
+const MAX_NODES = 100;
 
 /** Asks the rebalancer for a plan, checks each move, and starts as many as the limits on open transfers allow. */
 export class Rebalancing {
@@ -45,8 +43,8 @@ export class Rebalancing {
   #built: { readonly choice: object; readonly rebalancer: Rebalancer } | undefined;
   #paused = false;
   /** When it was last reported why nothing moves, and how long that is not repeated. */
-  #restReportedMs = Number.NEGATIVE_INFINITY;
-  #restGapMs = FIRST_GAP_MS;
+  #idleReportedMs = Number.NEGATIVE_INFINITY;
+  #idleGapMs = FIRST_GAP_MS;
   /** The moves left in the last plan; undefined while the membership is changing. */
   remaining: readonly PlannedMove[] | undefined;
   /** Changes in which nodes serve reads, by the last plan. */
@@ -72,19 +70,19 @@ export class Rebalancing {
     this.remaining = undefined;
     this.serving = [];
     if (this.#unsettled() !== undefined) {
-      this.#restGapMs = FIRST_GAP_MS;
+      this.#idleGapMs = FIRST_GAP_MS;
       return [];
     }
     const view = viewOf(this.#leader, this.#targets);
     const { plan, rising } = this.#plan(view, reservations);
     this.remaining = plan;
-    for (const [planned, why] of rising) this.#refuse(planned, this.#faultIn(planned, reservations) ?? why);
+    for (const [planned, why] of rising) this.#refuse(planned, this.#whyRefused(planned, reservations) ?? why);
     const serving = this.#rebalancer.serve?.(view) ?? [];
-    const alternatives = new Alternatives(view, plan, (move) => this.#faultIn(move, reservations));
+    const alternatives = new Alternatives(view, plan, (move) => this.#whyRefused(move, reservations));
     /** The reasons for moves that do not start. */
     const held = [...rising.values()];
     if (plan.length + serving.length === 0) {
-      if (held.length === 0) this.#rest('move nothing', () => this.#whyNone(view, alternatives));
+      if (held.length === 0) this.#reportIdle('move nothing', () => this.#whyNone(view, alternatives));
       else this.#holdBack(held);
       return [];
     }
@@ -106,7 +104,7 @@ export class Rebalancing {
       moves.push(this.#begin(planned, forecasts, alternatives.to(planned)));
       reservations.add(planned.to, state.partition(planned.partition)?.bytes ?? 0);
     }
-    if (moves.length > 0) this.#restGapMs = FIRST_GAP_MS;
+    if (moves.length > 0) this.#idleGapMs = FIRST_GAP_MS;
     else this.#holdBack(held);
     this.serving = serving.filter(({ partition }) => !busy.has(partition) && !begun.has(partition));
     for (const change of this.serving) this.#serve(change);
@@ -123,21 +121,21 @@ export class Rebalancing {
     const disks = fill < 0.01 ? '' : `; the fullest disk is ${(100 * fill).toFixed(0)} % full, other data included`;
     return {
       why: `${standstill.rule}; the fullest node has ${byMap.toFixed(2)} × its share by the map${disks}`,
-      rejected: standstill.nodes.slice(0, MOST_NODES).map(({ node, why }) => ({ option: node, why })),
+      rejected: standstill.nodes.slice(0, MAX_NODES).map(({ node, why }) => ({ option: node, why })),
     };
   }
 
   #holdBack([why, ...others]: readonly string[]): void {
     const count = others.length + 1;
-    if (why !== undefined) this.#rest(`hold back ${count} of ${count} moves`, () => ({ why, rejected: [] }));
+    if (why !== undefined) this.#reportIdle(`hold back ${count} of ${count} moves`, () => ({ why, rejected: [] }));
   }
 
   /** Reports why nothing moves, at growing intervals while nothing does. */
-  #rest(chose: string, reason: () => { readonly why: string; readonly rejected: readonly Rejection[] }): void {
+  #reportIdle(chose: string, reason: () => { readonly why: string; readonly rejected: readonly Rejection[] }): void {
     const nowMs = this.#leader.clock.nowMs();
-    if (nowMs - this.#restReportedMs < this.#restGapMs) return;
-    this.#restReportedMs = nowMs;
-    this.#restGapMs *= 2;
+    if (nowMs - this.#idleReportedMs < this.#idleGapMs) return;
+    this.#idleReportedMs = nowMs;
+    this.#idleGapMs *= 2;
     this.#leader.decide({ by: 'rebalance', subject: 'balance', chose, ...reason() });
   }
 
@@ -146,7 +144,7 @@ export class Rebalancing {
     const [first] = state.partition(partition)?.replicas ?? [];
     if (kind === 'prefer' && first !== undefined) traffic.swapped(partition, first, node, clock.nowMs());
     const subject = `reads of partition ${partition}`;
-    this.#leader.decide({ by: 'rebalance', subject, chose: `${kind} ${node}`, why, rejected: [] });
+    this.#leader.decide({ by: 'rebalance', subject, chose: `${kind} ${node}`, why });
   }
 
   /** A dry run: the moves that would start now, and their benefit. */
@@ -169,7 +167,7 @@ export class Rebalancing {
     });
     for (const [planned, why] of rising) moves.push(describe(planned, why));
     if (moves.length > 0) return { moves, before, after };
-    const alternatives = new Alternatives(view, plan, (move) => this.#faultIn(move, reservations));
+    const alternatives = new Alternatives(view, plan, (move) => this.#whyRefused(move, reservations));
     return { moves, whyNone: this.#whyNone(view, alternatives), before, after };
   }
 
@@ -188,7 +186,7 @@ export class Rebalancing {
     const rising = new Map(risingMoves(view, wanted));
     const rest = wanted.filter((move) => !rising.has(move));
     const canStart = (move: PlannedMove) =>
-      (move.notBeforeMs ?? 0) <= view.nowMs && this.#faultIn(move, reservations) === undefined;
+      (move.notBeforeMs ?? 0) <= view.nowMs && this.#whyRefused(move, reservations) === undefined;
     const ready = rest.some(({ cause }) => cause === 'load') ? rest.filter(canStart) : rest;
     if (ready.length === rest.length) return { plan: rest, rising };
     // Half of an exchange can make the fullest node fuller, so it waits while the other half is delayed or refused.
@@ -199,8 +197,8 @@ export class Rebalancing {
 
   #unsettled(): string | undefined {
     const { state, settings, clock } = this.#leader;
-    const stillMs = clock.nowMs() - state.membershipChangedMs;
-    return stillMs < settings.settleMs ? `the membership changed ${(stillMs / 1_000).toFixed(1)} s ago` : undefined;
+    const stableMs = clock.nowMs() - state.membershipChangedMs;
+    return stableMs < settings.settleMs ? `the membership changed ${(stableMs / 1_000).toFixed(1)} s ago` : undefined;
   }
 
   /** Whether all moves must wait. Reported when that begins and when it ends. */
@@ -209,7 +207,7 @@ export class Rebalancing {
     if ((why !== undefined) !== this.#paused) {
       this.#paused = why !== undefined;
       const chose = this.#paused ? 'pause' : 'resume';
-      this.#leader.decide({ by: 'rebalance', subject: 'plan', chose, why: why ?? 'no blockers remain', rejected: [] });
+      this.#leader.decide({ by: 'rebalance', subject: 'plan', chose, why: why ?? 'no blockers remain' });
     }
     return this.#paused;
   }
@@ -218,7 +216,7 @@ export class Rebalancing {
   #blocker(): string | undefined {
     const { safeMode, state } = this.#leader;
     const { pace } = this.#control;
-    if (safeMode.active) return `safe mode: ${safeMode.words()}`;
+    if (safeMode.active) return `safe mode: ${safeMode.describe()}`;
     return state.paused.rebalance ? 'paused by an operator' : pace.blocker;
   }
 
@@ -226,18 +224,13 @@ export class Rebalancing {
     const { partition, from, to, cause } = planned;
     if (begun.has(partition)) return { fault: `the plan moves partition ${partition} twice` };
     if ((planned.notBeforeMs ?? 0) > view.nowMs) return { later: 'the partition moved too recently' };
-    const fault = this.#faultIn(planned, reservations);
+    const fault = this.#whyRefused(planned, reservations);
     if (fault !== undefined) return { fault };
-    return this.#control.hasTokens(cause, from, to) ? fine : { later: 'too many transfers are open' };
+    return this.#control.hasTokens(cause, from, to) ? {} : { later: 'too many transfers are open' };
   }
 
-  #faultIn(planned: PlannedMove, reservations: Reservations): string | undefined {
-    const fault = whyMoveRefused(this.#leader, planned, (node) => reservations.bytes(node));
-    const { partition, to } = planned;
-    return (
-      fault ??
-      (this.#control.backoffUntil(partition, to) === undefined ? undefined : 'a recent transfer to this node failed')
-    );
+  #whyRefused(move: PlannedMove, reservations: Reservations): string | undefined {
+    return whyMoveRefused(this.#leader, move, reservations) ?? this.#control.whyBackedOff(move.partition, move.to);
   }
 
   #begin(

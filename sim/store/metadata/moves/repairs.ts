@@ -57,7 +57,7 @@ export class Repairs {
     const { transfers } = this.#control;
     const partition = state.partition(task.partition);
     if (partition === undefined || transfers.isRefilling(task.partition, task.node)) return;
-    if (this.#control.backoffUntil(task.partition, task.node) !== undefined) return;
+    if (this.#control.whyBackedOff(task.partition, task.node) !== undefined) return;
     const { blocks, sources, wanted } = this.#control.copyFor(partition, task.node);
     const [source] = sources;
     if (source === undefined) {
@@ -67,7 +67,6 @@ export class Repairs {
         subject: `partition ${task.partition} on ${task.node}`,
         chose: 'wait',
         why,
-        rejected: [],
       });
       return;
     }
@@ -96,7 +95,7 @@ export class Repairs {
     const source = this.#source(partition, from);
     if (source === undefined) {
       const why = 'no live node has its blocks';
-      this.#leader.decideOnce({ by: 'repair', subject, chose: 'wait', why, rejected: [] });
+      this.#leader.decideOnce({ by: 'repair', subject, chose: 'wait', why });
       return undefined;
     }
     const rejected: Rejection[] = [];
@@ -104,8 +103,8 @@ export class Repairs {
       const why = `${reason}, ${task.remaining} good copies left`;
       const planned = { partition: number, from, to, cause: 'repair', why } as const;
       const fault =
-        this.#backoff(number, to) ??
-        whyMoveRefused(this.#leader, planned, (node) => reservations.bytes(node)) ??
+        this.#control.whyBackedOff(number, to) ??
+        whyMoveRefused(this.#leader, planned, reservations) ??
         // The reserve is for lost replicas: a node that relieves a full one must not soon be full itself.
         (task.kind === 'refill' ? this.#leader.usage.whyTooFull(to, partition.bytes, false) : undefined);
       if (fault !== undefined) {
@@ -117,7 +116,7 @@ export class Repairs {
         by: 'repair',
         subject,
         chose: to,
-        why: `${why}${this.#sharing(partition, from, to)}`,
+        why: `${why}${this.#sharedZoneWarning(partition, from, to)}`,
         rejected,
       });
       const transferId = ids.next();
@@ -144,17 +143,11 @@ export class Repairs {
     return best ?? (partition.blocks.size === partition.lost.size ? from : undefined);
   }
 
-  /** A warning where there are too few zones. */
-  #sharing(partition: Partition, from: NodeId, to: NodeId): string {
+  #sharedZoneWarning(partition: Partition, from: NodeId, to: NodeId): string {
     const { state } = this.#leader;
     const zone = state.nodes.get(to)?.description.zone;
     const other = partition.replicas.find((node) => node !== from && state.nodes.get(node)?.description.zone === zone);
     return other === undefined ? '' : `; warning: it shares zone ${zone} with ${other}`;
-  }
-
-  #backoff(partition: number, to: NodeId): string | undefined {
-    const untilMs = this.#control.backoffUntil(partition, to);
-    return untilMs === undefined ? undefined : 'a recent transfer to this node failed';
   }
 
   /** Placement's choice first, then nodes that keep the zones apart, the one that holds least for its weight first. */

@@ -10,9 +10,9 @@ export class Reservations {
   readonly #byNode = new Map<NodeId, number>();
 
   constructor(state: MetadataState, transfers: TransferTable) {
-    const promise = (partition: number, to: NodeId) => this.add(to, state.partition(partition)?.lackedBytes(to) ?? 0);
-    for (const { partition, to } of state.moves.values()) promise(partition, to);
-    for (const { kind, partition, to } of transfers.all()) if (kind === 'refill') promise(partition, to);
+    const reserve = (partition: number, to: NodeId) => this.add(to, state.partition(partition)?.lackedBytes(to) ?? 0);
+    for (const { partition, to } of state.moves.values()) reserve(partition, to);
+    for (const { kind, partition, to } of transfers.all()) if (kind === 'refill') reserve(partition, to);
   }
 
   bytes(node: NodeId): number {

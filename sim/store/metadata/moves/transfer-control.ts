@@ -3,6 +3,7 @@ import type { NodeId } from '../../../host.ts';
 import { byName } from '../../../names.ts';
 import type { TransferReport } from '../../messages/node.ts';
 import type { BlockRef } from '../../model.ts';
+import { holdDownMs } from '../leader/hold-down.ts';
 import type { Leader } from '../leader/leader.ts';
 import type { Partition } from '../state/partition.ts';
 import { TransferPace } from './pacing.ts';
@@ -22,7 +23,7 @@ export class TransferControl {
   readonly transfers = new TransferTable();
   readonly pace: TransferPace;
   readonly #leader: Leader;
-  /** By partition and target: how often in a row it has failed, and until when it is left alone. */
+  /** By partition and target: consecutive failures, and the end of the backoff. */
   readonly #backoffs = new Map<string, { readonly failures: number; readonly untilMs: number }>();
 
   constructor(leader: Leader) {
@@ -134,13 +135,13 @@ export class TransferControl {
     return free && this.transfers.load(source) < perNode && this.transfers.load(to) < perNode;
   }
 
-  /** Called after what the report says of blocks was applied. */
+  /** Called after the report's blocks were applied to the state. */
   onReport(node: NodeId, report: TransferReport): void {
     const transfer = this.transfers.get(report.transferId);
     if (transfer === undefined || transfer.to !== node) return;
     transfer.reportedMs = this.#leader.clock.nowMs();
     // An order that was not taken yet is newer than the report.
-    for (const command of this.#leader.outbox.waiting(node)) if (command.commandId === transfer.commandId) return;
+    if (this.#leader.outbox.find(node, transfer.commandId) !== undefined) return;
     transfer.blocks = transfer.earlierBlocks + report.copiedBlocks;
     transfer.bytes = transfer.earlierBytes + report.copiedBytes;
     transfer.detail = report.detail;
@@ -170,15 +171,15 @@ export class TransferControl {
     if (outcome === 'failed') this.#backOff(key);
   }
 
-  /** Until when the partition is not to be tried on this target again, undefined if it may. */
-  backoffUntil(partition: number, to: NodeId): number | undefined {
-    const backoff = this.#backoffs.get(backoffKey(partition, to));
-    return backoff !== undefined && this.#leader.clock.nowMs() < backoff.untilMs ? backoff.untilMs : undefined;
+  /** Why the partition must not be tried on this target yet; undefined if it may. */
+  whyBackedOff(partition: number, to: NodeId): string | undefined {
+    const untilMs = this.#backoffs.get(backoffKey(partition, to))?.untilMs ?? Number.NEGATIVE_INFINITY;
+    return this.#leader.clock.nowMs() < untilMs ? 'a recent transfer to this node failed' : undefined;
   }
 
   #backOff(key: string): void {
     const failures = (this.#backoffs.get(key)?.failures ?? 0) + 1;
-    const delayMs = this.#leader.settings.transfers.backoffMs * (1 << Math.min(failures - 1, 6));
+    const delayMs = holdDownMs(this.#leader.settings.transfers.backoffMs, failures);
     this.#backoffs.set(key, { failures, untilMs: this.#leader.clock.nowMs() + delayMs });
   }
 }

@@ -3,7 +3,7 @@ import type { PlannedMove } from '../../../algorithms/rebalancers/rebalancer.ts'
 import type { NodeId } from '../../../host.ts';
 import type { Leader } from '../leader/leader.ts';
 import { isComplete, isLost } from '../state/apply-partitions.ts';
-import type { BlockAt } from '../state/commands.ts';
+import type { BlockAt, PartitionCopy } from '../state/commands.ts';
 import type { Partition } from '../state/partition.ts';
 import type { MetadataState } from '../state/state.ts';
 
@@ -70,7 +70,7 @@ export class Upkeep {
   }
 
   /** Marks committed blocks as lost when no holder has them. */
-  stateLosses(): void {
+  markLostBlocks(): void {
     const { state, clock } = this.#leader;
     const lost: BlockAt[] = [];
     for (const partition of state.partitions) {
@@ -83,9 +83,9 @@ export class Upkeep {
   }
 
   /** Copies of former owners that are no longer needed: they are old enough, and every replica is alive and complete. */
-  copiesToDrop(): { readonly partition: number; readonly node: NodeId }[] {
+  copiesToDrop(): PartitionCopy[] {
     const { state, clock, settings } = this.#leader;
-    const drops: { readonly partition: number; readonly node: NodeId }[] = [];
+    const drops: PartitionCopy[] = [];
     for (const partition of state.partitions) {
       if (partition.former.size === 0 || !isComplete(partition)) continue;
       if (partition.replicas.some((node) => state.nodes.get(node)?.liveness === 'down')) continue;
@@ -126,7 +126,7 @@ export class Upkeep {
         const wanted =
           remaining.some((move) => move.to === id) ||
           state.partitions.some((partition) => partition.joining.includes(id));
-        if (!wanted) this.#become(id, 'active', 'has its share');
+        if (!wanted) this.#setMembership(id, 'active', 'has its share');
       } else if (membership === 'draining') {
         const holds = state.partitions.some((partition) => {
           const { replicas, joining, readers } = partition;
@@ -134,12 +134,12 @@ export class Upkeep {
           // A live node also waits for its copies to be dropped: until then they may be the only ones of some block.
           return liveness !== 'down' && (partition.former.has(id) || partition.dropping.has(id));
         });
-        if (!holds) this.#become(id, 'left', 'owns nothing any more');
+        if (!holds) this.#setMembership(id, 'left', 'owns nothing any more');
       }
     }
   }
 
-  #become(node: NodeId, membership: 'active' | 'left', why: string): void {
+  #setMembership(node: NodeId, membership: 'active' | 'left', why: string): void {
     this.#leader.propose({
       kind: 'node.membership',
       atMs: this.#leader.clock.nowMs(),

@@ -1,9 +1,9 @@
 import type { NodeId } from '../../../host.ts';
 import type { CommandOf, CommandResult } from './commands.ts';
+import { done, refused } from './commands.ts';
 import { because, isMember, type NodeRecord, newNodeRecord } from './node-table.ts';
 import type { MetadataState } from './state.ts';
-
-const done: CommandResult = { kind: 'done' };
+import { staleEpoch } from './state.ts';
 
 /** Registers a node. If its disk is new, it holds nothing. */
 export function applyRegister(state: MetadataState, command: CommandOf<'node.register'>): CommandResult {
@@ -15,7 +15,7 @@ export function applyRegister(state: MetadataState, command: CommandOf<'node.reg
     );
   }
   if (known === undefined) {
-    put(state, newNodeRecord(node, liveness, state.timeMs));
+    state.nodes.put(newNodeRecord(node, liveness, state.timeMs));
     state.membershipChangedMs = state.timeMs;
     return changed(state, `${node.id} registered`);
   }
@@ -41,7 +41,7 @@ export function applyRegister(state: MetadataState, command: CommandOf<'node.reg
       gray: { why: '', sinceMs: state.timeMs },
     },
   };
-  put(state, next);
+  state.nodes.put(next);
   for (const partition of state.partitions) {
     if (wiped) partition.wiped(node.id, state.timeMs);
     else if (known.replaced) partition.returned(node.id);
@@ -65,13 +65,13 @@ export function applyLiveness(state: MetadataState, command: CommandOf<'nodes.li
   for (const { node, incarnation, liveness, why, falls } of command.changes) {
     const known = state.nodes.get(node);
     if (known === undefined || known.description.incarnation !== incarnation || known.liveness === liveness) continue;
-    const fell = liveness === 'down';
-    put(state, {
+    const isDown = liveness === 'down';
+    state.nodes.put({
       ...known,
       liveness,
-      downSinceMs: fell ? state.timeMs : 0,
-      falls: fell ? (falls ?? known.falls + 1) : known.falls,
-      fellMs: fell ? state.timeMs : known.fellMs,
+      downSinceMs: isDown ? state.timeMs : 0,
+      falls: isDown ? (falls ?? known.falls + 1) : known.falls,
+      fellMs: isDown ? state.timeMs : known.fellMs,
       because: because(known, 'liveness', why, state.timeMs),
     });
     changed(state, `${node} is ${liveness}`);
@@ -86,10 +86,10 @@ export function applyCondition(state: MetadataState, command: CommandOf<'nodes.c
     if (known === undefined || known.description.incarnation !== change.incarnation) continue;
     const reasons = because(known, change.about, change.why, state.timeMs);
     if (change.about === 'gray' && known.gray !== change.gray) {
-      put(state, { ...known, gray: change.gray, because: reasons });
+      state.nodes.put({ ...known, gray: change.gray, because: reasons });
       changed(state, `${change.node} is ${change.gray ? 'gray' : 'no longer gray'}`);
     } else if (change.about === 'fullness' && known.fullness !== change.fullness) {
-      put(state, { ...known, fullness: change.fullness, because: reasons });
+      state.nodes.put({ ...known, fullness: change.fullness, because: reasons });
       changed(state, `${change.node} is ${change.fullness === 'ok' ? 'no longer full' : change.fullness}`);
     }
   }
@@ -100,11 +100,11 @@ export function applyMembership(state: MetadataState, command: CommandOf<'node.m
   const { node, membership, why, epoch } = command;
   const known = state.nodes.get(node);
   if (known === undefined) return unknownNode(state, node);
-  if (epoch !== 'any' && epoch !== state.map.epoch) return staleEpoch(state, epoch);
+  if (epoch !== 'any' && epoch !== state.map.epoch) return refused(staleEpoch(state, epoch));
   if (known.membership === membership) return done;
   const fault = faultInChange(state, known, membership);
   if (fault !== undefined) return refused(fault);
-  put(state, { ...known, membership, because: because(known, 'membership', why, state.timeMs) });
+  state.nodes.put({ ...known, membership, because: because(known, 'membership', why, state.timeMs) });
   if (membership === 'left') for (const partition of state.partitions) partition.forget(node);
   if (membership !== 'active') state.membershipChangedMs = state.timeMs;
   return changed(state, `${node} is ${membership}: ${why}`);
@@ -114,9 +114,9 @@ export function applyWeight(state: MetadataState, command: CommandOf<'node.weigh
   const { node, weight, epoch } = command;
   const known = state.nodes.get(node);
   if (known === undefined) return unknownNode(state, node);
-  if (epoch !== 'any' && epoch !== state.map.epoch) return staleEpoch(state, epoch);
+  if (epoch !== 'any' && epoch !== state.map.epoch) return refused(staleEpoch(state, epoch));
   if (known.weight === weight) return done;
-  put(state, { ...known, weight });
+  state.nodes.put({ ...known, weight });
   state.membershipChangedMs = state.timeMs;
   return changed(state, `weight of ${node} is ${weight}`);
 }
@@ -126,7 +126,7 @@ export function applyReplace(state: MetadataState, command: CommandOf<'node.repl
   if (known === undefined) return unknownNode(state, command.node);
   if (known.liveness !== 'down') return refused(`${command.node} is ${known.liveness}`);
   if (known.replaced) return done;
-  put(state, { ...known, replaced: true });
+  state.nodes.put({ ...known, replaced: true });
   // Blocks that only this node has may be lost now.
   for (const partition of state.partitions) if (partition.isHolder(command.node)) partition.suspectLoss = true;
   state.membershipChangedMs = state.timeMs;
@@ -150,24 +150,12 @@ function faultInChange(state: MetadataState, known: NodeRecord, to: NodeRecord['
   return `node: ${id} is ${from}, which cannot become ${to}`;
 }
 
-function put(state: MetadataState, record: NodeRecord): void {
-  state.nodes.put(record);
-}
-
 function changed(state: MetadataState, why: string): CommandResult {
   if (state.created) state.changeMap(why);
   return done;
 }
 
-function refused(detail: string): CommandResult {
-  return { kind: 'refused', detail };
-}
-
 function unknownNode(state: MetadataState, node: NodeId): CommandResult {
   const known = state.nodes.all().map((record) => record.description.id);
   return refused(`node: found ${node}, accepted: ${known.join(', ')}`);
-}
-
-function staleEpoch(state: MetadataState, epoch: number): CommandResult {
-  return refused(`epoch: found ${epoch}, accepted: ${state.map.epoch}, or 'any'`);
 }

@@ -7,6 +7,7 @@ import {
   type ObjectVersion,
 } from '../../model.ts';
 import type { CommandOf, CommandResult } from './commands.ts';
+import { refused } from './commands.ts';
 import type { MetadataState } from './state.ts';
 
 /** Makes a new version visible, unless the condition fails or a block is not where the writer says. */
@@ -190,8 +191,4 @@ function faultInSpan(
 
 function tooManyBlocks(count: number): CommandResult {
   return refused(`blocks: found ${count} in the new version, accepted: at most ${MAX_COMPOSED_BLOCKS}`);
-}
-
-function refused(detail: string): CommandResult {
-  return { kind: 'refused', detail };
 }

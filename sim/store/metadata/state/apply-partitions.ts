@@ -1,10 +1,9 @@
 import { isForBalance, type ServingChange } from '../../../algorithms/cluster-map.ts';
 import type { CommandOf, CommandResult, Move, MoveEnd } from './commands.ts';
+import { done, refused } from './commands.ts';
 import { because } from './node-table.ts';
 import type { Partition } from './partition.ts';
 import type { MetadataState } from './state.ts';
-
-const done: CommandResult = { kind: 'done' };
 
 export function applyConfirm(state: MetadataState, command: CommandOf<'blocks.confirm'>): CommandResult {
   for (const { id, partition, node } of command.confirmed) state.partition(partition)?.held(node, id);
@@ -21,7 +20,7 @@ export function applyReport(state: MetadataState, command: CommandOf<'node.repor
 export function applyLost(state: MetadataState, command: CommandOf<'blocks.lost'>): CommandResult {
   for (const { id, partition: number } of command.blocks) {
     const partition = state.partition(number);
-    // A copy may have been found between the leader's look and now.
+    // A copy may have been found since the leader proposed this.
     if (partition?.blocks.has(id) && isLost(state, partition, id)) partition.lost.add(id);
   }
   return done;
@@ -34,14 +33,11 @@ export function isLost(state: MetadataState, partition: Partition, id: string): 
 
 export function applyCreateMap(state: MetadataState, command: CommandOf<'map.create'>): CommandResult {
   const { partitions, replication } = state.options;
-  if (state.created) return { kind: 'refused', detail: 'there is a map already' };
+  if (state.created) return refused('there is a map already');
   const fits = (owners: readonly string[]) =>
     new Set(owners).size === replication && owners.every((node) => state.nodes.get(node) !== undefined);
   if (command.owners.length !== partitions || !command.owners.every(fits)) {
-    return {
-      kind: 'refused',
-      detail: `owners: accepted: ${replication} registered nodes for each of ${partitions} partitions`,
-    };
+    return refused(`owners: accepted: ${replication} registered nodes for each of ${partitions} partitions`);
   }
   state.partitions.forEach((partition, number) => {
     partition.replicas = command.owners[number] ?? [];

@@ -10,12 +10,14 @@ import {
 import { applyCommit, applyCompose, applyCopy, applyDelete } from './apply-objects.ts';
 import { applyConfirm, applyCreateMap, applyLost, applyMoves, applyReport } from './apply-partitions.ts';
 import type { BlockAt, Command, CommandOf, CommandResult } from './commands.ts';
+import { done, refused } from './commands.ts';
 import { restoreRecords, snapshotTexts } from './snapshot.ts';
-import { MetadataState, type StateOptions } from './state.ts';
+import { MetadataState, type StateOptions, staleEpoch } from './state.ts';
 
 /** The metadata as the state machine of the replicated log. */
 export class MetadataMachine implements StateMachine<Command, CommandResult> {
-  readonly state: MetadataState;
+  /** Replaced by `restore`. */
+  state: MetadataState;
 
   constructor(options: StateOptions) {
     this.state = new MetadataState(options);
@@ -36,8 +38,8 @@ export class MetadataMachine implements StateMachine<Command, CommandResult> {
     return snapshotTexts(this.state);
   }
 
-  /** The state must be empty. */
   restore(records: Iterable<string>): void {
+    this.state = new MetadataState(this.state.options);
     restoreRecords(this.state, records);
   }
 
@@ -45,7 +47,7 @@ export class MetadataMachine implements StateMachine<Command, CommandResult> {
     switch (command.kind) {
       case 'cluster.found':
         if (this.state.cluster === '') this.state.cluster = command.cluster;
-        return { kind: 'done' };
+        return done;
       case 'config.set':
         return applyConfig(this.state, command);
       case 'object.commit':
@@ -90,11 +92,10 @@ export class MetadataMachine implements StateMachine<Command, CommandResult> {
 
 function applyConfig(state: MetadataState, { text, version }: CommandOf<'config.set'>): CommandResult {
   // A repeated request finds its own text.
-  if (text === state.config.text) return { kind: 'done' };
-  if (version !== state.config.version)
-    return { kind: 'refused', detail: `version: found ${version}, accepted: ${state.config.version}` };
+  if (text === state.config.text) return done;
+  if (version !== state.config.version) return refused(`version: found ${version}, accepted: ${state.config.version}`);
   state.config = { version: version + 1, text };
-  return { kind: 'done' };
+  return done;
 }
 
 /** Forgets garbage that no holder has any more, and the tombstones that waited for it. */
@@ -104,7 +105,7 @@ function applyGarbageCollected(state: MetadataState, command: CommandOf<'garbage
     if (garbage !== undefined && garbage.key !== '') state.objects.settle(garbage.key, garbage.generation);
   }
   state.objects.expireTombstones(state.timeMs - state.options.tombstoneMs);
-  return { kind: 'done' };
+  return done;
 }
 
 /**
@@ -127,14 +128,13 @@ function applyCondemn(state: MetadataState, command: CommandOf<'orphans.condemn'
   return { kind: 'condemned', blocks };
 }
 
-/** An operator stops or resumes what the leader begins by itself. */
+/** An operator pauses or resumes automatic moves and repairs. */
 function applyPause(state: MetadataState, command: CommandOf<'planning.pause'>): CommandResult {
   const { what, paused, epoch } = command;
-  if (epoch !== 'any' && epoch !== state.map.epoch)
-    return { kind: 'refused', detail: `epoch: found ${epoch}, accepted: ${state.map.epoch}, or 'any'` };
+  if (epoch !== 'any' && epoch !== state.map.epoch) return refused(staleEpoch(state, epoch));
   state.paused = {
     rebalance: what === 'repair' ? state.paused.rebalance : paused,
     repair: what === 'rebalance' ? state.paused.repair : paused,
   };
-  return { kind: 'done' };
+  return done;
 }

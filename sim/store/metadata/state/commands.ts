@@ -10,6 +10,11 @@ export interface BlockAt {
   readonly partition: number;
 }
 
+export interface PartitionCopy {
+  readonly partition: number;
+  readonly node: NodeId;
+}
+
 /** The move of a replica. `from` stays an owner until `to` has all its blocks. */
 export interface Move {
   readonly transferId: number;
@@ -89,7 +94,7 @@ export type Command = At &
     | {
         readonly kind: 'orphans.condemn';
         readonly blocks: readonly BlockAt[];
-        readonly strays: readonly { readonly partition: number; readonly node: NodeId }[];
+        readonly strays: readonly PartitionCopy[];
       }
     | {
         readonly kind: 'planning.pause';
@@ -131,7 +136,7 @@ export type Command = At &
         readonly begin: readonly Move[];
         readonly end: readonly MoveEnd[];
         /** Former owners that may now be ordered to drop their copy. */
-        readonly drop: readonly { readonly partition: number; readonly node: NodeId }[];
+        readonly drop: readonly PartitionCopy[];
         /** Set only for a stateful placement, with the first moves after a change of members. */
         readonly placedBy?: PlacementOrigin | undefined;
         readonly serving?: readonly ServingChange[] | undefined;
@@ -170,3 +175,9 @@ export type CommandResult =
   /** The moves among those of the command that began and ended; the others no longer fitted. */
   | { readonly kind: 'moves'; readonly begun: readonly Move[]; readonly ended: readonly MoveEnd[] }
   | { readonly kind: 'refused'; readonly detail: string };
+
+export const done: CommandResult = { kind: 'done' };
+
+export function refused(detail: string): CommandResult {
+  return { kind: 'refused', detail };
+}

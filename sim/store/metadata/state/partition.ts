@@ -40,7 +40,7 @@ export class Partition {
   readonly blocks = new Map<string, BlockRef>();
   /** By holder: blocks that it lacks, and from when on that counts (later than the commit, for stragglers). */
   readonly missing = new Map<NodeId, MissingBlocks>();
-  /** Committed blocks that were stated to be lost. */
+  /** Committed blocks that were marked as lost. */
   readonly lost = new Set<string>();
   readonly garbage = new Map<string, Garbage>();
   /** Declared size of the committed blocks. */
@@ -79,10 +79,10 @@ export class Partition {
     this.blocks.set(block.id, block);
     this.bytes += block.sizeBytes;
     this.#digest ^= blockDigest(block.id, block.checksum);
-    for (const node of this.replicas) if (!acked.includes(node)) this.#miss(node, block.id, dueMs);
-    for (const node of this.joining) if (!acked.includes(node)) this.#miss(node, block.id, dueMs);
-    for (const node of this.readers) if (!acked.includes(node)) this.#miss(node, block.id, dueMs);
-    for (const node of this.former.keys()) if (!acked.includes(node)) this.#miss(node, block.id, dueMs);
+    for (const node of this.replicas) if (!acked.includes(node)) this.#markMissing(node, block.id, dueMs);
+    for (const node of this.joining) if (!acked.includes(node)) this.#markMissing(node, block.id, dueMs);
+    for (const node of this.readers) if (!acked.includes(node)) this.#markMissing(node, block.id, dueMs);
+    for (const node of this.former.keys()) if (!acked.includes(node)) this.#markMissing(node, block.id, dueMs);
   }
 
   /** One more version refers to a block that is here. */
@@ -104,7 +104,7 @@ export class Partition {
       return false;
     }
     const { sizeBytes, checksum } = block;
-    if (this.missing.size > 0) for (const node of this.holders()) this.#found(node, id);
+    if (this.missing.size > 0) for (const node of this.holders()) this.#clearMissing(node, id);
     this.blocks.delete(id);
     this.bytes -= sizeBytes;
     this.lost.delete(id);
@@ -138,14 +138,14 @@ export class Partition {
 
   /** `node` has a verified copy. */
   held(node: NodeId, id: string): void {
-    if (this.#found(node, id)) this.lost.delete(id);
+    if (this.#clearMissing(node, id)) this.lost.delete(id);
   }
 
   /** `node` turned out not to have it. */
   lacking(node: NodeId, id: string, nowMs: number): void {
     if (!this.blocks.has(id) || !this.isHolder(node)) return;
-    this.#found(node, id);
-    this.#miss(node, id, nowMs);
+    this.#clearMissing(node, id);
+    this.#markMissing(node, id, nowMs);
     this.suspectLoss = true;
   }
 
@@ -255,33 +255,33 @@ export class Partition {
 
   /** Restores a node's missing blocks from a snapshot. */
   restoreMissing(node: NodeId, missing: readonly (readonly [id: string, dueMs: number])[]): void {
-    for (const [id, dueMs] of missing) this.#miss(node, id, dueMs);
+    for (const [id, dueMs] of missing) this.#markMissing(node, id, dueMs);
   }
 
-  #miss(node: NodeId, id: string, dueMs: number): void {
+  #markMissing(node: NodeId, id: string, dueMs: number): void {
     let missing = this.missing.get(node);
     if (missing === undefined) {
       missing = new MissingBlocks();
       this.missing.set(node, missing);
     }
-    if (!missing.has(id)) missing.digest ^= this.#share(id);
+    if (!missing.has(id)) missing.digest ^= this.#digestOf(id);
     missing.set(id, dueMs);
   }
 
   #missAll(node: NodeId, nowMs: number): void {
     this.missing.delete(node);
-    for (const id of this.sortedIds()) this.#miss(node, id, nowMs);
+    for (const id of this.sortedIds()) this.#markMissing(node, id, nowMs);
   }
 
-  #share(id: string): number {
+  #digestOf(id: string): number {
     return blockDigest(id, this.blocks.get(id)?.checksum ?? 0);
   }
 
-  #found(node: NodeId, id: string): boolean {
+  #clearMissing(node: NodeId, id: string): boolean {
     const missing = this.missing.get(node);
     if (missing === undefined || !missing.delete(id)) return false;
     if (missing.size === 0) this.missing.delete(node);
-    else missing.digest ^= this.#share(id);
+    else missing.digest ^= this.#digestOf(id);
     return true;
   }
 }

@@ -30,7 +30,7 @@ export class MetadataState {
   readonly objects: ObjectTable;
   readonly tokens: TokenTable;
   readonly condemned = new CondemnedBlocks();
-  /** The cluster's name, given once forever; '' until its first leader has given it. */
+  /** The cluster's name, which never changes; '' until the first leader sets it. */
   cluster = '';
   /** The configuration of a real cluster's nodes. Metadata stores the text without reading it. */
   config = { version: 0, text: '' };
@@ -111,4 +111,9 @@ export class MetadataState {
       }),
     };
   }
+}
+
+/** The message for an operator's order that names another epoch than the current one. */
+export function staleEpoch({ map }: MetadataState, epoch: number): string {
+  return `epoch: found ${epoch}, accepted: ${map.epoch}, or 'any'`;
 }
