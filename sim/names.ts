@@ -14,6 +14,10 @@ export function closestName(found: string, known: readonly string[]): string | u
 
 /** `, did you mean 'web-day'?` for a misspelt name, else nothing. */
 export function didYouMean(found: string, known: readonly string[]): string {
-  const nearest = closestName(found, known);
-  return nearest === undefined ? '' : `, did you mean '${nearest}'?`;
+  return suggestion(closestName(found, known));
+}
+
+/** The end of a message that suggests `name`, in that message's punctuation; empty without a name. */
+export function suggestion(name: string | undefined, separator = ',', quote = "'"): string {
+  return name === undefined ? '' : `${separator} did you mean ${quote}${name}${quote}?`;
 }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { closestName } from '../names.ts';
+import { closestName, suggestion } from '../names.ts';
 
 /**
  * For custom algorithms in projects that do not have zod.
@@ -101,7 +101,7 @@ export class AlgorithmError extends Error {
   constructor(fault: AlgorithmFault) {
     const subject = fault.algorithm === undefined ? fault.family : `${fault.family} "${fault.algorithm}"`;
     const path = fault.path === undefined ? '' : `${fault.path}: `;
-    const hint = fault.didYouMean === undefined ? '' : `; did you mean "${fault.didYouMean}"?`;
+    const hint = suggestion(fault.didYouMean, ';', '"');
     super(`${subject}: ${path}found ${inWords(fault.found)}, accepted: ${fault.accepted}${hint}`);
     this.fault = fault;
   }

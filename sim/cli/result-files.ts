@@ -1,7 +1,7 @@
 import { appendFile, stat, unlink, writeFile } from 'node:fs/promises';
 import { dirname, relative, resolve } from 'node:path';
 import type { Command } from 'commander';
-import { UserError } from '../experiment/user-error.ts';
+import { messageOf, UserError } from '../experiment/user-error.ts';
 import { makeFolder, writeWhole } from '../files.ts';
 
 /** Additional output files for CI. */
@@ -56,7 +56,7 @@ export async function claimFile(file: string, place: string): Promise<void> {
     await writeFile(file, '', { flag: 'a' });
     if (isNew) await unlink(file);
   } catch (error) {
-    const why = error instanceof Error ? error.message : String(error);
+    const why = messageOf(error);
     throw new UserError(
       `${place} can't be written (${why}); accepted: a file in ${relative('.', dirname(file)) || '.'}`,
     );

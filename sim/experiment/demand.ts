@@ -14,7 +14,7 @@ import type { ClusterSpec, TrialScenario } from './scenario.ts';
 export const BUSY = { least: 0.2, aim: 0.4, most: 0.7, second: 0.9 };
 
 /** Sample size; a larger one barely changes the result. */
-const MOST_REQUESTS = 50_000;
+const MAX_REQUESTS = 50_000;
 const SECOND_MS = 1_000;
 
 /** A lower bound of the load on data nodes: perfectly balanced, without retries or repairs. */
@@ -30,7 +30,7 @@ export interface Demand {
   readonly measured: ReadonlyMap<string, number>;
 }
 
-interface Asked {
+interface RequestTotals {
   gets: number;
   getBytes: number;
   puts: number;
@@ -38,12 +38,12 @@ interface Asked {
 }
 
 /** Estimates the demand from the first requests, without running a cluster. */
-export function demandOf({ cluster, warmup }: TrialScenario, plan: TrafficPlan, mostRequests = MOST_REQUESTS): Demand {
+export function demandOf({ cluster, warmup }: TrialScenario, plan: TrafficPlan, maxRequests = MAX_REQUESTS): Demand {
   const kernel = new Kernel('lint');
-  const seenShare = Math.min(1, mostRequests / plan.expectedRequests);
+  const seenShare = Math.min(1, maxRequests / plan.expectedRequests);
   const seenMs = plan.durationMs * seenShare;
-  const seconds = new Map<number, Asked>();
-  const all: Asked = { gets: 0, getBytes: 0, puts: 0, putBytes: 0 };
+  const seconds = new Map<number, RequestTotals>();
+  const all: RequestTotals = { gets: 0, getBytes: 0, puts: 0, putBytes: 0 };
   const measured = new Map<string, number>();
   let requests = 0;
   for (const { source } of plan.loads((purpose) => kernel.stream(purpose))) {
@@ -52,19 +52,19 @@ export function demandOf({ cluster, warmup }: TrialScenario, plan: TrafficPlan, 
       const second = Math.floor(atMs / SECOND_MS);
       const now = seconds.get(second) ?? { gets: 0, getBytes: 0, puts: 0, putBytes: 0 };
       seconds.set(second, now);
-      for (const asked of [all, now]) count(asked, op, sizeBytes);
+      for (const totals of [all, now]) count(totals, op, sizeBytes);
       requests++;
       if (atMs >= warmup) measured.set(op, (measured.get(op) ?? 0) + 1);
     }
   }
   const nodes = dataNodes(cluster);
-  const busy = (asked: Asked, ms: number) => busyShare(asked, ms, nodes, cluster.replication);
+  const busy = (totals: RequestTotals, ms: number) => busyShare(totals, ms, nodes, cluster.replication);
   const mean = busy(all, seenMs);
   return {
     // A closed loop cannot overload the cluster.
     mean: plan.isClosed ? Math.min(mean, 1) : mean,
     stored: plan.replay === undefined ? 0 : storedShare(plan.keySpace, nodes, cluster.replication),
-    peak: Math.max(0, ...[...seconds.values()].map((asked) => busy(asked, Math.min(SECOND_MS, seenMs)))),
+    peak: Math.max(0, ...[...seconds.values()].map((totals) => busy(totals, Math.min(SECOND_MS, seenMs)))),
     requestsPerS: (requests * SECOND_MS) / seenMs,
     measured: new Map([...measured].map(([op, found]) => [op, found / seenShare])),
   };
@@ -72,7 +72,7 @@ export function demandOf({ cluster, warmup }: TrialScenario, plan: TrafficPlan, 
 
 /** Gets per second of objects of this size that keep all data nodes busy, if they are spread evenly. */
 export function maxGetsPerS(cluster: ClusterSpec, meanBytes: number): number {
-  const one: Asked = { gets: 1, getBytes: meanBytes, puts: 0, putBytes: 0 };
+  const one: RequestTotals = { gets: 1, getBytes: meanBytes, puts: 0, putBytes: 0 };
   return 1 / busyShare(one, SECOND_MS, dataNodes(cluster), cluster.replication);
 }
 
@@ -81,9 +81,9 @@ export function maxGetsPerS(cluster: ClusterSpec, meanBytes: number): number {
  * this size.
  */
 export function deliverableBytes(cluster: ClusterSpec): number {
-  const waits = gatewayConfigSchema.shape.attemptTimeoutMs.safeParse(cluster.settings.gateway['attemptTimeoutMs']);
+  const timeout = gatewayConfigSchema.shape.attemptTimeoutMs.safeParse(cluster.settings.gateway['attemptTimeoutMs']);
   const slowest = Math.min(...dataNodes(cluster).map(({ disk }) => disk.bandwidthBytesPerS));
-  return Math.floor(((waits.data ?? 0) * slowest) / 10 / SECOND_MS);
+  return Math.floor(((timeout.data ?? 0) * slowest) / 10 / SECOND_MS);
 }
 
 function dataNodes({ data }: ClusterSpec): readonly Machine[] {
@@ -96,18 +96,18 @@ function storedShare(objects: Iterable<StoredObject>, nodes: readonly Machine[],
   return (bytes * copies) / nodes.reduce((sum, { disk }) => sum + disk.capacityBytes - (disk.foreignBytes ?? 0), 0);
 }
 
-function count(asked: Asked, op: Operation, sizeBytes: number): void {
+function count(totals: RequestTotals, op: Operation, sizeBytes: number): void {
   if (op === 'get') {
-    asked.gets++;
-    asked.getBytes += sizeBytes;
+    totals.gets++;
+    totals.getBytes += sizeBytes;
   } else if (op === 'put') {
-    asked.puts++;
-    asked.putBytes += sizeBytes;
+    totals.puts++;
+    totals.putBytes += sizeBytes;
   }
 }
 
 function busyShare(
-  { gets, getBytes, puts, putBytes }: Asked,
+  { gets, getBytes, puts, putBytes }: RequestTotals,
   ms: number,
   nodes: readonly Machine[],
   copies: number,

@@ -76,7 +76,7 @@ describe('the linter', () => {
     [
       'a fault that is over before anybody looks',
       { warmup: '1s', faults: [{ ...crash, duration: '1ms' }] },
-      /^faults\.0\.at: crash is over before the warm-up is: .*after 1000 ms/,
+      /^faults\.0\.at: crash ends within the warm-up: .*after 1000 ms/,
     ],
     [
       'a fault with no time before it',

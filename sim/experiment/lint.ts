@@ -1,15 +1,30 @@
 import type { Comparison } from '../record/schema.ts';
 import type { TrafficPlan } from '../traffic/plan.ts';
-import { demandOf } from './demand.ts';
-import { type LoadedScenario, resolveVariant } from './load.ts';
+import { type Demand, demandOf } from './demand.ts';
+import { type LoadedScenario, type ResolvedVariant, resolveVariant } from './load.ts';
 import { assumed, fewRequests, idle, noReserve, overfull, overload, slowedDown, traceEndsEarly } from './load-rules.ts';
 import { tooFewSamples, unreachable } from './objective-rules.ts';
-import type { TrialScenario } from './scenario.ts';
+import type { Scenario, TrialScenario } from './scenario.ts';
 import { equalVariants, faultInWarmup, oneSeed, subSecondDuration, unusedStandby } from './script-rules.ts';
 import { trafficOf } from './trial.ts';
 import { withErrorPrefix } from './user-error.ts';
-import type { LintedVariant, Rule, Warning } from './warning.ts';
+import type { Warning } from './warning.ts';
 import { slowStartWithoutWeight } from './weight-rules.ts';
+
+/** A variant with its estimated load. */
+export interface LintedVariant extends ResolvedVariant {
+  readonly demand: Demand;
+  /** Set if the traffic is a single recorded trace. */
+  readonly replay?: Comparison['replay'];
+  /** Assumptions about its recorded traffic. */
+  readonly notes: readonly string[];
+}
+
+/**
+ * Detects one kind of mistake. A rule stays silent if the setting may be intended, because false warnings get ignored. `written` is
+ * the scenario before defaults.
+ */
+export type Rule = (scenario: Scenario, variants: readonly LintedVariant[], written: unknown) => readonly Warning[];
 
 const RULES: readonly Rule[] = [
   subSecondDuration,

@@ -1,5 +1,6 @@
 import { BUSY } from './demand.ts';
-import type { LintedVariant, Rule } from './warning.ts';
+import type { LintedVariant, Rule } from './lint.ts';
+import type { Warning } from './warning.ts';
 
 /** Below this utilisation requests rarely queue, so balancers barely differ. */
 const IDLE = 0.02;
@@ -15,66 +16,50 @@ export const idle: Rule = ({ faults }, variants) => {
     Object.keys(settings).every((path) => path === 'cluster.balancer'),
   );
   if (busiest === 0 && isReplay)
-    return [{ path: 'traffic', message: 'no request reads or writes a block: data nodes have nothing to do' }];
+    return aboutTraffic('no request reads or writes a block: data nodes have nothing to do');
   if (busiest >= IDLE || variants.length < 2 || (faults.length > 0 && !isReplay) || !isOfBalancers) return [];
-  return [
-    {
-      path: 'traffic',
-      message: `data nodes are busy for ${percent(busiest)} of the busiest second: no request queues, so all balancers perform alike; 50 % takes about ${Math.round(0.5 / busiest)} times as many requests${rateFor(variants, 0.5 / busiest)}`,
-    },
-  ];
+  return aboutTraffic(
+    `data nodes are busy for ${percent(busiest)} of the busiest second: no request queues, so all balancers perform alike; 50 % takes about ${Math.round(0.5 / busiest)} times as many requests${rateFor(variants, 0.5 / busiest)}`,
+  );
 };
 
 /** More work than the data nodes can do, whatever the balancer. */
 export const overload: Rule = (_scenario, variants) => {
   const least = Math.min(...variants.map(({ demand }) => demand.mean));
-  // Client caches reduce the load, and a variant with `expect` is overloaded on purpose.
-  if (least <= 1 || variants.some((variant) => remembers(variant) || variant.expect !== undefined)) return [];
-  return [
-    {
-      path: 'traffic',
-      message: `data nodes would have to be busy for ${percent(least)} of the time, however evenly it is spread: under every variant queues grow until requests time out; ask for less${rateFor(variants, BUSY.aim / least)}, or add nodes${nodesFor(variants, least)}`,
-    },
-  ];
+  if (least <= 1 || variants.some(mayExceedCapacity)) return [];
+  return aboutTraffic(
+    `data nodes would have to be busy for ${percent(least)} of the time, however evenly it is spread: under every variant queues grow until requests time out; ask for less${rateFor(variants, BUSY.aim / least)}, or add nodes${nodesFor(variants, least)}`,
+  );
 };
 
 /** Work that all data nodes can do together, but not when one of them fails or turns slow. */
 export const noReserve: Rule = ({ faults }, variants) => {
   const least = Math.min(...variants.map(({ demand }) => demand.mean));
-  const strikes = faults.some(({ kind }) => !kind.startsWith('ask-'));
-  if (!strikes || least <= BUSY.most || least > 1) return [];
-  if (variants.some((variant) => remembers(variant) || variant.expect !== undefined)) return [];
-  return [
-    {
-      path: 'traffic',
-      message: `data nodes are busy for ${percent(least)} of the time, however evenly it is spread: when one fails, the others can't take over its share; ask for less${rateFor(variants, BUSY.aim / least)}, or add nodes${nodesFor(variants, least)}`,
-    },
-  ];
+  const hasFaults = faults.some(({ kind }) => !kind.startsWith('ask-'));
+  if (!hasFaults || least <= BUSY.most || least > 1) return [];
+  if (variants.some(mayExceedCapacity)) return [];
+  return aboutTraffic(
+    `data nodes are busy for ${percent(least)} of the time, however evenly it is spread: when one fails, the others can't take over its share; ask for less${rateFor(variants, BUSY.aim / least)}, or add nodes${nodesFor(variants, least)}`,
+  );
 };
 
 /** A trace that is played slower than recorded, since the cluster can't carry it otherwise. */
 export const slowedDown: Rule = (_scenario, variants) => {
   const [{ replay } = {}] = variants;
-  const own = replay === undefined ? 0 : replay.busyShare / replay.timeScale;
-  if (replay === undefined || replay.timeScale >= 1 || own <= BUSY.most) return [];
-  return [
-    {
-      path: 'traffic',
-      message: `at its recorded pace, ${Math.round(replay.recordedPerS)} requests/s, the trace would keep data nodes busy for ${percent(own)} of the time; it takes more nodes${nodesFor(variants, own)}`,
-    },
-  ];
+  const recordedShare = replay === undefined ? 0 : replay.busyShare / replay.timeScale;
+  if (replay === undefined || replay.timeScale >= 1 || recordedShare <= BUSY.most) return [];
+  return aboutTraffic(
+    `at its recorded pace, ${Math.round(replay.recordedPerS)} requests/s, the trace would keep data nodes busy for ${percent(recordedShare)} of the time; it takes more nodes${nodesFor(variants, recordedShare)}`,
+  );
 };
 
 /** More objects than the disks can hold. */
 export const overfull: Rule = (_scenario, variants) => {
   const least = Math.min(...variants.map(({ demand }) => demand.stored));
   if (least <= 1) return [];
-  return [
-    {
-      path: 'traffic',
-      message: `the objects of the trace take ${percent(least)} of the disks, with ${variants[0]?.scenario.cluster.replication} copies of each; it takes larger ones (cluster.data.disk.capacity), or more nodes${nodesFor(variants, least)}`,
-    },
-  ];
+  return aboutTraffic(
+    `the objects of the trace take ${percent(least)} of the disks, with ${variants[0]?.scenario.cluster.replication} copies of each; it takes larger ones (cluster.data.disk.capacity), or more nodes${nodesFor(variants, least)}`,
+  );
 };
 
 /** A trace that ends before the scenario does. */
@@ -101,12 +86,9 @@ export const fewRequests: Rule = (_scenario, variants) => {
   const [{ replay } = {}] = variants;
   const requests = replay === undefined ? FEW_REQUESTS : (replay.recordedPerS * replay.lengthMs) / 1_000;
   if (replay === undefined || requests >= FEW_REQUESTS || replay.times < 2) return [];
-  return [
-    {
-      path: 'traffic',
-      message: `the played part has few requests (${Math.round(requests)}) and is played ${Math.round(replay.times)} times over: a few objects decide the result; use a longer log`,
-    },
-  ];
+  return aboutTraffic(
+    `the played part has few requests (${Math.round(requests)}) and is played ${Math.round(replay.times)} times over: a few objects decide the result; use a longer log`,
+  );
 };
 
 /** The option that raises the request rate by a factor, if there is one. */
@@ -125,7 +107,16 @@ function nodesFor([variant]: readonly LintedVariant[], busyShare: number): strin
   return ` (--set cluster.data.count=${Math.ceil((count * busyShare) / BUSY.aim)})`;
 }
 
-function remembers({ scenario: { cluster } }: LintedVariant): boolean {
+function aboutTraffic(message: string): Warning[] {
+  return [{ path: 'traffic', message }];
+}
+
+/** Client caches reduce the load, and a variant with `expect` is overloaded on purpose. */
+function mayExceedCapacity(variant: LintedVariant): boolean {
+  return hasClientCache(variant) || variant.expect !== undefined;
+}
+
+function hasClientCache({ scenario: { cluster } }: LintedVariant): boolean {
   return (cluster.client?.cacheBytes ?? cluster.settings.client['cacheBytes'] ?? 0) !== 0;
 }
 

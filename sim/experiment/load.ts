@@ -6,7 +6,6 @@ import { issueText } from '../simulator/readable-issues.ts';
 import { withImportedCluster } from './cluster/expand.ts';
 import { withCustomParts } from './custom/load-parts.ts';
 import { withFailureLogs } from './faults/expand.ts';
-import type { Rewritten } from './rewritten.ts';
 import { type Expectation, families, type Scenario, scenarioSchema, type TrialScenario } from './scenario.ts';
 import { settingsOf } from './scenario-file/algorithm-list.ts';
 import { findScenario, placeOf } from './scenario-file/find.ts';
@@ -15,6 +14,7 @@ import { type Setting, withSetting } from './scenario-file/set-path.ts';
 import { shapeOf } from './scenario-file/shape.ts';
 import { checkScenario } from './scenario-file/validate.ts';
 import { UserError } from './user-error.ts';
+import type { Warning } from './warning.ts';
 
 /** A scenario file with the settings of the command line, before a variant is chosen. */
 export interface LoadedScenario {
@@ -25,7 +25,7 @@ export interface LoadedScenario {
   /** `--set` texts, as they were given. */
   readonly sets: readonly string[];
   /** Warnings about an imported cluster or a failure log. */
-  readonly warnings?: Rewritten['warnings'];
+  readonly warnings?: readonly Warning[];
 }
 
 /** One variant of a scenario: what one trial runs. */

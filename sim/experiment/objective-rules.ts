@@ -1,5 +1,6 @@
 import { machineOf } from './cluster/machines.ts';
-import type { LintedVariant, Rule, Warning } from './warning.ts';
+import type { LintedVariant, Rule } from './lint.ts';
+import type { Warning } from './warning.ts';
 
 /** Operation and quantile of each latency figure. */
 const LATENCIES: Readonly<Record<string, readonly [op: 'get' | 'put', quantile: number]>> = {

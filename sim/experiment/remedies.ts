@@ -33,7 +33,7 @@ const MIB = 1024 * 1024;
 /** Times match if the worst is off by at most 1.4 ×: half of {@link FACTOR} on a log scale. */
 const MATCH = Math.log(FACTOR) / 2;
 
-const MOST_TRIES = 4;
+const MAX_TRIES = 4;
 
 /** Grid points in the search for the best value. */
 const STEPS = 200;
@@ -104,7 +104,7 @@ async function remedyOf(
   let last: Tried = { value: setting.now, simulatedMs: times.map(({ simulatedMs }) => simulatedMs) };
   let value = isSlower ? Math.min(setting.most, setting.now * 2) : Math.max(setting.least, setting.now / 2);
   let best = last;
-  for (let tries = 0; tries < MOST_TRIES && setOf(value) !== setOf(last.value); tries++) {
+  for (let tries = 0; tries < MAX_TRIES && setOf(value) !== setOf(last.value); tries++) {
     const found = await attempt(setOf(value));
     if (found.length < times.length) break;
     const next = { value, simulatedMs: found.map(({ simulatedMs }) => simulatedMs) };

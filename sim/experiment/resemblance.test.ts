@@ -63,7 +63,7 @@ it('finds the disks of the cluster that a log comes from, though it is played fa
   const notes: string[] = [];
   const subject = { root: ROOT, reference: join(folder, 'small.json'), loaded, variant: 'chance' };
   const found = await resemblanceOf(subject, (text) => notes.push(text), new AbortController().signal);
-  expect(notes).toEqual(['compares how long answers take with the times in the log']);
+  expect(notes).toEqual(['comparing simulated latencies with those in the log']);
   expect(found).toMatchObject({ variant: 'chance', playedMs: 10_000, perSecond: 50, factor: 2 });
   expect(found?.times.map(({ op, quantile, apart }) => [op, quantile, apart])).toEqual([
     ['get', 0.5, 'surely'],

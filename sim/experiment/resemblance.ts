@@ -62,7 +62,7 @@ async function compareWithLog(
   const { replay } = plan;
   const gets = plan.logged(0)?.answers.find(({ op }) => op === 'get')?.tookMs.length ?? 0;
   if (replay === undefined || gets < LEAST_ANSWERS) return undefined;
-  onNote('compares how long answers take with the times in the log');
+  onNote('comparing simulated latencies with those in the log');
   const enoughMs = Math.min(LONGEST_MS, Math.max(SHORTEST_MS, (ANSWERS * replay.lengthMs) / gets));
   const duration = Math.floor(Math.min(enoughMs, replay.lengthMs));
   const warmup = Math.min(WARMUP_MS, Math.floor(duration / 10));

@@ -1,22 +1,18 @@
 import { z } from 'zod';
 import { faultSpecs } from './faults/faults.ts';
-import { faultRegistry } from './faults/operations.ts';
-import type { Rule } from './warning.ts';
+import type { Rule } from './lint.ts';
 
 /**
  * Faults whose beginning, or whole duration, is cut from the figures. A fault from the start to the end is a condition of the
  * scenario and no mistake.
  */
 export const faultInWarmup: Rule = ({ faults, warmup }) =>
-  faultSpecs(
-    faults,
-    faultRegistry(() => undefined),
-  ).flatMap(({ kind, atMs, durationMs = Number.POSITIVE_INFINITY }, position) => {
+  faultSpecs(faults).flatMap(({ kind, atMs, durationMs = Number.POSITIVE_INFINITY }, position) => {
     const isOver = atMs + durationMs <= warmup;
     if (atMs >= warmup || kind.startsWith('ask-') || (atMs === 0 && !isOver)) return [];
     const what = isOver
-      ? 'is over before the warm-up is: no figure shows it'
-      : 'strikes within the warm-up: no figure shows how it was before';
+      ? 'ends within the warm-up: no figure shows it'
+      : 'strikes within the warm-up: no figure shows the state before it';
     return [{ path: `faults.${position}.at`, message: `${kind} ${what}; let it strike after ${warmup} ms` }];
   });
 

@@ -1,6 +1,9 @@
+import { execFile } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { version } from '../installation.ts';
 import { writeComparison } from '../record/comparison-file.ts';
 import { readRecord } from '../record/read.ts';
 import type { Comparison, RunRecord } from '../record/schema.ts';
@@ -9,11 +12,10 @@ import { dealt } from '../record/shard.ts';
 import { recordFileName } from '../record/write.ts';
 import { hasCustomAlgorithms } from './custom/load-parts.ts';
 import { resolveVariant } from './load.ts';
-import { TrialMemory } from './sweep/cached-trials.ts';
+import { CachedTrials } from './sweep/cached-trials.ts';
 import { reproductionCommand } from './sweep/command.ts';
-import { environment } from './sweep/environment.ts';
 import { inputsDigest } from './sweep/inputs-digest.ts';
-import { runTasks } from './sweep/run-tasks.ts';
+import { describeFailure, runTasks } from './sweep/run-tasks.ts';
 import { StagedFolder } from './sweep/staged-folder.ts';
 import { nextSweep, plannedTrials, type Round, type SweepPlan, taskOf } from './sweep/sweep-plan.ts';
 import { nothingMeasured, type TrialReport } from './sweep/trial-report.ts';
@@ -65,28 +67,28 @@ export async function sweep(plan: SweepPlan, progress: SweepProgress, interrupt:
     failures.push(failure);
     progress.onFailure?.(failure);
   };
-  const memory = await memoryOf(plan, progress);
+  const cached = await openCache(plan, progress);
   const fresh: TrialTask[] = [];
   const records: RunRecord[] = [];
   let { seeds } = plan;
-  const isSound = (name: string) => !failures.some(({ variant }) => variant === name);
-  const soundPlan = () => ({ ...plan, seeds, variants: plan.variants.filter(isSound) });
+  const hasNotFailed = (name: string) => !failures.some(({ variant }) => variant === name);
+  const survivingPlan = () => ({ ...plan, seeds, variants: plan.variants.filter(hasNotFailed) });
   /** Workers end in any order; the comparison lists trials seed by seed. */
-  const soundReports = () =>
+  const survivingReports = () =>
     reports
-      .filter(({ variant }) => isSound(variant))
+      .filter(({ variant }) => hasNotFailed(variant))
       .sort(
         (a, b) =>
           seeds.indexOf(a.seed) - seeds.indexOf(b.seed) ||
           plan.variants.indexOf(a.variant) - plan.variants.indexOf(b.variant),
       );
   const nextRound = async () => {
-    if (plan.nextRound === undefined || !plan.variants.some(isSound)) return undefined;
+    if (plan.nextRound === undefined || !plan.variants.some(hasNotFailed)) return undefined;
     for (const { file } of reports.slice(records.length)) records.push(await readRecord(join(staged.path, file)));
-    const comparison = { ...(await comparisonOf(soundPlan(), soundReports())), failures };
+    const comparison = { ...(await comparisonOf(survivingPlan(), survivingReports())), failures };
     return plan.nextRound(
       comparison,
-      records.filter(({ variant }) => isSound(variant.name)),
+      records.filter(({ variant }) => hasNotFailed(variant.name)),
     );
   };
   /** The trials of each round that the cache does not have. */
@@ -101,7 +103,7 @@ export async function sweep(plan: SweepPlan, progress: SweepProgress, interrupt:
       progress.onStart(tasks.length);
       const earlier = fresh.length;
       for (const task of added) {
-        const known = await memory?.recall(task);
+        const known = await cached?.restore(task);
         if (known === undefined) fresh.push(task);
         else onReport(known);
       }
@@ -114,10 +116,10 @@ export async function sweep(plan: SweepPlan, progress: SweepProgress, interrupt:
   }
   try {
     await runTasks(rounds(), plan, interrupt, { onReport, onFailure });
-    if (failures.length === plan.variants.length) throw new UserError(failures.map(described).join('\n'));
+    if (failures.length === plan.variants.length) throw new UserError(failures.map(describeFailure).join('\n'));
     if (failures.length > 0 && shard !== undefined)
       throw new UserError(
-        `${failures.map(described).join('\n')}\n--shard: the other shards can't know of that; fix the variant or choose others with --variants`,
+        `${failures.map(describeFailure).join('\n')}\n--shard: the other shards would still include this variant; fix the variant or choose others with --variants`,
       );
   } catch (error) {
     if (!interrupt.aborted || reports.length === 0) {
@@ -127,25 +129,25 @@ export async function sweep(plan: SweepPlan, progress: SweepProgress, interrupt:
   } finally {
     progress.onEnd?.();
   }
-  const whole = soundReports();
-  const sound = soundPlan();
+  const kept = survivingReports();
+  const surviving = survivingPlan();
   const { name, warmup: warmupMs, duration: durationMs } = plan.loaded.scenario;
   // A shard may have no samples by chance, so this is checked when shards are merged.
-  const why = shard === undefined ? nothingMeasured(whole, { name, warmupMs, durationMs }) : undefined;
+  const why = shard === undefined ? nothingMeasured(kept, { name, warmupMs, durationMs }) : undefined;
   if (why !== undefined) {
     await staged.drop();
     throw new UserError(why);
   }
-  const files = new Set(whole.map(({ file }) => file));
+  const files = new Set(kept.map(({ file }) => file));
   if (interrupt.aborted || failures.length > 0) await dropAllBut(files, staged.path);
-  await memory?.keep(fresh.filter(({ variant, seed }) => files.has(recordFileName(variant, seed))));
+  await cached?.keep(fresh.filter(({ variant, seed }) => files.has(recordFileName(variant, seed))));
   const comparison = {
-    ...(await comparisonOf(sound, whole)),
+    ...(await comparisonOf(surviving, kept)),
     failures,
     ...(shard === undefined ? {} : { shard }),
   };
   await writeComparison(staged.path, comparison);
-  const lost = tasks.filter(({ variant }) => sound.variants.includes(variant)).length - whole.length;
+  const lost = tasks.filter(({ variant }) => surviving.variants.includes(variant)).length - kept.length;
   return { folder: await staged.publish(), comparison, complete: lost === 0 };
 }
 
@@ -174,12 +176,8 @@ async function comparisonOf(plan: SweepPlan, trials: readonly TrialReport[]): Pr
   };
 }
 
-function described({ variant, failure }: TrialFailure): string {
-  return `variant ${variant} failed: ${failure}`;
-}
-
-async function memoryOf({ cache, ...plan }: SweepPlan, progress: SweepProgress): Promise<TrialMemory | undefined> {
-  return cache === undefined ? undefined : TrialMemory.open({ ...plan, cache }, (text) => progress.onNote?.(text));
+async function openCache({ cache, ...plan }: SweepPlan, progress: SweepProgress): Promise<CachedTrials | undefined> {
+  return cache === undefined ? undefined : CachedTrials.open({ ...plan, cache }, (text) => progress.onNote?.(text));
 }
 
 function baselineOf({ loaded, variants }: SweepPlan): string {
@@ -199,4 +197,26 @@ function combinedDigest({ loaded, variants }: SweepPlan): string {
 async function dropAllBut(files: ReadonlySet<string>, folder: string): Promise<void> {
   const strays = (await readdir(folder)).filter((file) => !files.has(file));
   await Promise.all(strays.map((file) => rm(join(folder, file), { recursive: true, force: true })));
+}
+
+/**
+ * Has no times, so that a comparison is the same bytes whenever it ran. The revision is null outside a git checkout, and ends in `+`
+ * with uncommitted changes.
+ */
+async function environment(root: string): Promise<Comparison['environment']> {
+  return {
+    evenkeel: version(),
+    node: process.versions.node,
+    revision: await revision(root),
+  };
+}
+
+async function revision(root: string): Promise<string | null> {
+  const git = async (...args: string[]) => (await promisify(execFile)('git', ['-C', root, ...args])).stdout.trim();
+  try {
+    const [commit, changes] = await Promise.all([git('rev-parse', '--short=12', 'HEAD'), git('status', '--porcelain')]);
+    return changes === '' ? commit : `${commit}+`;
+  } catch {
+    return null;
+  }
 }

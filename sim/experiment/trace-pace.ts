@@ -19,16 +19,16 @@ const ROUNDS = 3;
 export async function fittingPace(root: string, scenario: TrialScenario, trace: TraceSpec): Promise<Pace> {
   const pacing = await pacingOf(root, scenario, trace);
   const meanBytes = Math.min(pacing.meanBytes, trace.largest ?? Number.POSITIVE_INFINITY);
-  let bearablePerS = maxGetsPerS(scenario.cluster, meanBytes) / trace.sample;
+  let capacityPerS = maxGetsPerS(scenario.cluster, meanBytes) / trace.sample;
   for (let round = 1; ; round++) {
-    const pace = pacing.at(fittingScale(pacing, bearablePerS));
+    const pace = pacing.at(fittingScale(pacing, capacityPerS));
     if (round === ROUNDS) return pace;
     // Only the requests themselves show how many write, or read no bytes.
     const plan = await openTraffic({ ...trace, ...pace }, { root, seed: 1, durationMs: scenario.duration });
     const { mean, requestsPerS } = demandOf(scenario, plan);
     const found = requestsPerS / mean / trace.sample;
-    if (mean === 0 || Math.abs(found / bearablePerS - 1) < TOLERANCE) return pace;
-    bearablePerS = found;
+    if (mean === 0 || Math.abs(found / capacityPerS - 1) < TOLERANCE) return pace;
+    capacityPerS = found;
   }
 }
 
@@ -37,11 +37,11 @@ export function pacingOf(root: string, { duration }: TrialScenario, trace: Trace
   return TracePacing.of(trace, Math.min(duration, trace.duration ?? duration), root);
 }
 
-function fittingScale(pacing: TracePacing, bearablePerS: number): number {
-  const busy = (timeScale: number) => pacing.perS(timeScale) / bearablePerS;
-  const scaleFor = (share: number) => pacing.timeScaleFor(share * bearablePerS);
+function fittingScale(pacing: TracePacing, capacityPerS: number): number {
+  const busy = (timeScale: number) => pacing.perS(timeScale) / capacityPerS;
+  const scaleFor = (share: number) => pacing.timeScaleFor(share * capacityPerS);
   if (busy(1) > BUSY.most) return scaleFor(BUSY.aim);
   if (busy(1) >= BUSY.least) return 1;
   const wanted = Math.min(BUSY.aim, Math.max(BUSY.least, busy(pacing.once)));
-  return Math.max(1, pacing.smoothUpTo(scaleFor(wanted), BUSY.second * bearablePerS));
+  return Math.max(1, pacing.smoothUpTo(scaleFor(wanted), BUSY.second * capacityPerS));
 }

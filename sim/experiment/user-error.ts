@@ -30,3 +30,7 @@ export async function withErrorPrefix<T>(place: string, work: () => Promise<T>):
     );
   }
 }
+
+export function messageOf(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}

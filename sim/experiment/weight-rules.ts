@@ -2,8 +2,8 @@ import type { Backend } from '../algorithms/balancers/balancer.ts';
 import { createBalancer } from '../algorithms/balancers/registry.ts';
 import { hashKey } from '../algorithms/hashes/hash.ts';
 import { Kernel } from '../simulator/kernel/kernel.ts';
+import type { Rule } from './lint.ts';
 import type { ClusterSpec } from './scenario.ts';
-import type { Rule } from './warning.ts';
 
 const REQUESTS = 200;
 /** Concurrent requests, so that load-aware balancers see some load. */

@@ -9,7 +9,7 @@ export const CHECK_MUTANTS: readonly Mutant[] = [
       {
         file: 'sim/experiment/workload/bulk.ts',
         find: 'Math.max(1, this.#window >> 1)',
-        replace: 'this.#most',
+        replace: 'this.#maxWindow',
       },
     ],
     expects: ['I8-answers', 'start'],

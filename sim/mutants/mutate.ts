@@ -46,7 +46,18 @@ export async function mutantProgram(root: string, mutant?: Change, entry = CHILD
   const folder = await mkdtemp(join(root, FOLDER, `mutant-${mutant?.id ?? 'none'}-`));
   const script = join(folder, 'trials.mjs');
   const remove = () => rm(folder, { recursive: true, force: true });
-  const plant = mutant === undefined ? undefined : planting(root, mutant);
+  const pending = new Map(mutant?.edits.map(({ file }) => [resolve(root, file), file]));
+  const plant: Plugin = {
+    name: 'plant',
+    setup(bundler) {
+      bundler.onLoad({ filter: /\.ts$/ }, async ({ path }) => {
+        const file = pending.get(path);
+        if (mutant === undefined || file === undefined) return undefined;
+        pending.delete(path);
+        return { contents: mutated(await readFile(path, 'utf8'), mutant, file), loader: 'ts' };
+      });
+    },
+  };
   try {
     await build({
       entryPoints: [join(root, entry)],
@@ -58,31 +69,12 @@ export async function mutantProgram(root: string, mutant?: Change, entry = CHILD
       target: 'node20',
       sourcemap: 'inline',
       logLevel: 'silent',
-      plugins: plant === undefined ? [] : [plant.plugin],
+      plugins: mutant === undefined ? [] : [plant],
     });
-    for (const file of plant?.unplanted() ?? [])
-      throw new Error(`mutant ${mutant?.id}: ${file}: no trial runs this file`);
+    for (const file of pending.values()) throw new Error(`mutant ${mutant?.id}: ${file}: no trial runs this file`);
     return { script, remove };
   } catch (error) {
     await remove();
     throw error;
   }
-}
-
-/** Changes files on their way into the bundle. */
-function planting(root: string, mutant: Change): { readonly plugin: Plugin; unplanted(): Iterable<string> } {
-  const targets = new Map(mutant.edits.map(({ file }) => [resolve(root, file), file]));
-  const unplanted = new Set(targets.values());
-  const plugin: Plugin = {
-    name: 'plant',
-    setup(bundling) {
-      bundling.onLoad({ filter: /\.ts$/ }, async ({ path }) => {
-        const file = targets.get(path);
-        if (file === undefined) return undefined;
-        unplanted.delete(file);
-        return { contents: mutated(await readFile(path, 'utf8'), mutant, file), loader: 'ts' };
-      });
-    },
-  };
-  return { plugin, unplanted: () => unplanted };
 }

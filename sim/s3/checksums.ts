@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { crc32 } from 'node:zlib';
-import { crc32c } from '../algorithms/hashes/hash.ts';
+import { CRC32_POLYNOMIAL } from '../algorithms/hashes/crc32.ts';
+import { CRC32C_POLYNOMIAL, crc32c } from '../algorithms/hashes/hash.ts';
 
 interface Digest {
   update(bytes: Uint8Array): unknown;
@@ -20,8 +21,8 @@ export interface ChecksumAlgorithm {
 const NVME_POLYNOMIAL = 0x9a6c9329ac4bc9b5n;
 
 export const CHECKSUMS: readonly ChecksumAlgorithm[] = [
-  algorithm('CRC32', () => digest32(crc32), 0xedb88320n),
-  algorithm('CRC32C', () => digest32(crc32c), 0x82f63b78n),
+  algorithm('CRC32', () => digest32(crc32), BigInt(CRC32_POLYNOMIAL)),
+  algorithm('CRC32C', () => digest32(crc32c), BigInt(CRC32C_POLYNOMIAL)),
   algorithm('CRC64NVME', crc64nvme, NVME_POLYNOMIAL),
   algorithm('SHA1', () => createHash('sha1')),
   algorithm('SHA256', () => createHash('sha256')),

@@ -1,10 +1,9 @@
 import { hostname, networkInterfaces } from 'node:os';
 import { dirname, resolve } from 'node:path';
 import { createSecureContext } from 'node:tls';
-import { messageOf } from '../experiment/custom/call-watch.ts';
 import { withLines } from '../experiment/scenario-file/read.ts';
 import { ScenarioText } from '../experiment/scenario-file/scenario-text.ts';
-import { UserError, withErrorPrefix } from '../experiment/user-error.ts';
+import { messageOf, UserError, withErrorPrefix } from '../experiment/user-error.ts';
 import { readText } from '../input/text.ts';
 import { isLoopback } from '../live/transport.ts';
 import { didYouMean } from '../names.ts';

@@ -1,7 +1,7 @@
 import { EventEmitter, once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { messageOf } from '../experiment/custom/call-watch.ts';
 import { PartFailure } from '../experiment/custom/part-failure.ts';
+import { messageOf } from '../experiment/user-error.ts';
 import type { Address } from '../live/connection.ts';
 import { LiveHost } from '../live/host.ts';
 import type { S3Options } from '../s3/endpoint.ts';

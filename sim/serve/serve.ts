@@ -1,8 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { messageOf } from '../experiment/custom/call-watch.ts';
-import { UserError, withErrorPrefix } from '../experiment/user-error.ts';
+import { messageOf, UserError, withErrorPrefix } from '../experiment/user-error.ts';
 import { writeDurably } from '../live/durable.ts';
 import {
   checkChange,

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { closestName } from '../names.ts';
+import { closestName, suggestion } from '../names.ts';
 
 export interface ReadableIssue {
   readonly path: PropertyKey[];
@@ -51,9 +51,8 @@ function accepts(issue: z.core.$ZodIssue): string {
   }
 }
 
-/** `; did you mean "crash"?` if one of `known` is near `found`, else the whole list. Starts with a semicolon. */
+/** Suggests the closest of the known names, or else lists them all. Starts with a semicolon. */
 export function knownNames(found: string, known: readonly string[]): string {
   if (known.length === 0) return '';
-  const near = closestName(found, known);
-  return near === undefined ? `; known: ${known.join(', ')}` : `; did you mean ${JSON.stringify(near)}?`;
+  return suggestion(closestName(found, known), ';', '"') || `; known: ${known.join(', ')}`;
 }

@@ -1,11 +1,11 @@
 import { utf8 } from './hash.ts';
 
 /** The reflected polynomial 0x04C11DB7 of Ethernet, gzip and zip. */
-const polynomial = 0xedb88320;
+export const CRC32_POLYNOMIAL = 0xedb88320;
 
 const remainders = Int32Array.from({ length: 256 }, (_, byte) => {
   let remainder = byte;
-  for (let bit = 0; bit < 8; bit++) remainder = (remainder >>> 1) ^ (remainder & 1 ? polynomial : 0);
+  for (let bit = 0; bit < 8; bit++) remainder = (remainder >>> 1) ^ (remainder & 1 ? CRC32_POLYNOMIAL : 0);
   return remainder;
 });
 

@@ -165,7 +165,7 @@ export function partitionOfHash(keyHash: number, partitionCount: number): number
 }
 
 /** The reflected Castagnoli polynomial 0x1EDC6F41. */
-const castagnoli = 0x82f63b78;
+export const CRC32C_POLYNOMIAL = 0x82f63b78;
 
 /** Eight tables of 256: table k advances a byte's remainder by k further zero bytes. */
 const slices = sliceTables();
@@ -174,7 +174,7 @@ function sliceTables(): Int32Array {
   const tables = new Int32Array(8 * 256);
   for (let byte = 0; byte < 256; byte++) {
     let remainder = byte;
-    for (let bit = 0; bit < 8; bit++) remainder = (remainder >>> 1) ^ (remainder & 1 ? castagnoli : 0);
+    for (let bit = 0; bit < 8; bit++) remainder = (remainder >>> 1) ^ (remainder & 1 ? CRC32C_POLYNOMIAL : 0);
     tables[byte] = remainder;
   }
   for (let at = 256; at < tables.length; at++) {

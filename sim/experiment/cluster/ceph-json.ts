@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { InputError } from '../../input/input-error.ts';
 import { isObject } from '../../traffic/fields.ts';
+import { messageOf } from '../user-error.ts';
 import type { Bucket } from './bucket-tree.ts';
 
 /** A node that `ceph osd tree`, `osd df` and `osd df tree` print with `-f json`. */
@@ -47,7 +48,7 @@ export function cephJson(text: string): Map<string, Bucket> {
     const json = text.slice(text.search(/^\s*[[{]/m)).replace(/```\s*$/, '');
     value = JSON.parse(json.replace(/:\s*-?nan\b/g, ':0'));
   } catch (error) {
-    throw new InputError(`is not valid JSON (${error instanceof Error ? error.message : String(error)}); ${ACCEPTED}`);
+    throw new InputError(`is not valid JSON (${messageOf(error)}); ${ACCEPTED}`);
   }
   const fields = isObject(value) ? value : {};
   const nodes = Array.isArray(value) ? value : fields['nodes'];

@@ -5,9 +5,9 @@ import { InputError } from '../../input/input-error.ts';
 import { readText } from '../../input/text.ts';
 import { isObject } from '../../traffic/fields.ts';
 import { importSchema } from '../cluster-import.ts';
-import type { Rewritten } from '../rewritten.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
+import type { Rewritten, Warning } from '../warning.ts';
 import type { Device } from './device.ts';
 import { layOutDevices } from './layout.ts';
 import { readDevices } from './read.ts';
@@ -92,7 +92,7 @@ function replicasOn(count: number, cluster: Readonly<Record<string, unknown>>): 
   };
 }
 
-function warningsOf(devices: readonly Device[], replicas: Replicas | undefined): Rewritten['warnings'] {
+function warningsOf(devices: readonly Device[], replicas: Replicas | undefined): readonly Warning[] {
   const warnings = [];
   if (replicas !== undefined)
     warnings.push({

@@ -14,14 +14,14 @@ export function parseSettings<Settings>(
   place: string,
   schema: z.ZodType<Settings>,
   wanted: Readonly<Record<string, unknown>>,
-  dictated: Readonly<Record<string, unknown>>,
+  fixed: Readonly<Record<string, unknown>>,
 ): Settings {
-  const free = fieldsOf(schema).filter((field) => !(field in dictated));
+  const free = fieldsOf(schema).filter((field) => !(field in fixed));
   for (const field of Object.keys(wanted)) {
     if (!free.includes(field))
       throw new UserError(`${place}: found '${field}'; accepted: ${free.join(', ')}${didYouMean(field, free)}`);
   }
-  const given = { ...wanted, ...dictated };
+  const given = { ...wanted, ...fixed };
   const parsed = schema.safeParse(given);
   if (parsed.success) return parsed.data;
   const lines = parsed.error.issues.map(

@@ -1,4 +1,4 @@
-import type { Rewritten } from '../rewritten.ts';
+import type { Rewritten } from '../warning.ts';
 
 /** The number of data nodes that a scenario generates, without standbys. */
 export interface SyntheticNodes {

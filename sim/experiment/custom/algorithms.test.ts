@@ -82,7 +82,7 @@ describe('custom algorithms', { timeout: TIMEOUT_MS }, () => {
     });
     const reported = Object.fromEntries(comparison.failures.map(({ variant, failure }) => [variant, failure]));
     expect(reported).toEqual({
-      dies: 'custom code broke the trial off: lost',
+      dies: 'custom code aborted the trial: lost',
       spins: 'custom code did not return from pick within 2 s',
       throws: 'balancer "throws": pick threw: out of ideas',
       gambles: expect.stringContaining('balancer "gambles": pick used Math.random'),

@@ -1,4 +1,5 @@
 import { inspect } from 'node:util';
+import { messageOf } from '../user-error.ts';
 import { PartFailure, type PartKind } from './part-failure.ts';
 
 /** The methods of custom parts. */
@@ -48,7 +49,7 @@ let lastViolation: string | undefined;
 const callers: { readonly call: number; readonly violation: string | undefined }[] = [];
 
 /** Publishes this thread's calls in `shared`. */
-export function showPulseIn(shared: Int32Array): void {
+export function publishPulseTo(shared: Int32Array): void {
   pulse = shared;
 }
 
@@ -68,10 +69,6 @@ export function leaveAllCalls(): void {
 /** Formats a returned value on one short line. */
 export function shown(value: unknown): string {
   return inspect(value, { depth: 0, breakLength: Infinity, maxArrayLength: 3, maxStringLength: 60 });
-}
-
-export function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }
 
 /** Names the allowed alternatives to the system clock and `Math.random`. */

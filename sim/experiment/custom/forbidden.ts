@@ -3,25 +3,25 @@ import { refuseInCall } from './call-watch.ts';
 /** Undo functions of the replaced globals, to be called last first. */
 const replaced: (() => void)[] = [];
 
-function replace(holder: object, name: string, by: unknown): void {
-  const used = Reflect.getOwnPropertyDescriptor(holder, name);
-  Reflect.defineProperty(holder, name, { value: by, configurable: true, writable: true });
-  replaced.push(() =>
-    used === undefined ? Reflect.deleteProperty(holder, name) : Reflect.defineProperty(holder, name, used),
-  );
+/** Returns a function that undoes the replacement. */
+function replace(holder: object, name: string, value: unknown): () => void {
+  const original = Reflect.getOwnPropertyDescriptor(holder, name);
+  Reflect.defineProperty(holder, name, { value, configurable: true, writable: true });
+  return () =>
+    original === undefined ? Reflect.deleteProperty(holder, name) : Reflect.defineProperty(holder, name, original);
 }
 
 /** Wraps a function so that it throws while a custom part runs. */
 function refuse(holder: object, name: string, what: string): void {
-  const used: unknown = Reflect.get(holder, name);
-  if (typeof used !== 'function') throw new Error(`there is no ${what}`);
-  const refusing = new Proxy(used, {
+  const original: unknown = Reflect.get(holder, name);
+  if (typeof original !== 'function') throw new Error(`there is no ${what}`);
+  const refusing = new Proxy(original, {
     apply: (target, self, args) => {
       refuseInCall(what);
       return Reflect.apply(target, self, args);
     },
   });
-  replace(holder, name, refusing);
+  replaced.push(replace(holder, name, refusing));
 }
 
 /**
@@ -48,7 +48,7 @@ export function forbidNondeterminism(): void {
       return Reflect.apply(target, self, args);
     },
   });
-  replace(globalThis, 'Date', refusingDate);
+  replaced.push(replace(globalThis, 'Date', refusingDate));
 }
 
 /** Runs `work` under {@link forbidNondeterminism}, and leaves the thread as it was. */
@@ -82,7 +82,6 @@ export async function loadDeterministically<Module>(file: string, load: () => Pr
     [crypto, 'getRandomValues', 'crypto.getRandomValues'],
   ] as const;
   const restore = watched.map(([holder, name, what]) => {
-    const used = Reflect.getOwnPropertyDescriptor(holder, name);
     const inner: (...args: readonly unknown[]) => unknown = Reflect.get(holder, name);
     const watching = (...args: readonly unknown[]) => {
       // The compiler uses them too, for this module and for those that it imports.
@@ -91,9 +90,7 @@ export async function loadDeterministically<Module>(file: string, load: () => Pr
         throw new Error(`it uses ${what} while it is loaded; accepted: context.random and context.nowMs`);
       return Reflect.apply(inner, holder, args);
     };
-    Reflect.defineProperty(holder, name, { value: watching, configurable: true, writable: true });
-    return () =>
-      used === undefined ? Reflect.deleteProperty(holder, name) : Reflect.defineProperty(holder, name, used);
+    return replace(holder, name, watching);
   });
   try {
     return await load();

@@ -19,7 +19,7 @@ export function guardedBalancer(
     ...definition,
     create: (context, options) => {
       const inner = watch.create(() => definition.create(context, options), ['update', 'pick', 'onDone']);
-      return inner.onFeedback === undefined ? new GuardedBalancer(inner, watch) : new FeedbackBalancer(inner, watch);
+      return new GuardedBalancer(inner, watch);
     },
   };
 }
@@ -29,10 +29,14 @@ class GuardedBalancer implements Balancer {
   readonly #watch: CallWatch;
   readonly #given: Backend[] = [];
   readonly #loads: number[] = [];
+  /** Data nodes report their load only if this method exists. */
+  readonly onFeedback?: (backend: Backend, feedback: LoadFeedback) => void;
 
   constructor(inner: Balancer, watch: CallWatch) {
     this.#inner = inner;
     this.#watch = watch;
+    if (inner.onFeedback !== undefined)
+      this.onFeedback = (backend, feedback) => watch.run('onFeedback', () => inner.onFeedback?.(backend, feedback));
   }
 
   update(backends: readonly Backend[]): void {
@@ -63,15 +67,11 @@ class GuardedBalancer implements Balancer {
     this.#watch.run('onDone', () => this.#inner.onDone(backend, outcome, latencyMs));
   }
 
-  refresh(sound: readonly Backend[]): number {
+  refresh(healthy: readonly Backend[]): number {
     if (this.#inner.refresh === undefined) return Number.POSITIVE_INFINITY;
-    const pauseMs = this.#watch.run('refresh', () => this.#inner.refresh?.(sound));
+    const pauseMs = this.#watch.run('refresh', () => this.#inner.refresh?.(healthy));
     if (typeof pauseMs === 'number' && pauseMs > 0) return pauseMs;
     throw this.#watch.failure('refresh', `returned ${String(pauseMs)}; accepted: ms until the next one, more than 0`);
-  }
-
-  protected feedback(backend: Backend, feedback: LoadFeedback): void {
-    this.#watch.run('onFeedback', () => this.#inner.onFeedback?.(backend, feedback));
   }
 
   #remember(eligible: readonly Backend[]): void {
@@ -90,13 +90,6 @@ class GuardedBalancer implements Balancer {
       if (inFlight !== this.#loads[3 * i] || weight !== this.#loads[3 * i + 1] || index !== this.#loads[3 * i + 2])
         throw this.#watch.failure('pick', `changed the backend ${id}; accepted: reading it`);
     }
-  }
-}
-
-/** A balancer with `onFeedback`. Data nodes report their load only if the method exists. */
-class FeedbackBalancer extends GuardedBalancer {
-  onFeedback(backend: Backend, feedback: LoadFeedback): void {
-    this.feedback(backend, feedback);
   }
 }
 

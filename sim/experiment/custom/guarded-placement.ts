@@ -46,7 +46,7 @@ class GuardedPlacement implements Placement {
     if (unknown.length > 0)
       throw this.#watch.failure('replicas', `named ${unknown.join(', ')}, which it was not given`);
     if (nodes.length !== count || new Set(nodes).size !== count) {
-      const found = nodes.length === 0 ? 'nobody' : nodes.join(', ');
+      const found = nodes.length === 0 ? 'no node' : nodes.join(', ');
       throw this.#watch.failure(
         'replicas',
         `named ${found} for partition ${partition}; accepted: ${count} distinct nodes`,
@@ -60,10 +60,7 @@ class GuardedPlacement implements Placement {
     const table = this.#watch.run('table', () => this.#inner.table?.());
     const isPlain = table?.rows.every((row) => Array.isArray(row) && row.every(Number.isSafeInteger)) === true;
     if (table === undefined || !Array.isArray(table.nodes) || !isPlain)
-      throw this.#watch.failure(
-        'table',
-        'gave something else than nodes and rows; accepted: arrays of ids and of whole numbers',
-      );
+      throw this.#watch.failure('table', 'did not return nodes and rows; accepted: arrays of ids and of whole numbers');
     return table;
   }
 }

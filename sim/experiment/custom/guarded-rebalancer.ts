@@ -68,7 +68,7 @@ class GuardedRebalancer implements Rebalancer {
     if (!isStandstill(standstill))
       throw this.#watch.failure(
         'whyNone',
-        'returned something else; accepted: { rule, nodes: [{ node, why }] }, all three of them words',
+        'returned something else; accepted: { rule, nodes: [{ node, why }] }, all three of them strings',
       );
     if (JSON.stringify(view) !== before) throw this.#watch.failure('whyNone', 'changed the view; accepted: reading it');
     return standstill;
@@ -90,9 +90,9 @@ class GuardedRebalancer implements Rebalancer {
 
 function isStandstill(value: unknown): value is Standstill {
   if (typeof value !== 'object' || value === null || !('rule' in value && 'nodes' in value)) return false;
-  const areWords = (node: object) =>
+  const hasStrings = (node: object) =>
     'node' in node && 'why' in node && `${typeof node.node} ${typeof node.why}` === 'string string';
-  return typeof value.rule === 'string' && isListOf<object>(value.nodes) && value.nodes.every(areWords);
+  return typeof value.rule === 'string' && isListOf<object>(value.nodes) && value.nodes.every(hasStrings);
 }
 
 /** Checks only that the items are objects; callers check the fields. */
@@ -103,7 +103,7 @@ function isListOf<Item>(value: unknown): value is readonly Item[] {
 /** Finds impossible moves. The leader refuses merely unsafe ones itself. */
 function faultIn({ nodes, partitions }: RebalanceView, { partition: number, from, to, cause, why }: PlannedMove) {
   if (!MOVE_CAUSES.includes(cause)) return `found the cause ${String(cause)}; accepted: ${MOVE_CAUSES.join(', ')}`;
-  if (typeof why !== 'string') return `found ${String(why)} as why; accepted: words`;
+  if (typeof why !== 'string') return `found ${String(why)} as why; accepted: a string`;
   const partition = partitions.find((candidate) => candidate.number === number);
   if (partition === undefined) return 'there is no such partition';
   if (!partition.replicas.includes(from)) return `${from} holds no replica of it`;

@@ -10,7 +10,7 @@ import type {
   Rebalancer,
   RebalanceView,
 } from '../../algorithms/rebalancers/rebalancer.ts';
-import { createPulse, readPulse, showPulseIn } from './call-watch.ts';
+import { createPulse, publishPulseTo, readPulse } from './call-watch.ts';
 import { allowNondeterminism, forbidNondeterminism } from './forbidden.ts';
 import { guardedBalancer } from './guarded-balancer.ts';
 import { guardedPlacement } from './guarded-placement.ts';
@@ -120,7 +120,7 @@ describe('a guarded balancer', () => {
 
   it('publishes the running call', () => {
     const pulse = createPulse();
-    showPulseIn(pulse);
+    publishPulseTo(pulse);
     let seen: unknown;
     guarded((eligible) => {
       seen = readPulse(pulse).running;
@@ -147,7 +147,7 @@ describe('a guarded placement', () => {
   it.each<[readonly string[], string]>([
     [['a', 'a'], 'placement "mine": replicas named a, a for partition 5; accepted: 2 distinct nodes'],
     [['a'], 'replicas named a for partition 5; accepted: 2 distinct nodes'],
-    [[], 'replicas named nobody'],
+    [[], 'replicas named no node'],
     [['a', 'x'], 'placement "mine": replicas named x, which it was not given'],
   ])('that names %j is reported', (named, message) => {
     expect(failureOf(() => guarded(() => ({ nodes: named })).replicas(5, 2))).toContain(message);
@@ -193,7 +193,7 @@ describe('a guarded stateful placement', () => {
         .create(nodes, {})
         .table?.(),
     );
-    expect(reported).toContain('placement "mine": table gave something else than nodes and rows');
+    expect(reported).toContain('placement "mine": table did not return nodes and rows');
   });
 });
 
@@ -252,7 +252,7 @@ describe('a guarded rebalancer', () => {
     [move(0, 'a', 'x'), 'there is no node x'],
     [move(0, 'a', 'c'), 'c accepts no replicas now'],
     [{ ...move(0, 'a', 'b'), cause: 'fun' as 'load' }, 'found the cause fun; accepted: repair, join'],
-    [{ ...move(0, 'a', 'b'), why: undefined as unknown as string }, 'found undefined as why; accepted: words'],
+    [{ ...move(0, 'a', 'b'), why: undefined as unknown as string }, 'found undefined as why; accepted: a string'],
     [null as unknown as PlannedMove, 'returned a list with something else in it; accepted: a list of moves'],
   ])('that plans %j is reported', (planned, message) => {
     expect(failureOf(() => guarded(() => [planned]).plan(view()))).toContain(message);

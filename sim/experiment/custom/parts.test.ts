@@ -10,12 +10,12 @@ import type { CustomCheck, CustomFigure, CustomLayer, CustomLogFormat } from '..
 import { loadScenario, resolveVariant } from '../load.ts';
 import type { ScenarioInput } from '../scenario.ts';
 import { shapeOf } from '../scenario-file/shape.ts';
+import { differenceInRerun } from '../sweep/worker.ts';
 import { runTrial } from '../trial.ts';
 import { allowNondeterminism, forbidNondeterminism } from './forbidden.ts';
 import { guardedLogFormat } from './guarded-log-format.ts';
 import { customFiles, withCustomParts } from './load-parts.ts';
 import * as loadWatch from './load-watch.ts';
-import { differenceInRerun } from './rerun.ts';
 
 afterEach(() => {
   allowNondeterminism();

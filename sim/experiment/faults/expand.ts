@@ -4,9 +4,9 @@ import { readText } from '../../input/text.ts';
 import { openTraffic } from '../../traffic/open.ts';
 import { machineOf } from '../cluster/machines.ts';
 import { metadataSettings } from '../cluster/settings.ts';
-import type { Rewritten } from '../rewritten.ts';
 import { dataNodeIds, type FaultInput, type Scenario, scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
+import type { Rewritten, Warning } from '../warning.ts';
 import type { Failure, Outage } from './failure.ts';
 import { FAILURE_FORMATS, formatOf } from './formats.ts';
 import { replay, type Stage } from './replay.ts';
@@ -15,7 +15,7 @@ import { bytesPerNode, copySpeed } from './scaled-repair.ts';
 import { type FailureLog, failureLogSchema } from './schema.ts';
 
 /** More crashes than this suggest a wrong `timeScale`, and no report could show them. */
-const MOST_OUTAGES = 1_000;
+const MAX_OUTAGES = 1_000;
 
 /** With `fit`, this share of the measured time passes before the first failure, as a baseline for the figures. */
 const BEFORE = 0.1;
@@ -39,7 +39,7 @@ export async function withFailureLogs(raw: unknown, root: string, place: string)
   const scenario = parsed.data;
   const stage = await stageOf(scenario, root);
   const faults: FaultInput[] = [];
-  const warnings: Rewritten['warnings'][number][] = [];
+  const warnings: Warning[] = [];
   let outages: Scenario['outages'];
   for (const [position, fault] of scenario.faults.entries()) {
     if (!isLog(fault)) {
@@ -51,9 +51,9 @@ export async function withFailureLogs(raw: unknown, root: string, place: string)
     const log = parseLog(fault, where);
     const played = replay(await readFailures(log, root, `${where}.file`), log, stage);
     const { length } = played.outages;
-    if (length === 0 || length > MOST_OUTAGES) {
+    if (length === 0 || length > MAX_OUTAGES) {
       throw new UserError(
-        `${where}: found ${length} failures of ${log.file} within the scenario's time; accepted: 1 to ${MOST_OUTAGES}: change timeScale, from, until or only`,
+        `${where}: found ${length} failures of ${log.file} within the scenario's time; accepted: 1 to ${MAX_OUTAGES}: change timeScale, from, until or only`,
       );
     }
     const { timeScale, repairTime } = played;

@@ -1,16 +1,21 @@
 import type { FaultSpec } from '../../simulator/faults/fault.ts';
-import { type FaultRegistry, faultSchema } from '../../simulator/faults/registry.ts';
+import { faultSchema } from '../../simulator/faults/registry.ts';
 import { show } from '../../traffic/fields.ts';
 import { parseDuration } from '../../traffic/units.ts';
 import type { FaultInput } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
+import { faultRegistry } from './operations.ts';
 
 /**
  * Converts a scenario's faults (`at: '10s'`, `duration: '5s'`, or numbers in ms) to the simulator's form.
+ * The default registry only validates: it has no cluster to act on.
  *
  * @throws UserError naming the fault by its position, the field, what was found and what is accepted.
  */
-export function faultSpecs(faults: readonly FaultInput[], registry: FaultRegistry): readonly FaultSpec[] {
+export function faultSpecs(
+  faults: readonly FaultInput[],
+  registry = faultRegistry(() => undefined),
+): readonly FaultSpec[] {
   const schema = faultSchema(registry);
   return faults.map(({ at, duration, ...rest }, position) => {
     const place = `faults.${position}`;

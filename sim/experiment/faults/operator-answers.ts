@@ -7,10 +7,10 @@ import type { MetadataReply } from '../../store/messages/metadata.ts';
 type AnswerLine = Extract<StoreEvent, { kind: 'decision' }>;
 
 /** Lines of one answer; a plan may have a move for every partition. */
-const MOST_LINES = 100;
+const MAX_LINES = 100;
 
 /** Formats the answer to an operator's query, one fact a line. Orders give no lines. */
-export function answerInWords(reply: MetadataReply): AnswerLine[] {
+export function formatAnswer(reply: MetadataReply): AnswerLine[] {
   switch (reply.kind) {
     case 'admin.state':
       return [summary(reply), ...truncated(reply.nodes.filter(isNotable).map(ofNode), 'nodes')];
@@ -32,8 +32,8 @@ function line(subject: string, chose: string, why: string, rejected: AnswerLine[
 }
 
 function truncated(all: readonly AnswerLine[], what: string): readonly AnswerLine[] {
-  if (all.length <= MOST_LINES) return all;
-  return [...all.slice(0, MOST_LINES), line(what, `${all.length - MOST_LINES} more`, 'left out')];
+  if (all.length <= MAX_LINES) return all;
+  return [...all.slice(0, MAX_LINES), line(what, `${all.length - MAX_LINES} more`, 'left out')];
 }
 
 function summary({ map, objects, nodes, openMoves, lostBlocks, garbageBlocks, paused }: AdminState): AnswerLine {

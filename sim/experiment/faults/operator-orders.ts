@@ -1,10 +1,10 @@
 import type { Clock, TimerHandler, Timers, Trace, TraceEvent } from '../../host.ts';
 import type { MetadataReply, MetadataRequest } from '../../store/messages/metadata.ts';
 import type { MetadataHandler } from '../../store/metadata/channel.ts';
-import { answerInWords } from './operator-answers.ts';
+import { formatAnswer } from './operator-answers.ts';
 
 const DEADLINE_MS = 10_000;
-const AGAIN_MS = 1_000;
+const RETRY_MS = 1_000;
 const TRIES = 10;
 /** An order that replaces another is repeated after this delay, when the earlier one can no longer be in flight. */
 const CONFIRM_MS = DEADLINE_MS + 5_000;
@@ -74,14 +74,14 @@ export class OperatorOrders implements MetadataHandler, TimerHandler {
   }
 
   onMetadata(tag: number, reply: MetadataReply): void {
-    const answer = answerInWords(reply);
+    const answer = formatAnswer(reply);
     if (reply.kind === 'admin.done' || answer.length > 0) this.#onDone(tag, answer);
-    else if (reply.kind === 'metadata.unavailable' || reply.kind === 'metadata.unknown') this.#again(tag);
-    else if (reply.kind === 'admin.refused' && this.#orders[tag]?.retry === 'until accepted') this.#again(tag);
+    else if (reply.kind === 'metadata.unavailable' || reply.kind === 'metadata.unknown') this.#retry(tag);
+    else if (reply.kind === 'admin.refused' && this.#orders[tag]?.retry === 'until accepted') this.#retry(tag);
   }
 
   onMetadataFailed(tag: number): void {
-    this.#again(tag);
+    this.#retry(tag);
   }
 
   get #newest(): Map<string, Order> {
@@ -97,10 +97,10 @@ export class OperatorOrders implements MetadataHandler, TimerHandler {
     order.done = true;
     for (const line of answer) order.console.host.trace.emit(line);
     this.accepted += 1;
-    if (order.confirm) this.#again(tag, CONFIRM_MS);
+    if (order.confirm) this.#retry(tag, CONFIRM_MS);
   }
 
-  #again(tag: number, afterMs = AGAIN_MS): void {
+  #retry(tag: number, afterMs = RETRY_MS): void {
     this.#orders[tag]?.console.host.timers.after(afterMs, this, tag);
   }
 }

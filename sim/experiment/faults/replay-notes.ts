@@ -1,11 +1,11 @@
 import { basename } from 'node:path';
-import type { Rewritten } from '../rewritten.ts';
+import type { Warning } from '../warning.ts';
 import type { Replay } from './replay.ts';
 import type { FailureLog } from './schema.ts';
 
 /** Quiet periods are skipped if the log is this many times longer than its replay. */
 const CUT = 1.1;
-const MOST_NAMES = 6;
+const MAX_NAMES = 6;
 
 /** Time units, longest first, each with the count from which it is used. */
 const UNITS = [
@@ -39,9 +39,9 @@ export function replayWarnings(
   { nodes, timeScale: wanted }: FailureLog,
   { outages, omitted, timeScale, repairTime, standIns, unknown }: Replay,
   { replacedMs, copyMs }: { readonly replacedMs: number; readonly copyMs: number },
-): Rewritten['warnings'] {
+): readonly Warning[] {
   const targets = new Set(standIns.values()).size;
-  const warnings: Rewritten['warnings'][number][] = [];
+  const warnings: Warning[] = [];
   if (nodes === undefined && unknown.size > 0)
     warnings.push({
       path: `${path}.nodes`,
@@ -71,6 +71,6 @@ export function replayWarnings(
 }
 
 function listed(names: readonly string[]): string {
-  const more = names.length > MOST_NAMES ? ` and ${names.length - MOST_NAMES} more` : '';
-  return `${names.slice(0, MOST_NAMES).join(', ')}${more}`;
+  const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '';
+  return `${names.slice(0, MAX_NAMES).join(', ')}${more}`;
 }

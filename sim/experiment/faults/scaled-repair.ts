@@ -32,8 +32,8 @@ export function inStep(scenario: TrialScenario, stored: Iterable<StoredObject>):
   const bytes = bytesPerNode(cluster, stored);
   const metadata = {
     ...cluster.settings.metadata,
-    ...waits(real, outages.timeScale),
-    ...(copyMs > 0 && bytes > 0 ? copies(cluster, real, bytes, copyMs) : {}),
+    ...scaledTimeouts(real, outages.timeScale),
+    ...(copyMs > 0 && bytes > 0 ? scaledTransfers(cluster, real, bytes, copyMs) : {}),
   };
   // At worst all machines that failed are lost, and copied one after the other.
   const lost = Math.min(faults.length, cluster.data.count);
@@ -80,27 +80,27 @@ export function outageNotes({ outages, cluster }: TrialScenario): readonly strin
 }
 
 /** Scales metadata's timeouts down, as far as the heartbeat interval allows. */
-function waits(real: MetadataSettings, timeScale: number): Partial<MetadataSettings> {
-  const inStep = (ms: number, leastMs: number) => Math.min(ms, Math.max(leastMs, ms / timeScale));
-  const heartbeatMs = inStep(real.heartbeatMs, MIN_HEARTBEAT_MS);
+function scaledTimeouts(real: MetadataSettings, timeScale: number): Partial<MetadataSettings> {
+  const scaled = (ms: number, leastMs: number) => Math.min(ms, Math.max(leastMs, ms / timeScale));
+  const heartbeatMs = scaled(real.heartbeatMs, MIN_HEARTBEAT_MS);
   const silenceMs = MISSED_HEARTBEATS * heartbeatMs;
-  const downAfterMs = inStep(real.downAfterMs, silenceMs);
+  const downAfterMs = scaled(real.downAfterMs, silenceMs);
   return {
     heartbeatMs,
     downAfterMs,
-    leaseMs: inStep(real.leaseMs, silenceMs),
-    suspectAfterMs: inStep(real.suspectAfterMs, silenceMs),
-    replaceAfterMs: inStep(real.replaceAfterMs, 2 * downAfterMs),
+    leaseMs: scaled(real.leaseMs, silenceMs),
+    suspectAfterMs: scaled(real.suspectAfterMs, silenceMs),
+    replaceAfterMs: scaled(real.replaceAfterMs, 2 * downAfterMs),
     flapHoldMs: real.flapHoldMs / timeScale,
     flapForgetMs: real.flapForgetMs / timeScale,
-    safeMode: { ...real.safeMode, limitMs: inStep(real.safeMode.limitMs, MISSED_HEARTBEATS * silenceMs) },
-    settleMs: inStep(real.settleMs, heartbeatMs),
-    hysteresisMs: inStep(real.hysteresisMs, heartbeatMs),
+    safeMode: { ...real.safeMode, limitMs: scaled(real.safeMode.limitMs, MISSED_HEARTBEATS * silenceMs) },
+    settleMs: scaled(real.settleMs, heartbeatMs),
+    hysteresisMs: scaled(real.hysteresisMs, heartbeatMs),
   };
 }
 
 /** Transfer settings that repair one machine in the given time, as far as disks and network allow. */
-function copies(
+function scaledTransfers(
   { partitions, replication, data }: ClusterSpec,
   { planEveryMs, transfers: real }: MetadataSettings,
   bytes: number,

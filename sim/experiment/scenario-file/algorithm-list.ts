@@ -40,19 +40,19 @@ interface Choice {
  * @throws UserError for an unknown name, a missing file, or two choices that would have the same name.
  */
 export function settingsOf(sets: readonly string[], root: string): readonly Setting[] {
-  return sets.map(parseSetting).flatMap((setting) => spelledOut(setting, root));
+  return sets.map(parseSetting).flatMap((setting) => expanded(setting, root));
 }
 
 /** Expands the settings into plain `--set` texts, which work in other revisions and folders. */
 export function plainSets(sets: readonly string[], root: string): readonly string[] {
   return settingsOf(sets, root)
-    .filter((setting) => setting !== PREDICTS_NOTHING)
+    .filter((setting) => setting !== NO_PREDICTIONS)
     .map(({ path, value }) => `${path}=${JSON.stringify(value)}`);
 }
 
-const PREDICTS_NOTHING: Setting = { path: 'predictions', value: [] };
+const NO_PREDICTIONS: Setting = { path: 'predictions', value: [] };
 
-function spelledOut(setting: Setting, root: string): readonly Setting[] {
+function expanded(setting: Setting, root: string): readonly Setting[] {
   if (setting.path === 'machine') return machineSettings(readMachineFile(root, String(setting.value)));
   const list = lists.get(setting.path);
   if (list === undefined) return [setting];
@@ -67,7 +67,7 @@ function spelledOut(setting: Setting, root: string): readonly Setting[] {
     { path: 'variants', value: Object.fromEntries(variants) },
     { path: 'baseline', value: variants[0]?.[0] },
     // Predictions refer to the replaced variants.
-    PREDICTS_NOTHING,
+    NO_PREDICTIONS,
   ];
 }
 

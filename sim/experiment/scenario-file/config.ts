@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { issueText } from '../../simulator/readable-issues.ts';
 import { accepted, strict, text, wholeFromOne } from '../../traffic/fields.ts';
 import { importData, inputFiles } from '../import-module.ts';
-import { UserError } from '../user-error.ts';
+import { messageOf, UserError } from '../user-error.ts';
 import { ScenarioText } from './scenario-text.ts';
 
 export const CONFIG_FILES = ['evenkeel.config.ts', 'evenkeel.config.json'];
@@ -56,7 +56,7 @@ async function contentOf(path: string, file: string): Promise<unknown> {
   inputFiles.publish(path);
   if (file.endsWith('.json')) return new ScenarioText(await readFile(path, 'utf8'), file).raw;
   const module = await importData(path).catch((error: unknown) => {
-    throw new UserError(`${file}: can't be loaded: ${error instanceof Error ? error.message : String(error)}`);
+    throw new UserError(`${file}: can't be loaded: ${messageOf(error)}`);
   });
   if ('default' in module) return module['default'];
   throw new UserError(`${file}: found no default export; accepted: export default { … }`);

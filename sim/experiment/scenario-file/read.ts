@@ -4,7 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { isDefinition } from '../../algorithms/algorithm.ts';
 import { isFormatFile } from '../custom/load-parts.ts';
 import { importData, inputFiles } from '../import-module.ts';
-import { UserError } from '../user-error.ts';
+import { messageOf, UserError } from '../user-error.ts';
 import { isText, placeOf } from './find.ts';
 import { ScenarioText } from './scenario-text.ts';
 import type { Setting } from './set-path.ts';
@@ -38,7 +38,7 @@ export async function readScenario(path: string, file: string, load = importData
     return { file, text, raw: text.raw };
   }
   const module = await load(path).catch((error: unknown) => {
-    throw new UserError(`${file}: can't be loaded: ${error instanceof Error ? error.message : String(error)}`);
+    throw new UserError(`${file}: can't be loaded: ${messageOf(error)}`);
   });
   if ('default' in module && !isDefinition(module['default'])) return { file, raw: module['default'] };
   throw new NoScenario(`${file}: no scenario; accepted: export default defineScenario({ … })`);

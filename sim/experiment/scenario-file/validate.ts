@@ -19,7 +19,6 @@ import { clientConfigSchema } from '../../store/client/config.ts';
 import { metadataConfigSchema } from '../../store/metadata/config.ts';
 import type { CustomCheck, CustomFigure } from '../custom-parts.ts';
 import { faultSpecs } from '../faults/faults.ts';
-import { faultRegistry } from '../faults/operations.ts';
 import { dataNodeIds, type Scenario } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 
@@ -135,10 +134,7 @@ function timeMistakes({ warmup, duration }: Scenario): string[] {
 
 function faultMistakes({ faults, duration }: Scenario): string[] {
   try {
-    return faultSpecs(
-      faults,
-      faultRegistry(() => undefined),
-    ).flatMap(({ atMs }, position) =>
+    return faultSpecs(faults).flatMap(({ atMs }, position) =>
       atMs < duration ? [] : [`faults.${position}.at: found ${atMs} ms; accepted: before the end, ${duration} ms`],
     );
   } catch (error) {

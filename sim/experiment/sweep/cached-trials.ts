@@ -3,12 +3,13 @@ import { join } from 'node:path';
 import { writeWhole } from '../../files.ts';
 import { recordFileName } from '../../record/write.ts';
 import type { LoadedScenario } from '../load.ts';
+import { messageOf } from '../user-error.ts';
 import { TrialCache } from './trial-cache.ts';
 import { type KeyedTrials, keyTrials } from './trial-keys.ts';
 import { reportOf, type TrialReport } from './trial-report.ts';
 import type { TrialTask } from './worker.ts';
 
-export interface MemoryPlan {
+export interface CachePlan {
   readonly root: string;
   readonly loaded: LoadedScenario;
   readonly variants: readonly string[];
@@ -17,12 +18,12 @@ export interface MemoryPlan {
 }
 
 /** Looks up a sweep's trials in the cache, and stores new ones. */
-export class TrialMemory {
-  readonly #plan: MemoryPlan;
+export class CachedTrials {
+  readonly #plan: CachePlan;
   readonly #keyed: KeyedTrials;
   readonly #cache: TrialCache;
 
-  private constructor(plan: MemoryPlan, keyed: KeyedTrials, cache: TrialCache) {
+  private constructor(plan: CachePlan, keyed: KeyedTrials, cache: TrialCache) {
     this.#plan = plan;
     this.#keyed = keyed;
     this.#cache = cache;
@@ -31,21 +32,21 @@ export class TrialMemory {
   /**
    * Undefined if it cannot be determined whether trials are the same. `note` gets the reason, and other problems of the cache.
    */
-  static async open(plan: MemoryPlan, note: (text: string) => void): Promise<TrialMemory | undefined> {
+  static async open(plan: CachePlan, note: (text: string) => void): Promise<CachedTrials | undefined> {
     try {
       const keyed = await keyTrials(plan.root, plan.loaded, plan.variants);
       for (const [variant, what] of keyed.outside)
-        note(`variant ${variant} is run each time: its own code uses ${what}, whose results no digest of files holds`);
-      return new TrialMemory(plan, keyed, new TrialCache(plan.cache, note));
+        note(`variant ${variant} is run each time: its custom code uses ${what}, which the cache key does not cover`);
+      return new CachedTrials(plan, keyed, new TrialCache(plan.cache, note));
     } catch (error) {
-      const [why] = (error instanceof Error ? error.message : String(error)).split('\n');
-      note(`every trial is run: the code behind them can't be followed (${why})`);
+      const [why] = messageOf(error).split('\n');
+      note(`every trial is run: their code can't be bundled (${why})`);
       return undefined;
     }
   }
 
   /** Puts the record of an earlier run into the task's folder, the same bytes. Undefined if there is none. */
-  async recall(task: TrialTask): Promise<TrialReport | undefined> {
+  async restore(task: TrialTask): Promise<TrialReport | undefined> {
     if (this.#keyed.outside.has(task.variant)) return undefined;
     const text = await this.#cache.find(this.#keyed.keyOf(task));
     if (text === undefined) return undefined;

@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
-import { UserError } from '../user-error.ts';
+import { messageOf, UserError } from '../user-error.ts';
 import { plannedTrials, type SweepSubject } from './sweep-plan.ts';
 import { keyTrials } from './trial-keys.ts';
 
 /** A digest of all inputs of a sweep: equal digests mean equal records. @throws UserError if the code can't be read */
 export async function inputsDigest(subject: SweepSubject): Promise<string> {
   const { keyOf } = await keyTrials(subject.root, subject.loaded, subject.variants).catch((error: unknown) => {
-    const [why] = (error instanceof Error ? error.message : String(error)).split('\n');
+    const [why] = messageOf(error).split('\n');
     throw new UserError(
-      `--shard: the code behind the trials can't be followed (${why}); accepted: files that esbuild can bundle`,
+      `--shard: the code of the trials can't be bundled (${why}); accepted: files that esbuild can bundle`,
     );
   });
   return createHash('sha256').update(plannedTrials(subject).map(keyOf).join()).digest('hex').slice(0, 16);

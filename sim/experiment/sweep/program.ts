@@ -66,7 +66,7 @@ export async function codeDigest(files: readonly string[]): Promise<string> {
 const OUTSIDE = /(?<![.\w$])(process|globalThis|global|fetch|require|eval)\s*[.[(]|\bimport\.meta\b|\bimport\s*\(/;
 
 /** Names an external input that custom code uses, which may change without a file changing; undefined if there is none. */
-export async function outsideOf(files: readonly string[]): Promise<string | undefined> {
+export async function externalInputOf(files: readonly string[]): Promise<string | undefined> {
   const { metafile, outputFiles } = await build({ ...bundling(all(files)), packages: 'external', metafile: true });
   const imported = Object.values(metafile.outputs).flatMap(({ imports }) => imports.map(({ path }) => path));
   return imported.find(isBuiltin) ?? outputFiles.flatMap(({ text }) => OUTSIDE.exec(text)?.[0] ?? [])[0];

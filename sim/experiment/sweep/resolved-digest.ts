@@ -12,7 +12,7 @@ export function resolvedDigest({ name, settings, scenario, defect, expect }: Res
  * Whether the scenario holds values that JSON cannot represent, such as functions, maps or infinity. Its digest does not cover
  * those.
  */
-export function isBeyondJson({ scenario }: ResolvedVariant): boolean {
+export function hasNonJsonValues({ scenario }: ResolvedVariant): boolean {
   let found = false;
   JSON.stringify(scenario, (_key, value: unknown) => {
     found ||= !isPlain(value);

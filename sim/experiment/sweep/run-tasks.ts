@@ -1,12 +1,15 @@
 import { setMaxListeners } from 'node:events';
 import { availableParallelism } from 'node:os';
+import type { Mutant } from '../../mutants/mutant.ts';
+import { type MutantProgram, mutantProgram } from '../../mutants/mutate.ts';
 import { CALL_LIMIT_MS, watchForHang } from '../custom/hang-watch.ts';
-import { UserError } from '../user-error.ts';
-import { DefectiveCopies } from './defective-copies.ts';
+import { messageOf, UserError } from '../user-error.ts';
+import { sourceFolder } from './packed-sources.ts';
 import type { TaskLimits } from './sweep-plan.ts';
 import type { TrialReport } from './trial-report.ts';
-import { leaveThreads, type TrialThreads, takeThreads } from './trial-threads.ts';
+import { acquireThreads, releaseThreads, type TrialThreads } from './trial-threads.ts';
 import type { TrialFailure, TrialTask } from './worker.ts';
+import { WORKER } from './worker-pool.ts';
 
 export interface TrialListener {
   onReport(report: TrialReport): void;
@@ -27,18 +30,18 @@ export async function runTasks(
   // Each open task listens for the interrupt.
   setMaxListeners(jobs + 1, interrupt);
   let threads: TrialThreads | undefined;
-  let mayStay = true;
+  let areReusable = true;
   try {
     for await (const tasks of rounds) {
       if (tasks.length === 0) continue;
-      threads ??= await takeThreads(jobs);
-      if (!(await runRound(tasks, threads, { jobs, callLimitMs }, interrupt, listener))) mayStay = false;
+      threads ??= await acquireThreads(jobs);
+      if (!(await runRound(tasks, threads, { jobs, callLimitMs }, interrupt, listener))) areReusable = false;
     }
   } catch (error) {
-    mayStay = false;
+    areReusable = false;
     throw error;
   } finally {
-    if (threads !== undefined) await (mayStay ? leaveThreads(threads) : threads.destroy());
+    if (threads !== undefined) await (areReusable ? releaseThreads(threads) : threads.destroy());
   }
 }
 
@@ -50,9 +53,8 @@ export async function runRound(
   interrupt: AbortSignal,
   listener: TrialListener,
 ): Promise<boolean> {
-  const copies = await DefectiveCopies.of(tasks);
+  const mutants = await mutantWorkers(tasks);
   const stops = new Map(tasks.map(({ variant }) => [variant, new AbortController()]));
-  /** The first failure of a variant ends its other trials. */
   const fail = (failure: TrialFailure) => {
     const stop = stops.get(failure.variant);
     if (stop === undefined || stop.signal.aborted) return;
@@ -68,7 +70,7 @@ export async function runRound(
     try {
       const report = await threads.run(task, {
         signal: AbortSignal.any([interrupt, stop]),
-        filename: copies.workerOf(task),
+        filename: mutants.get(task.defect?.id ?? '')?.script ?? null,
       });
       if ('mistake' in report) throw new UserError(report.mistake);
       if ('failure' in report) fail(report);
@@ -77,8 +79,8 @@ export async function runRound(
       if (isOver || interrupt.aborted || !(stop.aborted || task.runsCustomCode) || error instanceof UserError)
         throw error;
       // Custom code crashed its thread, as by running out of memory, or crashed the store with its result.
-      const cause = error instanceof Error ? error.message : String(error);
-      fail({ variant: task.variant, seed: task.seed, failure: `custom code broke the trial off: ${cause}` });
+      const cause = messageOf(error);
+      fail({ variant: task.variant, seed: task.seed, failure: `custom code aborted the trial: ${cause}` });
     } finally {
       unwatch();
     }
@@ -96,6 +98,28 @@ export async function runRound(
     );
   } finally {
     isOver = true;
-    await copies.remove();
+    for (const mutant of mutants.values()) await mutant.remove();
   }
+}
+
+export function describeFailure({ variant, failure }: TrialFailure): string {
+  return `variant ${variant} failed: ${failure}`;
+}
+
+/**
+ * Bundles of the worker, one for each defect that a variant names; the store itself has no switches for them. They are built when the
+ * sweep starts, like its other workers.
+ */
+async function mutantWorkers(tasks: readonly TrialTask[]): Promise<ReadonlyMap<string, MutantProgram>> {
+  const workers = new Map<string, MutantProgram>();
+  for (const { defect } of tasks)
+    if (defect !== undefined && !workers.has(defect.id))
+      workers.set(defect.id, await mutantProgram(sourceFolder(), marked(defect), WORKER));
+  return workers;
+}
+
+/** Marks the copy with its defect, so that no trial runs on the wrong one. */
+function marked(defect: Mutant): Mutant {
+  const mark = { file: 'sim/mutants/planted.ts', find: "''", replace: JSON.stringify(defect.id) };
+  return { ...defect, edits: [...defect.edits, mark] };
 }

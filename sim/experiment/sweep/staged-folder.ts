@@ -1,7 +1,7 @@
 import { rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { makeFolder } from '../../files.ts';
-import { UserError } from '../user-error.ts';
+import { messageOf, UserError } from '../user-error.ts';
 
 /** A folder of results that replaces an earlier one only when it is complete. */
 export class StagedFolder {
@@ -24,7 +24,7 @@ export class StagedFolder {
       return new StagedFolder(path, join(outDir, name), (await makeFolder(path)) ?? path);
     } catch (error) {
       throw new UserError(
-        `--out: '${outDir}' can't be written (${error instanceof Error ? error.message : String(error)}); accepted: a folder that can be written, in ${dirname(outDir)}`,
+        `--out: '${outDir}' can't be written (${messageOf(error)}); accepted: a folder that can be written, in ${dirname(outDir)}`,
       );
     }
   }

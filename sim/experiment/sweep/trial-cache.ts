@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
 import { writeWhole } from '../../files.ts';
+import { messageOf } from '../user-error.ts';
 
 /** Records on disk by the keys of their trials. Each is a file with a digest of its content. */
 export class TrialCache {
@@ -25,7 +26,7 @@ export class TrialCache {
     if (packed === undefined) return undefined;
     const entry = await promisify(gunzip)(packed).then(String, () => '');
     const text = entry.slice(entry.indexOf('\n') + 1);
-    if (entry !== sealed(key, text)) {
+    if (entry !== withDigest(key, text)) {
       this.#warn(`${file} is damaged: its trial is run again`);
       return undefined;
     }
@@ -38,18 +39,18 @@ export class TrialCache {
   async keep(entries: Iterable<readonly [key: string, text: string]>): Promise<void> {
     try {
       await Promise.all(Array.from(entries, ([key, text]) => this.#write(key, text)));
-      await this.#makeRoom();
+      await this.#evict();
     } catch (error) {
-      this.#warn(error instanceof Error ? error.message : String(error));
+      this.#warn(messageOf(error));
     }
   }
 
   /** No fsync: the digest detects damage from a power loss. */
   async #write(key: string, text: string): Promise<void> {
-    await writeWhole(this.#fileOf(key), await promisify(gzip)(sealed(key, text)), { sync: false });
+    await writeWhole(this.#fileOf(key), await promisify(gzip)(withDigest(key, text)), { sync: false });
   }
 
-  async #makeRoom(): Promise<void> {
+  async #evict(): Promise<void> {
     const found = await Promise.all(
       (await readdir(this.#folder)).map(async (name) => {
         const file = join(this.#folder, name);
@@ -71,6 +72,6 @@ export class TrialCache {
 }
 
 /** The text, below a line with its key and its digest. */
-function sealed(key: string, text: string): string {
+function withDigest(key: string, text: string): string {
   return `${key} ${createHash('sha256').update(text).digest('hex')}\n${text}`;
 }

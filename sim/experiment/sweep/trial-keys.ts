@@ -5,8 +5,8 @@ import { pipeline } from 'node:stream/promises';
 import { trafficFiles } from '../../traffic/open.ts';
 import { customFiles } from '../custom/load-parts.ts';
 import { type LoadedScenario, resolveVariant } from '../load.ts';
-import { codeDigest, outsideOf, programOf } from './program.ts';
-import { isBeyondJson, resolvedDigest } from './resolved-digest.ts';
+import { codeDigest, externalInputOf, programOf } from './program.ts';
+import { hasNonJsonValues, resolvedDigest } from './resolved-digest.ts';
 import type { TrialTask } from './worker.ts';
 import { WORKER } from './worker-pool.ts';
 
@@ -23,7 +23,7 @@ export interface KeyedTrials {
 /**
  * Reads everything that can shape the records of these variants: the program that runs them, custom code, traces and profiles.
  *
- * @throws Error if the code can't be followed from file to file
+ * @throws Error if the code can't be bundled
  */
 export async function keyTrials(
   root: string,
@@ -37,14 +37,17 @@ export async function keyTrials(
   for (const name of variants) {
     const variant = resolveVariant(loaded, name);
     // The code of the scenario's file covers what JSON cannot represent.
-    const own = [...customFiles(variant.scenario), ...(isBeyondJson(variant) ? [resolve(root, loaded.file)] : [])];
-    const strange = own.length === 0 ? undefined : await outsideOf(own);
-    if (strange !== undefined) outside.set(name, strange);
+    const custom = [
+      ...customFiles(variant.scenario),
+      ...(hasNonJsonValues(variant) ? [resolve(root, loaded.file)] : []),
+    ];
+    const external = custom.length === 0 ? undefined : await externalInputOf(custom);
+    if (external !== undefined) outside.set(name, external);
     shapes.set(name, [
       program,
       nodeMajor,
       resolvedDigest(variant),
-      own.length === 0 ? null : await codeDigest(own),
+      custom.length === 0 ? null : await codeDigest(custom),
       await Promise.all(trafficFiles(variant.scenario.traffic, root).map(fileDigest)),
     ]);
   }

@@ -7,10 +7,10 @@ import type { RunRecord } from '../../record/schema.ts';
 import { recordFileName } from '../../record/write.ts';
 import { CALL_LIMIT_MS } from '../custom/hang-watch.ts';
 import { UserError } from '../user-error.ts';
-import { TrialMemory } from './cached-trials.ts';
-import { runRound } from './run-tasks.ts';
+import { CachedTrials } from './cached-trials.ts';
+import { describeFailure, runRound } from './run-tasks.ts';
 import { nextSweep, plannedTrials, type SweepPlan, type SweepSubject, taskOf } from './sweep-plan.ts';
-import { takeThreads } from './trial-threads.ts';
+import { acquireThreads } from './trial-threads.ts';
 import type { TrialFailure, TrialTask } from './worker.ts';
 
 /** Runs the trials of a subject and gives their records. Calls may overlap. @throws UserError if custom code fails */
@@ -23,7 +23,7 @@ export async function withTrialRunner<Result>(
   search: (run: RunTrials) => Promise<Result>,
 ): Promise<Result> {
   const scratch = await mkdtemp(join(tmpdir(), 'evenkeel-trials-'));
-  const threads = await takeThreads(jobs);
+  const threads = await acquireThreads(jobs);
   const end = new AbortController();
   const stop = AbortSignal.any([interrupt, end.signal]);
   setMaxListeners(0, stop);
@@ -31,14 +31,14 @@ export async function withTrialRunner<Result>(
     stop.throwIfAborted();
     const place = { sweep: nextSweep(), folder: await mkdtemp(join(scratch, 'sweep-')) };
     const tasks = plannedTrials(subject).map((trial) => taskOf(subject, { ...trial, ...how }, place));
-    const memory = cache === undefined ? undefined : await TrialMemory.open({ ...subject, cache }, () => {});
-    const recalled = await Promise.all(tasks.map((task) => memory?.recall(task)));
-    const fresh = tasks.filter((_, i) => recalled[i] === undefined);
+    const cached = cache === undefined ? undefined : await CachedTrials.open({ ...subject, cache }, () => {});
+    const restored = await Promise.all(tasks.map((task) => cached?.restore(task)));
+    const fresh = tasks.filter((_, i) => restored[i] === undefined);
     const failures: TrialFailure[] = [];
     const listener = { onReport: () => {}, onFailure: (failure: TrialFailure) => failures.push(failure) };
     await runRound(fresh, threads, { jobs, callLimitMs: CALL_LIMIT_MS }, stop, listener);
-    if (failures[0] !== undefined) throw new UserError(`variant ${failures[0].variant} failed: ${failures[0].failure}`);
-    await memory?.keep(fresh);
+    if (failures[0] !== undefined) throw new UserError(describeFailure(failures[0]));
+    await cached?.keep(fresh);
     return Promise.all(tasks.map(({ variant, seed }) => readRecord(join(place.folder, recordFileName(variant, seed)))));
   };
   try {

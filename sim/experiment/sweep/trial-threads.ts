@@ -6,27 +6,25 @@ import { WORKER, WorkerPool } from './worker-pool.ts';
 export type TrialThreads = WorkerPool<TrialTask, TrialReport | TrialMistake | TrialFailure>;
 
 /** Idle threads of the last sweep. They do not keep the process alive. */
-let left: TrialThreads | undefined;
+let idle: TrialThreads | undefined;
 
 /**
  * Threads for a sweep: those of the one before it if there are any, since each thread takes seconds to load and compile the code.
- *
- * @param most - How many may run at a time.
  */
-export async function takeThreads(most: number): Promise<TrialThreads> {
-  const threads = left;
-  left = undefined;
-  if (threads?.options.maxThreads === most) return threads;
+export async function acquireThreads(maxThreads: number): Promise<TrialThreads> {
+  const threads = idle;
+  idle = undefined;
+  if (threads?.options.maxThreads === maxThreads) return threads;
   await threads?.destroy();
-  return WorkerPool.of(WORKER, most);
+  return WorkerPool.of(WORKER, maxThreads);
 }
 
 /**
  * Leaves the threads to the next sweep. Threads that were stopped during a trial, or that have loaded custom code, must be
  * destroyed instead.
  */
-export async function leaveThreads(threads: TrialThreads): Promise<void> {
-  const others = left;
-  left = threads;
+export async function releaseThreads(threads: TrialThreads): Promise<void> {
+  const others = idle;
+  idle = threads;
   await others?.destroy();
 }

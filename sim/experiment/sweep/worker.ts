@@ -1,10 +1,13 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Mutant } from '../../mutants/mutant.ts';
+import type { RunRecord } from '../../record/schema.ts';
 import { writeRecord } from '../../record/write.ts';
-import { showPulseIn } from '../custom/call-watch.ts';
+import { publishPulseTo } from '../custom/call-watch.ts';
 import { forbidNondeterminism, freezeBuiltIns } from '../custom/forbidden.ts';
+import { customParts, type PartOrigin } from '../custom/load-parts.ts';
 import { PartFailure } from '../custom/part-failure.ts';
-import { differenceInRerun } from '../custom/rerun.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
+import type { TrialScenario } from '../scenario.ts';
 import { runTrial } from '../trial.ts';
 import { isMistake, UserError } from '../user-error.ts';
 import { resolvedDigest } from './resolved-digest.ts';
@@ -51,7 +54,7 @@ export default async function runTask(task: TrialTask): Promise<TrialReport | Tr
   try {
     forbidNondeterminism();
     freezeBuiltIns();
-    showPulseIn(task.pulse);
+    publishPulseTo(task.pulse);
     return await run(task);
   } catch (error) {
     if (error instanceof PartFailure) return { variant: task.variant, seed: task.seed, failure: error.message };
@@ -80,4 +83,19 @@ async function run(task: TrialTask): Promise<TrialReport | TrialFailure> {
   }
   const file = await writeRecord(task.folder, record);
   return reportOf(record, file);
+}
+
+/** Names the custom parts that may have made two runs of one trial differ; undefined if the runs agree. */
+export function differenceInRerun(scenario: TrialScenario, first: RunRecord, second: RunRecord): string | undefined {
+  const hasSameEvents = first.fingerprint === second.fingerprint;
+  const isSuspect = ({ kind, name }: PartOrigin) => {
+    if (kind !== 'figure' && kind !== 'check') return !hasSameEvents;
+    const result = ({ figures, checks }: RunRecord) =>
+      kind === 'figure' ? figures[name] : checks.find(({ id }) => id === name);
+    return hasSameEvents && !isDeepStrictEqual(result(first), result(second));
+  };
+  const suspects = customParts(scenario).filter(isSuspect);
+  if (hasSameEvents && suspects.length === 0) return undefined;
+  const names = suspects.map(({ kind, name }) => `${kind} "${name}"`).join(', ') || 'custom code';
+  return `${names}: gave another result when the trial was run again; accepted: the same from the same seed, so keep all state inside create`;
 }

@@ -16,10 +16,10 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
   readonly #items: Iterator<Item>;
   readonly #step: BulkStep<Item>;
   /** The window, including operations that wait for a retry. */
-  readonly #most: number;
+  readonly #maxWindow: number;
   readonly #onDone: (item: Item, outcome: Outcome) => void;
   readonly #open = new Map<number, { item: Item; tries: number; succeededThen?: number }>();
-  readonly #lasting = new Set<string>();
+  readonly #permanentErrors = new Set<string>();
   /** Retries that wait for a free slot. */
   readonly #due: number[] = [];
   #inFlight = 0;
@@ -37,8 +37,8 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
   ) {
     this.#clients = clients;
     this.#items = items[Symbol.iterator]();
-    this.#most = Math.max(1, window);
-    this.#window = this.#most;
+    this.#maxWindow = Math.max(1, window);
+    this.#window = this.#maxWindow;
     this.#step = step;
     this.#onDone = onDone;
   }
@@ -55,9 +55,10 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
     const work = this.#open.get(tag);
     if (work === undefined) throw new Error(`bulk run: an outcome for ${tag}, which is not open`);
     this.#inFlight -= 1;
-    this.#window = outcome.status === 'ok' ? Math.min(this.#most, this.#window + 1) : Math.max(1, this.#window >> 1);
+    this.#window =
+      outcome.status === 'ok' ? Math.min(this.#maxWindow, this.#window + 1) : Math.max(1, this.#window >> 1);
     if (outcome.status === 'ok') this.#succeeded += 1;
-    else if (!this.#lasting.has(outcome.error)) {
+    else if (!this.#permanentErrors.has(outcome.error)) {
       // While other items still succeed, this one may only have been crowded out by them.
       if (work.tries === MAX_TRIES && work.succeededThen !== this.#succeeded) work.tries = MAX_TRIES / 2;
       if (work.tries === MAX_TRIES / 2) work.succeededThen = this.#succeeded;
@@ -67,7 +68,7 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
         this.#fill();
         return;
       }
-      this.#lasting.add(outcome.error);
+      this.#permanentErrors.add(outcome.error);
     }
     this.#open.delete(tag);
     this.#onDone(work.item, outcome);
@@ -93,7 +94,7 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
       const tag = this.#due.shift();
       const work = tag === undefined ? undefined : this.#open.get(tag);
       if (tag !== undefined && work !== undefined) this.#send(tag, work.item);
-      else if (this.#open.size < this.#most && !this.#exhausted) this.#next();
+      else if (this.#open.size < this.#maxWindow && !this.#exhausted) this.#next();
       else return;
     }
   }

@@ -28,7 +28,7 @@ export interface Span {
 }
 
 /** A longer trace would be unreadable. */
-const MOST_SPANS = 60;
+const MAX_SPANS = 60;
 
 /**
  * Tracks the current span. Every handler that is called for a traced request runs under the span that caused the call, so whatever it
@@ -72,7 +72,7 @@ export class Causality {
   /** Starts a child span. Undefined if `parent` has ended: later work is background work. */
   begin(parent: Span, node: NodeId, what: string): Span | undefined {
     const { request } = parent;
-    if (parent.endMs !== null || request.endMs !== null || request.spans.length >= MOST_SPANS) return undefined;
+    if (parent.endMs !== null || request.endMs !== null || request.spans.length >= MAX_SPANS) return undefined;
     return this.#add({ request, parent, node, what, startMs: this.nowMs, endMs: null, outcome: '' });
   }
 

@@ -9,7 +9,6 @@ import type { Operation, TrafficRequest } from '../../traffic/request.ts';
 import { modelBody } from './body.ts';
 import type { Schedule } from './herd.ts';
 import { KnownGenerations } from './known-generations.ts';
-import { ListWalk } from './list-walk.ts';
 import { playLoad } from './load-player.ts';
 import { type UploadRequests, uploadInParts } from './multipart-upload.ts';
 import type { RequestSampler } from './request-sampler.ts';
@@ -113,7 +112,7 @@ export class TrafficDriver implements OutcomeHandler {
       return client.get(key, undefined, this.#handlerFor(load, 'get', write), READ);
     }
     if (op === 'list' && detail?.delimiter !== undefined)
-      return this.#walk(client, { prefix: key, delimiter: detail.delimiter, limit: LIST_LIMIT }, load, done);
+      return this.#listAllPages(client, { prefix: key, delimiter: detail.delimiter, limit: LIST_LIMIT }, load, done);
     const handler = this.#handlerFor(load, op, done);
     switch (op) {
       case 'get':
@@ -192,15 +191,16 @@ export class TrafficDriver implements OutcomeHandler {
   }
 
   /** Each further page is a request of its own. */
-  #walk(client: StoreClient, query: ListQuery, load: string, done: Done | undefined): void {
-    let handler = this.#handlerFor(load, 'list', undefined);
-    const walk = new ListWalk(client, query, (outcome, goesOn) => {
-      handler.onOutcome(READ, outcome);
-      if (!goesOn) return done?.(outcome.status === 'ok');
+  #listAllPages(client: StoreClient, query: ListQuery, load: string, done: Done | undefined, token?: string): void {
+    const handler = this.#handlerFor(load, 'list', undefined);
+    const onOutcome = (tag: number, outcome: Outcome) => {
+      handler.onOutcome(tag, outcome);
+      const next = outcome.status === 'ok' && outcome.result.kind === 'page' ? outcome.result.next : undefined;
+      if (next === undefined) return done?.(outcome.status === 'ok');
       this.sent += 1;
-      handler = this.#handlerFor(load, 'list', undefined);
-    });
-    walk.next(undefined);
+      this.#listAllPages(client, query, load, done, next);
+    };
+    client.list({ ...query, token }, { onOutcome }, READ);
   }
 
   #open(write: OpenWrite): number {

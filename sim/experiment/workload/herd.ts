@@ -12,8 +12,8 @@ export interface Schedule {
 /** Sends a request. `done` is called when all its operations have ended, with whether the last one succeeded. */
 export type Send = (request: TrafficRequest, done?: (isAnswered: boolean) => void) => void;
 
-const TRY = 0;
-const RETURN = 1;
+const PROBE = 0;
+const RETRY = 1;
 
 /**
  * A thundering herd of clients whose requests failed. One probes periodically; when it succeeds, all retry at once. Each client keeps
@@ -25,7 +25,7 @@ export class Herd implements EventHandler {
   readonly #endMs: number;
   readonly #send: Send;
   readonly #waiting = new Map<number, TrafficRequest>();
-  #isTrying = false;
+  #isProbing = false;
 
   /**
    * @param endMs - On the kernel's clock: no request is repeated after it.
@@ -47,26 +47,26 @@ export class Herd implements EventHandler {
 
   onEvent(op: number, request: unknown): void {
     if (this.#kernel.nowMs >= this.#endMs) return;
-    if (op === RETURN) this.send(request as TrafficRequest);
-    else this.#try();
+    if (op === RETRY) this.send(request as TrafficRequest);
+    else this.#probe();
   }
 
   #wait(request: TrafficRequest): void {
     this.#waiting.set(request.client, request);
-    if (this.#isTrying) return;
-    this.#isTrying = true;
-    this.#kernel.schedule(this.#herd.withinMs, this, TRY, undefined);
+    if (this.#isProbing) return;
+    this.#isProbing = true;
+    this.#kernel.schedule(this.#herd.withinMs, this, PROBE, undefined);
   }
 
-  #try(): void {
+  #probe(): void {
     const [first] = this.#waiting.values();
     if (first === undefined) return;
     this.#waiting.delete(first.client);
     this.#send(first, (isAnswered) => {
-      this.#isTrying = false;
+      this.#isProbing = false;
       if (!isAnswered) return this.#wait(first);
       for (const request of this.#waiting.values())
-        this.#kernel.schedule(this.#herd.withinMs * this.#herd.next(), this, RETURN, request);
+        this.#kernel.schedule(this.#herd.withinMs * this.#herd.next(), this, RETRY, request);
       this.#waiting.clear();
     });
   }

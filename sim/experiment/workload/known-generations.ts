@@ -2,29 +2,29 @@ import type { Outcome } from '../../store/client/outcome.ts';
 import type { Condition } from '../../store/model.ts';
 
 /** Only the most recently written keys are remembered. */
-const MOST = 4_096;
+const MAX_KEYS = 4_096;
 
 /** The last returned generation of each key, for conditional writes. Tracking starts with the first write that needs it. */
 export class KnownGenerations {
   readonly #byKey = new Map<string, number>();
-  #wanted = false;
+  #isTracking = false;
 
   /** If no generation is known, a write "over the known version" is sent as "if absent": its refusal returns the generation. */
   condition(key: string, kind: 'if-absent' | 'if-match'): Condition {
     if (kind === 'if-absent') return { kind };
-    this.#wanted = true;
+    this.#isTracking = true;
     const generation = this.#byKey.get(key) ?? 0;
     return generation === 0 ? { kind: 'if-absent' } : { kind: 'if-generation', generation };
   }
 
   /** Takes the generation from the outcome of a write. */
   learn(key: string, outcome: Outcome): void {
-    if (!this.#wanted || outcome.status !== 'ok') return;
+    if (!this.#isTracking || outcome.status !== 'ok') return;
     const { result } = outcome;
     this.#byKey.delete(key);
     if (result.kind !== 'stored' && result.kind !== 'copied' && result.kind !== 'precondition-failed') return;
     this.#byKey.set(key, result.generation);
-    if (this.#byKey.size <= MOST) return;
+    if (this.#byKey.size <= MAX_KEYS) return;
     for (const oldest of this.#byKey.keys()) {
       this.#byKey.delete(oldest);
       return;

@@ -5,7 +5,7 @@ import type { Causality, Span, TracedRequest } from './causality.ts';
 type Requests = NonNullable<RunRecord['requests']>;
 
 /** Bounds memory if there is more traffic than expected. */
-const MOST_FOLLOWED = 8_000;
+const MAX_TRACED = 8_000;
 /** The run is split into this many intervals. Each keeps its slowest request, and its first as a typical one. */
 const SLOTS = 20;
 
@@ -25,7 +25,7 @@ export class RequestSampler {
   /** All work until {@link sent} is attributed to this request. */
   sending({ op, key }: TrafficRequest): void {
     this.#seen += 1;
-    if (this.#seen % this.#every !== 0 || this.#followed.length >= MOST_FOLLOWED) return;
+    if (this.#seen % this.#every !== 0 || this.#followed.length >= MAX_TRACED) return;
     const root = this.#causality.root(op, key);
     this.#followed.push(root.request);
     this.#causality.current = root;
