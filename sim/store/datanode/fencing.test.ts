@@ -52,7 +52,10 @@ describe('a write under an older epoch', () => {
     ]);
     for (const n of [1, 3]) {
       expect(answers[n]?.reply).toMatchObject({ refusal: 'stale-epoch', epoch: 5 });
-      expect(answers[n]?.reply).toHaveProperty('detail', expect.stringMatching(/^epoch: found 4, accepted .* 5/));
+      expect(answers[n]?.reply).toHaveProperty(
+        'detail',
+        expect.stringMatching(/^epoch: found 4, accepted: 5 or newer/),
+      );
     }
   });
 
