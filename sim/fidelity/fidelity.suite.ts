@@ -45,6 +45,11 @@ describe('a short scenario in both worlds', () => {
     expect(printed).toContain('A reference task took');
   });
 
+  it('has each p99 in both worlds or in neither', () => {
+    const tails = result?.trials[0]?.figures.filter(({ kind }) => kind === 'tail');
+    expect(tails?.filter(({ simulated, live }) => simulated === null || live === null)).toEqual([]);
+  });
+
   it('leaves no data behind', () => {
     expect(readdirSync(cwd).filter((name) => name.startsWith('evenkeel-live'))).toEqual([]);
   });

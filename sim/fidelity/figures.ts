@@ -20,20 +20,22 @@ export function pairFigures(withoutDrift: LiveRecord, simulated: LiveRecord, liv
     .filter((figure) => figure.simulated !== null || figure.live !== null);
 }
 
-function rulesFor({ figures, phases, faults, nodes }: LiveRecord): Rule[] {
+function rulesFor(simulated: LiveRecord): Rule[] {
+  const { figures, phases, faults, nodes } = simulated;
   const figure = (id: string, kind: Rule['kind'], label = figures[id]?.label ?? id): Rule => ({
     ...{ id, kind, label },
     // No value if the run ended first (a lower bound), or if the timed activity never started (0).
     value: ({ figures: { [id]: found } }) =>
       found?.atLeast || (kind === 'time' && found?.value === 0) ? null : found?.value,
   });
-  const latencies = (op: string): Rule[] => {
-    const tail = figure(`${op}P99Ms`, 'tail');
-    const value = (record: LiveRecord) => (requestsOf(record, op) < LEAST_FOR_P99 ? null : tail.value(record));
-    return [figure(`${op}P50Ms`, 'median'), { ...tail, value }];
-  };
+  // One record decides for both worlds, whose counts may differ by a request.
+  const latencies = (op: string): Rule[] => [
+    figure(`${op}P50Ms`, 'median'),
+    ...(requestsOf(simulated, op) < LEAST_FOR_P99 ? [] : [figure(`${op}P99Ms`, 'tail')]),
+  ];
   const repair = figure('timeToFullRedundancyMs', 'time', 'Time to full redundancy');
-  const measuredPhases = faults.length === 0 ? [] : phases.filter(({ name }) => name !== 'warm-up');
+  const measuredPhases =
+    faults.length === 0 ? [] : phases.filter(({ name, requests }) => name !== 'warm-up' && requests >= LEAST_FOR_P99);
   return [
     { id: 'requests', kind: 'count', label: 'Requests', value: (record) => requestsOf(record, 'all') },
     figure('availability', 'fraction'),
@@ -45,8 +47,7 @@ function rulesFor({ figures, phases, faults, nodes }: LiveRecord): Rule[] {
           kind: 'tail',
           label: `All, p99 ${name === 'before' ? 'before the faults' : name}`,
         },
-        value: (record) =>
-          record.phases.find((phase) => phase.startMs === startMs && phase.requests >= LEAST_FOR_P99)?.p99Ms,
+        value: (record) => record.phases.find((phase) => phase.startMs === startMs)?.p99Ms,
       }),
     ),
     ...nodes
