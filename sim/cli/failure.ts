@@ -1,7 +1,7 @@
 import pc from 'picocolors';
 import { unmetBy } from '../../reports/compare/expectations.ts';
 import { BaselineError } from '../../reports/gate/baseline.ts';
-import { isMistake } from '../experiment/user-error.ts';
+import { isUserError } from '../experiment/user-error.ts';
 import { type CheckResult, isViolated, type RunRecord } from '../record/schema.ts';
 import { interruptedCode } from './interrupt.ts';
 
@@ -40,7 +40,7 @@ export function worseOf(code: number, earlier: number | string | null | undefine
  * evenkeel and keeps it.
  */
 export function reportFailure(error: unknown): number {
-  if (isMistake(error) || error instanceof BaselineError) {
+  if (isUserError(error) || error instanceof BaselineError) {
     process.stderr.write(`${pc.red('error')} ${error.message.replaceAll('\n', `\n${pc.red('error')} `)}\n`);
     return BAD_INPUT;
   }

@@ -4,7 +4,7 @@ import { ruledTable } from '../../reports/export/terminal.ts';
 import { importToList } from '../experiment/import-module.ts';
 import { findScenario, placeOf, scenarioFolders, scenarioNames } from '../experiment/scenario-file/find.ts';
 import { readScenario, unlessOtherModule } from '../experiment/scenario-file/read.ts';
-import { isMistake } from '../experiment/user-error.ts';
+import { isUserError } from '../experiment/user-error.ts';
 
 export function listCommand(): Command {
   return new Command('list')
@@ -41,7 +41,7 @@ async function rowOf(root: string, name: string): Promise<string[] | undefined> 
     if (data === undefined) return [name, `${written.file}: found no question or no variants`, ''];
     return [name, data.question, Object.keys(data.variants).join(', ')];
   } catch (error) {
-    if (!isMistake(error)) throw error;
+    if (!isUserError(error)) throw error;
     return [name, error.message, ''];
   }
 }

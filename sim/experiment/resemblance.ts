@@ -10,7 +10,7 @@ import { compareTimes, FACTOR, isApart, LEAST_ANSWERS } from './resemblance-time
 import type { SweepPlan } from './sweep/sweep-plan.ts';
 import { sweep } from './sweep.ts';
 import { trafficOf } from './trial.ts';
-import { isMistake } from './user-error.ts';
+import { isUserError } from './user-error.ts';
 
 /** The log is played until this many gets were answered, within the two limits below. */
 const ANSWERS = 5 * LEAST_ANSWERS;
@@ -43,7 +43,7 @@ export async function resemblanceOf(
   try {
     return await compareWithLog(subject, onNote, interrupt);
   } catch (error) {
-    if (!isMistake(error)) throw error;
+    if (!isUserError(error)) throw error;
     onNote(`the times in the log can't be compared with simulated ones: ${error.message}`);
     return undefined;
   }

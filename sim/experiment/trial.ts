@@ -9,7 +9,7 @@ import { LiveRoles } from './cluster/live-roles.ts';
 import { hasCustomLayer } from './custom/load-parts.ts';
 import { faultSpecs } from './faults/faults.ts';
 import { faultRegistry } from './faults/operations.ts';
-import { inStep } from './faults/scaled-repair.ts';
+import { scaledToOutages } from './faults/scaled-repair.ts';
 import type { ResolvedVariant } from './load.ts';
 import { convergenceMs } from './observation/convergence-time.ts';
 import { withDeterminism } from './observation/determinism-check.ts';
@@ -96,7 +96,7 @@ export async function checkTrial(root: string, variant: ResolvedVariant): Promis
 /**
  * Opens the traffic of a variant for one seed.
  *
- * @throws TrafficError if a file can't be read, or the traffic would be nil; UserError if none of it would be measured.
+ * @throws TrafficError if a file can't be read, or the traffic would be empty; UserError if none of it would be measured.
  */
 export async function trafficOf(root: string, { scenario }: ResolvedVariant, seed: number): Promise<TrafficPlan> {
   const { traffic, duration, warmup } = scenario;
@@ -118,7 +118,7 @@ class TrialRun {
   readonly #watcher: TrialWatcher;
 
   constructor({ variant, ...given }: Trial, plan: TrafficPlan, watcher: TrialWatcher) {
-    const scenario = inStep(variant.scenario, plan.keySpace);
+    const scenario = scaledToOutages(variant.scenario, plan.keySpace);
     const trial = { ...given, variant: { ...variant, scenario } };
     this.#trial = trial;
     this.#plan = plan;

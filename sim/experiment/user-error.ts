@@ -12,7 +12,7 @@ export class UserError extends Error {
 }
 
 /** Whether the error comes from bad input, not from a defect in evenkeel. */
-export function isMistake(error: unknown): error is Error {
+export function isUserError(error: unknown): error is Error {
   return [UserError, WriteError, TrafficError, AlgorithmError, RecordError].some((kind) => error instanceof kind);
 }
 
@@ -21,7 +21,7 @@ export async function withErrorPrefix<T>(place: string, work: () => Promise<T>):
   try {
     return await work();
   } catch (error) {
-    if (!isMistake(error)) throw error;
+    if (!isUserError(error)) throw error;
     throw new UserError(
       error.message
         .split('\n')

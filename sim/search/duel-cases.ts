@@ -1,5 +1,6 @@
 import { type Family, type FaultInput, type ScenarioInput, scenarioSchema } from '../experiment/scenario.ts';
 import { type Setting, withSetting } from '../experiment/scenario-file/set-path.ts';
+import { byName } from '../names.ts';
 import type { Draws } from './draws.ts';
 import { FAULT_SOURCES } from './fault-sources.ts';
 import { Tolerance, withinTolerance } from './tolerance.ts';
@@ -155,7 +156,7 @@ function drawKind(draws: Draws, family: Family): string {
 /** The case with an ingredient in place of any of its kind; unchanged if the store need not survive the result. */
 function including(family: Family, ingredients: Case, added: Ingredient): Case {
   const others = ingredients.filter(({ kind }) => kind !== added.kind);
-  const all = [...others, added].sort((a, b) => (a.kind < b.kind ? -1 : 1));
+  const all = [...others, added].sort((a, b) => byName(a.kind, b.kind));
   return withinTolerance(scenarioOf(family, all)) ? all : ingredients;
 }
 

@@ -1,4 +1,4 @@
-import { isMistake } from '../experiment/user-error.ts';
+import { isUserError } from '../experiment/user-error.ts';
 import type { FuzzTrial } from './fuzz-trial.ts';
 import { judgeTrial, type Verdict } from './judge.ts';
 
@@ -18,7 +18,7 @@ export default async function judgeTask({ root, trial }: FuzzTask): Promise<Verd
   try {
     return await judgeTrial(root, trial);
   } catch (error) {
-    if (isMistake(error)) return { mistake: error.message };
+    if (isUserError(error)) return { mistake: error.message };
     throw error;
   }
 }

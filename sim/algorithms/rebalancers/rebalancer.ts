@@ -73,7 +73,7 @@ export interface PlannedMove {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly cause: MoveCause;
-  /** On the clock of the view: the earliest time for this move, since the partition has moved lately. */
+  /** On the clock of the view: the earliest time for this move, since the partition has moved recently. */
   readonly notBeforeMs?: number | undefined;
   /**
    * `to` is to serve reads beside the replicas, and `from` keeps its copy.

@@ -38,7 +38,7 @@ export class LiveRoles implements DynamicTargets {
   }
 
   /**
-   * `leader`: the present or last leader of the metadata service. `hottest`: the data node that has answered most clients lately. `replicas-of:KEY` and `partition:7`: the nodes that hold a key, or a partition.
+   * `leader`: the present or last leader of the metadata service. `hottest`: the data node that has answered most clients recently. `replicas-of:KEY` and `partition:7`: the nodes that hold a key, or a partition.
    */
   resolve(selector: string): readonly NodeId[] {
     const colon = selector.indexOf(':');

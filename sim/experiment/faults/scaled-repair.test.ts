@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import type { ScenarioInput } from '../scenario.ts';
 import { runTrial } from '../trial.ts';
-import { inStep, outageNotes } from './scaled-repair.ts';
+import { outageNotes, scaledToOutages } from './scaled-repair.ts';
 
 const TIMEOUT_MS = 60_000;
 const HOUR = 3_600_000;
@@ -55,7 +55,7 @@ describe('a store scaled to a failure log', { timeout: TIMEOUT_MS }, () => {
     const cluster = { ...smallScenario().cluster, settings };
     const outages = { timeScale: TIME_SCALE, repairTime: '1h' };
     const stored = [{ key: 'a', sizeBytes: 1_000 }];
-    const scenario = inStep(variantOf(smallScenario({ cluster, outages }), 'only').scenario, stored);
+    const scenario = scaledToOutages(variantOf(smallScenario({ cluster, outages }), 'only').scenario, stored);
     expect(scenario.cluster.settings.metadata['transfers']).toEqual({ repairs: 0 });
     expect(scenario.convergeWithin).toBe(30_000);
     expect(outageNotes(scenario).join()).toContain('and nothing is copied');

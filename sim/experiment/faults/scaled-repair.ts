@@ -21,7 +21,7 @@ const ROUNDS = 30;
  *
  * @param stored - The objects stored when the log begins.
  */
-export function inStep(scenario: TrialScenario, stored: Iterable<StoredObject>): TrialScenario {
+export function scaledToOutages(scenario: TrialScenario, stored: Iterable<StoredObject>): TrialScenario {
   const { cluster, outages, faults } = scenario;
   const real = metadataSettings(cluster);
   if (outages?.repairTime === undefined || real === undefined) return scenario;

@@ -7,7 +7,7 @@ import { Cluster } from '../cluster/cluster.ts';
 import { LiveRoles } from '../cluster/live-roles.ts';
 import { faultSpecs } from '../faults/faults.ts';
 import { faultRegistry } from '../faults/operations.ts';
-import { inStep } from '../faults/scaled-repair.ts';
+import { scaledToOutages } from '../faults/scaled-repair.ts';
 import type { Trial } from '../trial-input.ts';
 import { TrafficDriver } from '../workload/driver.ts';
 import { fill } from '../workload/fill.ts';
@@ -61,7 +61,7 @@ function firstDifference(first: string, second: string): readonly [string, strin
 
 /** The fingerprint of a trial at the end of its traffic, played without observers. */
 export function unwatchedFingerprint(trial: Trial, plan: TrafficPlan, originMs: number): string {
-  const scenario = inStep(trial.variant.scenario, plan.keySpace);
+  const scenario = scaledToOutages(trial.variant.scenario, plan.keySpace);
   const kernel = new Kernel(String(trial.seed));
   // A fault may strike the leader, whichever node that is.
   const roles = new LiveRoles();

@@ -1,9 +1,9 @@
 import type { TrialReport } from './trial-report.ts';
-import type { TrialFailure, TrialMistake, TrialTask } from './worker.ts';
+import type { TrialFailure, TrialTask, TrialUserError } from './worker.ts';
 import { WORKER, WorkerPool } from './worker-pool.ts';
 
 /** Threads that run trials. One sweep has them at a time. */
-export type TrialThreads = WorkerPool<TrialTask, TrialReport | TrialMistake | TrialFailure>;
+export type TrialThreads = WorkerPool<TrialTask, TrialReport | TrialUserError | TrialFailure>;
 
 /** Idle threads of the last sweep. They do not keep the process alive. */
 let idle: TrialThreads | undefined;

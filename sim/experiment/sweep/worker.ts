@@ -9,7 +9,7 @@ import { PartFailure } from '../custom/part-failure.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 import type { TrialScenario } from '../scenario.ts';
 import { runTrial } from '../trial.ts';
-import { isMistake, UserError } from '../user-error.ts';
+import { isUserError, UserError } from '../user-error.ts';
 import { resolvedDigest } from './resolved-digest.ts';
 import { reportOf, type TrialReport } from './trial-report.ts';
 
@@ -37,7 +37,7 @@ export interface TrialTask {
 }
 
 /** A user error that shows only during the run. It is plain data, since errors lose their class between threads. */
-export interface TrialMistake {
+export interface TrialUserError {
   readonly mistake: string;
 }
 
@@ -50,7 +50,7 @@ export interface TrialFailure {
 }
 
 /** Entry point of a worker thread. */
-export default async function runTask(task: TrialTask): Promise<TrialReport | TrialMistake | TrialFailure> {
+export default async function runTask(task: TrialTask): Promise<TrialReport | TrialUserError | TrialFailure> {
   try {
     forbidNondeterminism();
     freezeBuiltIns();
@@ -58,7 +58,7 @@ export default async function runTask(task: TrialTask): Promise<TrialReport | Tr
     return await run(task);
   } catch (error) {
     if (error instanceof PartFailure) return { variant: task.variant, seed: task.seed, failure: error.message };
-    if (!isMistake(error)) throw error;
+    if (!isUserError(error)) throw error;
     return { mistake: error.message };
   }
 }

@@ -2,7 +2,7 @@ import type { Clock, NodeId } from '../../host.ts';
 import type { DataNodeConfig } from './config.ts';
 
 /**
- * Peers that could not be reached for a copy lately. Metadata combines the reports of all nodes, since one node's view proves
+ * Peers that could not be reached for a copy recently. Metadata combines the reports of all nodes, since one node's view proves
  * little.
  */
 export class PeerHealth {

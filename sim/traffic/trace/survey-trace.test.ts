@@ -36,7 +36,7 @@ describe('the survey of a trace', () => {
   it('has bounded bins, also of a log over ten years that runs backwards', async () => {
     const years = Array.from({ length: 2_000 }, (_, i) => (2_000 - i) * 157_680_000);
     const { count, rate } = await surveyTrace(log(years));
-    expect(rate.requests.length).toBeLessThanOrEqual(2 ** 20);
+    expect(rate.requests.length).toBeLessThanOrEqual(1024 * 1024);
     expect(rate.requests.reduce((a, b) => a + b)).toBe(count);
   });
 

@@ -6,7 +6,7 @@ import { HoldDown } from './hold-down.ts';
 import { isHot } from './load-share.ts';
 
 /**
- * Nodes that their peers cannot reach, as gateways and data nodes have reported lately, though metadata may still get their
+ * Nodes that their peers cannot reach, as gateways and data nodes have reported recently, though metadata may still get their
  * heartbeats. A node becomes suspect only if several peers report it: a single peer may itself be cut off, and one that reports most
  * nodes surely is (Dadgar et al., "Lifeguard", 2018).
  */

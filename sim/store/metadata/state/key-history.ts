@@ -1,6 +1,6 @@
 import type { ObjectVersion } from '../../model.ts';
 
-/** A key that has a version, or had one lately. */
+/** A key that has a version, or had one recently. */
 export interface KeySlot {
   readonly key: string;
   /** Undefined once it was deleted. */
