@@ -119,6 +119,6 @@ export async function placeScenario(root: string, there: string, file: string): 
 async function declaration(file: string): Promise<string> {
   const { raw } = await readScenario(file, file);
   return holdsCode(raw)
-    ? `import scenario from 'sim/cli/gate/${basename(file)}';\n`
+    ? `import scenario from './${basename(file)}';\n`
     : `const scenario = ${JSON.stringify(raw)};\n`;
 }
