@@ -48,6 +48,14 @@ describe('the linter', () => {
     }
   }, 60_000);
 
+  it('warns if variants fill the store in different ways', async () => {
+    const variants = { plain: {}, cached: { set: { 'cluster.client.cacheBytes': 1_000 } } };
+    const large = { variants, ...traffic(300, { keys: { count: 20_001 } }) };
+    expect(await warningsOf(large)).toEqual([expect.stringMatching(/^fill: .* for cached, but in bulk for plain/)]);
+    expect(await warningsOf({ ...large, fill: 'clients' })).toEqual([]);
+    expect(await warningsOf({ variants })).toEqual([]);
+  });
+
   it('reports assumptions about a recorded log', async () => {
     const trace = join(folder, 'log.csv');
     const lines = Array.from({ length: 900 }, (_, i) => `${i},k${i % 9},get,9`);

@@ -2,7 +2,17 @@ import type { Comparison } from '../record/schema.ts';
 import type { TrafficPlan } from '../traffic/plan.ts';
 import { type Demand, demandOf } from './demand.ts';
 import { type LoadedScenario, type ResolvedVariant, resolveVariant } from './load.ts';
-import { assumed, fewRequests, idle, noReserve, overfull, overload, slowedDown, traceEndsEarly } from './load-rules.ts';
+import {
+  assumed,
+  fewRequests,
+  idle,
+  mixedFill,
+  noReserve,
+  overfull,
+  overload,
+  slowedDown,
+  traceEndsEarly,
+} from './load-rules.ts';
 import { tooFewSamples, unreachable } from './objective-rules.ts';
 import type { Scenario, TrialScenario } from './scenario.ts';
 import { equalVariants, faultInWarmup, oneSeed, subSecondDuration, unusedStandby } from './script-rules.ts';
@@ -14,6 +24,7 @@ import { slowStartWithoutWeight } from './weight-rules.ts';
 /** A variant with its estimated load. */
 export interface LintedVariant extends ResolvedVariant {
   readonly demand: Demand;
+  readonly keyCount: number;
   /** Set if the traffic is a single recorded trace. */
   readonly replay?: Comparison['replay'];
   /** Assumptions about its recorded traffic. */
@@ -36,6 +47,7 @@ const RULES: readonly Rule[] = [
   traceEndsEarly,
   assumed,
   fewRequests,
+  mixedFill,
   faultInWarmup,
   unusedStandby,
   unreachable,
@@ -65,7 +77,7 @@ export async function lint(
   seeds = loaded.scenario.seeds,
 ): Promise<Outlook> {
   const variants: LintedVariant[] = [];
-  const loads = new Map<string, Pick<LintedVariant, 'demand' | 'replay' | 'notes'>>();
+  const loads = new Map<string, Omit<LintedVariant, keyof ResolvedVariant>>();
   for (const name of names) {
     const variant = resolveVariant(loaded, name);
     const { traffic, cluster, duration, warmup } = variant.scenario;
@@ -87,10 +99,10 @@ export async function lint(
   };
 }
 
-function loadOf(scenario: TrialScenario, plan: TrafficPlan): Pick<LintedVariant, 'demand' | 'replay' | 'notes'> {
+function loadOf(scenario: TrialScenario, plan: TrafficPlan): Omit<LintedVariant, keyof ResolvedVariant> {
   const demand = demandOf(scenario, plan);
-  const { replay, notes, durationMs: playedMs, expectedRequests } = plan;
-  if (replay === undefined) return { demand, notes };
+  const { replay, notes, keyCount, durationMs: playedMs, expectedRequests } = plan;
+  if (replay === undefined) return { demand, keyCount, notes };
   const requestsPerS = (expectedRequests * 1_000) / playedMs;
-  return { demand, notes, replay: { ...replay, playedMs, requestsPerS, busyShare: demand.mean } };
+  return { demand, keyCount, notes, replay: { ...replay, playedMs, requestsPerS, busyShare: demand.mean } };
 }

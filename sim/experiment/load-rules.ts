@@ -1,12 +1,23 @@
 import { BUSY } from './demand.ts';
 import type { LintedVariant, Rule } from './lint.ts';
 import type { Warning } from './warning.ts';
+import { fillMethod, hasClientCache } from './workload/fill.ts';
 
 /** Below this utilisation requests rarely queue, so balancers barely differ. */
 const IDLE = 0.02;
 
 /** A looped trace with fewer requests is dominated by a few objects. */
 const FEW_REQUESTS = 1_000;
+
+/** Warns if the default fill differs between variants. Only puts leave heat and latency estimates behind. */
+export const mixedFill: Rule = (_scenario, variants) => {
+  const by = (method: string) =>
+    variants.find(({ scenario, keyCount }) => scenario.fill === undefined && fillMethod(scenario, keyCount) === method);
+  const [clients, bulk] = [by('clients'), by('bulk')];
+  if (clients === undefined || bulk === undefined) return [];
+  const message = `the store is filled by the clients for ${clients.name}, but in bulk for ${bulk.name}, so their balancers and rebalancers start differently; use --set fill=clients`;
+  return [{ path: 'fill', message }];
+};
 
 /** Warns if no request queues in a comparison of balancers. With faults, light synthetic traffic may be intended. */
 export const idle: Rule = ({ faults }, variants) => {
@@ -113,11 +124,7 @@ function aboutTraffic(message: string): Warning[] {
 
 /** Client caches reduce the load, and a variant with `expect` is overloaded on purpose. */
 function mayExceedCapacity(variant: LintedVariant): boolean {
-  return hasClientCache(variant) || variant.expect !== undefined;
-}
-
-function hasClientCache({ scenario: { cluster } }: LintedVariant): boolean {
-  return (cluster.client?.cacheBytes ?? cluster.settings.client['cacheBytes'] ?? 0) !== 0;
+  return hasClientCache(variant.scenario) || variant.expect !== undefined;
 }
 
 function percent(share: number): string {

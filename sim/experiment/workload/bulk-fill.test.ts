@@ -56,6 +56,34 @@ describe('a bulk fill', () => {
     expect(readBack(record)).toBe('100 keys read back');
   });
 
+  it('writes to nodes that a move is filling, so that they need no repair', async () => {
+    const scenario = smallScenario({
+      fill: 'bulk',
+      cluster: { ...cluster, data: { count: 9, disk: { bandwidthPerS: '40mb' } } },
+      traffic: { rate: 1, keys: { count: 1_200 }, sizes: { kind: 'fixed', bytes: '2mb' }, mix: { get: 1 } },
+      variants: { only: { rebalancer: 'optimal' } },
+    });
+    const causes = new Set<string | undefined>();
+    const onEvent = (_node: string, event: { kind: string; cause?: string }) => {
+      if (event.kind === 'move-started') causes.add(event.cause);
+    };
+    // A block that is being written when its move begins does need a repair. This seed has none.
+    await runTrial(trialOf(variantOf(scenario, 'only'), 2), { onEvent });
+    expect([...causes]).toEqual(['load']);
+  });
+
+  it('says which object is too large to be read in time', async () => {
+    const within = (deadlineMs: number) =>
+      run({
+        fill: 'bulk',
+        cluster: { ...cluster, settings: { client: { deadlineMs } } },
+        traffic: { ...keysOf(1), sizes: { kind: 'fixed', bytes: '60mb' }, mix: { get: 0, head: 1 } },
+        checks: { determinism: true },
+      });
+    await expect(within(50)).rejects.toThrow(/of 62914560 bytes could not be read \(timeout\).*minBytesPerS/);
+    expect(violations((await within(5_000)).record)).toEqual([]);
+  });
+
   it('says which object does not fit', async () => {
     const data = { count: 6, disk: { capacity: '200kb' } };
     await expect(run({ fill: 'bulk', cluster: { ...cluster, data } })).rejects.toThrow(/could not be stored \(.*space/);

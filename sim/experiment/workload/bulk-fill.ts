@@ -114,11 +114,12 @@ class ObjectLoad implements LoadedObject, LoadHandler, Exchange {
       const piece = count === 1 ? body : part(body, { startBytes: i * blockBytes, lengthBytes: blockBytes });
       const partition = partitionOf(blockName(key, i), partitions.length);
       const block = { id: client.nextId(), partition, sizeBytes: piece.sizeBytes, checksum: crc32c(piece.bytes) };
-      const replicas = partitions[partition]?.replicas ?? [];
+      const { replicas = [], joining = [], readers = [] } = partitions[partition] ?? {};
+      const targets = joining.length + readers.length === 0 ? replicas : [...replicas, ...joining, ...readers];
       this.#blocks[i] = block;
-      this.#acked[i] = replicas;
-      pending.count += replicas.length;
-      for (const node of replicas) dataNodes.get(node)?.load(block, piece.bytes, this);
+      this.#acked[i] = targets;
+      pending.count += targets.length;
+      for (const node of targets) dataNodes.get(node)?.load(block, piece.bytes, this);
     }
     this.#token = client.nextId();
   }

@@ -1,12 +1,16 @@
 import type { TrafficPlan } from '../../traffic/plan.ts';
+import type { StoredObject } from '../../traffic/request.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { hasCustomLayer } from '../custom/load-parts.ts';
 import type { TrialScenario } from '../scenario.ts';
+import { UserError } from '../user-error.ts';
 import { fillInBulk, type LoadedObject } from './bulk-fill.ts';
-import { fillStore } from './stock.ts';
+import { fillStore, readBack } from './stock.ts';
 
 /** Fewer keys are put in about two seconds of processor time. */
 const BULK_ABOVE_KEYS = 20_000;
+/** A bulk fill has no deadline. Its largest object above this size is read once, or the checks would blame the store for its timeout. */
+const PROBE_ABOVE_BYTES = 8 * 1024 * 1024;
 
 /**
  * Stores the objects that must exist at time 0.
@@ -21,13 +25,31 @@ export function fill(
   runUntil: (condition: () => boolean) => void,
   onLoaded: (object: LoadedObject) => void = () => {},
 ): void {
-  // A layer may change what is stored, and a cache keeps what its client wrote.
-  const needsPuts = hasCustomLayer(scenario) || cluster.clients.some(({ cache }) => cache !== undefined);
-  const way = scenario.fill ?? (needsPuts || keyCount <= BULK_ABOVE_KEYS ? 'clients' : 'bulk');
-  const puts = fillStore(
-    cluster.clients,
-    way === 'bulk' ? fillInBulk(cluster, keySpace, runUntil, onLoaded) : keySpace,
-  );
+  let largest: StoredObject | undefined;
+  const onObject = (object: LoadedObject) => {
+    if (object.sizeBytes > (largest?.sizeBytes ?? PROBE_ABOVE_BYTES)) largest = object;
+    onLoaded(object);
+  };
+  const isBulk = fillMethod(scenario, keyCount) === 'bulk';
+  const puts = fillStore(cluster.clients, isBulk ? fillInBulk(cluster, keySpace, runUntil, onObject) : keySpace);
   puts.start();
   runUntil(() => puts.done);
+  if (largest === undefined) return;
+  const { run, found } = readBack(cluster.clients, [largest.key]);
+  run.start();
+  runUntil(() => run.done);
+  if (found[0]?.error === 'timeout')
+    throw new UserError(
+      `filling the store: '${largest.key}' of ${largest.sizeBytes} bytes could not be read (timeout); accepted: smaller objects, or more time: deadlineMs or minBytesPerS in cluster.settings.client`,
+    );
+}
+
+export function fillMethod(scenario: TrialScenario, keyCount: number): 'clients' | 'bulk' {
+  // A layer may change what is stored, and a cache keeps what its client wrote.
+  const needsPuts = hasCustomLayer(scenario) || hasClientCache(scenario);
+  return scenario.fill ?? (needsPuts || keyCount <= BULK_ABOVE_KEYS ? 'clients' : 'bulk');
+}
+
+export function hasClientCache({ cluster }: TrialScenario): boolean {
+  return (cluster.client?.cacheBytes ?? cluster.settings.client['cacheBytes'] ?? 0) !== 0;
 }
