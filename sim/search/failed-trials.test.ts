@@ -171,3 +171,26 @@ it('starts no half of an exchange whose other half would undo a recent move', as
   });
   expect(verdicts['I12']).toMatch(/^held/);
 });
+
+it.each([
+  ['keeps their data if they return soon', { kind: 'isolate', duration: 3_200 }, /^held: 12 keys read back$/],
+  ['keeps their data if they return late', { kind: 'isolate', duration: 6_000 }, /^held: 12 keys read back$/],
+  ['reports the loss if they never return', { kind: 'crash', mode: 'machine' }, /^held.*lost with W replicas/],
+])('a drain of unreachable nodes %s', async (_, fault, expected) => {
+  const target = ['data-1', 'data-2'];
+  const { verdicts } = await play({
+    duration: 9_000,
+    cluster: {
+      ...ONE_NODE,
+      data: { count: 3 },
+      partitions: 4,
+      settings: { metadata: { ...QUICK_DETECTION, settleMs: 200 } },
+    },
+    traffic: reads(12),
+    faults: [
+      { ...fault, target, at: 0 },
+      { kind: 'drain', target, at: 1_500 },
+    ],
+  });
+  expect(verdicts['I1']).toMatch(expected);
+});

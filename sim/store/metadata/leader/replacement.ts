@@ -30,6 +30,13 @@ export function replaceDownNodes(leader: Leader): void {
       (isMember(record) && members - 1 < settings.replication
         ? `${members - 1} members would remain for ${settings.replication} replicas`
         : undefined);
+    const isDrained =
+      record.membership === 'draining' && !state.partitions.some(({ replicas }) => replicas.includes(id));
+    if (fault !== undefined && isDrained) {
+      // Nothing is left to rebuild, and the blocks that only it has must be reported as lost.
+      leader.propose({ kind: 'node.replace', atMs: clock.nowMs(), node: id });
+      continue;
+    }
     if (fault !== undefined) {
       blockers.set(id, fault);
       const rejected = [{ option: 'rebuild its replicas elsewhere', why: fault }];

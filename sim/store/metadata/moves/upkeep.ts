@@ -131,8 +131,9 @@ export class Upkeep {
         const holds = state.partitions.some((partition) => {
           const { replicas, joining, readers } = partition;
           if (replicas.includes(id) || joining.includes(id) || readers.includes(id)) return true;
-          // A live node also waits for its copies to be dropped: until then they may be the only ones of some block.
-          return liveness !== 'down' && (partition.former.has(id) || partition.dropping.has(id));
+          if (liveness !== 'down') return partition.former.has(id) || partition.dropping.has(id);
+          // A node that has left is never copied from, and one that is down may return with the only copy of a block.
+          return partition.former.has(id) && hasWhatReplicasLack(partition, id);
         });
         if (!holds) this.#setMembership(id, 'left', 'owns nothing any more');
       }
@@ -170,4 +171,10 @@ function lostIn(
     if (holders.every((node) => (partition.missing.get(node)?.get(id) ?? 0) <= nowMs)) gone.push(id);
   }
   return { gone, waiting };
+}
+
+function hasWhatReplicasLack(partition: Partition, node: NodeId): boolean {
+  return partition.replicas.some((replica) =>
+    [...(partition.missing.get(replica)?.keys() ?? [])].some((id) => !partition.lacks(node, id)),
+  );
 }
