@@ -26,6 +26,8 @@ export default defineScenario({
     sizes: { kind: 'lognormal', medianBytes: '16kb', sigma: 1, maxBytes: '1mb' },
     mix: { get: 0.97, put: 0.03 },
   },
+  // Puts before time 0 would count as heat.
+  fill: 'bulk',
   faults: [],
   variants: {
     none: {},
