@@ -63,7 +63,7 @@ describe('the contestants of a duel', () => {
   it.each([
     ['all', 'accepted: one algorithm'],
     ['randon', /^balancer: found 'randon'.*did you mean/],
-    ['./absent.ts', 'a file that is there'],
+    ['./absent.ts', 'an existing file'],
   ])('do not include %s', async (word, message) => {
     await expect(contestantsOf('.', 'balancer', ['random', word])).rejects.toThrow(message);
   });
