@@ -35,6 +35,8 @@ const READ_BACK_KEYS = 20_000;
 const CLOSED_LOOP =
   'Closed loop: users wait for each answer, and ask for less while the store is slow. Latencies leave out what others would have waited then (coordinated omission); an open load would include it.';
 
+const BULK_FILL = 'The store was filled in bulk, so balancers and caches saw no puts before time 0.';
+
 /** Counts that are known only after the trial. */
 export interface TrialEnd {
   readonly faults: FaultInjector;
@@ -71,6 +73,7 @@ export class Observation implements KernelObserver {
   #stage: 'filling' | 'recording' | 'closed' = 'filling';
   /** Requests that clients waited for when the run was over. */
   #stillOpen = 0;
+  #isBulkFilled = false;
   #originMs = 0;
   #endMs = 0;
   /** Events after this time are ignored. */
@@ -105,6 +108,7 @@ export class Observation implements KernelObserver {
 
   /** An object was stored without a client. */
   preload({ key, generation, checksum, sizeBytes }: LoadedObject): void {
+    this.#isBulkFilled = true;
     this.#checker.preload(key, generation, checksum, sizeBytes, this.#kernel.nowMs);
   }
 
@@ -282,6 +286,7 @@ export class Observation implements KernelObserver {
   #notes({ faults }: TrialEnd): string[] {
     const unstruck = faults.unstruck().map((line) => `never struck: ${line}`);
     const notes = [...unstruck, ...outageNotes(this.#trial.variant.scenario)];
+    if (this.#isBulkFilled) notes.push(BULK_FILL);
     return this.#plan.isClosed ? [...notes, CLOSED_LOOP] : notes;
   }
 }
