@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { RunRecord } from '../../record/schema.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
+import { fillMethod } from './fill.ts';
 
 const { cluster, traffic } = smallScenario();
 const keysOf = (count: number) => ({ ...traffic, rate: 30, keys: { count } });
@@ -104,4 +105,9 @@ describe('a bulk fill', () => {
       expected,
     );
   });
+});
+
+it('fills through the clients if their settings turn on a cache that cluster.client turns off', () => {
+  const cached = { ...cluster, client: { cacheBytes: 0 }, settings: { client: { cacheBytes: 1_000 } } };
+  expect(fillMethod(variantOf(smallScenario({ cluster: cached }), 'only').scenario, 20_001)).toBe('clients');
 });

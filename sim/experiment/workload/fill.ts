@@ -51,5 +51,5 @@ export function fillMethod(scenario: TrialScenario, keyCount: number): 'clients'
 }
 
 export function hasClientCache({ cluster }: TrialScenario): boolean {
-  return (cluster.client?.cacheBytes ?? cluster.settings.client['cacheBytes'] ?? 0) !== 0;
+  return (cluster.settings.client['cacheBytes'] ?? cluster.client?.cacheBytes ?? 0) !== 0;
 }
