@@ -111,7 +111,7 @@ export const FIGURES: readonly FigureRule[] = [
     'lower',
     (run) => run.redundancy.unavailableMs / 1000,
   ),
-  rule('lostPartitions', 'Partitions with lost data', 'count', 'lower', (run) => run.redundancy.mostLost),
+  rule('lostPartitions', 'Partitions with lost data', 'count', 'lower', (run) => run.redundancy.lostPartitions),
   rule('elections', 'Metadata leader elections', 'count', 'lower', (run) => run.elections),
   rule('timeToRecoverMs', 'Last fault ended to p99 as before', 'ms', 'lower', timeToRecoverMs),
 ];

@@ -74,6 +74,8 @@ export type StoreEvent =
       readonly liveness: Liveness;
       readonly membership: Membership;
       readonly why: string;
+      /** Set when the node has just registered. */
+      readonly disk?: 'same' | 'new';
     }
   /** A replica is known to lack committed blocks (after the grace for stragglers), or has them all again. */
   | { readonly kind: 'replica'; readonly partition: number; readonly node: NodeId; readonly complete: boolean }
@@ -118,8 +120,8 @@ export type StoreEvent =
       readonly partition: number;
       readonly found: 'read' | 'copy' | 'start' | 'scrub';
     }
-  /** No replica holds a committed block any more: stated, never silent. */
-  | { readonly kind: 'lost'; readonly id: string; readonly partition: number }
+  /** No replica holds a committed block any more. `heldBy`: replaced nodes that had it, and may return. */
+  | { readonly kind: 'lost'; readonly id: string; readonly partition: number; readonly heldBy?: readonly NodeId[] }
   | { readonly kind: 'election'; readonly term: number; readonly leader: NodeId }
   /** A member of the metadata group changed its term, vote or role (Raft, figure 2); emitted when the change is durable. */
   | {

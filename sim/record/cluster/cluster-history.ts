@@ -10,6 +10,7 @@ import type { NodeChange } from './hot-subject.ts';
 import type { Ledger } from './ledger.ts';
 import type { NodeTable, ProcessState } from './node-table.ts';
 import { ReplicaTruth } from './replica-truth.ts';
+import { ReportedLosses } from './reported-losses.ts';
 
 /** All events except the three kinds that occur for every request. */
 export type ClusterEvent = Exclude<StoreEvent, { kind: 'served' | 'attempt' | 'operation' }>;
@@ -26,7 +27,7 @@ export class ClusterHistory {
   readonly changes = new CappedList<NodeChange>(1_000);
   readonly #corruptions = new Map<string, number>();
   readonly #run: { readonly warmupMs: number; readonly durationMs: number };
-  #lostBlocks = 0;
+  readonly #losses = new ReportedLosses();
   #elections = 0;
   #epoch = -1;
 
@@ -61,12 +62,14 @@ export class ClusterHistory {
         break;
       case 'node-state':
         this.#setMembership(event.node, event.membership, nowMs);
+        if (event.disk !== undefined)
+          for (const partition of this.#losses.onRegistered(event.node, event.disk)) this.#truth.retractLost(partition);
         break;
       case 'replica':
         this.#truth.setComplete(event.partition, event.node, event.complete);
         break;
       case 'lost':
-        this.#lostBlocks++;
+        this.#losses.report(event.partition, event.id, event.heldBy ?? []);
         this.#truth.reportLost(event.partition);
         break;
       case 'corruption':
@@ -120,7 +123,9 @@ export class ClusterHistory {
     const omittedEpochs = this.#epochs.omitted;
     if (omitted > 0) notes.push(`${omitted} more spans of reduced redundancy were seen than the record keeps`);
     if (omittedEpochs > 0) notes.push(`${omittedEpochs} more epochs were installed than the record keeps`);
-    if (this.#lostBlocks > 0) notes.push(`blocks reported as lost: ${this.#lostBlocks}`);
+    const { blocks, retracted } = this.#losses;
+    if (blocks > 0) notes.push(`blocks reported as lost: ${blocks}`);
+    if (retracted > 0) notes.push(`blocks reported as lost until a replaced node returned with them: ${retracted}`);
     for (const [found, count] of this.#corruptions) notes.push(`corrupt blocks found by ${found}: ${count}`);
     return notes;
   }

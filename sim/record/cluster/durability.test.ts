@@ -62,6 +62,25 @@ describe('redundancy', () => {
     expect(figures['lostPartitions']?.value).toBe(2);
   });
 
+  it('retracts a loss when a replaced node returns with its disk', () => {
+    const { at, finish } = stage();
+    const register = (atMs: number, node: string, disk: 'same' | 'new') =>
+      at(atMs, 'metadata-0', { kind: 'node-state', node, liveness: 'up', membership: 'active', why: '', disk });
+    at(0, 'metadata-0', map(1, [['data-0'], ['data-0'], ['data-0']]));
+    at(2_500, 'metadata-0', { kind: 'lost', id: 'a', partition: 0, heldBy: ['data-1', 'data-2'] });
+    at(2_500, 'metadata-0', { kind: 'lost', id: 'b', partition: 1, heldBy: ['data-1'] });
+    at(2_500, 'metadata-0', { kind: 'lost', id: 'c', partition: 2, heldBy: ['data-2'] });
+    at(2_500, 'metadata-0', { kind: 'lost', id: 'd', partition: 2, heldBy: [] });
+    register(3_500, 'data-1', 'new');
+    register(4_500, 'data-1', 'same');
+    register(6_500, 'data-2', 'same');
+    const { durability, figures, notes } = finish();
+    expect(durability.lost).toEqual([0, 0, 3, 3, 3, 3, 3, 2, 2, 2]);
+    expect(figures['lostPartitions']?.value).toBe(2);
+    expect(notes).toContain('blocks reported as lost: 2');
+    expect(notes).toContain('blocks reported as lost until a replaced node returned with them: 2');
+  });
+
   it('reports partitions that are lost after the time axis', () => {
     const { recorder, at, tickTo, finish } = stage();
     at(0, 'metadata-0', map(1, [['data-0']]));

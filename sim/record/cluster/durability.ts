@@ -18,7 +18,6 @@ interface LevelTrack {
   openSinceMs: number;
   reducedMs: number;
   longestMs: number | null;
-  most: number;
 }
 
 /** Series and spans of reduced redundancy, updated after each change of replicas and at the end of each bucket. */
@@ -42,7 +41,6 @@ export class Durability {
       openSinceMs: 0,
       reducedMs: 0,
       longestMs: null,
-      most: 0,
     }));
   }
 
@@ -56,7 +54,6 @@ export class Durability {
         const bucket = this.#buckets.at(nowMs);
         one.series[bucket] = Math.max(one.series[bucket] ?? 0, partitions);
       }
-      one.most = Math.max(one.most, partitions);
       if (partitions > 0) {
         one.open ??= this.#openSpan(one, level === 'underReplicated' ? 'under-replicated' : level, nowMs);
         one.open.peakPartitions = Math.max(one.open.peakPartitions, partitions);
@@ -80,7 +77,7 @@ export class Durability {
   /** Open spans count to the end of the run. Call it once. */
   finish() {
     for (const one of Object.values(this.#levels)) if (one.open !== null) this.#closeSpan(one, this.#durationMs);
-    const { underReplicated, unavailable, lost } = this.#levels;
+    const { underReplicated, unavailable } = this.#levels;
     return {
       durability: { ...recordOf(LEVELS, (level) => this.#levels[level].series), spans: this.spans.entries },
       redundancy: {
@@ -89,7 +86,7 @@ export class Durability {
         /** Until full redundancy, even after the end of the run; a lower bound if `stillUnderReplicated`. */
         longestUnderReplicatedMs: underReplicated.longestMs,
         stillUnderReplicated: underReplicated.open !== null,
-        mostLost: lost.most,
+        lostPartitions: this.#truth.withLostData,
       },
     };
   }

@@ -12,6 +12,8 @@ export class ReplicaTruth {
   readonly #down = new Set<NodeId>();
   readonly #flaws = new Map<number, Map<NodeId, Flaw>>();
   readonly #reportedLost = new Set<number>();
+  /** Partitions all of whose replicas were destroyed at some time. */
+  readonly #destroyed = new Set<number>();
   #partitions: readonly PartitionEntry[] = [];
   #replication = 0;
   #epoch = -1;
@@ -32,6 +34,11 @@ export class ReplicaTruth {
   /** Partitions that are reported as lost, or all of whose replicas were destroyed. */
   get lost(): number {
     return this.#counts[3] ?? 0;
+  }
+
+  /** Partitions that were destroyed at some time, or are still reported as lost. */
+  get withLostData(): number {
+    return new Set([...this.#destroyed, ...this.#reportedLost]).size;
   }
 
   get partitions(): readonly PartitionEntry[] {
@@ -81,9 +88,14 @@ export class ReplicaTruth {
     this.#judgeAll();
   }
 
-  /** The cluster reported that blocks of this partition are lost for good. */
+  /** The cluster reported that blocks of this partition are lost. */
   reportLost(partition: number): void {
     this.#reportedLost.add(partition);
+    this.#judge(partition);
+  }
+
+  retractLost(partition: number): void {
+    this.#reportedLost.delete(partition);
     this.#judge(partition);
   }
 
@@ -120,6 +132,7 @@ export class ReplicaTruth {
     const before = this.#levels[partition];
     if (before === undefined) return;
     const after = this.#levelOf(partition);
+    if (after === 3 && !this.#reportedLost.has(partition)) this.#destroyed.add(partition);
     if (after === before) return;
     this.#levels[partition] = after;
     this.#counts[before] = (this.#counts[before] ?? 0) - 1;

@@ -2,6 +2,7 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { Host, NodeId } from '../../host.ts';
 import type { StoreEvent } from '../events.ts';
 import type { Command, CommandResult, Move } from './state/commands.ts';
+import type { Partition } from './state/partition.ts';
 import type { MetadataState } from './state/state.ts';
 
 /** Reports to the recorder what the log has decided. Only the leader reports. */
@@ -18,9 +19,7 @@ export class Announcer {
 
   announceInherited(): void {
     const moves = [...this.#state.moves.values()].map((move) => this.#started(move));
-    const lost = this.#state.partitions.flatMap(({ lost, number }) =>
-      [...lost].map((id) => ({ kind: 'lost' as const, id, partition: number })),
-    );
+    const lost = this.#state.partitions.flatMap((partition) => [...partition.lost].map((id) => lossOf(partition, id)));
     this.#emit({ kind: 'epoch', map: this.#map, why: 'committed during an election', inherited: { moves, lost } });
   }
 
@@ -29,7 +28,8 @@ export class Announcer {
     this.#announceNodes(command);
     if (command.kind === 'blocks.lost') {
       for (const { id, partition } of command.blocks) {
-        if (this.#state.partition(partition)?.lost.has(id)) this.#emit({ kind: 'lost', id, partition });
+        const known = this.#state.partition(partition);
+        if (known?.lost.has(id)) this.#emit(lossOf(known, id));
       }
     }
     if (result.kind === 'moves') this.#announceMoves(result);
@@ -43,9 +43,11 @@ export class Announcer {
 
   #announceNodes(command: Command): void {
     switch (command.kind) {
-      case 'node.register':
-        this.#announceNode(command.node.id, `registered, incarnation ${command.node.incarnation}`);
+      case 'node.register': {
+        const { id, incarnation, diskId } = command.node;
+        this.#announceNode(id, `registered, incarnation ${incarnation}`, diskId === command.knownDisk ? 'same' : 'new');
         break;
+      }
       case 'nodes.liveness':
         for (const { node, liveness, why } of command.changes) {
           if (this.#state.nodes.get(node)?.liveness === liveness) this.#announceNode(node, why);
@@ -60,10 +62,11 @@ export class Announcer {
     }
   }
 
-  #announceNode(node: NodeId, why: string): void {
+  #announceNode(node: NodeId, why: string, disk?: 'same' | 'new'): void {
     const record = this.#state.nodes.get(node);
     if (record === undefined) return;
-    this.#emit({ kind: 'node-state', node, liveness: record.liveness, membership: record.membership, why });
+    const { liveness, membership } = record;
+    this.#emit({ kind: 'node-state', node, liveness, membership, why, ...(disk && { disk }) });
   }
 
   #announceMoves({ begun, ended }: Extract<CommandResult, { kind: 'moves' }>): void {
@@ -81,4 +84,9 @@ export class Announcer {
   #emit(event: StoreEvent): void {
     this.#host.trace.emit(event);
   }
+}
+
+function lossOf(partition: Partition, id: string) {
+  const heldBy = partition.holders().filter((node) => !partition.lacks(node, id));
+  return { kind: 'lost' as const, id, partition: partition.number, heldBy };
 }
