@@ -77,6 +77,7 @@ describe('a scenario as YAML or JSON', () => {
     ['traffic.rate: 200', 'traffic.rate: 0', ':20:3: variants.v2.1: traffic.rate: found 0; accepted: a number above 0'],
     ['question: Does it show?\n', '', ': question: missing; accepted: a text'],
     ['question: Does it show?', 'question: [why', ':3:1: Flow sequence'],
+    ['{ count: 6 }', '{ count: 1,000,000 }', 'found 1,000,000; accepted: a number without commas'],
     ['duration: 3s', 'name: twice', ':4:1: Map keys must be unique'],
   ])('reports the line of a mistake: %j → %j', async (right, wrong, complaint) => {
     expect(await mistake(load(YAML.replace(right, wrong), 'wrong.yaml'))).toContain(

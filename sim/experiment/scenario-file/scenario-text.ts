@@ -1,4 +1,4 @@
-import { type Document, isAlias, isMap, isScalar, isSeq, LineCounter, type Node, parseDocument } from 'yaml';
+import { type Document, isAlias, isMap, isScalar, isSeq, LineCounter, type Node, parseDocument, visit } from 'yaml';
 import { UserError } from '../user-error.ts';
 
 /** A YAML or JSON scenario, with the source position of each value. */
@@ -10,6 +10,7 @@ export class ScenarioText {
   /** @throws UserError with line and column on a syntax error. */
   constructor(text: string, file: string) {
     this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, merge: true });
+    this.#refuseCommaInNumber(text, file);
     const { errors } = this.#document;
     if (errors.length > 0)
       throw new UserError(errors.map(({ message, pos: [at] }) => `${file}${this.#place(at)}: ${message}`).join('\n'));
@@ -37,6 +38,23 @@ export class ScenarioText {
     const [, key = ''] = /: (?:unknown field|found) '?([\w.-]+)/.exec(message) ?? [];
     at = (isMap(node) ? stepInto(node, key)?.at : undefined) ?? at;
     return at === undefined ? '' : this.#place(at);
+  }
+
+  /** Within braces, YAML reads `count: 25,000` as the value 25 and a further key. */
+  #refuseCommaInNumber(text: string, file: string): void {
+    visit(this.#document, {
+      Map: (_, { flow, items }) => {
+        for (const [i, { value }] of items.entries()) {
+          if (!flow || !isScalar(value) || !value.range || items[i + 1]?.value !== null) continue;
+          const [at] = value.range;
+          const [found] = /^\d+(,\d[\w.]*)+/.exec(text.slice(at)) ?? [];
+          if (found !== undefined)
+            throw new UserError(
+              `${file}${this.#place(at)}: found ${found}; accepted: a number without commas, such as 25000 or 0.5`,
+            );
+        }
+      },
+    });
   }
 
   #resolved(node: unknown): unknown {
