@@ -56,6 +56,16 @@ describe('the linter', () => {
     expect(await warningsOf({ variants })).toEqual([]);
   });
 
+  it('warns if a rebalancer would take the fill for load', async () => {
+    const variants = { plain: {}, split: { rebalancer: 'heat-split' } };
+    const withKeys = (count: number) => ({ variants, ...traffic(300, { keys: { count } }) });
+    expect(await warningsOf(withKeys(2_000))).toEqual([
+      expect.stringMatching(/^fill: .* of split takes the 2000 puts/),
+    ]);
+    expect(await warningsOf({ ...withKeys(2_000), fill: 'bulk' })).toEqual([]);
+    expect(await warningsOf(withKeys(200))).toEqual([]);
+  });
+
   it('reports assumptions about a recorded log', async () => {
     const trace = join(folder, 'log.csv');
     const lines = Array.from({ length: 900 }, (_, i) => `${i},k${i % 9},get,9`);

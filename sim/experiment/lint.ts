@@ -5,6 +5,7 @@ import { type LoadedScenario, type ResolvedVariant, resolveVariant } from './loa
 import {
   assumed,
   fewRequests,
+  fillAsHeat,
   idle,
   mixedFill,
   noReserve,
@@ -48,6 +49,7 @@ const RULES: readonly Rule[] = [
   assumed,
   fewRequests,
   mixedFill,
+  fillAsHeat,
   faultInWarmup,
   unusedStandby,
   unreachable,

@@ -19,6 +19,22 @@ export const mixedFill: Rule = (_scenario, variants) => {
   return [{ path: 'fill', message }];
 };
 
+const FOLLOW_HEAT: readonly unknown[] = ['heat-split', 'hot-keys', 'leaseholders'];
+
+/** Warns if a rebalancer takes the fill for traffic. Fewer puts than one second's requests do not mislead it. */
+export const fillAsHeat: Rule = (_scenario, variants) => {
+  const misled = variants.find(
+    ({ scenario, keyCount, demand }) =>
+      FOLLOW_HEAT.includes(scenario.cluster.rebalancer.name) &&
+      scenario.fill === undefined &&
+      fillMethod(scenario, keyCount) === 'clients' &&
+      keyCount > demand.requestsPerS,
+  );
+  if (misled === undefined) return [];
+  const message = `the rebalancer of ${misled.name} takes the ${misled.keyCount} puts that fill the store for load, and may move data for them; use --set fill=bulk`;
+  return [{ path: 'fill', message }];
+};
+
 /** Warns if no request queues in a comparison of balancers. With faults, light synthetic traffic may be intended. */
 export const idle: Rule = ({ faults }, variants) => {
   const busiest = Math.max(...variants.map(({ demand }) => demand.peak));
