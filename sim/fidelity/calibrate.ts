@@ -6,24 +6,29 @@ import { type MachineFile, machineSettings } from '../experiment/scenario-file/m
 import { withSetting } from '../experiment/scenario-file/set-path.ts';
 import { runTrial } from '../experiment/trial.ts';
 import { UserError } from '../experiment/user-error.ts';
+import { withDrift } from './drift.ts';
+import { fitCorrections, type Latencies } from './fit.ts';
 import type { LiveRecord } from './live-record.ts';
-import { type LiveSetup, runLiveTrial, shortWarmUp } from './live-trial.ts';
+import { type LiveResult, type LiveSetup, runLiveTrial, shortWarmUp } from './live-trial.ts';
 import { type Corrections, machineModel, type Run } from './machine-model.ts';
 import { describeMachine, disturbances } from './machine-use.ts';
 import type { ProbeScope } from './protocol.ts';
 
 const LEAD_IN_MS = 1_000;
-const FIT_STEPS = 8;
-const FIT_WITHIN = 0.02;
+/** Requests per second, at which little queues. */
+const LIGHT_RATE = 200;
+const MOST_RATE = 2_000;
+/** Share of the capacity that the light run suggests. Requests get cheaper under load, so this keeps about 60 % of it busy. */
+const HEAVY_SHARE = 0.9;
 
-/** A light load, under which little queues. Sizes differ widely, to tell the time per byte from the time per message. */
+/** Sizes differ widely, to tell the time per byte from the time per message. */
 const SCENARIO = {
   name: 'calibration',
   question: 'What does each hop of a request cost on this machine?',
   hypothesis: 'None.',
   warmup: LEAD_IN_MS,
   traffic: {
-    rate: 200,
+    rate: LIGHT_RATE,
     keys: { count: 1_000, popularity: { kind: 'uniform' } },
     sizes: { kind: 'lognormal', medianBytes: '16kb', sigma: 1.1, maxBytes: '256kb' },
     mix: { get: 0.9, put: 0.1 },
@@ -59,60 +64,80 @@ export interface Calibration {
 }
 
 /**
- * Measures this machine inside a running store, in two runs: probes on messages slow the store down, so the second has none. Real
- * hops overlap, since a receiver may begin before its sender is done, so factors are then fitted to the latencies of that run.
+ * Measures this machine inside a running store, in three runs: with probes, without them since they slow the store down, and under
+ * heavy load. Real hops overlap, since a receiver may begin before its sender is done, so factors are then fitted to the last two.
  */
 export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promise<Calibration> {
   const simulate = (variant: ResolvedVariant) => runTrial({ root: setup.root, variant, seed: 1, command: '' });
-  const measure = async (probes: ProbeScope, elapsedMs: number, step: string) => {
-    const variant = variantOn({}, { ...plan, durationMs: elapsedMs });
-    const onProgress = (text: string) => setup.onProgress(`${step}, ${text}`);
+  const measure = async (step: number, probes: ProbeScope, rate: number, durationMs = plan.durationMs) => {
+    const variant = variantOn({}, { ...plan, durationMs }, rate);
+    const onProgress = (text: string) => setup.onProgress(`run ${step}/3 at ${rate} requests/s, ${text}`);
     const result = await runLiveTrial(
       { variant, simulated: await simulate(variant), probes },
       { ...setup, onProgress },
     );
-    const runOf = (id: string): Run => {
-      const own = result.batches.filter(({ node }) => node === id);
-      const processorMs = sum(own.map((batch) => batch.processorMs));
-      return {
-        processorMs,
-        elapsedMs,
-        referenceMs: result.referenceMs,
-        samples: own.flatMap(({ samples }) => samples),
-      };
-    };
-    return { ...result, runOf };
+    return { ...result, rate, durationMs };
   };
-  const probed = await measure('all', plan.durationMs / 2, 'run 1/2');
-  const { record, use, referenceMs, runOf } = await measure('waits', plan.durationMs, 'run 2/2');
-  const processes = record.nodes.map(({ id, role }) => ({ role, probed: probed.runOf(id), plain: runOf(id) }));
-  const live = latenciesOf(record);
-  const disturbed = disturbances([probed.use, use]);
-  const measured = { on: describeMachine(), referenceMs, disturbed: [...disturbed, ...shortWarmUp(setup.warmUpMs)] };
+  const probed = await measure(1, 'all', LIGHT_RATE, plan.durationMs / 2);
+  const plain = await measure(2, 'waits', LIGHT_RATE);
+  const heavy = await measure(3, 'waits', heavyRate(plain));
+  const processes = plain.record.nodes.map(({ id, role }) => ({
+    role,
+    probed: runOf(probed, id),
+    plain: runOf(plain, id),
+    heavy: runOf(heavy, id),
+  }));
+  const { use, referenceMs } = plain;
+  // The heavy run may fill the cores.
+  const disturbed = disturbances([probed.use, use, { ...heavy.use, own: 0 }]);
+
   setup.onProgress('fitting the model');
-  let corrections: Corrections = { messages: 1, sync: 1, waits: 1 };
-  // Bound the fit, so that it neither replaces the measurement nor mistakes other programs' load for the store's cost.
-  const bounded = (factor: number) => Math.min(disturbed.length === 0 ? 3 : 1, Math.max(1 / 5, factor));
-  for (let step = 0; step < FIT_STEPS; step++) {
-    const { get, put, tail } = latenciesOf(
-      await simulate(variantOn(machineModel(processes, use.cores, corrections), plan)),
+  const replay = async (machine: MachineFile, run: Played) => {
+    const variant = variantOn(machine, plan, run.rate);
+    return latenciesOf(
+      await simulate({ ...variant, scenario: withDrift(variant.scenario, run.referenceMs / referenceMs) }),
     );
-    const [ofGet, ofPut, ofTail] = [live.get / get, live.put / put, live.tail / tail];
-    if ([ofGet, ofPut, ofTail].every((ratio) => Math.abs(ratio - 1) < FIT_WITHIN)) break;
-    corrections = {
-      messages: bounded(corrections.messages * ofGet),
-      sync: bounded(corrections.sync * (ofPut / ofGet) * ofPut),
-      waits: bounded((corrections.waits * ofTail) / ofGet),
-    };
-  }
+  };
+  const corrections = await fitCorrections(
+    { light: latenciesOf(plain.record), heavy: latenciesOf(heavy.record) },
+    async (tried) => {
+      const machine = machineModel(processes, use.cores, tried);
+      return { light: await replay(machine, plain), heavy: await replay(machine, heavy) };
+    },
+    disturbed.length > 0,
+  );
+  const measured = { on: describeMachine(), referenceMs, disturbed: [...disturbed, ...shortWarmUp(setup.warmUpMs)] };
   return { machine: { measured, ...machineModel(processes, use.cores, corrections) }, corrections };
 }
 
+interface Played extends LiveResult {
+  readonly rate: number;
+  readonly durationMs: number;
+}
+
+function runOf({ batches, referenceMs, rate, durationMs }: Played, id: string): Run {
+  const own = batches.filter(({ node }) => node === id);
+  return {
+    processorMs: sum(own.map(({ processorMs }) => processorMs)),
+    requests: (rate * durationMs) / 1_000,
+    referenceMs,
+    samples: own.flatMap(({ samples }) => samples),
+  };
+}
+
+/** The limit is the free cores, or on a large machine the one thread of the busiest process. */
+function heavyRate(light: Played): number {
+  const { cores, own, others } = light.use;
+  const busiestMs = Math.max(...light.record.nodes.map(({ id }) => runOf(light, id).processorMs));
+  const capacity = light.rate * Math.min((cores - others) / own, light.durationMs / busiestMs);
+  return Math.min(MOST_RATE, Math.max(LIGHT_RATE, 10 * Math.round((HEAVY_SHARE * capacity) / 10)));
+}
+
 /** The machine file, with each distribution on one line. */
-export function machineText({ machine, corrections: { messages, sync, waits } }: Calibration): string {
+export function machineText({ machine, corrections: { messages, writes, waits, cores } }: Calibration): string {
   const document = new Document(machine, { aliasDuplicateObjects: false });
   document.commentBefore = ` Written by evenkeel calibrate, for --machine. Times are in ms.
- Fitted factors, applied below: ${messages.toFixed(2)} on the time per message, ${sync.toFixed(2)} on syncs, ${waits.toFixed(2)} on waits for a core.`;
+ Fitted factors, applied below: ${messages.toFixed(2)} on the time per message, ${writes.toFixed(2)} on appends and syncs, ${waits.toFixed(2)} on waits for a core, ${cores.toFixed(2)} on the use of the cores.`;
   visit(document, {
     Map(_, map) {
       map.flow = map.has('kind') || map.has('p0');
@@ -121,13 +146,19 @@ export function machineText({ machine, corrections: { messages, sync, waits } }:
   return document.toString({ lineWidth: 0 });
 }
 
-function variantOn(machine: MachineFile, { durationMs, nodes }: CalibrationPlan): ResolvedVariant {
+function variantOn(machine: MachineFile, { durationMs, nodes }: CalibrationPlan, rate: number): ResolvedVariant {
+  const traffic = { ...SCENARIO.traffic, rate };
   const cluster = { ...nodes, partitions: 64, hosts: { single: true } };
-  const raw = machineSettings(machine).reduce(withSetting, { ...SCENARIO, cluster, duration: LEAD_IN_MS + durationMs });
+  const raw = machineSettings(machine).reduce(withSetting, {
+    ...SCENARIO,
+    cluster,
+    traffic,
+    duration: LEAD_IN_MS + durationMs,
+  });
   return resolveVariant({ file: SCENARIO.name, raw, scenario: scenarioSchema.parse(raw), sets: [] }, 'plain');
 }
 
-function latenciesOf({ figures }: LiveRecord): Record<'get' | 'put' | 'tail', number> {
+function latenciesOf({ figures }: LiveRecord): Latencies {
   const [get, put, tail] = ['getP50Ms', 'putP50Ms', 'getP99Ms'].map((id) => figures[id]?.value);
   if (!get || !put || !tail)
     throw new UserError('calibrate: the store answered no requests; this machine is too busy or too slow');

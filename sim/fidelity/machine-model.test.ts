@@ -17,38 +17,55 @@ const samples: Sample[] = [
 ].flat();
 const processes = (['data', 'gateway', 'metadata', 'client'] as const).map((role) => ({
   role,
-  probed: { samples, processorMs: 999, elapsedMs: 1_000, referenceMs: 1 },
-  plain: { samples: samples.filter(({ of }) => of !== 'request'), processorMs: 300, elapsedMs: 2_000, referenceMs: 1 },
+  probed: { samples, processorMs: 999, requests: 100, referenceMs: 1 },
+  plain: { samples: samples.filter(({ of }) => of !== 'request'), processorMs: 999, requests: 200, referenceMs: 1 },
+  heavy: { samples, processorMs: 600, requests: 400, referenceMs: 1 },
 }));
+const UNCORRECTED = { messages: 1, writes: 1, waits: 1, cores: 1, jitter: 0 };
 const always = (ms: number) => ({ ms: { p0: ms, p90: ms } });
 
 describe('the model of a machine', () => {
   it('recovers the costs behind the samples', () => {
-    expect(machineModel(processes, 2, { messages: 1, sync: 1, waits: 1 })).toMatchObject({
+    expect(machineModel(processes, 2, UNCORRECTED)).toMatchObject({
       hosts: { cores: 2, background: 0.5 },
       network: { latency: { local: { ms: { p50: 0.25, p90: 1.25 } } } },
       data: {
-        cpu: { batched: 0.25, costs: { ask: { ...always(1), perKiBMs: 0.02 } }, stalls: { everyMs: 1_000 } },
+        cpu: {
+          batched: 0.25,
+          costs: { ask: { ...always(1), perKiBMs: 0.02 } },
+          stalls: { everyMs: 200, whileBusy: true },
+        },
         disk: { seek: always(2), sync: always(4), bandwidthPerS: 102e6 },
       },
     });
   });
 
-  it('takes the drift between its two runs out', () => {
+  it('takes the drift between its runs out', () => {
     const drifted = processes.map((each) => ({ ...each, probed: { ...each.probed, referenceMs: 2 } }));
-    expect(machineModel(drifted, 2, { messages: 1, sync: 1, waits: 1 }).data).toMatchObject({
+    expect(machineModel(drifted, 2, UNCORRECTED).data).toMatchObject({
       cpu: { costs: { ask: { ...always(0.5), perKiBMs: 0.01 } } },
       disk: { seek: always(2) },
     });
   });
 
+  it('takes no slower machine in the heavy run for more background work or longer stalls', () => {
+    const drifted = processes.map((each) => ({
+      ...each,
+      heavy: { ...each.heavy, processorMs: 1_200, referenceMs: 2 },
+    }));
+    expect(machineModel(drifted, 2, UNCORRECTED)).toMatchObject({
+      hosts: { background: 0.5 },
+      data: { cpu: { stalls: { length: { ms: { p50: 20 } } } } },
+    });
+  });
+
   it('keeps the time per byte and the use of the cores when times are corrected', () => {
-    expect(machineModel(processes, 2, { messages: 0.5, sync: 2, waits: 2 })).toMatchObject({
+    expect(machineModel(processes, 2, { ...UNCORRECTED, messages: 0.5, writes: 2, waits: 2 })).toMatchObject({
       hosts: { background: 1.14 },
       network: { latency: { local: { ms: { p50: 0.125, p90: 2.13 } } } },
       data: {
         cpu: { costs: { ask: { ...always(0.5), perKiBMs: 0.02 } }, stalls: { length: { ms: { p50: 40 } } } },
-        disk: { sync: always(8) },
+        disk: { append: always(2), sync: always(8) },
       },
     });
   });

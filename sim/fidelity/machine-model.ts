@@ -11,14 +11,17 @@ export interface Measurement {
   readonly role: Role;
   /** The run with all probes. It gives the costs of messages and timers. */
   readonly probed: Run;
-  /** The run without probes on messages. It gives disk times, stalls and the use of the cores. */
+  /** The same load without probes on messages. It gives disk times. */
   readonly plain: Run;
+  /** The run under heavy load. It gives stalls and the use of the cores. */
+  readonly heavy: Run;
 }
 
 export interface Run {
   readonly samples: readonly Sample[];
   readonly processorMs: number;
-  readonly elapsedMs: number;
+  /** Requests that the whole store got. */
+  readonly requests: number;
   /** Time of the reference task during the run. */
   readonly referenceMs: number;
 }
@@ -27,9 +30,14 @@ export interface Run {
 export interface Corrections {
   /** Factor on the time per message and timer, and on the median latency. Probes add nothing to the time per byte. */
   readonly messages: number;
-  readonly sync: number;
+  /** Factor on appends and syncs. Their measured times include waits for a core, which the model adds itself. */
+  readonly writes: number;
   /** Factor on the part of a hop's latency beyond the median, which is the wait for a core. */
   readonly waits: number;
+  /** Factor on the use of the cores under heavy load. */
+  readonly cores: number;
+  /** Becomes `hosts.jitter`. */
+  readonly jitter: number;
 }
 
 const PERCENTILES = [0, 10, 25, 50, 75, 90, 95, 98, 99, 99.5, 99.9];
@@ -43,8 +51,8 @@ const MOST_BYTES_PER_S = 1e10;
 /** Turns the samples of a calibration into the simulator's terms. */
 export function machineModel(processes: readonly Measurement[], cores: number, corrections: Corrections): MachineFile {
   const all = processes.flatMap(probedSamples);
-  const workingCores = sum(processes.map((each) => workMsOf(each, corrections) / each.probed.elapsedMs));
-  const usedCores = sum(processes.map(({ plain }) => plain.processorMs / plain.elapsedMs));
+  const workMs = sum(processes.map((each) => workMsOf(each, corrections)));
+  const usedMs = corrections.cores * sum(processes.map(({ heavy }) => heavy.processorMs));
   // A hop is timed from before its send, which is charged as processor time.
   const sendMs = median(unbatched(only(all, 'send')).map(({ ms }) => ms));
   const hops = unbatched(only(all, 'hop')).map(({ ms }) => Math.max(0, ms - sendMs));
@@ -56,7 +64,7 @@ export function machineModel(processes: readonly Measurement[], cores: number, c
   const samplesOf = (role: Role) => of(role).flatMap(({ plain }) => outsideStalls(plain.samples));
   const disk = (role: Role) => diskOf(samplesOf(role), only(samplesOf('data'), 'read'), corrections);
   return {
-    hosts: { cores, background: rounded(Math.max(0, usedCores / workingCores - 1)) },
+    hosts: { cores, background: rounded(Math.max(0, usedMs / workMs - 1)), jitter: rounded(corrections.jitter) },
     network: { latency: { local: latencyOf(hops, corrections) } },
     data: { cpu: cpu('data'), disk: disk('data') },
     gateways: { cpu: cpu('gateway') },
@@ -71,14 +79,19 @@ function probedSamples({ probed, plain }: Measurement): Sample[] {
   return outsideStalls(probed.samples).map((sample) => ({ ...sample, ms: sample.ms * drift }));
 }
 
-/** The processor time that the model charges for the probed run. */
+/** The processor time that the model charges for the heavy run. */
 function workMsOf(process: Measurement, { messages }: Corrections): number {
+  const { probed, plain, heavy } = process;
   const all = probedSamples(process);
-  return sum(
-    [only(all, 'request', 'reply'), only(all, 'send'), only(all, 'timer')].map((samples) => {
-      const bytesMs = slopeOf(unbatched(samples)) * sum(samples.map(({ sizeBytes }) => sizeBytes));
-      return bytesMs + (sum(samples.map(({ ms }) => ms)) - bytesMs) * messages;
-    }),
+  const scale = (heavy.requests / probed.requests) * (heavy.referenceMs / plain.referenceMs);
+  return (
+    scale *
+    sum(
+      [only(all, 'request', 'reply'), only(all, 'send'), only(all, 'timer')].map((samples) => {
+        const bytesMs = slopeOf(unbatched(samples)) * sum(samples.map(({ sizeBytes }) => sizeBytes));
+        return bytesMs + (sum(samples.map(({ ms }) => ms)) - bytesMs) * messages;
+      }),
+    )
   );
 }
 
@@ -89,7 +102,9 @@ function latencyOf(hops: readonly number[], { messages, waits }: Corrections): D
 
 function cpuOf(processes: readonly Measurement[], corrections: Corrections) {
   const samples = processes.flatMap(probedSamples);
-  const stalls = processes.flatMap(({ plain }) => only(plain.samples, 'stall')).map(({ ms }) => ms);
+  const stalls = processes.flatMap(({ plain, heavy }) =>
+    only(heavy.samples, 'stall').map(({ ms }) => (ms * plain.referenceMs) / heavy.referenceMs),
+  );
   const timers = only(samples, 'timer').map(({ ms }) => ms * corrections.messages);
   const handled = only(samples, 'request', 'reply');
   const costs: Record<string, ServiceTime> = { default: serviceTimeOf(handled, corrections) };
@@ -97,12 +112,14 @@ function cpuOf(processes: readonly Measurement[], corrections: Corrections) {
     const ofKind = handled.filter(({ kind }) => kind === name);
     if (ofKind.length >= LEAST_SAMPLES) costs[name] = serviceTimeOf(ofKind, corrections);
   }
-  const everyMs = rounded(sum(processes.map(({ plain }) => plain.elapsedMs)) / stalls.length);
+  const everyMs = rounded(sum(processes.map((each) => workMsOf(each, corrections))) / stalls.length);
   return {
     // The store's code runs on one thread.
     ...{ cores: 1, speed: 1, costs, send: serviceTimeOf(only(samples, 'send'), corrections) },
     ...(timers.length === 0 ? {} : { timer: quantilesOf(timers) }),
-    ...(stalls.length === 0 ? {} : { stalls: { everyMs, length: quantilesOf(stalls) } }),
+    ...(stalls.length === 0
+      ? {}
+      : { stalls: { everyMs: Math.max(1, everyMs), whileBusy: true, length: quantilesOf(stalls) } }),
   };
 }
 
@@ -110,8 +127,8 @@ function diskOf(samples: readonly Sample[], reads: readonly Sample[], correction
   const msPerByte = Math.max(slopeOf(reads), 1_000 / MOST_BYTES_PER_S);
   return {
     seek: baseOf(reads, msPerByte),
-    append: baseOf(only(samples, 'append'), msPerByte),
-    sync: scaled(baseOf(only(samples, 'sync'), 0), corrections.sync),
+    append: scaled(baseOf(only(samples, 'append'), msPerByte), corrections.writes),
+    sync: scaled(baseOf(only(samples, 'sync'), 0), corrections.writes),
     bandwidthPerS: rounded(1_000 / msPerByte),
     queueDepth: QUEUE_DEPTH,
   };

@@ -1,8 +1,10 @@
+import { mean, median } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import type { Host } from '../host.ts';
 import { instantNetwork, smallDisk, smallNode } from '../testdata/simulator.ts';
 import { Kernel } from './kernel/kernel.ts';
 import { meanOf, Sampler, withMean } from './sampler.ts';
+import { SharedHost } from './shared-host.ts';
 import { type CpuSpec, type DiskSpec, type Distribution, distributionSchema, type HostSpec } from './spec.ts';
 import { World } from './world.ts';
 
@@ -59,13 +61,26 @@ describe('nodes of one host', () => {
   it.each([
     [undefined, [10, 10, 10]],
     [{ cores: 1 }, [10, 10, 20]],
-    [{ cores: 1, background: 0.5 }, [10, 10, 22]],
-    [{ cores: 1, background: 0.2 }, [10, 10, 20]],
+    [{ cores: 1, background: 0.5 }, [10, 10, 25]],
     [{ cores: 1, single: true }, [10, 20, 30]],
     [{ cores: 2, single: true }, [10, 10, 20]],
   ])('compete for the cores of %j', (hosts, times) => {
     const { timesOf } = threeNodes({ costs: { default: fixed(10) } }, hosts);
     expect(timesOf(({ id, network }) => network.send(id, PING))).toEqual(times);
+  });
+
+  it('wait for a core before and after a disk operation', () => {
+    const host = new SharedHost({ cores: 1 }, new Kernel('wake').stream('scheduler'));
+    host.bookCore(0, 3);
+    expect([host.bookDisk(1, 9, 9), host.bookDisk(4, 9, 9)]).toEqual([4, 0]);
+  });
+
+  it('wait as long on average with jitter, but less in the median', () => {
+    const host = new SharedHost({ cores: 1, jitter: 1 }, new Kernel('jitter').stream('scheduler'));
+    host.bookCore(0, 1);
+    const waits = Array.from({ length: 20_000 }, (_, nowMs) => host.bookCore(nowMs, 1));
+    expect(mean(waits)).toBeCloseTo(1, 1);
+    expect(median(waits)).toBeCloseTo(Math.exp(-0.5), 1);
   });
 
   it('compete for the slots of its disk', () => {
@@ -111,6 +126,15 @@ describe('a process', () => {
     kernel.run(100);
     expect(world.node('a').state).toBe('up');
     expect(timesOf(({ id, network }) => network.send(id, PING)).map((ms) => Math.round(ms / 100))).toEqual([5, 5, 5]);
+  });
+
+  it('stalls in proportion to its work with whileBusy', () => {
+    const stalls = { everyMs: 1, length: fixed(0.5), whileBusy: true };
+    const { kernel, timesOf, world } = threeNodes({ costs: { default: fixed(600) }, stalls });
+    timesOf(({ id, network }) => id === 'b' && network.send('a', PING));
+    const stalledMs = (id: string) => world.node(id).gate.pausedMs(kernel.nowMs);
+    expect(stalledMs('a')).toBeCloseTo(300, -2);
+    expect(stalledMs('c')).toBe(0);
   });
 
   it('stays paused beyond the stall in which it was paused', () => {

@@ -56,7 +56,8 @@ export class Runtime implements EventHandler {
 
   onEvent(op: number): void {
     const node = this.#node;
-    if (op === STALL_BEGINS && node.state === 'up') {
+    const mayStall = node.state === 'up' && (node.cpu.isBusy || !node.spec.cpu.stalls?.whileBusy);
+    if (op === STALL_BEGINS && mayStall) {
       node.stalled = true;
       node.gate.close(this.#kernel.nowMs);
       this.#kernel.post(this.#stalls?.length.sample(node.cpuStream) ?? 0, this, STALL_ENDS);

@@ -1,3 +1,5 @@
+import type { RandomStream } from '../host.ts';
+import { Sampler } from './sampler.ts';
 import type { HostSpec } from './spec.ts';
 
 /** Servers behind one queue, first come first served. A job books its time on arrival, so a process that dies holds nothing. */
@@ -22,34 +24,41 @@ export class Servers {
   }
 }
 
-/** A scheduler prefers a thread that wakes up, so background work delays it only by a backlog beyond about one time slice. */
-const TIME_SLICE_MS = 3;
+/** A disk operation wakes a helper thread, and its end wakes the process. Each waits for a core. */
+const WAKE_UPS = 2;
 
 /** The cores and the disk for which the nodes of one host compete, after each has passed its own queues. */
 export class SharedHost {
   readonly #cores: Servers | undefined;
-  readonly #coresWithBackground: Servers;
   readonly #coreMsPerMs: number;
+  readonly #jitter: Sampler | undefined;
+  readonly #random: RandomStream;
   readonly #diskSlots: Servers | undefined;
   readonly #diskChannel = new Servers(1);
 
-  constructor({ cores, background = 0, diskQueueDepth }: HostSpec) {
+  constructor({ cores, background = 0, jitter, diskQueueDepth }: HostSpec, random: RandomStream) {
+    this.#random = random;
+    this.#jitter = jitter ? new Sampler({ kind: 'lognormal', meanMs: 1, sigma: jitter }) : undefined;
     this.#cores = cores === undefined ? undefined : new Servers(cores);
-    this.#coresWithBackground = new Servers(cores ?? 1);
     this.#coreMsPerMs = 1 + background;
     this.#diskSlots = diskQueueDepth === undefined ? undefined : new Servers(diskQueueDepth);
   }
 
   /** Returns how long the work waits for a core. */
   bookCore(nowMs: number, serviceMs: number): number {
-    if (this.#cores === undefined) return 0;
-    const backlogMs = this.#coresWithBackground.book(nowMs, serviceMs * this.#coreMsPerMs);
-    return Math.max(this.#cores.book(nowMs, serviceMs), backlogMs - TIME_SLICE_MS);
+    return this.#jittered(this.#cores?.book(nowMs, serviceMs * this.#coreMsPerMs) ?? 0);
   }
 
-  /** Returns how long the operation waits for the disk. */
+  /** Returns how long the operation waits for the disk and for cores. */
   bookDisk(nowMs: number, accessMs: number, transferMs: number): number {
-    if (this.#diskSlots === undefined) return 0;
-    return Math.max(this.#diskSlots.book(nowMs, accessMs + transferMs), this.#diskChannel.book(nowMs, transferMs));
+    const coresMs = WAKE_UPS * this.#jittered((this.#cores?.freeMs ?? 0) - nowMs);
+    if (this.#diskSlots === undefined) return coresMs;
+    return (
+      coresMs + Math.max(this.#diskSlots.book(nowMs, accessMs + transferMs), this.#diskChannel.book(nowMs, transferMs))
+    );
+  }
+
+  #jittered(waitMs: number): number {
+    return waitMs > 0 ? waitMs * (this.#jitter?.sample(this.#random) ?? 1) : 0;
   }
 }

@@ -80,7 +80,14 @@ export const cpuSpecSchema = z.strictObject({
   send: serviceTimeSchema.optional().describe('processor time for each message that is sent; none if absent'),
   timer: distributionSchema.optional().describe('processor time for each timer that fires; none if absent'),
   stalls: z
-    .strictObject({ everyMs: z.number().min(1).describe('mean time between stalls'), length: distributionSchema })
+    .strictObject({
+      everyMs: z.number().min(1).describe('mean time between stalls'),
+      length: distributionSchema,
+      whileBusy: z
+        .boolean()
+        .optional()
+        .describe('only time in which all cores of the node are busy counts, so stalls grow with the load'),
+    })
     .optional()
     .describe('the whole process stands still at random times, as for garbage collection'),
 });
@@ -112,6 +119,11 @@ export const hostSpecSchema = z.strictObject({
     .nonnegative()
     .optional()
     .describe('time on these cores that the kernel and helper threads add to each ms of work, in ms'),
+  jitter: sigma
+    .optional()
+    .describe(
+      'sigma of a lognormal factor with mean 1 on each wait for a core: a scheduler does not serve in order of arrival',
+    ),
   diskQueueDepth: z
     .int()
     .min(1)
