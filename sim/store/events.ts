@@ -88,6 +88,8 @@ export type StoreEvent =
       readonly to: NodeId;
       readonly blocks: number;
       readonly why: string;
+      /** `to` gets an extra copy for reads, and `from` keeps its replica. */
+      readonly asReader?: true;
     }
   | {
       readonly kind: 'move-ended';

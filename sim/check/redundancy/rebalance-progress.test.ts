@@ -15,10 +15,11 @@ function stage() {
     to: string,
     cause: MoveCause = 'load',
     outcome: 'done' | 'failed' = 'done',
+    more = {},
   ) => {
     const transferId = ++transfers;
     check.onStarted(
-      { kind: 'move-started', transferId, cause, partition, from, to, blocks: 1, why: '' },
+      { kind: 'move-started', transferId, cause, partition, from, to, blocks: 1, why: '', ...more },
       'metadata-1',
       startMs,
     );
@@ -165,6 +166,15 @@ describe('I12 rebalance progress', () => {
       map(1_100, 2, 'aaaa');
       expect(verdict()).not.toContain('violated');
     }
+  });
+
+  it('takes a copy for reads neither for a way back nor for the last move', () => {
+    const { move, verdict } = stage();
+    move(1_000, 0, 'a', 'c');
+    move(2_000, 0, 'c', 'a', 'heat', 'done', { asReader: true });
+    expect(verdict()).not.toContain('violated');
+    move(3_000, 0, 'c', 'a');
+    expect(verdict()).toContain('3 s: partition 0 goes from c back to a');
   });
 
   it('catches a replica that goes there and back within the hysteresis', () => {

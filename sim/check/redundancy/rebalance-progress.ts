@@ -80,7 +80,7 @@ export class RebalanceProgressCheck extends Check {
     const { cause, partition, from, to } = move;
     const last = this.#last.get(partition);
     const forBalance = cause === 'load' || cause === 'heat';
-    const undoes = last !== undefined && last.from === to && last.to === from && forBalance;
+    const undoes = last !== undefined && last.from === to && last.to === from && forBalance && !move.asReader;
     if (undoes && nowMs - last.endMs < this.#hysteresisMs / MAX_CLOCK_DRIFT) {
       const { endMs } = last;
       this.tally.failAt(
@@ -107,8 +107,8 @@ export class RebalanceProgressCheck extends Check {
     }
     if (move === undefined || outcome !== 'done') return;
     const { partition, from, to, cause } = move;
-    // A repair copies from a node that keeps its replica.
-    if (cause !== 'repair') this.#last.set(partition, { from, to, endMs: nowMs });
+    // The source of a repair or of a copy for reads keeps its replica.
+    if (cause !== 'repair' && !move.asReader) this.#last.set(partition, { from, to, endMs: nowMs });
   }
 
   /** A new leader plans anew, so the round cannot be judged. */

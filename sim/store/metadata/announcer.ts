@@ -76,9 +76,19 @@ export class Announcer {
     for (const move of begun) this.#emit(this.#started(move));
   }
 
-  #started({ transferId, cause, partition, from, to, why }: Move) {
+  #started({ transferId, cause, partition, from, to, why, asReader }: Move) {
     const blocks = this.#state.partition(partition)?.needs(to, this.#state.timeMs).length ?? 0;
-    return { kind: 'move-started' as const, transferId, cause, partition, from, to, blocks, why };
+    return {
+      kind: 'move-started' as const,
+      transferId,
+      cause,
+      partition,
+      from,
+      to,
+      blocks,
+      why,
+      ...(asReader && { asReader }),
+    };
   }
 
   #emit(event: StoreEvent): void {
