@@ -104,6 +104,18 @@ describe('verdict', () => {
     expect(first).toMatch(/beats ring .*; over 4 seeds there is no significant difference to least \(apart by/);
   });
 
+  it('says why a lead whose interval excludes 0 is not significant', () => {
+    const [first] = sentences({
+      ring: [20, 22, 18, 21],
+      p2c: [12, 13, 11, 12.3],
+      least: [14, 26, 19, 18],
+      other: [20, 22.1, 18, 20.9],
+    });
+    expect(first).toMatch(
+      /beats ring .*; its lead over least, \d+ % \[\d.*\], may be chance among so many comparisons$/,
+    );
+  });
+
   it('says who shares the lead', () => {
     const [first] = sentences({ ring: [20, 22, 18, 21], p2c: [12, 13, 11, 12.3], least: [12.1, 12.8, 11.2, 12.4] });
     expect(first).toMatch(/beats ring .*; it ties with/);

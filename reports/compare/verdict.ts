@@ -1,5 +1,6 @@
 import { groupBy } from '../../sim/collections.ts';
 import type { Figure } from '../../sim/record/schema.ts';
+import { ERROR } from './certainty.ts';
 import { describeUnmet } from './expectations.ts';
 import { metThroughout, type SloOutcome, sloKey } from './failures.ts';
 import {
@@ -225,6 +226,9 @@ function standing(row: ScorecardRow, card: Scorecard): string {
       return lead.over === card.baseline ? beats : `${beats}; ahead of the runner-up, ${name(lead.over)}, by ${by}`;
     const level = row.leaders.slice(1);
     if (level.length === 0) return beats;
+    // "No difference" beside an interval that excludes 0 would read as a contradiction.
+    if (level.length === 1 && difference.probability <= ERROR)
+      return `${beats}; its lead over ${name(lead.over)}, ${by}, may be chance among so many comparisons`;
     const rivals = formatList(level.map(name));
     const stands = isTie(lead, row)
       ? `it ties with ${rivals}`
