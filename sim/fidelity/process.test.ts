@@ -58,11 +58,12 @@ describe('on the wall clock', () => {
   /** Each real operation takes 2 ms, and 3 ms in the model; two slots; seven times slower. */
   function slowDisk() {
     const end = (handler: DiskHandler, tag: number) => void setTimeout(() => handler.onDisk(tag, { ok: true }), 2);
-    const real: Pick<Disk, 'read' | 'sync'> = {
+    const real: Pick<Disk, 'read' | 'append' | 'sync'> = {
+      append: (_file, _bytes, _charged, handler, tag) => end(handler, tag) ?? 0,
       read: (_file, _offset, _length, _charged, handler, tag) => end(handler, tag),
       sync: (_file, handler, tag) => end(handler, tag),
     };
-    const spec = { capacityBytes: 1, seekMs: 2, bandwidthBytesPerS: 1_000, syncMs: 3, queueDepth: 2 };
+    const spec = { capacityBytes: 1, seekMs: 2, appendMs: 2, bandwidthBytesPerS: 1_000, syncMs: 3, queueDepth: 2 };
     const disk = new TimedDisk(real as Disk, spec, new Kernel('1').stream('disk'));
     disk.slowDown(7);
     const ends: string[] = [];
@@ -74,6 +75,14 @@ describe('on the wall clock', () => {
     for (const tag of [1, 2, 3]) disk.read('log', 0, 1, 1, handler, tag);
     vi.runAllTimers();
     expect(ends).toEqual(['1 at 20', '2 at 20', '3 at 40']);
+  });
+
+  it('the delays of appends overlap, and a sync waits for them', () => {
+    const { disk, ends, handler } = slowDisk();
+    for (const tag of [1, 2]) disk.append('log', new Uint8Array(1), 1, handler, tag);
+    disk.sync('log', handler, 3);
+    vi.runAllTimers();
+    expect(ends).toEqual(['1 at 20', '2 at 20', '3 at 38']);
   });
 
   it('changes of a file end in order when the disk heals', () => {

@@ -84,7 +84,9 @@ export class TimedDisk implements Disk {
         turn.endedMs = nowMs;
         if (this.#slowdown === 1 && turn.held.length === 0) return handler.onDisk(tag, result);
         const addedMs = (this.#slowdown - 1) * this.#healthyMs(kind ?? 'read', sizeBytes);
-        const slotMs = tookMs + addedMs + Math.max(0, turn.dueMs - Math.max(issuedMs, this.#slots.freeMs));
+        const earlierMs = Math.max(0, turn.dueMs - Math.max(issuedMs, this.#slots.freeMs));
+        // As in the simulator, only a sync begins after the earlier changes. The delays of appends overlap.
+        const slotMs = kind === 'sync' ? earlierMs + tookMs + addedMs : Math.max(earlierMs, tookMs + addedMs);
         turn.dueMs = issuedMs + this.#slots.book(issuedMs, slotMs) + slotMs;
         turn.held.push(() => handler.onDisk(tag, result));
         const release = () => turn.held.shift()?.();

@@ -49,7 +49,7 @@ export class World {
     if (this.#byId.has(spec.id)) throw new Error(`node ${JSON.stringify(spec.id)}: a node of this id exists already`);
     const place = this.#places.of(this.#hostSpec?.single ? { ...spec, host: 'single' } : spec);
     if (this.#hostSpec !== undefined)
-      this.#hosts[place.machine] ??= new SharedHost(this.#hostSpec, this.kernel.stream(`${spec.id}/scheduler`));
+      this.#hosts[place.machine] ??= new SharedHost(this.#hostSpec, this.kernel.stream(`host:${spec.id}`));
     const node = new SimulatedNode(this.kernel, parseNodeSpec(spec), boot, place, this.#hosts[place.machine]);
     const { overlays } = this.fabric;
     if (spec.cpu.send !== undefined && !overlays.active.includes(SENDING)) overlays.add(SENDING);

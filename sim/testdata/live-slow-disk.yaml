@@ -1,7 +1,7 @@
 name: slow-disk
 question: Which balancer keeps reads fast beside a slow disk?
 hypothesis: Power of two choices avoids the slow disk; round robin keeps sending it its share.
-duration: 17s
+duration: 29s
 warmup: 2s
 cluster: { data: { count: 6 }, gateways: { count: 1 }, clients: { count: 2 }, partitions: 64 }
 traffic:
