@@ -32,6 +32,15 @@ describe('simulated beside live', () => {
     expect(liveSummary(played({ a: [9, 1], b: [3, 3] })).order).toMatch(/differs: simulated b, then a; live a, then b/);
   });
 
+  it.each([
+    [3.3, /not judged: this machine's changing speed/],
+    [7, /agrees/],
+  ])('judges the order only if the drift did not make it: 9 ms would have been %d', (withoutDrift, order) => {
+    const comparison = played({ a: [9, 9], b: [3, 3] });
+    for (const figure of comparison.trials[0]?.figures ?? []) figure.withoutDrift = withoutDrift;
+    expect(liveSummary(comparison).order).toMatch(order);
+  });
+
   it('judges nothing on a busy machine', () => {
     const { answer, order, tables } = liveSummary(played({ a: [9, 9], b: [3, 3] }, ['other programs ran']));
     expect(answer).toMatch(/not judged.*other programs ran/);

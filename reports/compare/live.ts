@@ -142,20 +142,28 @@ function orderOf(trials: LiveComparison['trials'], variants: readonly string[]):
   const found = ['getP99Ms', 'putP99Ms', 'getP50Ms', 'putP50Ms']
     .map((wanted) =>
       trials.flatMap(({ variant, seed, figures }) =>
-        figures.flatMap(({ id, label, simulated, live }) =>
-          id === wanted && simulated !== null && live !== null ? [{ variant, seed, label, simulated, live }] : [],
+        figures.flatMap(({ id, label, simulated, withoutDrift, live }) =>
+          id === wanted && simulated !== null && live !== null
+            ? [{ variant, seed, label, simulated, withoutDrift: withoutDrift ?? simulated, live }]
+            : [],
         ),
       ),
     )
     .find((values) => values.length === trials.length);
   if (found?.[0] === undefined || variants.length < 2) return null;
-  const ranked = (world: 'simulated' | 'live', values = found) => {
-    const total = (name: string) => values.reduce((sum, each) => (each.variant === name ? sum + each[world] : sum), 0);
-    return variants.toSorted((a, b) => total(a) - total(b)).join(', then ');
-  };
+  const subject = `The order by ${inSentence(found[0].label)}`;
+  const total = (name: string, world: 'simulated' | 'withoutDrift' | 'live', values = found) =>
+    values.reduce((sum, each) => (each.variant === name ? sum + each[world] : sum), 0);
+  const spread = (of: (name: string) => number) => Math.max(...variants.map(of)) / Math.min(...variants.map(of));
+  // Both worlds follow the drift, so they would agree on an order that only the drift has made.
+  const byDrift = spread((name) => total(name, 'simulated') / total(name, 'withoutDrift'));
+  if (byDrift > spread((name) => total(name, 'withoutDrift')))
+    return `${subject} is not judged: this machine's changing speed moved the figure by more than the simulated variants differ`;
+  const ranked = (world: 'simulated' | 'live', values = found) =>
+    variants.toSorted((a, b) => total(a, world, values) - total(b, world, values)).join(', then ');
   const rounds = [...new Set(found.map(({ seed }) => seed))].map((seed) => found.filter((each) => each.seed === seed));
   const alike = rounds.filter((round) => ranked('simulated', round) === ranked('live', round)).length;
   const [simulated, live] = [ranked('simulated'), ranked('live')];
   const order = simulated === live ? `agrees: ${live}` : `differs: simulated ${simulated}; live ${live}`;
-  return `The order by ${inSentence(found[0].label)} ${order}. It is the same in both worlds in ${alike} of ${rounds.length} rounds`;
+  return `${subject} ${order}. It is the same in both worlds in ${alike} of ${rounds.length} rounds`;
 }

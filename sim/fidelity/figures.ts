@@ -3,6 +3,7 @@ import type { LiveRecord } from './live-record.ts';
 
 /** With fewer requests a p99 is one of the five slowest. */
 const LEAST_FOR_P99 = 500;
+const LEAST_FOR_MEDIAN = 30;
 
 interface Rule extends Pick<LiveFigure, 'id' | 'label' | 'kind'> {
   value(record: LiveRecord): number | null | undefined;
@@ -30,7 +31,7 @@ function rulesFor(simulated: LiveRecord): Rule[] {
   });
   // One record decides for both worlds, whose counts may differ by a request.
   const latencies = (op: string): Rule[] => [
-    figure(`${op}P50Ms`, 'median'),
+    ...(requestsOf(simulated, op) < LEAST_FOR_MEDIAN ? [] : [figure(`${op}P50Ms`, 'median')]),
     ...(requestsOf(simulated, op) < LEAST_FOR_P99 ? [] : [figure(`${op}P99Ms`, 'tail')]),
   ];
   const repair = figure('timeToFullRedundancyMs', 'time', 'Time to full redundancy');
