@@ -135,8 +135,9 @@ class OneOperation {
 
   closeBucket(index: number): void {
     if (this.bucket.requests === 0) return;
-    const values = { ...this.bucket.counts(), ...this.bucket.latencies() };
-    for (const name of [...COUNTS, ...LATENCIES]) this.#series[name][index] = values[name];
+    const latencies = this.bucket.latencies();
+    for (const name of COUNTS) this.#series[name][index] = this.bucket[name];
+    for (const name of LATENCIES) this.#series[name][index] = latencies[name];
     this.bucket.clear();
   }
 

@@ -1,9 +1,17 @@
 /**
  * A measured value to 6 significant digits, so that records stay small. Whole numbers stay exact: they may be
- * counts. `toPrecision` is exact decimal arithmetic, the same on every machine.
+ * counts. `toPrecision` is exact decimal arithmetic, the same on every machine, but slow. Scaling by an exact power of ten gives the
+ * same result unless the value is almost halfway between two.
  */
 export function roundValue(value: number): number {
-  return Number.isInteger(value) ? value : Number(value.toPrecision(6));
+  if (Number.isInteger(value)) return value;
+  if (value > 1e-9 && value < 1e6) {
+    let scale = 1;
+    while (value * scale < 1e5) scale *= 10;
+    const digits = Math.round(value * scale);
+    if (Math.abs(digits - value * scale) < 0.499) return digits / scale;
+  }
+  return Number(value.toPrecision(6));
 }
 
 /** A time to the µs: enough to order events, without the noise of floating point. */

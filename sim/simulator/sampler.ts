@@ -97,25 +97,30 @@ export class ServiceSampler {
 
 /** The processor time that each kind of message takes. `undefined` means none. */
 export class CpuCosts {
-  readonly #named = new Map<string, ServiceSampler | undefined>();
+  /** A node has few kinds, which are faster to scan than to hash. */
+  readonly #kinds: readonly string[];
+  readonly #samplers: readonly (ServiceSampler | undefined)[];
   readonly #default: ServiceSampler | undefined;
 
-  constructor(costs: CpuSpec['costs'], discount?: Discount) {
-    for (const [kind, time] of Object.entries(costs)) this.#named.set(kind, compile(time, discount));
-    this.#default = compile(costs.default, discount);
-    this.#named.delete('default');
+  constructor({ default: usual, ...named }: CpuSpec['costs'], discount?: Discount) {
+    this.#kinds = Object.keys(named);
+    this.#samplers = Object.values(named).map((time) => compile(time, discount));
+    this.#default = compile(usual, discount);
   }
 
   /** The cost of a request or a one-way message. */
   ofRequest(kind: string): ServiceSampler | undefined {
-    if (this.#named.size === 0) return this.#default;
-    const sampler = this.#named.get(kind);
-    return sampler !== undefined || this.#named.has(kind) ? sampler : this.#default;
+    return this.#of(kind, this.#default);
   }
 
   /** The cost of a reply; none unless its kind is listed. */
   ofReply(kind: string): ServiceSampler | undefined {
-    return this.#named.size === 0 ? undefined : this.#named.get(kind);
+    return this.#of(kind, undefined);
+  }
+
+  #of(kind: string, otherwise: ServiceSampler | undefined): ServiceSampler | undefined {
+    for (let i = 0; i < this.#kinds.length; i++) if (this.#kinds[i] === kind) return this.#samplers[i];
+    return otherwise;
   }
 }
 

@@ -55,7 +55,7 @@ function moveIn(
   holdMs: number,
 ): PlannedMove | undefined {
   const { number, replicas, joining, target, movedMs } = partition;
-  if (joining.length > 0 || target.length === 0) return undefined;
+  if (joining.length > 0 || target.length === 0 || replicas.every((id, at) => id === target[at])) return undefined;
   const spare = replicas.filter((id) => !target.includes(id));
   if (spare.length === 0) return undefined;
   const draining = spare.filter((id) => nodes.get(id)?.membership === 'draining');

@@ -23,7 +23,11 @@ export class Quantiles {
 
   /** Quantiles as `summarise` gives them, ascending. */
   constructor(quantiles: readonly number[]) {
-    this.#table = Float64Array.from({ length: steps + 1 }, (_, i) => interpolate(quantiles, i / steps));
+    this.#table = new Float64Array(steps + 1).fill(quantiles[0] ?? 0);
+    if (quantiles.length < 2) return;
+    // One more than the value, so that 0 has a logarithm.
+    const logs = quantiles.map(Math.log1p);
+    for (let step = 0; step <= steps; step++) this.#table[step] = Math.expm1(interpolate(logs, step / steps));
   }
 
   /** The value below which a share `p` of the distribution lies; `p` in [0, 1]. */
@@ -35,15 +39,12 @@ export class Quantiles {
   }
 }
 
-function interpolate(quantiles: readonly number[], p: number): number {
-  const only = quantiles[0] ?? 0;
-  if (quantiles.length < 2) return only;
+function interpolate(values: readonly number[], p: number): number {
+  const first = values[0] ?? 0;
   let i = 1;
   while (i < probabilities.length - 1 && (probabilities[i] ?? 1) < p) i++;
   const fromP = probabilities[i - 1] ?? 0;
   const share = (p - fromP) / ((probabilities[i] ?? 1) - fromP);
-  // One more than the value, so that 0 has a logarithm.
-  const low = Math.log1p(quantiles[i - 1] ?? only);
-  const high = Math.log1p(quantiles[i] ?? only);
-  return Math.expm1(low + (high - low) * share);
+  const low = values[i - 1] ?? first;
+  return low + ((values[i] ?? first) - low) * share;
 }

@@ -56,10 +56,6 @@ export class BlockIndex {
   readonly #partitions = new Map<number, PartitionInventory>();
   /** The same, ascending, since each heartbeat reports all of them. Undefined when there is a new one. */
   #inOrder: readonly PartitionInventory[] | undefined;
-  /** The block last put under each id: ids are unique, so one look-up is enough. */
-  readonly #byId = new Map<string, BlockEntry>();
-  /** One id was stored in two partitions, so a single look-up is not enough. */
-  #hasDuplicateIds = false;
   /** Blocks that are kept though they failed their checksum. */
   quarantined = 0;
 
@@ -75,20 +71,15 @@ export class BlockIndex {
   }
 
   get(partition: number, id: string): BlockEntry | undefined {
-    const entry = this.#byId.get(id);
-    if (entry?.partition === partition) return entry;
-    return this.#hasDuplicateIds ? this.#partitions.get(partition)?.entries.get(id) : undefined;
+    return this.#partitions.get(partition)?.entries.get(id);
   }
 
   /** Makes `entry` the block of its id, in place of any other. */
   put(entry: BlockEntry): void {
     const inventory = this.partition(entry.partition);
-    const sameId = this.#byId.get(entry.id);
-    if (sameId !== undefined && sameId.partition !== entry.partition) this.#hasDuplicateIds = true;
-    const previous = this.#hasDuplicateIds ? inventory.entries.get(entry.id) : sameId;
+    const previous = inventory.entries.get(entry.id);
     if (previous !== undefined) this.#uncount(inventory, previous);
     inventory.entries.set(entry.id, entry);
-    this.#byId.set(entry.id, entry);
     if (entry.quarantined) this.quarantined += 1;
     else inventory.count(entry, 1);
   }
@@ -97,7 +88,6 @@ export class BlockIndex {
     const inventory = this.partition(entry.partition);
     if (inventory.entries.get(entry.id) !== entry) return;
     inventory.entries.delete(entry.id);
-    if (this.#byId.get(entry.id) === entry) this.#byId.delete(entry.id);
     this.#uncount(inventory, entry);
   }
 

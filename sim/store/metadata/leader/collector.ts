@@ -35,6 +35,11 @@ export class Collector {
     return undefined;
   }
 
+  /** Whether any node has deleted garbage that is not forgotten yet. */
+  get hasConfirmations(): boolean {
+    return this.#confirmed.size > 0;
+  }
+
   /** Whether the node has reported to this leader that the garbage is deleted there. */
   hasConfirmed(node: NodeId, id: string): boolean {
     return this.#confirmed.get(id)?.includes(node) === true;

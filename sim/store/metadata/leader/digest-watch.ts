@@ -74,7 +74,7 @@ export class DigestWatch {
   #matches(partition: Partition, node: NodeId, digest: number): boolean {
     let expected = partition.expectedDigest(node);
     if (digest === expected) return true;
-    if (partition.garbage.size === 0 || !partition.isHolder(node)) return false;
+    if (!this.#collector.hasConfirmations || !partition.isHolder(node)) return false;
     for (const { id, checksum } of partition.garbage.values()) {
       if (this.#collector.hasConfirmed(node, id)) expected = (expected ^ blockDigest(id, checksum)) >>> 0;
     }
