@@ -74,6 +74,8 @@ export class Checker {
       case 'lease-revoked':
         checks.restraint.onDown(event.node, nodeId, nowMs);
         return checks.lease.onRevoked(event, nodeId, nowMs);
+      case 'node-state':
+        return checks.leftovers.onLiveness(event.node, event.liveness === 'up', nowMs);
       case 'map-seen': {
         if (event.map !== undefined) checks.gateway.onMap(event.map, nowMs, nodeId);
         const agrees = event.map === undefined || checks.maps.agrees(event.map);

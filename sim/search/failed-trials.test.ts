@@ -113,6 +113,32 @@ describe('a healthy store is not blamed', () => {
     expect(blocks).toEqual([blocks[2], blocks[2], blocks[2]]);
   });
 
+  it.each([
+    ['while it is held suspect for flapping', 60_000, /^held.* 1 of them unknown/],
+    ['which is deleted once the node is trusted again', 1_000, /^held.* 0 of them unknown/],
+  ])('for an orphan on a node, %s', async (_, flapHoldMs, expected) => {
+    const orphans = { graceMs: 6_000, mismatchMs: 500, everyMs: 500 };
+    const metadata = { ...QUICK_DETECTION, replaceAfterMs: 60_000, flapHoldMs, orphans };
+    const orphan = { id: 'stranger.1.1', partition: 0, sizeBytes: 0, checksum: 0 };
+    const { verdicts } = await play(
+      {
+        duration: 6_000,
+        cluster: { data: { count: 3 }, partitions: 1, settings: { metadata } },
+        traffic: reads(2),
+        faults: [0, 3_000].map((at) => ({ kind: 'isolate', target: 'data-1', at, duration: 1_600 })),
+        convergeWithin: 3_000,
+        checks: { rest: 15_000 },
+      },
+      {
+        onStage(stage, { cluster }) {
+          if (stage === 'filled')
+            cluster.dataNodes.get('data-1')?.load(orphan, new Uint8Array(0), { onLoaded() {}, onRefused() {} });
+        },
+      },
+    );
+    expect(verdicts['I8-leftovers']).toMatch(expected);
+  });
+
   it('for an empty replica on a disk that was replaced', async () => {
     const { verdicts, record } = await play({
       duration: 6_000,

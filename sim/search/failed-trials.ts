@@ -32,4 +32,5 @@ export const FAILED_TRIALS: readonly (TrialKey & { readonly cause: string })[] =
   { seed: 72_000_002, focus: 'weights', cause: 'a small change of weight was allowed to move less than one replica' },
   { seed: 70_001_306, cause: 'a draining node that was cut off left with the only copy of some blocks' },
   { seed: 70_003_635, cause: 'an extra copy for reads counted as a move back' },
+  { seed: 80_003_244, cause: 'orphans were due on a node that metadata still held suspect for flapping' },
 ];

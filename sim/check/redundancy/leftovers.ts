@@ -52,6 +52,8 @@ export class LeftoversCheck extends Check {
   readonly statement: string;
   override readonly kind = 'liveness';
   readonly #orphanWithinMs: number;
+  /** When metadata last took a node for up again; infinite while it does not. It asks no other node for an inventory. */
+  readonly #upAgainMs = new Map<NodeId, number>();
   #detail = '';
   #notJudged = 'the cluster was not inspected';
 
@@ -60,6 +62,11 @@ export class LeftoversCheck extends Check {
     super();
     this.#orphanWithinMs = orphanWithinMs;
     this.statement = `Once the cluster had its time to heal no repair, move or transfer is open, and no data node holds a block older than ${seconds(orphanWithinMs)} that metadata knows nothing of.`;
+  }
+
+  onLiveness(node: NodeId, isUp: boolean, nowMs: number): void {
+    if (!isUp) this.#upAgainMs.set(node, Number.POSITIVE_INFINITY);
+    else if (this.#upAgainMs.get(node) === Number.POSITIVE_INFINITY) this.#upAgainMs.set(node, nowMs);
   }
 
   close({ work, stocks }: Leftovers, due: LeftoversDue): void {
@@ -96,7 +103,8 @@ export class LeftoversCheck extends Check {
 
   /** Returns the number of unknown blocks that are not yet due for deletion. */
   #closeStock({ node, blocks, unknown, hasOrders }: NodeStock, { nowMs, disturbedMs, obstacle }: LeftoversDue): number {
-    const calm = obstacle === undefined && nowMs - disturbedMs > this.#orphanWithinMs && !hasOrders;
+    const calmSinceMs = Math.max(disturbedMs, this.#upAgainMs.get(node) ?? disturbedMs);
+    const calm = obstacle === undefined && nowMs - calmSinceMs > this.#orphanWithinMs && !hasOrders;
     const old = calm ? unknown.filter(({ ageMs }) => ageMs > this.#orphanWithinMs) : [];
     this.tally.pass(blocks - old.length);
     for (const { id, partition, ageMs } of old) {
