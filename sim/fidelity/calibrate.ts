@@ -11,7 +11,7 @@ import { fitCorrections, type Latencies } from './fit.ts';
 import type { LiveRecord } from './live-record.ts';
 import { type LiveResult, type LiveSetup, runLiveTrial, shortWarmUp } from './live-trial.ts';
 import { type Corrections, machineModel, type Run } from './machine-model.ts';
-import { describeMachine, disturbances } from './machine-use.ts';
+import { describeMachine, disturbances, MOST } from './machine-use.ts';
 import type { ProbeScope } from './protocol.ts';
 
 const LEAD_IN_MS = 1_000;
@@ -89,7 +89,11 @@ export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promis
   }));
   const { use, referenceMs } = plain;
   // The heavy run may fill the cores.
-  const disturbed = disturbances([probed.use, use, { ...heavy.use, own: 0 }]);
+  const disturbed = disturbances([
+    probed.use,
+    use,
+    { ...heavy.use, own: Math.min(heavy.use.own, MOST.own * use.cores) },
+  ]);
 
   setup.onProgress('fitting the model');
   const replay = async (machine: MachineFile, run: Played) => {

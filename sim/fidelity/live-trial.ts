@@ -16,7 +16,7 @@ import { timeReferenceTask } from './drift.ts';
 import { type ClusterLog, LiveCluster } from './live-cluster.ts';
 import { liveFaults, playableSpecs, playFault, startsOf } from './live-faults.ts';
 import { type LiveRecord, liveRecord } from './live-record.ts';
-import { type MachineUse, watchMachine } from './machine-use.ts';
+import { type MachineUse, wasStolenFrom, watchMachine } from './machine-use.ts';
 import { machineMs, type ProbeScope, type ScenarioSource } from './protocol.ts';
 
 /** Node needs about this long to compile the store's hot code. */
@@ -24,6 +24,7 @@ export const WARM_UP_MS = 15_000;
 /** Between the warm-up and time 0, in which the clients get their traffic ready. */
 const SETTLE_MS = 300;
 const MOST_SPARES = 16;
+const MOST_TRIES = 3;
 const PROCESS_BYTES = 100e6;
 
 /** Where and how live trials run. */
@@ -96,6 +97,25 @@ export async function checkPlayable(variant: ResolvedVariant, { root, folder }: 
 
 /** Plays one variant with one seed on real processes, sockets and files, in real time. */
 export function runLiveTrial(trial: LiveTrial, setup: LiveSetup): Promise<LiveResult> {
+  return leastStolenFrom(() => runOnce(trial, setup), setup);
+}
+
+/** Repeats a run that the host of a virtual machine disturbed. Only steal time chooses among the tries, never their results. */
+export async function leastStolenFrom<Result extends Pick<LiveResult, 'use'>>(
+  run: () => Promise<Result>,
+  { warmUpMs, onProgress }: Pick<LiveSetup, 'warmUpMs' | 'onProgress'>,
+): Promise<Result> {
+  let best = await run();
+  // After a short warm-up nothing is judged anyway.
+  for (let next = 2; next <= MOST_TRIES && warmUpMs >= WARM_UP_MS && wasStolenFrom(best.use); next++) {
+    onProgress(`the host of this virtual machine held its cores back; try ${next} of ${MOST_TRIES}`);
+    const result = await run();
+    if (result.use.stolen < best.use.stolen) best = result;
+  }
+  return best;
+}
+
+function runOnce(trial: LiveTrial, setup: LiveSetup): Promise<LiveResult> {
   const { variant, simulated, source, probes } = trial;
   const nodes = layOut(variant.scenario.cluster);
   const scenario = source !== undefined && customParts(variant.scenario).length > 0 ? source : variant.scenario;

@@ -7,33 +7,48 @@ export interface MachineUse {
   readonly cores: number;
   /** By the store's processes and the command. */
   readonly own: number;
-  /** By other programs, and by other guests of a virtual machine's host. */
+  /** By other programs. */
   readonly others: number;
+  /** Steal time: a virtual core was ready, and its host ran another guest. Linux may count it as time of the waiting process too. */
+  readonly stolen: number;
 }
 
+type Consumer = Exclude<keyof MachineUse, 'cores'>;
+
 /** Shares of all cores. Kernel threads that write for the store count as others, so that limit can't be 0. */
-const MOST = { others: 0.1, own: 0.85 };
+export const MOST = { others: 0.1, own: 0.85 };
+/** Share of the store's own use. Stolen time delays requests directly, so little of it shows in their latency. */
+const MOST_STOLEN = 0.03;
 
 /** Starts measuring CPU use. The returned function stops it, given the reports of the store's processes. */
 export function watchMachine(): (batches: readonly Batch[]) => MachineUse {
-  const before = { atMs: machineMs(), idleMs: idleMs(), processorMs: processorMs() };
+  const before = { atMs: machineMs(), idleMs: idleMs(), processorMs: processorMs(), stolenMs: linuxMs('steal') };
   return (batches) => {
     const elapsedMs = machineMs() - before.atMs;
     const storeMs = batches.reduce((sum, batch) => (batch.atMs > before.atMs ? sum + batch.processorMs : sum), 0);
     const own = (storeMs + processorMs() - before.processorMs) / elapsedMs;
     const busy = cpus().length - (idleMs() - before.idleMs) / elapsedMs;
-    return { cores: availableParallelism(), own, others: Math.max(0, busy - own) };
+    const stolen = (linuxMs('steal') - before.stolenMs) / elapsedMs;
+    return { cores: availableParallelism(), own, others: Math.max(0, busy - own), stolen };
   };
+}
+
+/** Whether the host of this virtual machine held its cores back. That comes in bursts, so another try may be spared. */
+export function wasStolenFrom({ stolen, own }: MachineUse): boolean {
+  return stolen > MOST_STOLEN * own;
 }
 
 /** Reasons to distrust times measured under this load; empty if the machine was quiet. */
 export function disturbances(uses: readonly MachineUse[]): string[] {
-  const worst = (by: keyof typeof MOST) => {
-    const [use] = uses.filter((each) => each[by] > MOST[by] * each.cores).sort((a, b) => b[by] - a[by]);
+  const exceeds = (use: MachineUse, by: Consumer) =>
+    by === 'stolen' ? wasStolenFrom(use) : use[by] > MOST[by] * use.cores;
+  const worst = (by: Consumer) => {
+    const [use] = uses.filter((each) => exceeds(each, by)).sort((a, b) => b[by] - a[by]);
     return use === undefined ? [] : [`${uses.length > 1 ? 'up to ' : ''}${use[by].toFixed(2)} of ${use.cores} cores`];
   };
   return [
     ...worst('others').map((cores) => `other programs used ${cores}`),
+    ...worst('stolen').map((cores) => `the host of this virtual machine held back ${cores}`),
     ...worst('own').map((cores) => `the store saturated this machine, with ${cores}`),
   ];
 }
@@ -44,6 +59,14 @@ export function describeMachine(): string {
 
 /** Idle time is exact, while busy time is sampled. Node leaves out the time in which Linux waits for a disk. */
 function idleMs(): number {
-  const waitTicks = existsSync('/proc/stat') ? Number(readFileSync('/proc/stat', 'utf8').split(/\s+/, 6)[5]) : 0;
-  return cpus().reduce((sum, { times }) => sum + times.idle, 10 * waitTicks);
+  return cpus().reduce((sum, { times }) => sum + times.idle, linuxMs('iowait'));
+}
+
+/** Columns of the first line of /proc/stat, which counts in ticks of 10 ms. */
+const COLUMNS = { iowait: 5, steal: 8 };
+
+/** Time of all cores that only Linux reports; 0 elsewhere. */
+function linuxMs(column: keyof typeof COLUMNS): number {
+  if (!existsSync('/proc/stat')) return 0;
+  return 10 * Number(readFileSync('/proc/stat', 'utf8').split(/\s+/)[COLUMNS[column]] ?? 0);
 }

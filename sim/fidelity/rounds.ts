@@ -33,7 +33,7 @@ export async function compareLive(simulation: Simulation, setup: LiveSetup): Pro
   const { on = here, disturbed = [] } = machine.measured ?? {};
   const warmUpMs = Math.max(setup.warmUpMs, loaded.scenario.warmup);
   const unjudged = [
-    ...disturbances(trials.map(({ use }) => use)),
+    ...disturbances(played.map(({ use }) => use)),
     ...shortWarmUp(warmUpMs),
     ...disturbed.map((reason) => `during calibration ${reason}`),
     ...(on === here ? [] : [`the machine file describes ${on}`]),

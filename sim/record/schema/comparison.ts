@@ -73,8 +73,10 @@ const liveSchema = z.strictObject({
       variant: z.string(),
       seed: z.number().int(),
       use: z
-        .strictObject({ cores: count, own: z.number(), others: z.number() })
-        .describe('cores, and how many the trial and other programs kept busy'),
+        .strictObject({ cores: count, own: z.number(), others: z.number(), stolen: z.number().optional() })
+        .describe(
+          'cores; how many the trial and other programs kept busy, and the host of a virtual machine held back',
+        ),
       drift: z.number().optional().describe('time of a reference task over its time in the calibration'),
       figures: z.array(liveFigureSchema),
     }),
