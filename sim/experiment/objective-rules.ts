@@ -1,6 +1,7 @@
 import { machineOf } from './cluster/machines.ts';
 import type { LintedVariant, Rule } from './lint.ts';
 import type { Warning } from './warning.ts';
+import { hasClientCache } from './workload/fill.ts';
 
 /** Operation and quantile of each latency figure. */
 const LATENCIES: Readonly<Record<string, readonly [op: 'get' | 'put', quantile: number]>> = {
@@ -56,8 +57,9 @@ export const tooFewSamples: Rule = ({ slo }, variants) =>
   });
 
 /** Service time of a variant's fastest disk; 0 if clients have a cache. */
-function diskMs({ scenario: { cluster } }: LintedVariant, op: 'get' | 'put'): number {
-  if (op === 'get' && (cluster.client?.cacheBytes ?? cluster.settings.client['cacheBytes'])) return 0;
+function diskMs({ scenario }: LintedVariant, op: 'get' | 'put'): number {
+  if (op === 'get' && hasClientCache(scenario)) return 0;
+  const { cluster } = scenario;
   const disks = [{}, ...Object.values(cluster.data.overrides)].map((own) => machineOf('data', cluster.data, own).disk);
   // A time that is drawn from a distribution sets no lower bound.
   return Math.min(
