@@ -88,7 +88,7 @@ export class CheckSet {
     this.watch = new WatchCheck(input.mapWithinMs ?? MAP_WITHIN_MS);
     this.corruption = new CorruptionCheck(input.foundWithinMs ?? (() => Number.POSITIVE_INFINITY));
     this.convergence = new ConvergenceCheck(truth, input.convergeWithinMs);
-    this.leftovers = new LeftoversCheck(input.orphanWithinMs ?? Number.POSITIVE_INFINITY);
+    this.leftovers = new LeftoversCheck(input.orphanWithinMs ?? Number.POSITIVE_INFINITY, input.mostSuspectMs);
     this.operations = new OperationChecks({
       model,
       stored: this.stored,

@@ -54,6 +54,8 @@ export interface CheckerInput {
   readonly garbageMs?: number;
   /** How long a block without an object may stay: its grace, and the time to find it. Infinite by default. */
   readonly orphanWithinMs?: number;
+  /** How long metadata may hold a healthy node suspect, as after flapping; 0 by default. */
+  readonly mostSuspectMs?: number;
   /** How much more than the minimum the placement moves by design when membership changes; nothing by default. */
   readonly placementDisruption?: Disruption;
   /** True time at which a node's monotonic clock shows `localMs`; clocks run true by default. */

@@ -1,6 +1,7 @@
 import type { ClusterMap } from '../algorithms/cluster-map.ts';
 import type { NodeId } from '../host.ts';
 import type { ProcessState } from '../record/cluster/node-table.ts';
+import { ReportedLosses } from '../record/cluster/reported-losses.ts';
 import type { CheckResult } from '../record/schema.ts';
 import type { StoreEvent } from '../store/events.ts';
 import { CheckSet, MAX_KEYS } from './check-set.ts';
@@ -20,6 +21,7 @@ export class Checker {
   /** Stopped processes, and since when. */
   readonly #down = new Map<NodeId, number>();
   readonly #ownerHistory = new OwnerHistory();
+  readonly #losses = new ReportedLosses();
   #map: ClusterMap | undefined;
   #electedMs = Number.NEGATIVE_INFINITY;
   #collectedMs = Number.NEGATIVE_INFINITY;
@@ -74,8 +76,13 @@ export class Checker {
       case 'lease-revoked':
         checks.restraint.onDown(event.node, nodeId, nowMs);
         return checks.lease.onRevoked(event, nodeId, nowMs);
-      case 'node-state':
-        return checks.leftovers.onLiveness(event.node, event.liveness === 'up', nowMs);
+      case 'node-state': {
+        checks.leftovers.onLiveness(event.node, event.liveness === 'suspect', nowMs);
+        const recovered = event.disk === undefined ? [] : this.#losses.onRegistered(event.node, event.disk);
+        if (recovered.length === 0) return;
+        for (const partition of recovered) checks.truth.retractLost(partition);
+        break;
+      }
       case 'map-seen': {
         if (event.map !== undefined) checks.gateway.onMap(event.map, nowMs, nodeId);
         const agrees = event.map === undefined || checks.maps.agrees(event.map);
@@ -109,6 +116,7 @@ export class Checker {
           checks.restraint.onReplaced(event.subject, nodeId, nowMs);
         return;
       case 'lost':
+        this.#losses.report(event.partition, event.id, event.heldBy ?? []);
         checks.truth.reportLost(event.partition);
         break;
       default:

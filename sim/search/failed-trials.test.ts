@@ -175,6 +175,17 @@ it('records a map and a move that metadata wrote but did not report before it cr
   expect(record.ledger.entries[0]).toMatchObject({ startMs: inherited?.atMs, outcome: 'done' });
 });
 
+it('judges a cluster that has healed because a replaced node returned with the only copies', async () => {
+  const { verdicts, record } = await play({
+    duration: 20_000,
+    cluster: { ...ONE_NODE, data: { count: 4 }, partitions: 8, settings: { metadata: QUICK_DETECTION } },
+    traffic: reads(20),
+    faults: [{ kind: 'crash', target: 'data-1', at: 0, duration: 10_000 }],
+  });
+  expect(record.notes).toContainEqual(expect.stringContaining('until a replaced node returned'));
+  expect(verdicts['I8']).toMatch(/^held/);
+});
+
 it('draws no read time-out below the round trip of a slow network', () => {
   for (let seed = 1; seed <= 40; seed++) {
     const { gateway } = drawTrial(seed, 'slow-metadata').input.cluster.settings ?? {};

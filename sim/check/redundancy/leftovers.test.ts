@@ -31,6 +31,24 @@ describe('leftovers', () => {
     expect(judge({}, {}, true)).toBe(held);
   });
 
+  it.each([
+    ['held', [[true, 250_000]]],
+    ['violated', [[true, 150_000]]],
+    [
+      'violated',
+      [
+        [true, 250_000],
+        [false, 290_000],
+      ],
+    ],
+  ] as const)('waits while a node is suspect, but not beyond the longest hold: %s after %j', (verdict, changes) => {
+    const check = new LeftoversCheck(200_000, 100_000);
+    for (const [isSuspect, atMs] of changes) check.onLiveness('a', isSuspect, atMs);
+    const unknown = [{ id: 'old', partition: 3, ageMs: 300_000 }];
+    check.close({ work: IDLE, stocks: [{ node: 'a', blocks: 10, unknown, hasOrders: false }] }, CALM);
+    expect(verdictLine(check)).toMatch(verdict);
+  });
+
   it('ignores unreachable nodes', () => {
     expect(judge({}, { canBeReached: () => false })).toMatch('held: 0 blocks');
   });

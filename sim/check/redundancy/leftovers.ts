@@ -52,21 +52,27 @@ export class LeftoversCheck extends Check {
   readonly statement: string;
   override readonly kind = 'liveness';
   readonly #orphanWithinMs: number;
-  /** When metadata last took a node for up again; infinite while it does not. It asks no other node for an inventory. */
-  readonly #upAgainMs = new Map<NodeId, number>();
+  readonly #mostSuspectMs: number;
+  /** Until when a node was suspect, or may stay so. Metadata asks it for no inventory meanwhile. */
+  readonly #suspectUntilMs = new Map<NodeId, number>();
   #detail = '';
   #notJudged = 'the cluster was not inspected';
 
-  /** `orphanWithinMs`: the grace period of orphans, and the time to find them. */
-  constructor(orphanWithinMs: number) {
+  /**
+   * @param orphanWithinMs - The grace period of orphans, and the time to find them.
+   * @param mostSuspectMs - The longest time for which metadata may hold a healthy node suspect.
+   */
+  constructor(orphanWithinMs: number, mostSuspectMs = 0) {
     super();
+    this.#mostSuspectMs = mostSuspectMs;
     this.#orphanWithinMs = orphanWithinMs;
     this.statement = `Once the cluster had its time to heal no repair, move or transfer is open, and no data node holds a block older than ${seconds(orphanWithinMs)} that metadata knows nothing of.`;
   }
 
-  onLiveness(node: NodeId, isUp: boolean, nowMs: number): void {
-    if (!isUp) this.#upAgainMs.set(node, Number.POSITIVE_INFINITY);
-    else if (this.#upAgainMs.get(node) === Number.POSITIVE_INFINITY) this.#upAgainMs.set(node, nowMs);
+  onLiveness(node: NodeId, isSuspect: boolean, nowMs: number): void {
+    const untilMs = this.#suspectUntilMs.get(node);
+    if (isSuspect) this.#suspectUntilMs.set(node, nowMs + this.#mostSuspectMs);
+    else if (untilMs !== undefined && untilMs > nowMs) this.#suspectUntilMs.set(node, nowMs);
   }
 
   close({ work, stocks }: Leftovers, due: LeftoversDue): void {
@@ -103,7 +109,7 @@ export class LeftoversCheck extends Check {
 
   /** Returns the number of unknown blocks that are not yet due for deletion. */
   #closeStock({ node, blocks, unknown, hasOrders }: NodeStock, { nowMs, disturbedMs, obstacle }: LeftoversDue): number {
-    const calmSinceMs = Math.max(disturbedMs, this.#upAgainMs.get(node) ?? disturbedMs);
+    const calmSinceMs = Math.max(disturbedMs, this.#suspectUntilMs.get(node) ?? disturbedMs);
     const calm = obstacle === undefined && nowMs - calmSinceMs > this.#orphanWithinMs && !hasOrders;
     const old = calm ? unknown.filter(({ ageMs }) => ageMs > this.#orphanWithinMs) : [];
     this.tally.pass(blocks - old.length);

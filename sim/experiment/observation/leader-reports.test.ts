@@ -47,6 +47,19 @@ describe('the reports of successive leaders', () => {
     expect(afterElection([move, lost, epoch(2, ['a'], ['b'])], inherited)).toEqual([]);
   });
 
+  it('hold a loss that recurs after a node had returned with the block', () => {
+    const returned = {
+      kind: 'node-state',
+      node: 'c',
+      liveness: 'up',
+      membership: 'active',
+      why: '',
+      disk: 'same',
+    } as const;
+    const before = [move, { ...lost, heldBy: ['c'] }, returned, epoch(2, ['a'], ['b'])];
+    expect(afterElection(before, inherited)).toEqual([lost]);
+  });
+
   it.each([
     ['a move whose target took over', epoch(2, ['a'], ['b']), ['b'], 'done'],
     ['a move that was given up', epoch(2, ['a'], ['b']), ['a'], 'cancelled'],

@@ -1,5 +1,6 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
+import { ReportedLosses } from '../../record/cluster/reported-losses.ts';
 import type { Inherited, StoreEvent } from '../../store/events.ts';
 
 type MoveStarted = Extract<StoreEvent, { kind: 'move-started' }>;
@@ -12,7 +13,7 @@ type MoveStarted = Extract<StoreEvent, { kind: 'move-started' }>;
 export class LeaderReports {
   readonly #deliver: (node: NodeId, event: StoreEvent) => void;
   readonly #open = new Map<number, { readonly move: MoveStarted; bytes: number; blocks: number }>();
-  readonly #lost = new Set<string>();
+  readonly #losses = new ReportedLosses();
   #map: ClusterMap | undefined;
   #leader: NodeId | undefined;
   #term = 0;
@@ -45,7 +46,8 @@ export class LeaderReports {
       case 'move-started':
       case 'move-ended':
         if (this.#isDeposed(node)) return;
-        if (event.kind === 'lost') this.#lost.add(event.id);
+        if (event.kind === 'lost') this.#losses.report(event.partition, event.id, event.heldBy ?? []);
+        if (event.kind === 'node-state' && event.disk !== undefined) this.#losses.onRegistered(event.node, event.disk);
         if (event.kind === 'move-started') this.#open.set(event.transferId, { move: event, bytes: 0, blocks: 0 });
         if (event.kind === 'move-ended') this.#open.delete(event.transferId);
     }
@@ -66,6 +68,6 @@ export class LeaderReports {
       this.onEvent(leader, { kind: 'move-ended', transferId, outcome, bytes, blocks, why: 'ended during an election' });
     }
     for (const move of moves) if (!this.#open.has(move.transferId)) this.onEvent(leader, move);
-    for (const block of lost) if (!this.#lost.has(block.id)) this.onEvent(leader, block);
+    for (const block of lost) if (!this.#losses.has(block.partition, block.id)) this.onEvent(leader, block);
   }
 }

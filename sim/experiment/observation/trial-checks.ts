@@ -13,6 +13,7 @@ import { dataNodeConfigSchema } from '../../store/datanode/config.ts';
 import { mostAttempts } from '../../store/gateway/attempt-limit.ts';
 import { gatewayConfigSchema } from '../../store/gateway/config.ts';
 import { metadataConfigSchema } from '../../store/metadata/config.ts';
+import { holdDownMs } from '../../store/metadata/leader/hold-down.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { TrialScenario } from '../scenario.ts';
 import { convergenceMs } from './convergence-time.ts';
@@ -105,16 +106,17 @@ const DELETE_ORDER_HEARTBEATS = 4;
 
 function metadataLimits(
   settings: Readonly<Record<string, unknown>>,
-): Pick<CheckerInput, 'restraint' | 'fillTo' | 'garbageMs' | 'orphanWithinMs'> {
+): Pick<CheckerInput, 'restraint' | 'fillTo' | 'garbageMs' | 'orphanWithinMs' | 'mostSuspectMs'> {
   const parsed = metadataConfigSchema.safeParse({ ...settings, members: ['-'] });
   if (!parsed.success) return {};
-  const { zoneGuard, safeMode, capacity, orphans, garbageGraceMs, heartbeatMs } = parsed.data;
+  const { zoneGuard, safeMode, capacity, orphans, garbageGraceMs, heartbeatMs, flapHoldMs, suspicion } = parsed.data;
   const { graceMs, mismatchMs, everyMs } = orphans;
   return {
     restraint: { zoneGuard, safeMode },
     fillTo: capacity.noBackfill,
     garbageMs: garbageGraceMs + DELETE_ORDER_HEARTBEATS * heartbeatMs,
     orphanWithinMs: graceMs + INVENTORIES * (mismatchMs + everyMs),
+    mostSuspectMs: holdDownMs(Math.max(flapHoldMs, suspicion.holdMs), Number.POSITIVE_INFINITY),
   };
 }
 

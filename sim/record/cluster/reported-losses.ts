@@ -14,6 +14,10 @@ export class ReportedLosses {
     return this.#retracted;
   }
 
+  has(partition: number, id: string): boolean {
+    return this.#partitions.get(partition)?.has(id) === true;
+  }
+
   report(partition: number, id: string, heldBy: readonly NodeId[]): void {
     this.#partitions.set(partition, (this.#partitions.get(partition) ?? new Map()).set(id, new Set(heldBy)));
   }
