@@ -36,9 +36,15 @@ describe('simulated beside live', () => {
     [3.3, /not judged: this machine's changing speed/],
     [7, /agrees/],
   ])('judges the order only if the drift did not make it: 9 ms would have been %d', (withoutDrift, order) => {
-    const comparison = played({ a: [9, 9], b: [3, 3] });
+    const comparison = played({ a: [9, 9], b: [3, 3], distant: [100, 100] });
     for (const figure of comparison.trials[0]?.figures ?? []) figure.withoutDrift = withoutDrift;
     expect(liveSummary(comparison).order).toMatch(order);
+  });
+
+  it('states a disagreement whatever the drift', () => {
+    const comparison = played({ a: [9, 1], b: [3, 3] });
+    for (const figure of comparison.trials[0]?.figures ?? []) figure.withoutDrift = 3.3;
+    expect(liveSummary(comparison).order).toMatch(/differs/);
   });
 
   it('judges nothing on a busy machine', () => {

@@ -154,16 +154,18 @@ function orderOf(trials: LiveComparison['trials'], variants: readonly string[]):
   const subject = `The order by ${inSentence(found[0].label)}`;
   const total = (name: string, world: 'simulated' | 'withoutDrift' | 'live', values = found) =>
     values.reduce((sum, each) => (each.variant === name ? sum + each[world] : sum), 0);
-  const spread = (of: (name: string) => number) => Math.max(...variants.map(of)) / Math.min(...variants.map(of));
-  // Both worlds follow the drift, so they would agree on an order that only the drift has made.
-  const byDrift = spread((name) => total(name, 'simulated') / total(name, 'withoutDrift'));
-  if (byDrift > spread((name) => total(name, 'withoutDrift')))
-    return `${subject} is not judged: this machine's changing speed moved the figure by more than the simulated variants differ`;
+  const isSetByDrift = (one: string, other: string) => {
+    const lead = (world: 'simulated' | 'withoutDrift') => Math.log(total(one, world) / total(other, world));
+    return Math.abs(lead('simulated') - lead('withoutDrift')) > Math.abs(lead('withoutDrift'));
+  };
   const ranked = (world: 'simulated' | 'live', values = found) =>
     variants.toSorted((a, b) => total(a, world, values) - total(b, world, values)).join(', then ');
   const rounds = [...new Set(found.map(({ seed }) => seed))].map((seed) => found.filter((each) => each.seed === seed));
   const alike = rounds.filter((round) => ranked('simulated', round) === ranked('live', round)).length;
   const [simulated, live] = [ranked('simulated'), ranked('live')];
+  // Both worlds follow the drift, so they would agree on an order that only the drift has made.
+  if (simulated === live && variants.some((one) => variants.some((other) => isSetByDrift(one, other))))
+    return `${subject} is not judged: this machine's changing speed moved the figure by more than two simulated variants differ`;
   const order = simulated === live ? `agrees: ${live}` : `differs: simulated ${simulated}; live ${live}`;
   return `${subject} ${order}. It is the same in both worlds in ${alike} of ${rounds.length} rounds`;
 }

@@ -66,6 +66,15 @@ describe('the linter', () => {
     expect(await warningsOf(withKeys(200))).toEqual([]);
   });
 
+  it.each([
+    ['weighted-move', 1],
+    ['goals', 1],
+    [{ name: 'weighted-move', options: { by: 'bytes' } }, 0],
+  ])('knows whether %j follows heat', async (rebalancer, warnings) => {
+    const scenario = { variants: { plain: {}, other: { rebalancer } }, ...traffic(300, { keys: { count: 2_000 } }) };
+    expect(await warningsOf(scenario)).toHaveLength(warnings);
+  });
+
   it('reports assumptions about a recorded log', async () => {
     const trace = join(folder, 'log.csv');
     const lines = Array.from({ length: 900 }, (_, i) => `${i},k${i % 9},get,9`);

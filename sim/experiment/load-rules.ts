@@ -19,13 +19,17 @@ export const mixedFill: Rule = (_scenario, variants) => {
   return [{ path: 'fill', message }];
 };
 
-const FOLLOW_HEAT: readonly unknown[] = ['heat-split', 'hot-keys', 'leaseholders'];
+const FOLLOW_HEAT: readonly unknown[] = ['goals', 'heat-split', 'hot-keys', 'leaseholders', 'weighted-move'];
+
+function followsHeat({ name, options }: LintedVariant['scenario']['cluster']['rebalancer']): boolean {
+  return FOLLOW_HEAT.includes(name) && Object(options).by !== 'bytes';
+}
 
 /** Warns if a rebalancer takes the fill for traffic. Fewer puts than one second's requests do not mislead it. */
 export const fillAsHeat: Rule = (_scenario, variants) => {
   const misled = variants.find(
     ({ scenario, keyCount, demand }) =>
-      FOLLOW_HEAT.includes(scenario.cluster.rebalancer.name) &&
+      followsHeat(scenario.cluster.rebalancer) &&
       scenario.fill === undefined &&
       fillMethod(scenario, keyCount) === 'clients' &&
       keyCount > demand.requestsPerS,

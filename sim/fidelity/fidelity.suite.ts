@@ -55,7 +55,9 @@ describe('a short scenario in both worlds', () => {
   });
 
   it('agrees within limits far beyond noise', ({ skip }) => {
-    const busy = result?.unjudged.find((reason) => reason.includes(' cores'));
+    // Steal time is common on CI machines, and takes much to matter at these limits.
+    const isMuchStolen = (result?.trials[0]?.use.stolen ?? 0) > 0.1;
+    const busy = result?.unjudged.find((why) => why.includes(' cores') && (isMuchStolen || !why.includes('held back')));
     skip(busy !== undefined, busy);
     expect(figure('availability').distance).toBeLessThan(0.05);
     expect(figure('getP50Ms').factor).toBeLessThan(4);

@@ -97,7 +97,8 @@ export async function checkPlayable(variant: ResolvedVariant, { root, folder }: 
 
 /** Plays one variant with one seed on real processes, sockets and files, in real time. */
 export function runLiveTrial(trial: LiveTrial, setup: LiveSetup): Promise<LiveResult> {
-  return leastStolenFrom(() => runOnce(trial, setup), setup);
+  const warmUpMs = Math.max(setup.warmUpMs, trial.variant.scenario.warmup);
+  return leastStolenFrom(() => runOnce(trial, setup), { ...setup, warmUpMs });
 }
 
 /** Repeats a run that the host of a virtual machine disturbed. Only steal time chooses among the tries, never their results. */
