@@ -8,7 +8,8 @@ import type { Store } from './store.ts';
 
 /** Conditional requests. Source: RFC 9110, section 13. */
 
-const MAX_TRIES = 5;
+/** One of the racing writes wins each round, so this many all succeed. */
+const MAX_TRIES = 16;
 
 /**
  * Evaluates the conditions of a read, or with a prefix those on the source of a copy.

@@ -6,6 +6,7 @@ import { scenarioSchema } from '../experiment/scenario.ts';
 import { UserError } from '../experiment/user-error.ts';
 import type { Address } from '../live/connection.ts';
 import { differences, isAmong } from '../store/change-settings.ts';
+import { dataNodeConfigSchema } from '../store/datanode/config.ts';
 import { FIXED_SETTINGS, metadataConfigSchema } from '../store/metadata/config.ts';
 
 export interface NodeConfig {
@@ -46,6 +47,15 @@ export interface ClusterConfig {
 /** Small blocks bound the memory of an S3 request. The deadline holds for a few blocks, not for the object. */
 const S3_CLIENT = { blockBytes: 1024 * 1024, deadlineMs: 15_000 };
 
+const SEGMENTS_PER_DISK = 64;
+const LEAST_SEGMENT_BYTES = 64 * 1024;
+
+/** Only a full segment is compacted, and only if its live data fits on the disk once more. So a small disk needs small segments. */
+function segmentBytesFor({ capacity }: NodeConfig): number {
+  const usual = dataNodeConfigSchema.shape.segmentBytes.parse(undefined);
+  return Math.min(usual, Math.max(LEAST_SEGMENT_BYTES, Math.floor(capacity / SEGMENTS_PER_DISK)));
+}
+
 export function withRole({ nodes }: ClusterConfig, role: Role): readonly NodeConfig[] {
   return nodes.filter((node) => node.role === role);
 }
@@ -69,7 +79,7 @@ export async function componentFor<Wanted extends Role>(
 ): Promise<Extract<Component, { role: Wanted }>> {
   const { nodes, balancer, placement, rebalancer, settings, ...numbers } = config;
   const ofRole = {
-    data: { settings: { dataNode: settings.dataNode } },
+    data: { settings: { dataNode: { segmentBytes: segmentBytesFor(node), ...settings.dataNode } } },
     gateway: { balancer, settings: { gateway: settings.gateway } },
     metadata: { placement, rebalancer, settings: { metadata: settings.metadata } },
     client: { settings: { client: { ...S3_CLIENT, ...settings.client } } },

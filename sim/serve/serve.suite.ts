@@ -1,6 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -9,7 +10,7 @@ import { HOME } from '../installation.ts';
 import { freePorts } from './free-ports.ts';
 
 const SERVE: readonly [string, ...string[]] = [process.execPath, join(HOME, 'sim/cli/start.mjs'), 'serve'];
-const ports = await freePorts(40);
+const ports = await freePorts(50);
 const nodes = (count: number) => ports.splice(0, count).map((port) => ({ port }));
 const eventually = <T>(check: () => T | Promise<T>) => vi.waitFor(check, { timeout: 120_000, interval: 50 });
 
@@ -96,6 +97,30 @@ describe.concurrent('evenkeel serve', () => {
     await sleep(2_500);
     await second.stop('SIGTERM');
     expect(second.output).not.toContain('repair');
+  });
+
+  it('frees the space of deleted objects on a small disk', async (context) => {
+    const dataNodes = nodes(1).map((node) => ({ ...node, capacity: '8mb' }));
+    const settings = { metadata: { garbageGraceMs: 500 } };
+    const project = new Project(context, { metadata: nodes(1), dataNodes, settings });
+    await project.serve().prints(/ready; S3/);
+    await project.answers(200, 'PUT', '');
+    const body = 'x'.repeat(5_000_000);
+    await project.answers(200, 'PUT', '/first', body);
+    await project.answers(204, 'DELETE', '/first');
+    await project.answers(200, 'PUT', '/second', body);
+  });
+
+  it('refuses an edit to a port that another program has', async (context) => {
+    const project = new Project(context, { metadata: nodes(1), dataNodes: nodes(1) });
+    const taken = nodes(1);
+    const other = createServer().listen(taken[0]?.port, '127.0.0.1');
+    context.onTestFinished(() => void other.close());
+    const serving = project.serve();
+    await serving.prints(/ready; S3/);
+    project.save({ dataNodes: taken });
+    await serving.prints(/not applied: .*data-1 cannot listen .* the port is in use/);
+    expect(serving.pids('data-1').filter(isRunning)).toHaveLength(1);
   });
 
   it('carries an edit over TLS to nodes that another supervisor runs, and drains a node', async (context) => {

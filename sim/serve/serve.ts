@@ -85,6 +85,7 @@ class Server {
       await withErrorPrefix(edit.file, async () => {
         checkChange(this.#config, edit);
         checkWhileRunning(this.#machine, edit);
+        await this.#supervisor.checkNewPorts(edit, edit.config);
       });
       this.#edit = edit;
     } catch (error) {

@@ -39,6 +39,12 @@ export class Supervisor {
     for (const each of planned) if (each.node.role === 'metadata') this.#add(each);
   }
 
+  /** @throws UserError if an edit gives a local node a port that another program has. */
+  checkNewPorts(machine: Machine, config: ClusterConfig): Promise<void> {
+    const held = this.nodes.flatMap(({ planned: { start } }) => [start.listen.port, start.s3?.port]);
+    return checkPorts(plan(machine, config), held);
+  }
+
   /** Starts and stops processes until they are those of the stored configuration. */
   async match(machine: Machine, config: ClusterConfig): Promise<void> {
     const planned = plan(machine, config);
@@ -172,7 +178,8 @@ function plan(machine: Machine, config: ClusterConfig): readonly Planned[] {
   });
 }
 
-async function checkPorts(planned: readonly Planned[]): Promise<void> {
+/** @param held - Ports that the running nodes listen on. */
+async function checkPorts(planned: readonly Planned[], held: readonly (number | undefined)[] = []): Promise<void> {
   const wanted = planned.flatMap(({ start: { name, listen, s3 } }) => [
     { name, address: listen, setting: 'its port or basePort in the cluster file' },
     ...(s3 === undefined ? [] : [{ name: `S3 of ${name}`, address: s3, setting: '--port' }]),
@@ -180,7 +187,8 @@ async function checkPorts(planned: readonly Planned[]): Promise<void> {
   const taken = new Set<string>();
   for (const { name, address, setting } of wanted) {
     const place = hostAndPort(address);
-    const code = taken.has(place) ? 'EADDRINUSE' : (await listenError(address.host, address.port))?.code;
+    const error = held.includes(address.port) ? undefined : await listenError(address.host, address.port);
+    const code = taken.has(place) ? 'EADDRINUSE' : error?.code;
     taken.add(place);
     if (code === undefined) continue;
     const why = {
