@@ -55,7 +55,7 @@ describe('a short scenario in both worlds', () => {
   });
 
   it('agrees within limits far beyond noise', ({ skip }) => {
-    // Steal time is common on CI machines, and takes much to matter at these limits.
+    // Steal time is common on CI machines, and only much of it matters at these limits.
     const isMuchStolen = (result?.trials[0]?.use.stolen ?? 0) > 0.1;
     const busy = result?.unjudged.find((why) => why.includes(' cores') && (isMuchStolen || !why.includes('held back')));
     skip(busy !== undefined, busy);

@@ -4,7 +4,7 @@ import { leastStolenFrom, WARM_UP_MS } from './live-trial.ts';
 it.each([
   ['keeps an undisturbed run', [0.01, 0], WARM_UP_MS, { kept: 0.01, tries: 1 }],
   ['repeats a disturbed one', [0.2, 0.01, 0], WARM_UP_MS, { kept: 0.01, tries: 2 }],
-  ['keeps the least disturbed of three', [0.2, 0.1, 0.3, 0], WARM_UP_MS, { kept: 0.1, tries: 3 }],
+  ['keeps the least disturbed of three', [0.3, 0.2, 0.4, 0], WARM_UP_MS, { kept: 0.2, tries: 3 }],
   ['repeats nothing that will not be judged', [0.2, 0], 1_000, { kept: 0.2, tries: 1 }],
 ])('a live trial on a virtual machine %s', async (_, stolen, warmUpMs, expected) => {
   let tries = 0;

@@ -17,8 +17,8 @@ type Consumer = Exclude<keyof MachineUse, 'cores'>;
 
 /** Shares of all cores. Kernel threads that write for the store count as others, so that limit can't be 0. */
 export const MOST = { others: 0.1, own: 0.85 };
-/** Share of the store's own use. Stolen time delays requests directly, so little of it shows in their latency. */
-const MOST_STOLEN = 0.03;
+/** Share of the store's own use. Stolen time delays requests directly, so this much would take up the target for medians. */
+const MOST_STOLEN = 0.1;
 
 /** Starts measuring CPU use. The returned function stops it, given the reports of the store's processes. */
 export function watchMachine(): (batches: readonly Batch[]) => MachineUse {
