@@ -22,7 +22,7 @@ export const mixedFill: Rule = (_scenario, variants) => {
 const FOLLOW_HEAT: readonly unknown[] = ['goals', 'heat-split', 'hot-keys', 'leaseholders', 'weighted-move'];
 
 function followsHeat({ name, options }: LintedVariant['scenario']['cluster']['rebalancer']): boolean {
-  return FOLLOW_HEAT.includes(name) && Object(options).by !== 'bytes';
+  return FOLLOW_HEAT.includes(name) && options?.['by'] !== 'bytes';
 }
 
 /** Warns if a rebalancer takes the fill for traffic. Fewer puts than one second's requests do not mislead it. */
