@@ -20,7 +20,7 @@ export const MACHINE_FILE = 'this-machine.yaml';
 /** Options of the commands that measure real processes. */
 export interface SetupOptions {
   readonly data: string;
-  readonly warmUp: number;
+  readonly warmUp?: number;
   readonly quiet?: true;
   readonly json?: true;
 }
@@ -30,7 +30,12 @@ export function calibrateCommand(): Command {
   return withSetupOptions(new Command('calibrate'))
     .description('measure this machine inside a running store, and write a file for --machine')
     .option('--out <file>', 'the machine file; an earlier one is replaced', MACHINE_FILE)
-    .addOption(timeOption('--duration <time>', 'how long to measure', CALIBRATION.durationMs, 2_000))
+    .addOption(
+      timeOption('--duration <time>', 'how long to measure', 2_000).default(
+        CALIBRATION.durationMs,
+        `${CALIBRATION.durationMs / 1_000}s`,
+      ),
+    )
     .option('--quiet', 'print nothing but the result, warnings and errors')
     .action(async (options: SetupOptions & { readonly out: string; readonly duration: number }) => {
       const plan = { ...CALIBRATION, durationMs: options.duration };
@@ -48,7 +53,13 @@ export function withSetupOptions(command: Command): Command {
         'the temporary folder',
       ),
     )
-    .addOption(timeOption('--warm-up <time>', 'load before measuring, in which Node compiles the code', WARM_UP_MS, 0));
+    .addOption(
+      timeOption(
+        '--warm-up <time>',
+        `load before measuring, in which Node compiles the code (default: ${WARM_UP_MS / 1_000}s, more for many processes on few cores)`,
+        0,
+      ),
+    );
 }
 
 export function withSetup<T>(options: SetupOptions, work: (setup: LiveSetup) => Promise<T>): Promise<T> {
@@ -72,8 +83,8 @@ export async function writeCalibration(setup: LiveSetup, file: string, plan: Cal
   return calibration.machine;
 }
 
-function timeOption(flags: string, about: string, defaultMs: number, leastMs: number): Option {
-  return new Option(flags, about).default(defaultMs, `${defaultMs / 1_000}s`).argParser((text) => {
+function timeOption(flags: string, about: string, leastMs: number): Option {
+  return new Option(flags, about).argParser((text) => {
     const ms = parseDuration(text);
     if (ms !== undefined && ms >= leastMs && ms <= 300_000) return ms;
     throw new InvalidArgumentError(`found '${text}'; accepted: a time from ${leastMs / 1_000}s to 5m, such as 30s`);

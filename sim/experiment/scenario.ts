@@ -55,6 +55,7 @@ const cpu = strict({
     .optional()
     .describe('CPU time by kind of message, over the defaults of sim/experiment/cluster/machines.ts'),
   batched: cpuSpecSchema.shape.batched,
+  coolingMs: cpuSpecSchema.shape.coolingMs,
   send: cpuSpecSchema.shape.send,
   timer: cpuSpecSchema.shape.timer,
   stalls: cpuSpecSchema.shape.stalls,

@@ -1,25 +1,43 @@
-import { sum } from 'simple-statistics';
+import { availableParallelism } from 'node:os';
+import { geometricMean, sum } from 'simple-statistics';
 import { Document, visit } from 'yaml';
 import { type ResolvedVariant, resolveVariant } from '../experiment/load.ts';
-import { type ClusterSpec, type ScenarioInput, scenarioSchema } from '../experiment/scenario.ts';
+import { type ClusterSpec, scenarioSchema } from '../experiment/scenario.ts';
 import { type MachineFile, machineSettings } from '../experiment/scenario-file/machine-file.ts';
 import { withSetting } from '../experiment/scenario-file/set-path.ts';
 import { runTrial } from '../experiment/trial.ts';
 import { UserError } from '../experiment/user-error.ts';
-import { withDrift } from './drift.ts';
-import { fitCorrections, type Latencies } from './fit.ts';
+import { referenceByLoad } from './drift.ts';
+import { requestsOf } from './figures.ts';
+import { type Figures, type FiguresByRun, fitCorrections } from './fit.ts';
 import type { LiveRecord } from './live-record.ts';
-import { type LiveResult, type LiveSetup, runLiveTrial, shortWarmUp } from './live-trial.ts';
+import {
+  type LiveResult,
+  type LiveSetup,
+  leastStolenFrom,
+  runOn,
+  shortWarmUp,
+  type TimedSetup,
+  warmUpFor,
+  withProcesses,
+} from './live-trial.ts';
 import { type Corrections, machineModel, type Run } from './machine-model.ts';
 import { describeMachine, disturbances, MOST } from './machine-use.ts';
+import type { ProcessPool } from './process-pool.ts';
 import type { ProbeScope } from './protocol.ts';
 
 const LEAD_IN_MS = 1_000;
 /** Requests per second, at which little queues. */
 const LIGHT_RATE = 200;
 const MOST_RATE = 2_000;
-/** Share of the capacity that the light run suggests. Requests get cheaper under load, so this keeps about 60 % of it busy. */
-const HEAVY_SHARE = 0.9;
+/** Share of the throughput at full load. */
+const HEAVY_SHARE = 0.6;
+/** Users with hardly any think time, who fill the cores. Their throughput is the capacity, which a fixed rate would miss or exceed. */
+const USERS_PER_CORE = 8;
+const MOST_USERS = 64;
+const RUNS = 5;
+/** The warm-up of processes that an earlier run has warmed. Probes on messages are new code. */
+const AGAIN_MS: Readonly<Record<ProbeScope, number>> = { waits: 4_000, all: 10_000 };
 
 /** Sizes differ widely, to tell the time per byte from the time per message. */
 const SCENARIO = {
@@ -28,14 +46,17 @@ const SCENARIO = {
   hypothesis: 'None.',
   warmup: LEAD_IN_MS,
   traffic: {
-    rate: LIGHT_RATE,
     keys: { count: 1_000, popularity: { kind: 'uniform' } },
     sizes: { kind: 'lognormal', medianBytes: '16kb', sigma: 1.1, maxBytes: '256kb' },
     mix: { get: 0.9, put: 0.1 },
   },
   checks: { linearizability: 'off' },
   variants: { plain: {} },
-} satisfies Omit<ScenarioInput, 'duration' | 'cluster'>;
+};
+
+/** Fields of `traffic` that one run sets. */
+type Load = Readonly<Record<string, unknown>>;
+const LIGHT: Load = { rate: LIGHT_RATE };
 
 export interface CalibrationPlan {
   readonly durationMs: number;
@@ -64,94 +85,116 @@ export interface Calibration {
 }
 
 /**
- * Measures this machine inside a running store, in three runs: with probes, without them since they slow the store down, and under
- * heavy load. Real hops overlap, since a receiver may begin before its sender is done, so factors are then fitted to the last two.
+ * Measures this machine inside a running store. Real hops overlap, since a receiver may begin before its sender is done, and probes
+ * slow the store down. So factors on what the probes measured are then fitted to the runs without them.
  */
 export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promise<Calibration> {
-  const simulate = (variant: ResolvedVariant) => runTrial({ root: setup.root, variant, seed: 1, command: '' });
-  const measure = async (step: number, probes: ProbeScope, rate: number, durationMs = plan.durationMs) => {
-    const variant = variantOn({}, { ...plan, durationMs }, rate);
-    const onProgress = (text: string) => setup.onProgress(`run ${step}/3 at ${rate} requests/s, ${text}`);
-    const result = await runLiveTrial(
-      { variant, simulated: await simulate(variant), probes },
-      { ...setup, onProgress },
-    );
-    return { ...result, rate, durationMs };
-  };
-  const probed = await measure(1, 'all', LIGHT_RATE, plan.durationMs / 2);
-  const plain = await measure(2, 'waits', LIGHT_RATE);
-  const heavy = await measure(3, 'waits', heavyRate(plain));
-  const processes = plain.record.nodes.map(({ id, role }) => ({
+  const warmUpMs = warmUpFor(variantOn({}, plan, LIGHT).scenario.cluster, setup);
+  const { probed, ...runs } = await withProcesses(setup, (pool) => measureRuns(pool, { ...setup, warmUpMs }, plan));
+  const { light, heavy, full, writing } = runs;
+  const processes = light.record.nodes.map(({ id, role }) => ({
     role,
     probed: runOf(probed, id),
-    plain: runOf(plain, id),
+    plain: runOf(light, id),
     heavy: runOf(heavy, id),
   }));
-  const { use, referenceMs } = plain;
-  // The heavy run may fill the cores.
-  const disturbed = disturbances([
-    probed.use,
-    use,
-    { ...heavy.use, own: Math.min(heavy.use.own, MOST.own * use.cores) },
-  ]);
+  const { use, referenceMs } = light;
+  // These runs may fill the cores.
+  const loaded = [heavy, full, writing].map((run) => ({
+    ...run.use,
+    own: Math.min(run.use.own, MOST.own * use.cores),
+  }));
+  const disturbed = disturbances([probed.use, use, ...loaded]);
 
   setup.onProgress('fitting the model');
-  const replay = async (machine: MachineFile, run: Played) => {
-    const variant = variantOn(machine, plan, run.rate);
-    return latenciesOf(
-      await simulate({ ...variant, scenario: withDrift(variant.scenario, run.referenceMs / referenceMs) }),
-    );
-  };
+  const figuresBy = async (recordOf: (run: Played) => Promise<LiveRecord>): Promise<FiguresByRun> => ({
+    light: figuresOf(await recordOf(light)),
+    heavy: figuresOf(await recordOf(heavy)),
+    full: figuresOf(await recordOf(full)),
+    writing: figuresOf(await recordOf(writing)),
+  });
   const corrections = await fitCorrections(
-    { light: latenciesOf(plain.record), heavy: latenciesOf(heavy.record) },
-    async (tried) => {
+    await figuresBy(async ({ record }) => record),
+    (tried) => {
       const machine = machineModel(processes, use.cores, tried);
-      return { light: await replay(machine, plain), heavy: await replay(machine, heavy) };
+      return figuresBy(({ load, durationMs }) => simulate(setup, variantOn(machine, { ...plan, durationMs }, load)));
     },
     disturbed.length > 0,
   );
-  const measured = { on: describeMachine(), referenceMs, disturbed: [...disturbed, ...shortWarmUp(setup.warmUpMs)] };
+  const measured = {
+    on: describeMachine(),
+    referenceMs,
+    referenceByLoad: referenceByLoad(referenceMs, [light, heavy, full]),
+    disturbed: [...disturbed, ...shortWarmUp(warmUpMs)],
+  };
   return { machine: { measured, ...machineModel(processes, use.cores, corrections) }, corrections };
 }
 
+/** All runs use the same processes. The probes come last, since they would undo some of the warm-up. */
+async function measureRuns(pool: ProcessPool, setup: TimedSetup, plan: CalibrationPlan) {
+  let step = 0;
+  const measure = async (name: string, load: Load, share: number, probes: ProbeScope = 'waits'): Promise<Played> => {
+    const durationMs = share * plan.durationMs;
+    const variant = variantOn({}, { ...plan, durationMs }, load);
+    const trial = { variant, simulated: await simulate(setup, variant), probes };
+    step += 1;
+    const onProgress = (text: string) => setup.onProgress(`run ${step}/${RUNS}, ${name}: ${text}`);
+    const run = () => {
+      const warmUpMs = pool.living.length === 0 ? setup.warmUpMs : Math.min(setup.warmUpMs, AGAIN_MS[probes]);
+      return runOn(pool, trial, { ...setup, warmUpMs, onProgress });
+    };
+    return { ...(await leastStolenFrom(run, { ...setup, onProgress })), load, durationMs };
+  };
+  const users = Math.min(MOST_USERS, USERS_PER_CORE * availableParallelism());
+  const closedLoop = { arrivals: { kind: 'closed-loop', users, thinkTime: 1 } };
+  const full = await measure('full load', closedLoop, 1 / 2);
+  const writing = await measure('half of it puts', { ...closedLoop, mix: { get: 0.5, put: 0.5 } }, 1 / 4);
+  const heavy = await measure('heavy load', { rate: heavyRate(full) }, 1);
+  const light = await measure('light load', LIGHT, 1);
+  return { full, writing, heavy, light, probed: await measure('with probes', LIGHT, 1 / 2, 'all') };
+}
+
+function simulate({ root }: LiveSetup, variant: ResolvedVariant) {
+  return runTrial({ root, variant, seed: 1, command: '' });
+}
+
 interface Played extends LiveResult {
-  readonly rate: number;
+  readonly load: Load;
   readonly durationMs: number;
 }
 
-function runOf({ batches, referenceMs, rate, durationMs }: Played, id: string): Run {
+function runOf({ batches, referenceMs, record }: Played, id: string): Run {
   const own = batches.filter(({ node }) => node === id);
   return {
     processorMs: sum(own.map(({ processorMs }) => processorMs)),
-    requests: (rate * durationMs) / 1_000,
+    requests: requestsOf(record, 'all'),
     referenceMs,
     samples: own.flatMap(({ samples }) => samples),
   };
 }
 
-/** The limit is the free cores, or on a large machine the one thread of the busiest process. */
-function heavyRate(light: Played): number {
-  const { cores, own, others } = light.use;
-  const busiestMs = Math.max(...light.record.nodes.map(({ id }) => runOf(light, id).processorMs));
-  const capacity = light.rate * Math.min((cores - others) / own, light.durationMs / busiestMs);
+function heavyRate(full: Played): number {
+  const capacity = (1_000 * requestsOf(full.record, 'all')) / full.durationMs;
   return Math.min(MOST_RATE, Math.max(LIGHT_RATE, 10 * Math.round((HEAVY_SHARE * capacity) / 10)));
 }
 
 /** The machine file, with each distribution on one line. */
-export function machineText({ machine, corrections: { messages, writes, waits, cores } }: Calibration): string {
+export function machineText({ machine, corrections }: Calibration): string {
+  const factor = (name: keyof Corrections) => corrections[name].toFixed(2);
   const document = new Document(machine, { aliasDuplicateObjects: false });
   document.commentBefore = ` Written by evenkeel calibrate, for --machine. Times are in ms.
- Fitted factors, applied below: ${messages.toFixed(2)} on the time per message, ${writes.toFixed(2)} on appends and syncs, ${waits.toFixed(2)} on waits for a core, ${cores.toFixed(2)} on the use of the cores.`;
+ Fitted factors, applied below: ${factor('messages')} on the time per message, ${factor('writes')} on appends and syncs, ${factor('waits')} on waits for a core,
+ ${factor('wakeUp')} on hosts.wakeUp, ${factor('diskWork')} on hosts.diskWorkMs.`;
   visit(document, {
     Map(_, map) {
-      map.flow = map.has('kind') || map.has('p0');
+      map.flow = map.has('kind') || map.has('p0') || map.has('busyCores');
     },
   });
   return document.toString({ lineWidth: 0 });
 }
 
-function variantOn(machine: MachineFile, { durationMs, nodes }: CalibrationPlan, rate: number): ResolvedVariant {
-  const traffic = { ...SCENARIO.traffic, rate };
+function variantOn(machine: MachineFile, { durationMs, nodes }: CalibrationPlan, load: Load): ResolvedVariant {
+  const traffic = { ...SCENARIO.traffic, ...load };
   const cluster = { ...nodes, partitions: 64, hosts: { single: true } };
   const raw = machineSettings(machine).reduce(withSetting, {
     ...SCENARIO,
@@ -162,9 +205,13 @@ function variantOn(machine: MachineFile, { durationMs, nodes }: CalibrationPlan,
   return resolveVariant({ file: SCENARIO.name, raw, scenario: scenarioSchema.parse(raw), sets: [] }, 'plain');
 }
 
-function latenciesOf({ figures }: LiveRecord): Latencies {
-  const [get, put, tail] = ['getP50Ms', 'putP50Ms', 'getP99Ms'].map((id) => figures[id]?.value);
-  if (!get || !put || !tail)
+function figuresOf(record: LiveRecord): Figures {
+  const { figures, operations } = record;
+  const [get, put] = ['getP50Ms', 'putP50Ms'].map((id) => figures[id]?.value);
+  const percentiles = operations.find(({ op }) => op === 'get')?.latency?.percentiles ?? [];
+  const tails = percentiles.filter(([share]) => share >= 0.9 && share <= 0.99).map(([, ms]) => ms);
+  if (!get || !put || tails.length === 0)
     throw new UserError('calibrate: the store answered no requests; this machine is too busy or too slow');
-  return { get, put, tail };
+  // In a run this short, one hiccup decides a p99.
+  return { get, put, tail: geometricMean(tails), requests: requestsOf(record, 'all') };
 }

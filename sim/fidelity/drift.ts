@@ -1,6 +1,7 @@
 import { mean } from 'simple-statistics';
 import { machineOf, type Role } from '../experiment/cluster/machines.ts';
 import type { ClusterSpec, FaultInput, TrialScenario } from '../experiment/scenario.ts';
+import type { MachineFile } from '../experiment/scenario-file/machine-file.ts';
 import { meanOf, scaled } from '../simulator/sampler.ts';
 import type { Distribution } from '../simulator/spec.ts';
 
@@ -32,10 +33,33 @@ export function timeReferenceTask(): () => number {
   };
 }
 
+type Measured = NonNullable<MachineFile['measured']>;
+type Timed = { readonly referenceMs: number; readonly use: { readonly own: number } };
+
+/** The task is faster on busy cores, whose caches stay warm. The model has that effect itself, so it is no drift. */
+export function referenceByLoad(referenceMs: number, runs: readonly Timed[]): NonNullable<Measured['referenceByLoad']> {
+  const rounded = (value: number) => Number(value.toFixed(2));
+  return runs.map((run) => ({ busyCores: rounded(run.use.own), factor: rounded(run.referenceMs / referenceMs) }));
+}
+
+/** How many times as long the reference task took as under the same load in the calibration; undefined if that did not time it. */
+export function driftOf(run: Timed, { referenceMs, referenceByLoad: points = [] }: Measured): number | undefined {
+  if (referenceMs === undefined) return undefined;
+  const { own } = run.use;
+  const sorted = points.toSorted((a, b) => a.busyCores - b.busyCores);
+  const below = sorted.findLast(({ busyCores }) => busyCores <= own);
+  const above = sorted.find(({ busyCores }) => busyCores > own);
+  const factor =
+    below && above
+      ? below.factor + ((above.factor - below.factor) * (own - below.busyCores)) / (above.busyCores - below.busyCores)
+      : ((below ?? above)?.factor ?? 1);
+  return run.referenceMs / (referenceMs * factor);
+}
+
 /** The scenario on hardware that takes `drift` times as long. */
 export function withDrift(scenario: TrialScenario, drift: number): TrialScenario {
   const { cluster, faults } = scenario;
-  const { network } = cluster;
+  const { network, hosts } = cluster;
   const local = network.latency?.local;
   return {
     ...scenario,
@@ -43,6 +67,7 @@ export function withDrift(scenario: TrialScenario, drift: number): TrialScenario
     cluster: {
       ...cluster,
       network: local ? { ...network, latency: { ...network.latency, local: scaled(local, drift) } } : network,
+      ...(hosts?.diskWorkMs ? { hosts: { ...hosts, diskWorkMs: hosts.diskWorkMs * drift } } : {}),
       data: slowed('data', cluster.data, drift),
       gateways: slowed('gateway', cluster.gateways, drift),
       metadata: slowed('metadata', cluster.metadata, drift),

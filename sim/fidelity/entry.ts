@@ -1,138 +1,34 @@
-import { join } from 'node:path';
-import { bootOf, type ClusterNode, componentOf, layOut, machineFor } from '../experiment/cluster/components.ts';
 import type { TrialScenario } from '../experiment/scenario.ts';
-import type { Host, NodeId } from '../host.ts';
-import { LiveHost } from '../live/host.ts';
-import { type Child, type Parent, runChild } from '../serve/node-process.ts';
-import type { StoreEvent } from '../store/events.ts';
-import { LoadGenerator } from './load-generator.ts';
-import { Probe } from './probe.ts';
-import { type Command, machineMs, processorMs, type Report, type Start } from './protocol.ts';
-import { SimulatedDraws } from './simulated-draws.ts';
-import { TimedDisk } from './timed-disk.ts';
+import { runChild } from '../serve/node-process.ts';
+import { LiveNode } from './live-node.ts';
+import type { ClusterPlan, Command, Report, Start } from './protocol.ts';
+import { rehearsalCluster } from './rehearsal.ts';
 
-/** A killed process loses at most this interval of events. */
-const REPORT_EVERY_MS = 200;
-
-/** No live figure needs these, and they are many or large. */
-const UNREPORTED = new Set<StoreEvent['kind']>(['attempt', 'block-accepted', 'raft-applied', 'map-seen', 'lease']);
-
-/** One node or client of a live trial. */
-class LiveNode implements Child<Command> {
-  readonly #start: Start;
-  readonly #scenario: TrialScenario;
-  readonly #parent: Parent<Report>;
-  readonly #probe: Probe | undefined;
-  readonly #events: [number, StoreEvent][] = [];
-  #host: LiveHost | undefined;
-  #disk: TimedDisk | undefined;
-  #draws: SimulatedDraws | undefined;
-  #load: LoadGenerator | undefined;
-  #reportedProcessorMs = processorMs();
-
-  constructor(start: Start, scenario: TrialScenario, parent: Parent<Report>) {
-    this.#start = start;
-    this.#scenario = scenario;
-    this.#parent = parent;
-    this.#probe = start.probes && new Probe(start.probes);
-  }
-
-  async onCommand(command: Command): Promise<void> {
-    await this.#carryOut(command);
-    this.#parent.report({ kind: 'done', command: command.kind });
-  }
-
-  async close(): Promise<void> {
-    this.#report();
-    await this.#host?.close();
-  }
-
-  async #carryOut(command: Command): Promise<void> {
-    switch (command.kind) {
-      case 'boot':
-        return this.#boot(command.node, command.slowdown);
-      case 'slow-disk':
-        return this.#disk?.slowDown(command.slowdown);
-      case 'report':
-        return this.#report();
-      case 'fill':
-        return this.#load?.fill();
-      case 'warm-up':
-        return this.#load?.warmUp(command.durationMs);
-      case 'rewind':
-        return this.#draws?.rewind();
-      case 'play':
-        return this.#load?.play(command.originMs);
-      case 'order':
-        return this.#load?.order(command.request);
-    }
-  }
-
-  #boot(node: ClusterNode, slowdown: number): void {
-    const { id } = node;
-    const { folder, ports, seed } = this.#start;
-    const { cluster } = this.#scenario;
-    const { disk } = machineFor(node, cluster);
-    const addressOf = (peer: NodeId) => ({ host: '127.0.0.1', port: ports.get(peer) ?? 0 });
-    const live = new LiveHost({
-      ...{ id, directory: join(folder, id), seed: `${seed}/${id}`, listen: addressOf(id) },
-      capacityBytes: disk.capacityBytes - (disk.foreignBytes ?? 0),
-      addressOf: (peer) => (ports.has(peer) ? addressOf(peer) : undefined),
-      onTrace: (event) => this.#onEvent(event as StoreEvent),
-      onAborted: (reason) => this.#parent.report({ kind: 'failed', reason }),
-    });
-    this.#host = live;
-    this.#disk = new TimedDisk(live.disk, disk, live.random.stream('slow-disk'), this.#probe);
-    this.#disk.slowDown(slowdown);
-    const draws = new SimulatedDraws(seed, `${id}/balancer`);
-    this.#draws = draws;
-    const host: Host = {
-      ...live,
-      ...this.#probe?.ports(live),
-      disk: this.#disk,
-      random: { stream: (purpose) => (purpose === 'balancer' ? draws : live.random.stream(purpose)) },
-      abort: (reason) => live.abort(reason),
-    };
-    bootOf(componentOf(node, layOut(cluster), cluster), {
-      client: (client) => {
-        this.#load = new LoadGenerator(client, this.#scenario, this.#start);
-      },
-    })(host);
-    // Processes that all reported at one moment would delay requests together.
-    setTimeout(() => setInterval(() => this.#report(), REPORT_EVERY_MS), Math.random() * REPORT_EVERY_MS);
-  }
-
-  #onEvent(event: StoreEvent): void {
-    if (UNREPORTED.has(event.kind)) return;
-    const lateMs = event.kind === 'operation' ? (this.#load?.latenessOf(event.startedMs) ?? 0) : 0;
-    this.#events.push([
-      machineMs(),
-      event.kind === 'operation' ? { ...event, latencyMs: event.latencyMs + lateMs } : event,
-    ]);
-  }
-
-  #report(): void {
-    const usedMs = processorMs() - this.#reportedProcessorMs;
-    this.#reportedProcessorMs += usedMs;
-    const batch = {
-      ...{ atMs: machineMs(), events: this.#events.splice(0), samples: this.#probe?.takeSamples() ?? [] },
-      ...{ processorMs: usedMs, storedBytes: this.#disk?.usedBytes ?? 0 },
-    };
-    this.#parent.report({ kind: 'batch', batch });
-    this.#probe?.skip();
-  }
-}
-
-async function scenarioOf({ root, scenario }: Start): Promise<TrialScenario> {
+async function scenarioOf(root: string, { scenario }: ClusterPlan): Promise<TrialScenario> {
   if (!('reference' in scenario)) return scenario;
   const { loadScenario, resolveVariant } = await import('../experiment/load.ts');
   return resolveVariant(await loadScenario(root, scenario.reference, scenario.sets), scenario.variant).scenario;
 }
 
-runChild<Start, Report, Command>(async (start, parent) => {
+runChild<Start, Report, Command>(({ root }, parent) => {
   process.on('uncaughtException', ({ message }) => {
     parent.report({ kind: 'failed', reason: message });
     parent.exit(1);
   });
-  return new LiveNode(start, await scenarioOf(start), parent);
+  const load = async (plan: ClusterPlan) => {
+    const scenario = await scenarioOf(root, plan);
+    const { addedNodes } = plan;
+    const cluster = addedNodes === undefined ? scenario.cluster : rehearsalCluster(scenario.cluster, addedNodes);
+    return new LiveNode(root, plan, { ...scenario, cluster }, parent);
+  };
+  let node: Promise<LiveNode> | undefined;
+  return {
+    async onCommand(command) {
+      if (command.kind === 'load') node = load(command.plan);
+      const loaded = await node;
+      if (command.kind !== 'load') await loaded?.carryOut(command);
+      parent.report({ kind: 'done', command: command.kind });
+    },
+    close: async () => (await node)?.close(),
+  };
 });

@@ -25,7 +25,7 @@ describe('a short scenario in both worlds', () => {
 
   beforeAll(async () => {
     await evenkeel('calibrate', '--warm-up', '2s', '--duration', '3s');
-    const options = '--machine this-machine.yaml --warm-up 1s --rounds 1 --jobs 1 --out out'.split(' ');
+    const options = '--machine this-machine.yaml --warm-up 5s --rounds 1 --jobs 1 --out out'.split(' ');
     printed = (await evenkeel('live', QUICK, ...options)).stdout;
     result = (await readComparison(join(cwd, 'out/quick'))).comparison.live;
   });

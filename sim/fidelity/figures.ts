@@ -65,7 +65,7 @@ function rulesFor(simulated: LiveRecord): Rule[] {
   ];
 }
 
-function requestsOf({ operations }: LiveRecord, wanted: string): number {
+export function requestsOf({ operations }: LiveRecord, wanted: string): number {
   return operations.find(({ op }) => op === wanted)?.requests ?? 0;
 }
 

@@ -2,22 +2,33 @@ import { describe, expect, it } from 'vitest';
 import { fitCorrections } from './fit.ts';
 import type { Corrections } from './machine-model.ts';
 
-/** A queue in closed form, in which every correction affects several latencies. */
-async function queue({ messages, writes, waits, cores, jitter }: Corrections) {
-  const at = (load: number) => {
-    const waitMs = (load * cores) / (1 - load * cores);
+/** A queue in closed form, in which every correction affects several figures. */
+async function queue({ messages, writes, waits, wakeUp, diskWork, jitter }: Corrections) {
+  const at = (rate: number, puts = 0.1) => {
+    const workMs = messages + (0.2 + 2 * puts) * diskWork;
+    const busy = (rate * workMs * (1 + wakeUp)) / (1 + rate * workMs * wakeUp);
+    const waitMs = busy / (1 - busy);
     const get = 0.3 + 2 * messages + waitMs;
-    return { get, put: get + 2 * writes, tail: get + 3 * waits + waitMs * Math.exp(2 * jitter) };
+    const tail = get + 3 * waits + waitMs * Math.exp(2 * jitter);
+    return { get, put: get + 2 * writes, tail, requests: 1_000 / workMs };
   };
-  return { light: at(0.1), heavy: at(0.6) };
+  return { light: at(0.05), heavy: at(0.4), full: at(0), writing: at(0, 0.5) };
 }
 
 describe('the fit', () => {
-  const truth = { messages: 0.8, writes: 1.6, waits: 1.5, cores: 1.15, jitter: 1 };
+  const truth = { messages: 0.45, writes: 1.3, waits: 1.2, wakeUp: 1.6, diskWork: 1.5, jitter: 0.9 };
 
-  it('finds the corrections behind the latencies', async () => {
-    const close = Object.entries(truth).map(([name, value]) => [name, expect.closeTo(value, 0.7)]);
-    expect(await fitCorrections(await queue(truth), queue, false)).toEqual(Object.fromEntries(close));
+  it('finds corrections that give the measured figures', async () => {
+    const live = await queue(truth);
+    const fitted = await queue(await fitCorrections(live, queue, false));
+    for (const run of ['light', 'heavy', 'full', 'writing'] as const)
+      for (const of of ['get', 'put', 'tail', 'requests'] as const)
+        expect(fitted[run][of] / live[run][of], `${run} ${of}`).toBeCloseTo(1, 1);
+  });
+
+  it('leaves a correction that changes nothing at its usual value', async () => {
+    const deaf = (corrections: Corrections) => queue({ ...corrections, waits: truth.waits });
+    expect((await fitCorrections(await queue(truth), deaf, false)).waits).toBeCloseTo(0.7);
   });
 
   it('raises no time on a disturbed machine', async () => {

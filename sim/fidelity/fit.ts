@@ -1,53 +1,101 @@
+import { sum } from 'simple-statistics';
 import type { Corrections } from './machine-model.ts';
 
-/** The medians of get and put, and the p99 of get, in ms. */
-export type Latencies = Readonly<Record<'get' | 'put' | 'tail', number>>;
-export type LatenciesByLoad = Readonly<Record<'light' | 'heavy', Latencies>>;
+/** The figures of a run that the fit matches. Latencies are in ms: the medians of get and put, and the tail of get. */
+export type Figures = Readonly<Record<'get' | 'put' | 'tail' | 'requests', number>>;
+export type FittedRun = 'light' | 'heavy' | 'full' | 'writing';
+export type FiguresByRun = Readonly<Record<FittedRun, Figures>>;
 
-const STEPS = 12;
-const WITHIN = 0.02;
-/** Probes about double the time of a message. Starting there avoids simulating an overload. */
-const START: Corrections = { messages: 0.5, writes: 1, waits: 1, cores: 1, jitter: 0.8 };
-/** Latency under heavy load reacts steeply, so its corrections take shorter steps. */
-const DAMPING = 0.3;
-/** A p99 is noisier than a median. */
-const TAIL_WEIGHT = 0.3;
+type Name = keyof Corrections;
+type Range = readonly [least: number, usual: number, most: number];
+
+/** Bounds keep the fit from replacing the measurement. Probes add about half to the time of a message. */
+const RANGES: Readonly<Record<Name, Range>> = {
+  messages: [0.15, 0.65, 3],
+  writes: [0.2, 0.8, 3],
+  waits: [0.2, 0.7, 3],
+  wakeUp: [0.3, 1, 3],
+  diskWork: [0.5, 1, 3],
+  jitter: [0.2, 0.7, 1],
+};
+const NAMES = Object.keys(RANGES) as Name[];
+/** Weights of the errors: a tail is noisier than a median, and a heavy load than a light one. */
+const TARGETS: readonly (readonly [FittedRun, keyof Figures, weight: number])[] = [
+  ['light', 'get', 1],
+  ['light', 'put', 0.7],
+  ['light', 'tail', 0.7],
+  ['heavy', 'get', 0.5],
+  ['heavy', 'tail', 0.2],
+  ['full', 'requests', 1],
+  ['writing', 'requests', 1],
+];
+/** Weight of a correction's distance from its usual value. It decides where several corrections would explain the same error. */
+const PRIOR_WEIGHT = 0.05;
+/** Large enough to show above the noise of a simulation. */
+const SLOPE_STEP = 1.4;
+const STEPS = 4;
+const SWEEPS = 200;
+
+interface Point {
+  readonly corrections: Corrections;
+  readonly errors: readonly number[];
+}
 
 /**
- * Adjusts each correction by the error of the latency that it affects most, and returns the best that it tried. Bounds keep the fit
- * from replacing the measurement.
+ * Least squares on the logarithms, by Gauss-Newton steps with the slopes of the start. Returns the best corrections that it tried.
  *
  * @param isDisturbed - Other programs ran meanwhile. No time is then raised, since their load is not the store's cost.
  */
 export async function fitCorrections(
-  live: LatenciesByLoad,
-  simulate: (corrections: Corrections) => Promise<LatenciesByLoad>,
+  live: FiguresByRun,
+  simulate: (corrections: Corrections) => Promise<FiguresByRun>,
   isDisturbed: boolean,
 ): Promise<Corrections> {
-  const bounded = (value: number, least: number, most: number) =>
-    Math.min(isDisturbed ? 1 : most, Math.max(least, value));
-  let corrections = START;
-  let best = { corrections, error: Number.POSITIVE_INFINITY };
-  for (let step = 0; step < STEPS && best.error > WITHIN; step++) {
-    const simulated = await simulate(corrections);
-    const [light, heavy] = [ratios(live.light, simulated.light), ratios(live.heavy, simulated.heavy)];
-    const error = Math.hypot(
-      ...[light.get, light.put, heavy.get].map(Math.log),
-      ...[light.tail, heavy.tail].map((ratio) => TAIL_WEIGHT * Math.log(ratio)),
+  const pointAt = async (corrections: Corrections): Promise<Point> => ({
+    corrections,
+    errors: errorsOf(await simulate(corrections), live, corrections),
+  });
+  const start = await pointAt(Object.fromEntries(NAMES.map((name) => [name, RANGES[name][1]])) as Record<Name, number>);
+  const slopes = new Map<Name, number[]>();
+  for (const name of NAMES) {
+    const { errors } = await pointAt({ ...start.corrections, [name]: start.corrections[name] * SLOPE_STEP });
+    slopes.set(
+      name,
+      plus(errors, -1, start.errors).map((change) => change / Math.log(SLOPE_STEP)),
     );
-    if (error < best.error) best = { corrections, error };
-    const { messages, writes, waits, cores, jitter } = corrections;
-    corrections = {
-      messages: bounded(messages * light.get, 0.2, 3),
-      writes: bounded(writes * (light.put / light.get) * light.put, 0.2, 3),
-      waits: bounded((waits * light.tail) / light.get, 0.2, 3),
-      cores: bounded(cores + DAMPING * Math.log(heavy.get / light.get), 0.7, 1.4),
-      jitter: bounded(jitter + DAMPING * Math.log(heavy.tail / heavy.get), 0, 1.1),
-    };
+  }
+  let [best, last] = [start, start];
+  for (let step = 0; step < STEPS; step++) {
+    last = await pointAt(stepFrom(last, slopes, isDisturbed));
+    if (dot(last.errors, last.errors) < dot(best.errors, best.errors)) best = last;
   }
   return best.corrections;
 }
 
-function ratios(live: Latencies, simulated: Latencies): Latencies {
-  return { get: live.get / simulated.get, put: live.put / simulated.put, tail: live.tail / simulated.tail };
+function errorsOf(simulated: FiguresByRun, live: FiguresByRun, corrections: Corrections): number[] {
+  const ofFigures = TARGETS.map(([run, of, weight]) => weight * Math.log(simulated[run][of] / live[run][of]));
+  return [...ofFigures, ...NAMES.map((name) => PRIOR_WEIGHT * Math.log(corrections[name] / RANGES[name][1]))];
+}
+
+/** The least error within the bounds if the slopes held, by coordinate descent. */
+function stepFrom(point: Point, slopes: ReadonlyMap<Name, readonly number[]>, isDisturbed: boolean): Corrections {
+  const corrections = { ...point.corrections };
+  let { errors } = point;
+  for (let sweep = 0; sweep < SWEEPS; sweep++)
+    for (const [name, slope] of slopes) {
+      const [least, , most] = RANGES[name];
+      const wanted = corrections[name] * Math.exp(-dot(slope, errors) / dot(slope, slope));
+      const bounded = Math.min(isDisturbed ? 1 : most, Math.max(least, wanted));
+      errors = plus(errors, Math.log(bounded / corrections[name]), slope);
+      corrections[name] = bounded;
+    }
+  return corrections;
+}
+
+function dot(a: readonly number[], b: readonly number[]): number {
+  return sum(a.map((value, i) => value * (b[i] ?? 0)));
+}
+
+function plus(a: readonly number[], factor: number, b: readonly number[]): number[] {
+  return a.map((value, i) => value + factor * (b[i] ?? 0));
 }

@@ -1,24 +1,14 @@
-import { EventEmitter, once, setMaxListeners } from 'node:events';
 import type { ClusterNode } from '../experiment/cluster/components.ts';
 import { LiveRoles } from '../experiment/cluster/live-roles.ts';
-import { UserError } from '../experiment/user-error.ts';
 import type { NodeId } from '../host.ts';
-import { NodeProcess } from '../serve/node-process.ts';
 import type { ProcessState } from '../simulator/node.ts';
-import { type Batch, type Command, machineMs, type Report, type Start } from './protocol.ts';
+import type { Member, ProcessPool } from './process-pool.ts';
+import { type Batch, type ClusterPlan, type Command, machineMs } from './protocol.ts';
 
 /** All that the processes reported, and what was done to them. */
 export interface ClusterLog {
   readonly batches: (Batch & { readonly node: NodeId })[];
   readonly states: { readonly atMs: number; readonly node: NodeId; readonly state: ProcessState | 'lost' }[];
-}
-
-interface Member {
-  readonly process: NodeProcess<Start, Report, Command>;
-  /** Emits the kind of each command that was carried out. */
-  readonly done: EventEmitter;
-  /** Undefined while it is a spare. */
-  node?: NodeId;
 }
 
 /**
@@ -29,25 +19,25 @@ export class LiveCluster {
   readonly nodes: readonly ClusterNode[];
   readonly log: ClusterLog = { batches: [], states: [] };
   readonly roles = new LiveRoles();
-  /** Aborted by an interrupt, or by a process that failed. */
-  readonly signal: AbortSignal;
-  readonly #failure = new AbortController();
-  readonly #start: Start;
-  readonly #members: Member[] = [];
+  readonly #plan: ClusterPlan;
+  readonly #pool: ProcessPool;
   readonly #current = new Map<NodeId, Member>();
   readonly #slowdowns = new Map<NodeId, readonly number[]>();
 
-  constructor(nodes: readonly ClusterNode[], start: Start, interrupt: AbortSignal) {
+  constructor(nodes: readonly ClusterNode[], plan: ClusterPlan, pool: ProcessPool) {
     this.nodes = nodes;
-    this.#start = start;
-    this.signal = AbortSignal.any([interrupt, this.#failure.signal]);
-    setMaxListeners(0, this.signal);
+    this.#plan = plan;
+    this.#pool = pool;
+  }
+
+  get signal(): AbortSignal {
+    return this.#pool.signal;
   }
 
   async start(spares: number): Promise<void> {
     const starting = this.nodes.filter(({ standby }) => !standby);
-    const members = Array.from({ length: starting.length + spares }, () => this.#spawn());
-    await Promise.all(members.map((member) => this.#ask(member, { kind: 'report' })));
+    for (let missing = starting.length + spares - this.#pool.living.length; missing > 0; missing--) this.#pool.spawn();
+    await this.#pool.ask(this.#pool.living, { kind: 'load', plan: this.#plan });
     for (const { id } of starting) await this.boot(id);
   }
 
@@ -59,15 +49,16 @@ export class LiveCluster {
     // A machine that lost power is a stopped process, which still holds the port.
     await this.#current.get(id)?.process.kill();
     this.signal.throwIfAborted();
-    const member = this.#members.find((each) => each.node === undefined) ?? this.#spawn();
+    const member = this.#pool.spareFor(id) ?? this.#spawn();
     member.node = id;
+    member.onBatch = (batch) => this.#onBatch(id, batch);
     this.#current.set(id, member);
     member.process.send({ kind: 'boot', node, slowdown: Math.max(1, ...(this.#slowdowns.get(id) ?? [])) });
   }
 
   /** Resolves when all clients have carried it out. */
-  async askClients(command: Command): Promise<void> {
-    await Promise.all(this.#clients().map((client) => this.#ask(client, command)));
+  askClients(command: Command): Promise<void> {
+    return this.#pool.ask(this.#clients(), command);
   }
 
   sendToClient(command: Command): void {
@@ -110,45 +101,26 @@ export class LiveCluster {
   }
 
   /** Resolves when all running processes have carried it out. */
-  async askAll(command: Command): Promise<void> {
-    const running = [...this.#current].filter(([id]) => this.stateOf(id) === 'up');
-    await Promise.all(running.map(([, member]) => this.#ask(member, command)));
+  askAll(command: Command): Promise<void> {
+    const running = [...this.#current].flatMap(([id, member]) => (this.stateOf(id) === 'up' ? [member] : []));
+    return this.#pool.ask(running, command);
   }
 
+  /** Gives the running processes back to the pool, and ends those that a fault has stopped. */
   async close(): Promise<void> {
-    this.#failure.abort();
-    await Promise.all(this.#members.map(({ process }) => process.kill()));
+    for (const [id, { process }] of this.#current) if (this.stateOf(id) !== 'up') await process.kill();
+    const members = this.#pool.living;
+    await this.#pool.ask(members, { kind: 'close' });
+    for (const member of members) member.onBatch = undefined;
   }
 
   #clients(): Member[] {
     return this.nodes.flatMap(({ id, role }) => (role === 'client' ? (this.#current.get(id) ?? []) : []));
   }
 
-  #ask({ process, done }: Member, command: Command): Promise<unknown> {
-    process.send(command);
-    return once(done, command.kind, { signal: this.signal });
-  }
-
   #spawn(): Member {
-    const fail = (reason: string) => this.#failure.abort(new UserError(`live ${member.node ?? 'process'}: ${reason}`));
-    const member: Member = {
-      done: new EventEmitter(),
-      process: new NodeProcess({
-        entry: 'sim/fidelity/entry.ts',
-        name: 'evenkeel-live',
-        start: () => this.#start,
-        onReport: (report) => {
-          if (report.kind === 'done') member.done.emit(report.command);
-          else if (report.kind === 'failed') fail(report.reason);
-          else if (member.node !== undefined) this.#onBatch(member.node, report.batch);
-        },
-        onExit: ({ requested, code, signal }) => {
-          if (!requested) fail(`its process ended unexpectedly (${signal ?? `exit code ${code}`})`);
-        },
-      }),
-    };
-    this.#members.push(member);
-    member.process.start();
+    const member = this.#pool.spawn();
+    member.process.send({ kind: 'load', plan: this.#plan });
     return member;
   }
 

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { leastStolenFrom, WARM_UP_MS } from './live-trial.ts';
+import { scenarioSchema } from '../experiment/scenario.ts';
+import { leastStolenFrom, WARM_UP_MS, warmUpFor } from './live-trial.ts';
 
 it.each([
   ['keeps an undisturbed run', [0.01, 0], WARM_UP_MS, { kept: 0.01, tries: 1 }],
@@ -11,4 +12,17 @@ it.each([
   const run = async () => ({ use: { cores: 2, own: 1, others: 0, stolen: stolen[tries++] ?? 0 } });
   const { use } = await leastStolenFrom(run, { warmUpMs, onProgress() {} });
   expect({ kept: use.stolen, tries }).toEqual(expected);
+});
+
+it.each([
+  [2, undefined, 42_000],
+  [16, undefined, WARM_UP_MS],
+  [2, 5_000, 5_000],
+])('21 processes on %i cores with --warm-up %s warm up for %i ms', (cores, warmUpMs, expected) => {
+  const cluster = scenarioSchema.shape.cluster.parse({
+    data: { count: 12 },
+    gateways: { count: 2 },
+    clients: { count: 6 },
+  });
+  expect(warmUpFor(cluster, { warmUpMs }, cores)).toBe(expected);
 });

@@ -1,26 +1,34 @@
 import { rmSync } from 'node:fs';
 import { mkdtemp, statfs } from 'node:fs/promises';
-import { totalmem } from 'node:os';
+import { availableParallelism, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import bytes from 'bytes';
-import { layOut } from '../experiment/cluster/components.ts';
+import { type ClusterNode, layOut } from '../experiment/cluster/components.ts';
 import { customParts } from '../experiment/custom/load-parts.ts';
 import { bytesPerNode } from '../experiment/faults/scaled-repair.ts';
 import type { ResolvedVariant } from '../experiment/load.ts';
+import type { ClusterSpec } from '../experiment/scenario.ts';
 import { trafficOf } from '../experiment/trial.ts';
 import { UserError } from '../experiment/user-error.ts';
 import type { RunRecord } from '../record/schema.ts';
 import { freePorts } from '../serve/free-ports.ts';
 import { timeReferenceTask } from './drift.ts';
 import { type ClusterLog, LiveCluster } from './live-cluster.ts';
-import { liveFaults, playableSpecs, playFault, startsOf } from './live-faults.ts';
+import { type LiveFault, liveFaults, playableSpecs, playFault, startsOf } from './live-faults.ts';
 import { type LiveRecord, liveRecord } from './live-record.ts';
 import { type MachineUse, wasStolenFrom, watchMachine } from './machine-use.ts';
-import { machineMs, type ProbeScope, type ScenarioSource } from './protocol.ts';
+import { ProcessPool } from './process-pool.ts';
+import { type ClusterPlan, machineMs, type ProbeScope, type ScenarioSource } from './protocol.ts';
+import { rehearsalCluster } from './rehearsal.ts';
 
 /** Node needs about this long to compile the store's hot code. */
 export const WARM_UP_MS = 15_000;
+/** Each process compiles for itself: 21 of them on two cores gained a quarter in throughput over 40 s at full load, then no more. */
+const WARM_UP_CORE_MS = 4_000;
+/** The last part of the warm-up reads from the trial's own cluster, for which Node compiles some code again. */
+const READS_SHARE = 0.3;
+const LEAST_READS_MS = 3_000;
 /** Between the warm-up and time 0, in which the clients get their traffic ready. */
 const SETTLE_MS = 300;
 const MOST_SPARES = 16;
@@ -32,11 +40,13 @@ export interface LiveSetup {
   readonly root: string;
   /** A temporary folder on the disk that is measured. */
   readonly folder: string;
-  /** The scenario's own warm-up counts as part of it. */
-  readonly warmUpMs: number;
+  /** The scenario's own warm-up counts as part of it. Undefined chooses by the size of the cluster. */
+  readonly warmUpMs: number | undefined;
   readonly interrupt: AbortSignal;
   onProgress(text: string): void;
 }
+
+export type TimedSetup = LiveSetup & { readonly warmUpMs: number };
 
 export interface LiveTrial {
   readonly variant: ResolvedVariant;
@@ -54,6 +64,15 @@ export interface LiveResult {
   readonly referenceMs: number;
   /** The reports of the measured time. */
   readonly batches: ClusterLog['batches'];
+}
+
+export function warmUpFor(
+  cluster: ClusterSpec,
+  { warmUpMs }: Pick<LiveSetup, 'warmUpMs'>,
+  cores = availableParallelism(),
+): number {
+  const neededMs = (WARM_UP_CORE_MS * layOut(cluster).length) / cores;
+  return warmUpMs ?? Math.max(WARM_UP_MS, 1_000 * Math.ceil(neededMs / 1_000));
 }
 
 /** The reason to distrust times after such a warm-up, if there is one. */
@@ -95,16 +114,28 @@ export async function checkPlayable(variant: ResolvedVariant, { root, folder }: 
     );
 }
 
-/** Plays one variant with one seed on real processes, sockets and files, in real time. */
+/** Plays one variant with one seed on real processes, sockets and files, in real time. Each try has new processes. */
 export function runLiveTrial(trial: LiveTrial, setup: LiveSetup): Promise<LiveResult> {
-  const warmUpMs = Math.max(setup.warmUpMs, trial.variant.scenario.warmup);
-  return leastStolenFrom(() => runOnce(trial, setup), { ...setup, warmUpMs });
+  const { cluster, warmup } = trial.variant.scenario;
+  const warmUpMs = Math.max(warmUpFor(cluster, setup), warmup);
+  const run = () => withProcesses(setup, (pool) => runOn(pool, trial, { ...setup, warmUpMs }));
+  return leastStolenFrom(run, { ...setup, warmUpMs });
+}
+
+/** Runs `work` with processes that end with it. */
+export async function withProcesses<T>(setup: LiveSetup, work: (pool: ProcessPool) => Promise<T>): Promise<T> {
+  const pool = new ProcessPool(setup.root, setup.interrupt);
+  try {
+    return await work(pool);
+  } finally {
+    await pool.close();
+  }
 }
 
 /** Repeats a run that the host of a virtual machine disturbed. Only steal time chooses among the tries, never their results. */
 export async function leastStolenFrom<Result extends Pick<LiveResult, 'use'>>(
   run: () => Promise<Result>,
-  { warmUpMs, onProgress }: Pick<LiveSetup, 'warmUpMs' | 'onProgress'>,
+  { warmUpMs, onProgress }: Pick<TimedSetup, 'warmUpMs' | 'onProgress'>,
 ): Promise<Result> {
   let best = await run();
   // After a short warm-up nothing is judged anyway.
@@ -116,36 +147,62 @@ export async function leastStolenFrom<Result extends Pick<LiveResult, 'use'>>(
   return best;
 }
 
-function runOnce(trial: LiveTrial, setup: LiveSetup): Promise<LiveResult> {
+/** Plays the trial once, on these processes. */
+export async function runOn(pool: ProcessPool, trial: LiveTrial, setup: TimedSetup): Promise<LiveResult> {
   const { variant, simulated, source, probes } = trial;
-  const nodes = layOut(variant.scenario.cluster);
+  const { cluster: spec, warmup } = variant.scenario;
   const scenario = source !== undefined && customParts(variant.scenario).length > 0 ? source : variant.scenario;
-  return withDataFolder(setup.folder, async (folder) => {
+  const plan = { scenario, seed: simulated.seed, probes };
+  const planned = liveFaults(variant.scenario, simulated);
+  const spares = Math.min(MOST_SPARES, startsOf(planned));
+  const warmUpMs = Math.max(0, setup.warmUpMs - warmup);
+  const readsMs = Math.min(warmUpMs, Math.max(LEAST_READS_MS, READS_SHARE * warmUpMs));
+
+  setup.onProgress(`warming up for ${warmUpMs / 1_000} s and filling the store`);
+  if (warmUpMs > readsMs) {
+    const nodes = layOut(rehearsalCluster(spec, spares));
+    await withCluster(pool, setup.folder, nodes, { ...plan, addedNodes: spares }, async (cluster) => {
+      await cluster.start(0);
+      await cluster.askClients({ kind: 'rehearse', durationMs: warmUpMs - readsMs });
+    });
+  }
+  return withCluster(pool, setup.folder, layOut(spec), plan, async (cluster) => {
+    await cluster.start(spares);
+    await cluster.askClients({ kind: 'fill' });
+    await cluster.askClients({ kind: 'warm-up', durationMs: readsMs });
+    await cluster.askAll({ kind: 'rewind' });
+    setup.onProgress(`playing ${variant.scenario.duration / 1_000} s`);
+    return play(cluster, trial, planned);
+  });
+}
+
+function withCluster<T>(
+  pool: ProcessPool,
+  parent: string,
+  nodes: readonly ClusterNode[],
+  plan: Omit<ClusterPlan, 'folder' | 'ports'>,
+  work: (cluster: LiveCluster) => Promise<T>,
+): Promise<T> {
+  return withDataFolder(parent, async (folder) => {
     const free = await freePorts(nodes.length);
     const ports = new Map(nodes.map(({ id }, i) => [id, free[i] ?? 0]));
-    const start = { root: setup.root, seed: simulated.seed, scenario, folder, ports, probes };
-    const cluster = new LiveCluster(nodes, start, setup.interrupt);
+    const cluster = new LiveCluster(nodes, { ...plan, folder, ports }, pool);
     try {
-      return await play(cluster, trial, setup);
-    } catch (error) {
-      throw cluster.signal.reason ?? error;
-    } finally {
+      const result = await work(cluster);
       await cluster.close();
+      return result;
+    } catch (error) {
+      const reason = pool.signal.reason ?? error;
+      // The processes must end before their folder is removed.
+      await pool.close();
+      throw reason;
     }
   });
 }
 
-async function play(cluster: LiveCluster, { variant, simulated }: LiveTrial, setup: LiveSetup): Promise<LiveResult> {
+async function play(cluster: LiveCluster, trial: LiveTrial, planned: readonly LiveFault[]): Promise<LiveResult> {
+  const { variant, simulated } = trial;
   const { duration, warmup } = variant.scenario;
-  const planned = liveFaults(variant.scenario, simulated);
-  setup.onProgress(`starting ${cluster.nodes.length} processes and filling the store`);
-  await cluster.start(Math.min(MOST_SPARES, startsOf(planned)));
-  await cluster.askClients({ kind: 'fill' });
-  const warmUpMs = Math.max(0, setup.warmUpMs - warmup);
-  setup.onProgress(`warming up for ${warmUpMs / 1_000} s, then playing ${duration / 1_000} s`);
-  await cluster.askClients({ kind: 'warm-up', durationMs: warmUpMs });
-  await cluster.askAll({ kind: 'rewind' });
-
   const originMs = machineMs() + SETTLE_MS;
   const { log, signal } = cluster;
   const measure = async () => {

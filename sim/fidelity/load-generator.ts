@@ -12,7 +12,8 @@ import type { MetadataRequest } from '../store/messages/metadata.ts';
 import { openTraffic } from '../traffic/open.ts';
 import type { Load, TrafficPlan } from '../traffic/plan.ts';
 import type { StoredObject } from '../traffic/request.ts';
-import { machineMs, type Start } from './protocol.ts';
+import { machineMs } from './protocol.ts';
+import { rehearseMoves, rehearseRequests } from './rehearsal.ts';
 import { WallSchedule } from './wall-schedule.ts';
 
 const READY_LIMIT_MS = 120_000;
@@ -28,7 +29,7 @@ export class LoadGenerator {
   #objects: readonly StoredObject[] = [];
   #schedule: WallSchedule | undefined;
 
-  constructor(client: StoreClient, { cluster, traffic, duration }: TrialScenario, { root, seed }: Start) {
+  constructor(client: StoreClient, { cluster, traffic, duration }: TrialScenario, root: string, seed: number) {
     const clients = layOut(cluster).filter(({ role }) => role === 'client');
     this.#client = client;
     this.#seed = seed;
@@ -37,18 +38,22 @@ export class LoadGenerator {
     this.#orders = new OperatorOrders({ clients: [client], livingClients: [client] });
   }
 
+  async rehearse(durationMs: number): Promise<void> {
+    await this.#untilReady();
+    if (this.#share.position === 0) rehearseMoves(this.#client, this.#orders, durationMs);
+    await rehearseRequests(this.#client, realBody, performance.now() + durationMs);
+  }
+
   async fill(): Promise<void> {
     const { position, of } = this.#share;
     this.#objects = [...(await this.#plan).keySpace].filter((_, i) => i % of === position);
-    const limitMs = performance.now() + READY_LIMIT_MS;
-    await until(() => this.#client.ready || performance.now() > limitMs);
-    if (!this.#client.ready) throw new Error(`the cluster did not come up within ${READY_LIMIT_MS / 1_000} s`);
+    await this.#untilReady();
     const run = fillStore([this.#client], this.#objects, realBody);
     run.start();
     await until(() => run.done);
   }
 
-  /** Reads without pause, so that Node compiles the hot code. Writes would leave other data than the simulated store has. */
+  /** Reads without pause, since a new cluster makes Node compile some code again. */
   async warmUp(durationMs: number): Promise<void> {
     const endMs = performance.now() + durationMs;
     for (let i = 0; performance.now() < endMs; i++) {
@@ -77,6 +82,12 @@ export class LoadGenerator {
 
   latenessOf(startedMs: number): number {
     return this.#schedule?.latenessOf(startedMs) ?? 0;
+  }
+
+  async #untilReady(): Promise<void> {
+    const limitMs = performance.now() + READY_LIMIT_MS;
+    await until(() => this.#client.ready || performance.now() > limitMs);
+    if (!this.#client.ready) throw new Error(`the cluster did not come up within ${READY_LIMIT_MS / 1_000} s`);
   }
 }
 

@@ -4,12 +4,13 @@ import { disturbances } from './machine-use.ts';
 import type { Sample } from './protocol.ts';
 
 const many = (of: Sample['of'], ms: number, more: Partial<Sample> = {}): Sample[] =>
-  Array.from({ length: 20 }, () => ({ of, ms, sizeBytes: 0, endMs: 100, kind: 'ask', ...more }));
+  Array.from({ length: 20 }, () => ({ of, ms, sizeBytes: 0, endMs: 100, sleptMs: 1e6, kind: 'ask', ...more }));
 
 const LARGE = { sizeBytes: 100 * 1_024 };
 const samples: Sample[] = [
-  ...[many('request', 1), many('request', 3, LARGE), many('request', 0.25, { isBatched: true })],
+  ...[many('request', 1), many('request', 3, LARGE), many('request', 0.25, { sleptMs: 0 })],
   ...[many('send', 0.75), many('hop', 1), many('read', 2), many('read', 3, LARGE), many('append', 1), many('sync', 4)],
+  many('disk-work', 0.5),
   many('hop', 2).slice(0, 5),
   // These lie in the stall.
   many('request', 50, { endMs: 505 }),
@@ -18,16 +19,16 @@ const samples: Sample[] = [
 const processes = (['data', 'gateway', 'metadata', 'client'] as const).map((role) => ({
   role,
   probed: { samples, processorMs: 999, requests: 100, referenceMs: 1 },
-  plain: { samples: samples.filter(({ of }) => of !== 'request'), processorMs: 999, requests: 200, referenceMs: 1 },
+  plain: { samples: samples.filter(({ of }) => of !== 'request'), processorMs: 340, requests: 200, referenceMs: 1 },
   heavy: { samples, processorMs: 600, requests: 400, referenceMs: 1 },
 }));
-const UNCORRECTED = { messages: 1, writes: 1, waits: 1, cores: 1, jitter: 0 };
+const UNCORRECTED = { messages: 1, writes: 1, waits: 1, wakeUp: 1, diskWork: 1, jitter: 0 };
 const always = (ms: number) => ({ ms: { p0: ms, p90: ms } });
 
 describe('the model of a machine', () => {
   it('recovers the costs behind the samples', () => {
     expect(machineModel(processes, 2, UNCORRECTED)).toMatchObject({
-      hosts: { cores: 2, background: 0.5 },
+      hosts: { cores: 2, wakeUp: 0.5, diskWorkMs: 0.5 },
       network: { latency: { local: { ms: { p50: 0.25, p90: 1.25 } } } },
       data: {
         cpu: {
@@ -48,20 +49,18 @@ describe('the model of a machine', () => {
     });
   });
 
-  it('takes no slower machine in the heavy run for more background work or longer stalls', () => {
-    const drifted = processes.map((each) => ({
-      ...each,
-      heavy: { ...each.heavy, processorMs: 1_200, referenceMs: 2 },
-    }));
-    expect(machineModel(drifted, 2, UNCORRECTED)).toMatchObject({
-      hosts: { background: 0.5 },
-      data: { cpu: { stalls: { length: { ms: { p50: 20 } } } } },
+  it('charges a copy as a read at its source and a write at its target', () => {
+    const blocks = [many('request', 5, { kind: 'block.read' }), many('request', 7, { kind: 'block.add' })].flat();
+    const busy = processes.map((each) => ({ ...each, probed: { ...each.probed, samples: [...samples, ...blocks] } }));
+    expect(machineModel(busy, 2, UNCORRECTED).data?.cpu?.costs).toMatchObject({
+      'block.copy': always(5),
+      'block.data': always(7),
     });
   });
 
   it('keeps the time per byte and the use of the cores when times are corrected', () => {
     expect(machineModel(processes, 2, { ...UNCORRECTED, messages: 0.5, writes: 2, waits: 2 })).toMatchObject({
-      hosts: { background: 1.14 },
+      hosts: { wakeUp: 1.14 },
       network: { latency: { local: { ms: { p50: 0.125, p90: 2.13 } } } },
       data: {
         cpu: { costs: { ask: { ...always(0.5), perKiBMs: 0.02 } }, stalls: { length: { ms: { p50: 40 } } } },

@@ -4,16 +4,18 @@ import type { MachineFile } from '../experiment/scenario-file/machine-file.ts';
 import { UserError } from '../experiment/user-error.ts';
 import { scaled } from '../simulator/sampler.ts';
 import type { Distribution, ServiceTime } from '../simulator/spec.ts';
+import { factorAfter, type Warmth } from '../simulator/warm-caches.ts';
 import type { Sample } from './protocol.ts';
+import { warmthOf } from './warmth.ts';
 
 /** What one process measured. */
 export interface Measurement {
   readonly role: Role;
-  /** The run with all probes. It gives the costs of messages and timers. */
+  /** The run with all probes. It gives the costs of messages, timers and disk operations on the processor. */
   readonly probed: Run;
-  /** The same load without probes on messages. It gives disk times. */
+  /** The same load without probes on messages. It gives disk times and the use of the cores. */
   readonly plain: Run;
-  /** The run under heavy load. It gives stalls and the use of the cores. */
+  /** The run under heavy load. It gives stalls. */
   readonly heavy: Run;
 }
 
@@ -34,8 +36,10 @@ export interface Corrections {
   readonly writes: number;
   /** Factor on the part of a hop's latency beyond the median, which is the wait for a core. */
   readonly waits: number;
-  /** Factor on the use of the cores under heavy load. */
-  readonly cores: number;
+  /** Factor on `hosts.wakeUp`. */
+  readonly wakeUp: number;
+  /** Factor on `hosts.diskWorkMs`, which also stands for the other work of a write that no probe sees. */
+  readonly diskWork: number;
   /** Becomes `hosts.jitter`. */
   readonly jitter: number;
 }
@@ -51,22 +55,18 @@ const MOST_BYTES_PER_S = 1e10;
 /** Turns the samples of a calibration into the simulator's terms. */
 export function machineModel(processes: readonly Measurement[], cores: number, corrections: Corrections): MachineFile {
   const all = processes.flatMap(probedSamples);
-  const workMs = sum(processes.map((each) => workMsOf(each, corrections)));
-  const usedMs = corrections.cores * sum(processes.map(({ heavy }) => heavy.processorMs));
+  const warmth = warmthOf(only(all, 'request', 'reply'));
   // A hop is timed from before its send, which is charged as processor time.
   const sendMs = median(unbatched(only(all, 'send')).map(({ ms }) => ms));
   const hops = unbatched(only(all, 'hop')).map(({ ms }) => Math.max(0, ms - sendMs));
   const of = (wanted: Role) => processes.filter(({ role }) => role === wanted);
-  const cpu = (role: Role) => ({
-    batched: batchedFactor(only(all, 'request', 'reply')),
-    ...cpuOf(of(role), corrections),
-  });
+  const cpu = (role: Role) => cpuOf(of(role), warmth, corrections);
   const samplesOf = (role: Role) => of(role).flatMap(({ plain }) => outsideStalls(plain.samples));
   const disk = (role: Role) => diskOf(samplesOf(role), only(samplesOf('data'), 'read'), corrections);
   return {
-    hosts: { cores, background: rounded(Math.max(0, usedMs / workMs - 1)), jitter: rounded(corrections.jitter) },
+    hosts: { cores, ...overheadOf(processes, corrections), jitter: rounded(corrections.jitter) },
     network: { latency: { local: latencyOf(hops, corrections) } },
-    data: { cpu: cpu('data'), disk: disk('data') },
+    data: { cpu: withCopies(cpu('data')), disk: disk('data') },
     gateways: { cpu: cpu('gateway') },
     metadata: { cpu: cpu('metadata'), disk: disk('metadata') },
     clients: { cpu: cpu('client') },
@@ -79,11 +79,23 @@ function probedSamples({ probed, plain }: Measurement): Sample[] {
   return outsideStalls(probed.samples).map((sample) => ({ ...sample, ms: sample.ms * drift }));
 }
 
-/** The processor time that the model charges for the heavy run. */
-function workMsOf(process: Measurement, { messages }: Corrections): number {
-  const { probed, plain, heavy } = process;
+/** Divides what the plain run used beyond messages and timers: first among disk operations, the rest is the cost of waking up. */
+function overheadOf(processes: readonly Measurement[], corrections: Corrections) {
+  const total = (of: (process: Measurement) => number) => sum(processes.map(of));
+  const workMs = total((each) => workMsOf(each, each.plain, corrections));
+  const operations = total(({ plain }) => only(plain.samples, 'read', 'append', 'sync').length);
+  const diskWorkMs = median(only(processes.flatMap(probedSamples), 'disk-work').map(({ ms }) => ms));
+  const restMs = Math.max(0, total(({ plain }) => plain.processorMs) - workMs - operations * diskWorkMs);
+  return {
+    wakeUp: rounded((corrections.wakeUp * restMs) / workMs),
+    diskWorkMs: rounded(corrections.diskWork * diskWorkMs),
+  };
+}
+
+/** The processor time of the messages and timers in `run`, at their cost in the probed run. */
+function workMsOf(process: Measurement, run: Run, { messages }: Corrections): number {
   const all = probedSamples(process);
-  const scale = (heavy.requests / probed.requests) * (heavy.referenceMs / plain.referenceMs);
+  const scale = run.requests / process.probed.requests;
   return (
     scale *
     sum(
@@ -100,27 +112,32 @@ function latencyOf(hops: readonly number[], { messages, waits }: Corrections): D
   return quantilesOf(hops.map((ms) => Math.min(ms, usualMs) * messages + Math.max(0, ms - usualMs) * waits));
 }
 
-function cpuOf(processes: readonly Measurement[], corrections: Corrections) {
+function cpuOf(processes: readonly Measurement[], warmth: Warmth, corrections: Corrections) {
   const samples = processes.flatMap(probedSamples);
-  const stalls = processes.flatMap(({ plain, heavy }) =>
-    only(heavy.samples, 'stall').map(({ ms }) => (ms * plain.referenceMs) / heavy.referenceMs),
-  );
+  const stalls = processes.flatMap(({ heavy }) => only(heavy.samples, 'stall').map(({ ms }) => ms));
   const timers = only(samples, 'timer').map(({ ms }) => ms * corrections.messages);
   const handled = only(samples, 'request', 'reply');
-  const costs: Record<string, ServiceTime> = { default: serviceTimeOf(handled, corrections) };
+  const costOf = (messages: readonly Sample[]) => serviceTimeOf(messages, warmth, corrections);
+  const costs: Record<string, ServiceTime> = { default: costOf(handled) };
   for (const name of [...new Set(handled.map(({ kind = '' }) => kind))].sort()) {
     const ofKind = handled.filter(({ kind }) => kind === name);
-    if (ofKind.length >= LEAST_SAMPLES) costs[name] = serviceTimeOf(ofKind, corrections);
+    if (ofKind.length >= LEAST_SAMPLES) costs[name] = costOf(ofKind);
   }
-  const everyMs = rounded(sum(processes.map((each) => workMsOf(each, corrections))) / stalls.length);
+  const everyMs = rounded(sum(processes.map((each) => workMsOf(each, each.heavy, corrections))) / stalls.length);
   return {
     // The store's code runs on one thread.
-    ...{ cores: 1, speed: 1, costs, send: serviceTimeOf(only(samples, 'send'), corrections) },
+    ...{ cores: 1, speed: 1, ...warmth, costs, send: costOf(only(samples, 'send')) },
     ...(timers.length === 0 ? {} : { timer: quantilesOf(timers) }),
     ...(stalls.length === 0
       ? {}
       : { stalls: { everyMs: Math.max(1, everyMs), whileBusy: true, length: quantilesOf(stalls) } }),
   };
+}
+
+/** Calibration moves no data. A node that fetches a block does the work of one that is sent a block. */
+function withCopies(cpu: ReturnType<typeof cpuOf>) {
+  const { 'block.read': read, 'block.add': add } = cpu.costs;
+  return read && add ? { ...cpu, costs: { ...cpu.costs, 'block.copy': read, 'block.data': add } } : cpu;
 }
 
 function diskOf(samples: readonly Sample[], reads: readonly Sample[], corrections: Corrections) {
@@ -134,26 +151,21 @@ function diskOf(samples: readonly Sample[], reads: readonly Sample[], correction
   };
 }
 
-/** Time of a small message in a batch, relative to its time alone. */
-function batchedFactor(messages: readonly Sample[]): number {
-  const small = messages.filter(({ sizeBytes }) => sizeBytes === 0);
-  const batched = small.filter(({ isBatched }) => isBatched);
-  if (batched.length < LEAST_SAMPLES) return 1;
-  const typical = (samples: readonly Sample[]) => median(samples.map(({ ms }) => ms));
-  return rounded(Math.min(1, typical(batched) / typical(unbatched(small)))) || 1;
-}
-
 /** The messages that woke their process; all, if those are too few. */
 function unbatched(messages: readonly Sample[]): readonly Sample[] {
-  const waking = messages.filter(({ isBatched }) => !isBatched);
+  const waking = messages.filter(({ sleptMs = 0 }) => sleptMs > 0);
   return waking.length < LEAST_SAMPLES ? messages : waking;
 }
 
-function serviceTimeOf(messages: readonly Sample[], corrections: Corrections): ServiceTime {
+/** The time after a long sleep. */
+function serviceTimeOf(messages: readonly Sample[], warmth: Warmth, corrections: Corrections): ServiceTime {
   const samples = unbatched(messages);
   const msPerByte = slopeOf(samples);
+  const cold = samples.map(
+    ({ ms, sizeBytes, sleptMs = 0 }) => Math.max(0, ms - msPerByte * sizeBytes) / factorAfter(sleptMs, warmth),
+  );
   return {
-    ...scaled(baseOf(samples, msPerByte), corrections.messages),
+    ...scaled(quantilesOf(cold), corrections.messages),
     ...(msPerByte === 0 ? {} : { perKiBMs: rounded(msPerByte * KIB) }),
   };
 }

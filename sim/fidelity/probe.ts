@@ -11,21 +11,28 @@ type Stamped = Message & { readonly probeSentMs?: number };
 /** Measures each hop of the running store at its ports: sending, the way to the peer, handling, timers, disk, garbage collection. */
 export class Probe {
   readonly #scope: ProbeScope;
+  readonly #collections: PerformanceObserver;
   readonly #samples: Sample[] = [];
   #processorMs = 0;
   #awakeMs = 0;
   #idleMs = 0;
-  #isBatched = false;
+  /** The sleep that the present work ended; 0 from the second message on. */
+  #sleptMs = 0;
   /** Time spent in the running handler, excluding sends; undefined between handlers. */
   #handlerMs: number | undefined;
 
   constructor(scope: ProbeScope) {
     this.#scope = scope;
-    new PerformanceObserver((list) => {
+    this.#collections = new PerformanceObserver((list) => {
       const offsetMs = machineMs() - performance.now();
       for (const { startTime, duration } of list.getEntries())
         this.#samples.push({ of: 'stall', ms: duration, sizeBytes: 0, endMs: offsetMs + startTime + duration });
-    }).observe({ entryTypes: ['gc'] });
+    });
+    this.#collections.observe({ entryTypes: ['gc'] });
+  }
+
+  close(): void {
+    this.#collections.disconnect();
   }
 
   takeSamples(): Sample[] {
@@ -40,7 +47,11 @@ export class Probe {
   /** What the process does next with the result, such as verifying it, counts for the message that it sends. */
   onDisk(of: Sample['of'], ms: number, sizeBytes: number): void {
     this.#add(of, ms, sizeBytes);
-    this.skip();
+    if (this.#scope === 'waits') return;
+    // The helper thread's work, and waking up for its result.
+    const beforeMs = this.#processorMs;
+    this.#lap();
+    this.#add('disk-work', this.#processorMs - beforeMs, sizeBytes);
   }
 
   ports({ network, timers }: Host): Pick<Host, 'network' | 'timers'> {
@@ -97,7 +108,7 @@ export class Probe {
     if (this.#handlerMs !== undefined) this.#handlerMs += this.#lap();
     const result = send({ ...message, probeSentMs: machineMs() });
     this.#add('send', this.#lap(), wireBytes(message) - HEADER_BYTES);
-    this.#isBatched = true;
+    this.#sleptMs = 0;
     return result;
   }
 
@@ -107,11 +118,11 @@ export class Probe {
     handle: (message: Message) => void,
   ): void {
     const sizeBytes = wireBytes(message) - HEADER_BYTES;
-    this.#isBatched = true;
+    this.#sleptMs = 0;
     const readingMs = this.#lap();
-    const isBatched = this.#isBatched;
+    const sleptMs = this.#sleptMs;
     this.#add('hop', Math.max(0, machineMs() - readingMs - probeSentMs), sizeBytes);
-    this.#add(of, readingMs + this.#timeOf(() => handle(message)), sizeBytes, message.kind, isBatched);
+    this.#add(of, readingMs + this.#timeOf(() => handle(message)), sizeBytes, message.kind, sleptMs);
   }
 
   #timeOf(handler: () => void): number {
@@ -129,7 +140,7 @@ export class Probe {
   #lap(): number {
     const idleMs = performance.nodeTiming.idleTime;
     const [usedMs, awakeMs] = [processorMs(), performance.now() - idleMs];
-    if (idleMs - this.#idleMs > LEAST_SLEEP_MS) this.#isBatched = false;
+    if (idleMs - this.#idleMs > LEAST_SLEEP_MS) this.#sleptMs = idleMs - this.#idleMs;
     this.#idleMs = idleMs;
     const ms = Math.min(usedMs - this.#processorMs, awakeMs - this.#awakeMs);
     this.#processorMs = usedMs;
@@ -137,7 +148,7 @@ export class Probe {
     return Math.max(0, ms);
   }
 
-  #add(of: Sample['of'], ms: number, sizeBytes: number, kind = '', isBatched = this.#isBatched): void {
-    this.#samples.push({ of, kind, ms, sizeBytes, isBatched, endMs: machineMs() });
+  #add(of: Sample['of'], ms: number, sizeBytes: number, kind = '', sleptMs = this.#sleptMs): void {
+    this.#samples.push({ of, kind, ms, sizeBytes, sleptMs, endMs: machineMs() });
   }
 }

@@ -27,18 +27,27 @@ export interface ScenarioSource {
 /** What a calibration times. Timing `all` messages and timers slows them down; `waits`, for disk and garbage collection, hardly does. */
 export type ProbeScope = 'all' | 'waits';
 
-/** A process loads its code, and becomes a node only with `boot`. */
 export interface Start {
   readonly root: string;
+}
+
+/** One cluster, as each of its processes must know it. */
+export interface ClusterPlan {
   readonly scenario: TrialScenario | ScenarioSource;
   readonly seed: number;
   readonly folder: string;
   readonly ports: ReadonlyMap<NodeId, number>;
   readonly probes: ProbeScope | undefined;
+  /** Set for a rehearsal, which has this many more data nodes than the scenario. */
+  readonly addedNodes?: number;
 }
 
-/** Each is answered by `done`. */
-export type Command =
+/** Each is answered by `done`. After `load` a process is a spare of that cluster, and becomes a node only with `boot`. */
+export type Command = { readonly kind: 'load'; readonly plan: ClusterPlan } | NodeCommand;
+
+export type NodeCommand =
+  | { readonly kind: 'close' }
+  | { readonly kind: 'rehearse'; readonly durationMs: number }
   | { readonly kind: 'boot'; readonly node: ClusterNode; readonly slowdown: number }
   | { readonly kind: 'slow-disk'; readonly slowdown: number }
   | { readonly kind: 'report' }
@@ -50,14 +59,14 @@ export type Command =
 
 /** One measured duration. */
 export interface Sample {
-  readonly of: 'request' | 'reply' | 'send' | 'timer' | 'hop' | 'stall' | 'read' | 'append' | 'sync';
+  readonly of: 'request' | 'reply' | 'send' | 'timer' | 'hop' | 'stall' | 'read' | 'append' | 'sync' | 'disk-work';
   /** Kind of the request or reply. */
   readonly kind?: string;
   readonly ms: number;
   readonly sizeBytes: number;
   readonly endMs: number;
-  /** True if the message was not the first that the process received or sent after waking up. */
-  readonly isBatched?: boolean;
+  /** How long the process slept before it. 0 unless the message was the first that it received or sent after waking up. */
+  readonly sleptMs?: number;
 }
 
 /** What happened since the last batch. */

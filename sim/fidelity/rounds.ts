@@ -3,9 +3,9 @@ import type { MachineFile } from '../experiment/scenario-file/machine-file.ts';
 import { parseSetting } from '../experiment/scenario-file/set-path.ts';
 import { runTrial } from '../experiment/trial.ts';
 import type { LiveComparison, RunRecord } from '../record/schema.ts';
-import { withDrift } from './drift.ts';
+import { driftOf, withDrift } from './drift.ts';
 import { pairFigures } from './figures.ts';
-import { type LiveResult, type LiveSetup, runLiveTrial, shortWarmUp } from './live-trial.ts';
+import { type LiveResult, type LiveSetup, runLiveTrial, shortWarmUp, warmUpFor } from './live-trial.ts';
 import { describeMachine, disturbances } from './machine-use.ts';
 
 /** A comparison that was simulated on a machine file. */
@@ -31,7 +31,9 @@ export async function compareLive(simulation: Simulation, setup: LiveSetup): Pro
   const unplayed = new Set(played.flatMap(({ variant }) => simulatedHardware(variant, loaded.sets).slice(0, 1)));
   const here = describeMachine();
   const { on = here, disturbed = [] } = machine.measured ?? {};
-  const warmUpMs = Math.max(setup.warmUpMs, loaded.scenario.warmup);
+  const warmUpMs = Math.min(
+    ...played.map(({ variant: { scenario } }) => Math.max(warmUpFor(scenario.cluster, setup), scenario.warmup)),
+  );
   const unjudged = [
     ...disturbances(played.map(({ use }) => use)),
     ...shortWarmUp(warmUpMs),
@@ -72,13 +74,12 @@ async function playRounds({ reference, loaded, records }: Simulation, setup: Liv
 
 /** Simulates the trial again at the speed that the machine had, if the machine file was measured here. */
 async function paired(played: Played, { measured }: MachineFile, { root, onProgress }: LiveSetup) {
-  const { variant, simulated, record, use, referenceMs } = played;
+  const { variant, simulated, record, use } = played;
   const { seed } = simulated;
   const trial = { variant: variant.name, seed, use };
-  if (measured?.referenceMs === undefined || measured.on !== describeMachine())
-    return { ...trial, figures: pairFigures(simulated, simulated, record) };
+  const drift = measured?.on === describeMachine() ? driftOf(played, measured) : undefined;
+  if (drift === undefined) return { ...trial, figures: pairFigures(simulated, simulated, record) };
   onProgress(`${variant.name}, seed ${seed}: simulating at the speed that this machine had`);
-  const drift = referenceMs / measured.referenceMs;
   const scenario = withDrift(variant.scenario, drift);
   const drifted = await runTrial({ root, variant: { ...variant, scenario }, seed, command: '' });
   return { ...trial, drift, figures: pairFigures(simulated, drifted, record) };

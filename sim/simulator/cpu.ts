@@ -91,6 +91,7 @@ export class Cpu {
   #running = 0;
   /** Distinguishes the work of this process from that of the one before. */
   #round = 0;
+  #lastEndMs = Number.NEGATIVE_INFINITY;
 
   constructor(kernel: Kernel, gate: PauseGate, cores: number, speed: number, host?: SharedHost) {
     this.#host = host;
@@ -104,6 +105,11 @@ export class Cpu {
   /** Whether new work would have to wait. */
   get isBusy(): boolean {
     return this.#running >= this.#cores;
+  }
+
+  /** Time since work last ended. */
+  get idleMs(): number {
+    return this.#kernel.nowMs - this.#lastEndMs;
   }
 
   /**
@@ -138,6 +144,7 @@ export class Cpu {
       }
     }
     this.#running--;
+    this.#lastEndMs = nowMs;
     this.gauge.complete(nowMs);
     const next = this.#queue.shift();
     if (next !== undefined) this.#begin(next);

@@ -75,6 +75,24 @@ describe('nodes of one host', () => {
     expect([host.bookDisk(1, 9, 9), host.bookDisk(4, 9, 9)]).toEqual([4, 0]);
   });
 
+  it.each([
+    ['waking up, while cores are idle', { wakeUp: 1 }, 0.2, 0.4 / 1.2],
+    ['hardly any waking up, once they are full', { wakeUp: 1 }, 0.8, 1.6 / 1.8],
+    ['each disk operation', { diskWorkMs: 0.3 }, 0.2, 0.5],
+  ])('spend time on %s', (_, overhead, workMs, busy) => {
+    const host = new SharedHost({ cores: 1, ...overhead }, new Kernel('overhead').stream('scheduler'));
+    const arrivals = new Kernel('overhead').stream('arrivals');
+    let nowMs = 0;
+    // Poisson arrivals find the core busy as often as it is busy: u = work × (1 + wakeUp × (1 − u)) + disk work.
+    const waited = Array.from({ length: 100_000 }, () => {
+      nowMs += arrivals.exponential(1);
+      const waitMs = host.bookCore(nowMs, workMs);
+      host.bookDisk(nowMs, 0, 0);
+      return waitMs > 0 ? 1 : 0;
+    });
+    expect(mean(waited)).toBeCloseTo(busy, 1.7);
+  });
+
   it('wait as long on average with jitter, but less in the median', () => {
     const host = new SharedHost({ cores: 1, jitter: 1 }, new Kernel('jitter').stream('scheduler'));
     host.bookCore(0, 1);
@@ -113,6 +131,14 @@ describe('a process', () => {
   it('handles a batch faster by the message, not by the byte', () => {
     const { timesOf } = threeNodes({ costs: { default: { ...fixed(10), perKiBMs: 1 } }, batched: 0.2 });
     expect(timesOf(({ network }) => network.send('a', { ...PING, controlBytes: 1_024 }))).toEqual([11, 14, 17]);
+  });
+
+  it('is slower the longer it has slept', () => {
+    const { kernel, timesOf } = threeNodes({ costs: { default: fixed(10) }, batched: 0.2, coolingMs: 990 });
+    const ping = ({ id, network }: Host) => id === 'a' && network.send('a', PING);
+    timesOf(ping);
+    const startMs = kernel.nowMs;
+    expect([startMs, ...timesOf(ping)]).toEqual([1_000, 10, 1_006]);
   });
 
   it('spends processor time on timers', () => {

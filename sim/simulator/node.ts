@@ -12,6 +12,7 @@ import { Runtime } from './runtime.ts';
 import { CpuCosts } from './sampler.ts';
 import type { SharedHost } from './shared-host.ts';
 import type { NodeSpec } from './spec.ts';
+import { discountOf } from './warm-caches.ts';
 
 export type ProcessState = 'up' | 'down' | 'paused';
 
@@ -98,8 +99,8 @@ export class SimulatedNode {
     this.boot = boot;
     this.place = place;
     this.cpu = new Cpu(kernel, this.gate, spec.cpu.cores, spec.cpu.speed, host);
-    const { costs, batched, send, timer, stalls } = spec.cpu;
-    const discount = batched === undefined ? undefined : () => (this.cpu.isBusy ? batched : 1);
+    const { costs, send, timer, stalls } = spec.cpu;
+    const discount = discountOf(this.cpu, spec.cpu);
     this.costs = new CpuCosts(costs, discount);
     this.cpuStream = kernel.stream(`cpu:${spec.id}`);
     this.networkStream = kernel.stream(`network:${spec.id}`);

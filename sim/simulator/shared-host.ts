@@ -26,36 +26,60 @@ export class Servers {
 
 /** A disk operation wakes a helper thread, and its end wakes the process. Each waits for a core. */
 const WAKE_UPS = 2;
+/** Mean length of the bursts in which overhead takes a core: about a time slice of Linux's scheduler. */
+const BURST_MS = 2;
 
 /** The cores and the disk for which the nodes of one host compete, after each has passed its own queues. */
 export class SharedHost {
   readonly #cores: Servers | undefined;
   readonly #coreMsPerMs: number;
+  readonly #wakeUp: number;
+  readonly #diskWorkMs: number;
   readonly #jitter: Sampler | undefined;
   readonly #random: RandomStream;
   readonly #diskSlots: Servers | undefined;
   readonly #diskChannel = new Servers(1);
+  /** Overhead that may still accrue before the next burst. */
+  #untilBurstMs = 0;
 
-  constructor({ cores, background = 0, jitter, diskQueueDepth }: HostSpec, random: RandomStream) {
+  constructor(
+    { cores, background = 0, wakeUp = 0, diskWorkMs = 0, jitter, diskQueueDepth }: HostSpec,
+    random: RandomStream,
+  ) {
     this.#random = random;
     this.#jitter = jitter ? new Sampler({ kind: 'lognormal', meanMs: 1, sigma: jitter }) : undefined;
     this.#cores = cores === undefined ? undefined : new Servers(cores);
     this.#coreMsPerMs = 1 + background;
+    this.#wakeUp = wakeUp;
+    this.#diskWorkMs = diskWorkMs;
     this.#diskSlots = diskQueueDepth === undefined ? undefined : new Servers(diskQueueDepth);
   }
 
   /** Returns how long the work waits for a core. */
   bookCore(nowMs: number, serviceMs: number): number {
-    return this.#jittered(this.#cores?.book(nowMs, serviceMs * this.#coreMsPerMs) ?? 0);
+    const waitMs = this.#cores?.book(nowMs, serviceMs * this.#coreMsPerMs) ?? 0;
+    if (waitMs === 0) this.#addOverhead(nowMs, serviceMs * this.#wakeUp);
+    return this.#jittered(waitMs);
   }
 
   /** Returns how long the operation waits for the disk and for cores. */
   bookDisk(nowMs: number, accessMs: number, transferMs: number): number {
     const coresMs = WAKE_UPS * this.#jittered((this.#cores?.freeMs ?? 0) - nowMs);
+    this.#addOverhead(nowMs, this.#diskWorkMs);
     if (this.#diskSlots === undefined) return coresMs;
     return (
       coresMs + Math.max(this.#diskSlots.book(nowMs, accessMs + transferMs), this.#diskChannel.book(nowMs, transferMs))
     );
+  }
+
+  /** Overhead takes cores in bursts of its own, so it delays all work alike, not just the request that caused it. */
+  #addOverhead(nowMs: number, ms: number): void {
+    this.#untilBurstMs -= ms;
+    while (this.#untilBurstMs < 0) {
+      const burstMs = this.#random.exponential(BURST_MS);
+      this.#cores?.book(nowMs, burstMs);
+      this.#untilBurstMs += burstMs;
+    }
   }
 
   #jittered(waitMs: number): number {

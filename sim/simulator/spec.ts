@@ -77,6 +77,11 @@ export const cpuSpecSchema = z.strictObject({
     .describe(
       'factor on the time per message, not per KiB, while all cores are busy: the process need not wake up for it',
     ),
+  coolingMs: z
+    .number()
+    .positive()
+    .optional()
+    .describe('`batched` fades while the process sleeps: after a sleep of this length, half of its saving is left'),
   send: serviceTimeSchema.optional().describe('processor time for each message that is sent; none if absent'),
   timer: distributionSchema.optional().describe('processor time for each timer that fires; none if absent'),
   stalls: z
@@ -119,6 +124,12 @@ export const hostSpecSchema = z.strictObject({
     .nonnegative()
     .optional()
     .describe('time on these cores that the kernel and helper threads add to each ms of work, in ms'),
+  wakeUp: z
+    .number()
+    .nonnegative()
+    .optional()
+    .describe('like `background`, but only for work that finds an idle core, so it falls as the host fills up'),
+  diskWorkMs: z.number().nonnegative().optional().describe('time on these cores for each disk operation'),
   jitter: sigma
     .optional()
     .describe(

@@ -1,0 +1,52 @@
+import type { OperatorOrders } from '../experiment/faults/operator-orders.ts';
+import type { ClusterSpec } from '../experiment/scenario.ts';
+import type { Body } from '../host.ts';
+import type { StoreClient } from '../store/client/client.ts';
+
+/**
+ * Node compiles code while it runs, which the model leaves out. So the processes of a trial first run a throwaway cluster, where
+ * writes and moves can warm their code without changing what the trial's store holds.
+ */
+
+/** Requests that each client keeps open, so that the cores stay busy. */
+const OPEN_REQUESTS = 4;
+const KEYS = 120;
+const SIZES = [1_000, 4_000, 9_000, 16_000, 30_000, 90_000];
+const PUT_EVERY = 10;
+/** Bounds what a fast machine writes: about 40 MB for each client and replica. */
+const MOST_PUTS = 1_500;
+
+/** The throwaway cluster, in which the spare processes are data nodes. */
+export function rehearsalCluster(cluster: ClusterSpec, spares: number): ClusterSpec {
+  return { ...cluster, data: { ...cluster.data, count: cluster.data.count + spares, standby: 0 } };
+}
+
+/** Reads and writes without pause until `endMs`. Outcomes do not matter. */
+export async function rehearseRequests(
+  client: StoreClient,
+  bodyOf: (sizeBytes: number, stamp: number) => Body,
+  endMs: number,
+): Promise<void> {
+  let [requests, puts] = [0, 0];
+  const keyOf = (i: number) => `${client.host.id}/${i % KEYS}`;
+  const next = () =>
+    new Promise((onOutcome) => {
+      requests += 1;
+      if (puts < KEYS || (puts < MOST_PUTS && requests % PUT_EVERY === 0)) {
+        puts += 1;
+        client.put(keyOf(puts), bodyOf(SIZES[puts % SIZES.length] ?? 0, puts), { onOutcome }, 0);
+      } else client.get(keyOf(requests), undefined, { onOutcome }, 0);
+    });
+  const loop = async () => {
+    while (performance.now() < endMs) await next();
+  };
+  await Promise.all(Array.from({ length: OPEN_REQUESTS }, loop));
+}
+
+/** Drains a node and takes it back, so that data moves in both directions. */
+export function rehearseMoves({ host }: StoreClient, orders: OperatorOrders, durationMs: number): void {
+  const give = (kind: 'admin.drain' | 'admin.undrain', share: number) =>
+    host.timers.after(share * durationMs, { onTimer: () => orders.give({ kind, node: 'data-1', epoch: 'any' }) }, 0);
+  give('admin.drain', 0.1);
+  give('admin.undrain', 0.5);
+}
