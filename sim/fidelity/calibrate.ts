@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os';
+import { setImmediate } from 'node:timers/promises';
 import { geometricMean, sum } from 'simple-statistics';
 import { Document, visit } from 'yaml';
 import { type ResolvedVariant, resolveVariant } from '../experiment/load.ts';
@@ -36,6 +37,7 @@ const HEAVY_SHARE = 0.6;
 const USERS_PER_CORE = 8;
 const MOST_USERS = 64;
 const RUNS = 5;
+const LEAST_AVAILABILITY = 0.95;
 /** The warm-up of processes that an earlier run has warmed. Probes on messages are new code. */
 const AGAIN_MS: Readonly<Record<ProbeScope, number>> = { waits: 4_000, all: 10_000 };
 
@@ -89,7 +91,8 @@ export interface Calibration {
  * slow the store down. So factors on what the probes measured are then fitted to the runs without them.
  */
 export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promise<Calibration> {
-  const warmUpMs = warmUpFor(variantOn({}, plan, LIGHT).scenario.cluster, setup);
+  const { cluster } = variantOn({}, plan, LIGHT).scenario;
+  const warmUpMs = warmUpFor(cluster, setup);
   const { probed, ...runs } = await withProcesses(setup, (pool) => measureRuns(pool, { ...setup, warmUpMs }, plan));
   const { light, heavy, full, writing } = runs;
   const processes = light.record.nodes.map(({ id, role }) => ({
@@ -125,7 +128,7 @@ export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promis
     on: describeMachine(),
     referenceMs,
     referenceByLoad: referenceByLoad(referenceMs, [light, heavy, full]),
-    disturbed: [...disturbed, ...shortWarmUp(warmUpMs)],
+    disturbed: [...disturbed, ...shortWarmUp(cluster, warmUpMs)],
   };
   return { machine: { measured, ...machineModel(processes, use.cores, corrections) }, corrections };
 }
@@ -143,7 +146,11 @@ async function measureRuns(pool: ProcessPool, setup: TimedSetup, plan: Calibrati
       const warmUpMs = pool.living.length === 0 ? setup.warmUpMs : Math.min(setup.warmUpMs, AGAIN_MS[probes]);
       return runOn(pool, trial, { ...setup, warmUpMs, onProgress });
     };
-    return { ...(await leastStolenFrom(run, { ...setup, onProgress })), load, durationMs };
+    const result = await leastStolenFrom(run, { ...setup, onProgress });
+    // Failures are quick, and would pass for capacity.
+    if ((result.record.figures['availability']?.value ?? 0) < LEAST_AVAILABILITY)
+      throw new UserError(`calibrate: requests failed in run ${step}; this machine is too busy, or --data is full`);
+    return { ...result, load, durationMs };
   };
   const users = Math.min(MOST_USERS, USERS_PER_CORE * availableParallelism());
   const closedLoop = { arrivals: { kind: 'closed-loop', users, thinkTime: 1 } };
@@ -154,7 +161,10 @@ async function measureRuns(pool: ProcessPool, setup: TimedSetup, plan: Calibrati
   return { full, writing, heavy, light, probed: await measure('with probes', LIGHT, 1 / 2, 'all') };
 }
 
-function simulate({ root }: LiveSetup, variant: ResolvedVariant) {
+async function simulate({ root, interrupt }: LiveSetup, variant: ResolvedVariant) {
+  // Lets a Ctrl-C arrive.
+  await setImmediate();
+  interrupt.throwIfAborted();
   return runTrial({ root, variant, seed: 1, command: '' });
 }
 

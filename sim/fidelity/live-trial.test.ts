@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { scenarioSchema } from '../experiment/scenario.ts';
-import { leastStolenFrom, WARM_UP_MS, warmUpFor } from './live-trial.ts';
+import { leastStolenFrom, shortWarmUp, WARM_UP_MS, warmUpFor } from './live-trial.ts';
 
 it.each([
   ['keeps an undisturbed run', [0.01, 0], WARM_UP_MS, { kept: 0.01, tries: 1 }],
@@ -17,7 +17,7 @@ it.each([
 it.each([
   [2, undefined, 42_000],
   [16, undefined, WARM_UP_MS],
-  [2, 5_000, 5_000],
+  [2, 20_000, 20_000],
 ])('21 processes on %i cores with --warm-up %s warm up for %i ms', (cores, warmUpMs, expected) => {
   const cluster = scenarioSchema.shape.cluster.parse({
     data: { count: 12 },
@@ -25,4 +25,5 @@ it.each([
     clients: { count: 6 },
   });
   expect(warmUpFor(cluster, { warmUpMs }, cores)).toBe(expected);
+  expect(shortWarmUp(cluster, expected, cores)).toEqual(warmUpMs ? ['the warm-up was shorter than 42 s'] : []);
 });

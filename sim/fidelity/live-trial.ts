@@ -26,6 +26,8 @@ import { rehearsalCluster } from './rehearsal.ts';
 export const WARM_UP_MS = 15_000;
 /** Each process compiles for itself: 21 of them on two cores gained a quarter in throughput over 40 s at full load, then no more. */
 const WARM_UP_CORE_MS = 4_000;
+/** The scenario's own warm-up counts for at most this share, since its load is lighter. */
+const OWN_SHARE = 0.25;
 /** The last part of the warm-up reads from the trial's own cluster, for which Node compiles some code again. */
 const READS_SHARE = 0.3;
 const LEAST_READS_MS = 3_000;
@@ -40,7 +42,7 @@ export interface LiveSetup {
   readonly root: string;
   /** A temporary folder on the disk that is measured. */
   readonly folder: string;
-  /** The scenario's own warm-up counts as part of it. Undefined chooses by the size of the cluster. */
+  /** Undefined chooses by the size of the cluster. */
   readonly warmUpMs: number | undefined;
   readonly interrupt: AbortSignal;
   onProgress(text: string): void;
@@ -76,8 +78,9 @@ export function warmUpFor(
 }
 
 /** The reason to distrust times after such a warm-up, if there is one. */
-export function shortWarmUp(warmUpMs: number): string[] {
-  return warmUpMs < WARM_UP_MS ? [`the warm-up was shorter than ${WARM_UP_MS / 1_000} s`] : [];
+export function shortWarmUp(cluster: ClusterSpec, warmUpMs: number, cores = availableParallelism()): string[] {
+  const neededMs = warmUpFor(cluster, { warmUpMs: undefined }, cores);
+  return warmUpMs < neededMs ? [`the warm-up was shorter than ${neededMs / 1_000} s`] : [];
 }
 
 /** Runs `work` with a new folder within `parent`, which is removed however the command ends. */
@@ -116,8 +119,7 @@ export async function checkPlayable(variant: ResolvedVariant, { root, folder }: 
 
 /** Plays one variant with one seed on real processes, sockets and files, in real time. Each try has new processes. */
 export function runLiveTrial(trial: LiveTrial, setup: LiveSetup): Promise<LiveResult> {
-  const { cluster, warmup } = trial.variant.scenario;
-  const warmUpMs = Math.max(warmUpFor(cluster, setup), warmup);
+  const warmUpMs = warmUpFor(trial.variant.scenario.cluster, setup);
   const run = () => withProcesses(setup, (pool) => runOn(pool, trial, { ...setup, warmUpMs }));
   return leastStolenFrom(run, { ...setup, warmUpMs });
 }
@@ -155,7 +157,7 @@ export async function runOn(pool: ProcessPool, trial: LiveTrial, setup: TimedSet
   const plan = { scenario, seed: simulated.seed, probes };
   const planned = liveFaults(variant.scenario, simulated);
   const spares = Math.min(MOST_SPARES, startsOf(planned));
-  const warmUpMs = Math.max(0, setup.warmUpMs - warmup);
+  const warmUpMs = setup.warmUpMs - Math.min(warmup, OWN_SHARE * setup.warmUpMs);
   const readsMs = Math.min(warmUpMs, Math.max(LEAST_READS_MS, READS_SHARE * warmUpMs));
 
   setup.onProgress(`warming up for ${warmUpMs / 1_000} s and filling the store`);

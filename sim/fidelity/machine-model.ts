@@ -64,7 +64,7 @@ export function machineModel(processes: readonly Measurement[], cores: number, c
   const samplesOf = (role: Role) => of(role).flatMap(({ plain }) => outsideStalls(plain.samples));
   const disk = (role: Role) => diskOf(samplesOf(role), only(samplesOf('data'), 'read'), corrections);
   return {
-    hosts: { cores, ...overheadOf(processes, corrections), jitter: rounded(corrections.jitter) },
+    hosts: { cores, background: 0, ...overheadOf(processes, corrections), jitter: rounded(corrections.jitter) },
     network: { latency: { local: latencyOf(hops, corrections) } },
     data: { cpu: withCopies(cpu('data')), disk: disk('data') },
     gateways: { cpu: cpu('gateway') },

@@ -43,7 +43,7 @@ export async function rehearseRequests(
   await Promise.all(Array.from({ length: OPEN_REQUESTS }, loop));
 }
 
-/** Drains a node and takes it back, so that data moves in both directions. */
+/** Drains a node, so that data moves, and takes it back unless it has left by then. */
 export function rehearseMoves({ host }: StoreClient, orders: OperatorOrders, durationMs: number): void {
   const give = (kind: 'admin.drain' | 'admin.undrain', share: number) =>
     host.timers.after(share * durationMs, { onTimer: () => orders.give({ kind, node: 'data-1', epoch: 'any' }) }, 0);

@@ -31,12 +31,11 @@ export async function compareLive(simulation: Simulation, setup: LiveSetup): Pro
   const unplayed = new Set(played.flatMap(({ variant }) => simulatedHardware(variant, loaded.sets).slice(0, 1)));
   const here = describeMachine();
   const { on = here, disturbed = [] } = machine.measured ?? {};
-  const warmUpMs = Math.min(
-    ...played.map(({ variant: { scenario } }) => Math.max(warmUpFor(scenario.cluster, setup), scenario.warmup)),
-  );
+  const clusters = played.map(({ variant }) => variant.scenario.cluster);
+  const warmUpMs = Math.min(...clusters.map((cluster) => warmUpFor(cluster, setup)));
   const unjudged = [
     ...disturbances(played.map(({ use }) => use)),
-    ...shortWarmUp(warmUpMs),
+    ...new Set(clusters.flatMap((cluster) => shortWarmUp(cluster, warmUpFor(cluster, setup)))),
     ...disturbed.map((reason) => `during calibration ${reason}`),
     ...(on === here ? [] : [`the machine file describes ${on}`]),
     ...[...unplayed].map((path) => `${path} changes the simulated hardware only`),
@@ -93,5 +92,7 @@ function simulatedHardware({ scenario, settings }: ResolvedVariant, sets: readon
     ),
   );
   const paths = [...ofNodes, ...Object.keys(settings), ...sets.map((set) => parseSetting(set).path)];
-  return paths.filter((path) => /^cluster\..*\b(cpu|disk|latency\.local)\b(?!\.(capacity|used))/.test(path));
+  return paths.filter((path) =>
+    /^cluster\..*\b(cpu|disk|latency\.local|hosts\.(?!single)\w+)\b(?!\.(capacity|used))/.test(path),
+  );
 }
