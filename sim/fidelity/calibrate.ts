@@ -13,13 +13,13 @@ import { requestsOf } from './figures.ts';
 import { type Figures, type FiguresByRun, fitCorrections } from './fit.ts';
 import type { LiveRecord } from './live-record.ts';
 import {
+  defaultWarmUpMs,
   type LiveResult,
   type LiveSetup,
   leastStolenFrom,
   runOn,
   shortWarmUp,
   type TimedSetup,
-  warmUpFor,
   withProcesses,
 } from './live-trial.ts';
 import { type Corrections, machineModel, type Run } from './machine-model.ts';
@@ -91,14 +91,14 @@ export interface Calibration {
  * slow the store down. So factors on what the probes measured are then fitted to the runs without them.
  */
 export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promise<Calibration> {
-  const { cluster } = variantOn({}, plan, LIGHT).scenario;
-  const warmUpMs = warmUpFor(cluster, setup);
-  const { probed, ...runs } = await withProcesses(setup, (pool) => measureRuns(pool, { ...setup, warmUpMs }, plan));
-  const { light, heavy, full, writing } = runs;
+  const neededMs = defaultWarmUpMs(variantOn({}, plan, LIGHT).scenario.cluster);
+  const warmUpMs = setup.warmUpMs ?? neededMs;
+  const runs = await withProcesses(setup, (pool) => measureRuns(pool, { ...setup, warmUpMs }, plan));
+  const { probed, light, heavy, full, writing } = runs;
   const processes = light.record.nodes.map(({ id, role }) => ({
     role,
     probed: runOf(probed, id),
-    plain: runOf(light, id),
+    light: runOf(light, id),
     heavy: runOf(heavy, id),
   }));
   const { use, referenceMs } = light;
@@ -128,7 +128,7 @@ export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promis
     on: describeMachine(),
     referenceMs,
     referenceByLoad: referenceByLoad(referenceMs, [light, heavy, full]),
-    disturbed: [...disturbed, ...shortWarmUp(cluster, warmUpMs)],
+    disturbed: [...disturbed, ...shortWarmUp(neededMs, warmUpMs)],
   };
   return { machine: { measured, ...machineModel(processes, use.cores, corrections) }, corrections };
 }

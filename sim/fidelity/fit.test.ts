@@ -26,9 +26,12 @@ describe('the fit', () => {
         expect(fitted[run][of] / live[run][of], `${run} ${of}`).toBeCloseTo(1, 1);
   });
 
-  it('leaves a correction that changes nothing at its usual value', async () => {
+  it('leaves a correction that changes nothing at its usual value, and fits the others', async () => {
     const deaf = (corrections: Corrections) => queue({ ...corrections, waits: truth.waits });
-    expect((await fitCorrections(await queue(truth), deaf, false)).waits).toBeCloseTo(0.7);
+    expect(await fitCorrections(await queue(truth), deaf, false)).toMatchObject({
+      waits: expect.closeTo(0.7),
+      writes: expect.closeTo(truth.writes, 1),
+    });
   });
 
   it('raises no time on a disturbed machine', async () => {

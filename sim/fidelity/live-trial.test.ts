@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { scenarioSchema } from '../experiment/scenario.ts';
-import { leastStolenFrom, shortWarmUp, WARM_UP_MS, warmUpFor } from './live-trial.ts';
+import { defaultWarmUpMs, leastStolenFrom, shortWarmUp, WARM_UP_MS } from './live-trial.ts';
 
 it.each([
   ['keeps an undisturbed run', [0.01, 0], WARM_UP_MS, { kept: 0.01, tries: 1 }],
@@ -14,16 +14,16 @@ it.each([
   expect({ kept: use.stolen, tries }).toEqual(expected);
 });
 
-it.each([
-  [2, undefined, 42_000],
-  [16, undefined, WARM_UP_MS],
-  [2, 20_000, 20_000],
-])('21 processes on %i cores with --warm-up %s warm up for %i ms', (cores, warmUpMs, expected) => {
+it('the warm-up grows with the processes per core, and a shorter one is distrusted', () => {
   const cluster = scenarioSchema.shape.cluster.parse({
     data: { count: 12 },
     gateways: { count: 2 },
     clients: { count: 6 },
   });
-  expect(warmUpFor(cluster, { warmUpMs }, cores)).toBe(expected);
-  expect(shortWarmUp(cluster, expected, cores)).toEqual(warmUpMs ? ['the warm-up was shorter than 42 s'] : []);
+  expect([2, 16].map((cores) => defaultWarmUpMs(cluster, cores))).toEqual([42_000, WARM_UP_MS]);
+  expect([undefined, 42_000, 20_000].map((ms) => shortWarmUp(42_000, ms))).toEqual([
+    [],
+    [],
+    ['the warm-up was shorter than 42 s'],
+  ]);
 });

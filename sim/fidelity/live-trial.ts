@@ -68,18 +68,13 @@ export interface LiveResult {
   readonly batches: ClusterLog['batches'];
 }
 
-export function warmUpFor(
-  cluster: ClusterSpec,
-  { warmUpMs }: Pick<LiveSetup, 'warmUpMs'>,
-  cores = availableParallelism(),
-): number {
+export function defaultWarmUpMs(cluster: ClusterSpec, cores = availableParallelism()): number {
   const neededMs = (WARM_UP_CORE_MS * layOut(cluster).length) / cores;
-  return warmUpMs ?? Math.max(WARM_UP_MS, 1_000 * Math.ceil(neededMs / 1_000));
+  return Math.max(WARM_UP_MS, 1_000 * Math.ceil(neededMs / 1_000));
 }
 
-/** The reason to distrust times after such a warm-up, if there is one. */
-export function shortWarmUp(cluster: ClusterSpec, warmUpMs: number, cores = availableParallelism()): string[] {
-  const neededMs = warmUpFor(cluster, { warmUpMs: undefined }, cores);
+/** The reason to distrust times after the warm-up that the user chose, if there is one. */
+export function shortWarmUp(neededMs: number, warmUpMs = neededMs): string[] {
   return warmUpMs < neededMs ? [`the warm-up was shorter than ${neededMs / 1_000} s`] : [];
 }
 
@@ -119,7 +114,7 @@ export async function checkPlayable(variant: ResolvedVariant, { root, folder }: 
 
 /** Plays one variant with one seed on real processes, sockets and files, in real time. Each try has new processes. */
 export function runLiveTrial(trial: LiveTrial, setup: LiveSetup): Promise<LiveResult> {
-  const warmUpMs = warmUpFor(trial.variant.scenario.cluster, setup);
+  const warmUpMs = setup.warmUpMs ?? defaultWarmUpMs(trial.variant.scenario.cluster);
   const run = () => withProcesses(setup, (pool) => runOn(pool, trial, { ...setup, warmUpMs }));
   return leastStolenFrom(run, { ...setup, warmUpMs });
 }

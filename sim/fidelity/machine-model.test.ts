@@ -19,7 +19,7 @@ const samples: Sample[] = [
 const processes = (['data', 'gateway', 'metadata', 'client'] as const).map((role) => ({
   role,
   probed: { samples, processorMs: 999, requests: 100, referenceMs: 1 },
-  plain: { samples: samples.filter(({ of }) => of !== 'request'), processorMs: 340, requests: 200, referenceMs: 1 },
+  light: { samples: samples.filter(({ of }) => of !== 'request'), processorMs: 340, requests: 200, referenceMs: 1 },
   heavy: { samples, processorMs: 600, requests: 400, referenceMs: 1 },
 }));
 const UNCORRECTED = { messages: 1, writes: 1, waits: 1, wakeUp: 1, diskWork: 1, jitter: 0 };
@@ -47,6 +47,13 @@ describe('the model of a machine', () => {
       cpu: { costs: { ask: { ...always(0.5), perKiBMs: 0.01 } } },
       disk: { seek: always(2) },
     });
+  });
+
+  it('gives the time after a long sleep, also for messages that came after short ones', () => {
+    const warm = many('request', 0.625, { sleptMs: 2 });
+    const small = samples.filter(({ sizeBytes }) => sizeBytes === 0);
+    const mixed = processes.map((each) => ({ ...each, probed: { ...each.probed, samples: [...small, ...warm] } }));
+    expect(machineModel(mixed, 2, UNCORRECTED).data?.cpu).toMatchObject({ coolingMs: 2, costs: { ask: always(1) } });
   });
 
   it('charges a copy as a read at its source and a write at its target', () => {

@@ -14,7 +14,7 @@ export interface Measurement {
   /** The run with all probes. It gives the costs of messages, timers and disk operations on the processor. */
   readonly probed: Run;
   /** The same load without probes on messages. It gives disk times and the use of the cores. */
-  readonly plain: Run;
+  readonly light: Run;
   /** The run under heavy load. It gives stalls. */
   readonly heavy: Run;
 }
@@ -61,7 +61,7 @@ export function machineModel(processes: readonly Measurement[], cores: number, c
   const hops = unbatched(only(all, 'hop')).map(({ ms }) => Math.max(0, ms - sendMs));
   const of = (wanted: Role) => processes.filter(({ role }) => role === wanted);
   const cpu = (role: Role) => cpuOf(of(role), warmth, corrections);
-  const samplesOf = (role: Role) => of(role).flatMap(({ plain }) => outsideStalls(plain.samples));
+  const samplesOf = (role: Role) => of(role).flatMap(({ light }) => outsideStalls(light.samples));
   const disk = (role: Role) => diskOf(samplesOf(role), only(samplesOf('data'), 'read'), corrections);
   return {
     hosts: { cores, background: 0, ...overheadOf(processes, corrections), jitter: rounded(corrections.jitter) },
@@ -73,19 +73,19 @@ export function machineModel(processes: readonly Measurement[], cores: number, c
   };
 }
 
-/** The samples of the probed run, at the speed that the machine had in the plain one. */
-function probedSamples({ probed, plain }: Measurement): Sample[] {
-  const drift = plain.referenceMs / probed.referenceMs;
+/** The samples of the probed run, at the speed that the machine had in the light one. */
+function probedSamples({ probed, light }: Measurement): Sample[] {
+  const drift = light.referenceMs / probed.referenceMs;
   return outsideStalls(probed.samples).map((sample) => ({ ...sample, ms: sample.ms * drift }));
 }
 
-/** Divides what the plain run used beyond messages and timers: first among disk operations, the rest is the cost of waking up. */
+/** Divides what the light run used beyond messages and timers: first among disk operations, the rest is the cost of waking up. */
 function overheadOf(processes: readonly Measurement[], corrections: Corrections) {
   const total = (of: (process: Measurement) => number) => sum(processes.map(of));
-  const workMs = total((each) => workMsOf(each, each.plain, corrections));
-  const operations = total(({ plain }) => only(plain.samples, 'read', 'append', 'sync').length);
+  const workMs = total((each) => workMsOf(each, each.light, corrections));
+  const operations = total(({ light }) => only(light.samples, 'read', 'append', 'sync').length);
   const diskWorkMs = median(only(processes.flatMap(probedSamples), 'disk-work').map(({ ms }) => ms));
-  const restMs = Math.max(0, total(({ plain }) => plain.processorMs) - workMs - operations * diskWorkMs);
+  const restMs = Math.max(0, total(({ light }) => light.processorMs) - workMs - operations * diskWorkMs);
   return {
     wakeUp: rounded((corrections.wakeUp * restMs) / workMs),
     diskWorkMs: rounded(corrections.diskWork * diskWorkMs),

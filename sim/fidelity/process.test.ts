@@ -1,10 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { scenarioSchema } from '../experiment/scenario.ts';
 import type { Disk, DiskHandler } from '../host.ts';
 import { Kernel } from '../simulator/kernel/kernel.ts';
 import { openTraffic } from '../traffic/open.ts';
 import type { Load } from '../traffic/plan.ts';
 import { trafficSchema } from '../traffic/schema.ts';
 import { shareOf } from './load-generator.ts';
+import { rehearsalCluster } from './rehearsal.ts';
 import { SimulatedDraws } from './simulated-draws.ts';
 import { TimedDisk } from './timed-disk.ts';
 import { WallSchedule } from './wall-schedule.ts';
@@ -38,6 +40,15 @@ it('a balancer draws what the simulated one does, whatever the warm-up drew', ()
   draws.below(3);
   draws.rewind();
   expect(draws.next()).toBe(new Kernel('7').stream('gateway-1/balancer').next());
+});
+
+it('a rehearsal runs the spares, on a placement that has room for them', () => {
+  const { cluster } = scenarioSchema.shape;
+  const tight = cluster.parse({
+    data: { count: 3, standby: 1 },
+    placement: { name: 'anchor', options: { capacity: 4 } },
+  });
+  expect(rehearsalCluster(tight, 2)).toEqual(cluster.parse({ data: { count: 5 } }));
 });
 
 describe('on the wall clock', () => {

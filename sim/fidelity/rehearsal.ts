@@ -1,5 +1,5 @@
 import type { OperatorOrders } from '../experiment/faults/operator-orders.ts';
-import type { ClusterSpec } from '../experiment/scenario.ts';
+import { type ClusterSpec, scenarioSchema } from '../experiment/scenario.ts';
 import type { Body } from '../host.ts';
 import type { StoreClient } from '../store/client/client.ts';
 
@@ -16,9 +16,10 @@ const PUT_EVERY = 10;
 /** Bounds what a fast machine writes: about 40 MB for each client and replica. */
 const MOST_PUTS = 1_500;
 
-/** The throwaway cluster, in which the spare processes are data nodes. */
+/** The throwaway cluster, in which the spare processes are data nodes. The scenario's placement may have no room for them. */
 export function rehearsalCluster(cluster: ClusterSpec, spares: number): ClusterSpec {
-  return { ...cluster, data: { ...cluster.data, count: cluster.data.count + spares, standby: 0 } };
+  const placement = scenarioSchema.shape.cluster.shape.placement.parse(undefined);
+  return { ...cluster, placement, data: { ...cluster.data, count: cluster.data.count + spares, standby: 0 } };
 }
 
 /** Reads and writes without pause until `endMs`. Outcomes do not matter. */

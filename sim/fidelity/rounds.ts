@@ -5,7 +5,7 @@ import { runTrial } from '../experiment/trial.ts';
 import type { LiveComparison, RunRecord } from '../record/schema.ts';
 import { driftOf, withDrift } from './drift.ts';
 import { pairFigures } from './figures.ts';
-import { type LiveResult, type LiveSetup, runLiveTrial, shortWarmUp, warmUpFor } from './live-trial.ts';
+import { defaultWarmUpMs, type LiveResult, type LiveSetup, runLiveTrial, shortWarmUp } from './live-trial.ts';
 import { describeMachine, disturbances } from './machine-use.ts';
 
 /** A comparison that was simulated on a machine file. */
@@ -31,11 +31,11 @@ export async function compareLive(simulation: Simulation, setup: LiveSetup): Pro
   const unplayed = new Set(played.flatMap(({ variant }) => simulatedHardware(variant, loaded.sets).slice(0, 1)));
   const here = describeMachine();
   const { on = here, disturbed = [] } = machine.measured ?? {};
-  const clusters = played.map(({ variant }) => variant.scenario.cluster);
-  const warmUpMs = Math.min(...clusters.map((cluster) => warmUpFor(cluster, setup)));
+  const neededMs = played.map(({ variant }) => defaultWarmUpMs(variant.scenario.cluster));
+  const warmUpMs = setup.warmUpMs ?? Math.min(...neededMs);
   const unjudged = [
     ...disturbances(played.map(({ use }) => use)),
-    ...new Set(clusters.flatMap((cluster) => shortWarmUp(cluster, warmUpFor(cluster, setup)))),
+    ...shortWarmUp(Math.max(...neededMs), setup.warmUpMs),
     ...disturbed.map((reason) => `during calibration ${reason}`),
     ...(on === here ? [] : [`the machine file describes ${on}`]),
     ...[...unplayed].map((path) => `${path} changes the simulated hardware only`),

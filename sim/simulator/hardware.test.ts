@@ -141,6 +141,18 @@ describe('a process', () => {
     expect([startMs, ...timesOf(ping)]).toEqual([1_000, 10, 1_006]);
   });
 
+  it('sends as slowly as it handled the message that woke it', () => {
+    const { kernel, world } = threeNodes({});
+    const cpu = { cores: 1, speed: 1, costs: { default: fixed(10) }, send: fixed(5), batched: 0.2, coolingMs: 1 };
+    world.addNode({ ...smallNode('relay'), cpu }, ({ network }) => {
+      network.serve({ onRequest() {}, onMessage: () => network.send('a', PING) });
+    });
+    world.addNode(smallNode('source'), ({ network }) => network.send('relay', PING));
+    for (const id of ['relay', 'source']) world.start(id);
+    kernel.run(1_000);
+    expect(world.node('relay').gauges().cpu.busyMs).toBeCloseTo(15);
+  });
+
   it('spends processor time on timers', () => {
     const { timesOf, world, handler } = threeNodes({ timer: fixed(3) });
     expect(timesOf(({ timers }) => timers.after(5, handler, 0))).toEqual([5, 5, 5]);
