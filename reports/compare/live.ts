@@ -68,7 +68,7 @@ function driftNote(trials: LiveComparison['trials']): string[] {
   if (drifts.length === 0) return [];
   const range = new Set([Math.min(...drifts), Math.max(...drifts)].map((drift) => drift.toFixed(2)));
   return [
-    `A reference task took ${[...range].join(' to ')} times as long as during calibration. These tables simulate each trial at the speed that the machine had; the rest of the report uses the machine file as it is`,
+    `Judged by a reference task and by steal time, work took ${[...range].join(' to ')} times as long as the machine file says. These tables simulate each trial at the speed that the machine had; the rest of the report uses the machine file as it is`,
   ];
 }
 

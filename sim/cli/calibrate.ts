@@ -79,7 +79,7 @@ export async function writeCalibration(setup: LiveSetup, file: string, plan: Cal
   const calibration = await calibrate({ ...setup, onProgress }, plan);
   await writeWhole(file, machineText(calibration));
   for (const reason of calibration.machine.measured?.disturbed ?? [])
-    process.stderr.write(`${pc.yellow('warning')} ${file}: its times are too long, because ${reason}\n`);
+    process.stderr.write(`${pc.yellow('warning')} ${file}: its times may be too long, because ${reason}\n`);
   return calibration.machine;
 }
 

@@ -8,9 +8,9 @@ import { type MachineFile, machineSettings } from '../experiment/scenario-file/m
 import { withSetting } from '../experiment/scenario-file/set-path.ts';
 import { runTrial } from '../experiment/trial.ts';
 import { UserError } from '../experiment/user-error.ts';
-import { referenceByLoad } from './drift.ts';
+import { referenceByLoad, slowdownOf, withDrift } from './drift.ts';
 import { requestsOf } from './figures.ts';
-import { type Figures, type FiguresByRun, fitCorrections } from './fit.ts';
+import { type Figures, type FiguresByRun, type FittedRun, fitCorrections } from './fit.ts';
 import type { LiveRecord } from './live-record.ts';
 import {
   defaultWarmUpMs,
@@ -23,7 +23,7 @@ import {
   withProcesses,
 } from './live-trial.ts';
 import { type Corrections, machineModel, type Run } from './machine-model.ts';
-import { describeMachine, disturbances, MOST } from './machine-use.ts';
+import { describeMachine, disturbances, MOST, stealFactor } from './machine-use.ts';
 import type { ProcessPool } from './process-pool.ts';
 import type { ProbeScope } from './protocol.ts';
 
@@ -95,46 +95,54 @@ export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promis
   const warmUpMs = setup.warmUpMs ?? neededMs;
   const runs = await withProcesses(setup, (pool) => measureRuns(pool, { ...setup, warmUpMs }, plan));
   const { probed, light, heavy, full, writing } = runs;
-  const processes = light.record.nodes.map(({ id, role }) => ({
-    role,
-    probed: runOf(probed, id),
-    light: runOf(light, id),
-    heavy: runOf(heavy, id),
-  }));
   const { use, referenceMs } = light;
   // These runs may fill the cores.
   const loaded = [heavy, full, writing].map((run) => ({
     ...run.use,
     own: Math.min(run.use.own, MOST.own * use.cores),
   }));
-  const disturbed = disturbances([probed.use, use, ...loaded]);
-
+  const uses = [probed.use, use, ...loaded];
+  // The fit knows of steal time.
+  const isDisturbed = disturbances(uses.map((each) => ({ ...each, stolen: 0 }))).length > 0;
   setup.onProgress('fitting the model');
-  const figuresBy = async (recordOf: (run: Played) => Promise<LiveRecord>): Promise<FiguresByRun> => ({
-    light: figuresOf(await recordOf(light)),
-    heavy: figuresOf(await recordOf(heavy)),
-    full: figuresOf(await recordOf(full)),
-    writing: figuresOf(await recordOf(writing)),
-  });
-  const corrections = await fitCorrections(
-    await figuresBy(async ({ record }) => record),
-    (tried) => {
-      const machine = machineModel(processes, use.cores, tried);
-      return figuresBy(({ load, durationMs }) => simulate(setup, variantOn(machine, { ...plan, durationMs }, load)));
-    },
-    disturbed.length > 0,
-  );
+  const { machine, corrections } = await fitModel(setup, runs, plan, isDisturbed);
   const measured = {
     on: describeMachine(),
     referenceMs,
     referenceByLoad: referenceByLoad(referenceMs, [light, heavy, full]),
-    disturbed: [...disturbed, ...shortWarmUp(neededMs, warmUpMs)],
+    disturbed: [...disturbances(uses), ...shortWarmUp(neededMs, warmUpMs)],
   };
-  return { machine: { measured, ...machineModel(processes, use.cores, corrections) }, corrections };
+  return { machine: { measured, ...machine }, corrections };
+}
+
+/** The machine at the speed of the light run, without steal time. Each run is simulated with the steal time that it had. */
+async function fitModel(setup: LiveSetup, runs: Runs, plan: CalibrationPlan, isDisturbed: boolean) {
+  const { probed, light, heavy } = runs;
+  const processes = light.record.nodes.map(({ id, role }) => ({
+    role,
+    probed: runOf(probed, id, slowdownOf(probed, light.referenceMs)),
+    light: runOf(light, id, stealFactor(light.use)),
+    heavy: runOf(heavy, id, stealFactor(heavy.use)),
+  }));
+  const figuresBy = async (recordOf: (run: Played) => Promise<LiveRecord>): Promise<FiguresByRun> => ({
+    light: figuresOf(await recordOf(light)),
+    heavy: figuresOf(await recordOf(heavy)),
+    full: figuresOf(await recordOf(runs.full)),
+    writing: figuresOf(await recordOf(runs.writing)),
+  });
+  const simulated = (tried: Corrections) => {
+    const machine = machineModel(processes, light.use.cores, tried);
+    return figuresBy(({ load, durationMs, use }) => {
+      const variant = variantOn(machine, { ...plan, durationMs }, load);
+      return simulate(setup, { ...variant, scenario: withDrift(variant.scenario, stealFactor(use)) });
+    });
+  };
+  const corrections = await fitCorrections(await figuresBy(async ({ record }) => record), simulated, isDisturbed);
+  return { machine: machineModel(processes, light.use.cores, corrections), corrections };
 }
 
 /** All runs use the same processes. The probes come last, since they would undo some of the warm-up. */
-async function measureRuns(pool: ProcessPool, setup: TimedSetup, plan: CalibrationPlan) {
+async function measureRuns(pool: ProcessPool, setup: TimedSetup, plan: CalibrationPlan): Promise<Runs> {
   let step = 0;
   const measure = async (name: string, load: Load, share: number, probes: ProbeScope = 'waits'): Promise<Played> => {
     const durationMs = share * plan.durationMs;
@@ -173,12 +181,14 @@ interface Played extends LiveResult {
   readonly durationMs: number;
 }
 
-function runOf({ batches, referenceMs, record }: Played, id: string): Run {
+type Runs = Readonly<Record<FittedRun | 'probed', Played>>;
+
+function runOf({ batches, record }: Played, id: string, slowdown: number): Run {
   const own = batches.filter(({ node }) => node === id);
   return {
     processorMs: sum(own.map(({ processorMs }) => processorMs)),
     requests: requestsOf(record, 'all'),
-    referenceMs,
+    slowdown,
     samples: own.flatMap(({ samples }) => samples),
   };
 }

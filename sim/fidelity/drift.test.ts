@@ -28,20 +28,28 @@ it('drift stretches the work of the processor, but neither a device nor the dela
 it.each([
   [0.2, 4, 1],
   [1, 3, 1],
-  [1, 6, 2],
-  [1.9, 3, 1.5],
+  [1, 12, 2],
+  [1.9, 4.5, 1.5],
 ])('with %d busy cores, a reference task of %d ms is a drift of %d', (own, referenceMs, drift) => {
   const runs = [
-    { use: { own: 1.5 }, referenceMs: 2 },
-    { use: { own: 0.5 }, referenceMs: 4 },
+    { use: { own: 1.5, stolen: 0 }, referenceMs: 2 },
+    { use: { own: 0.5, stolen: 0 }, referenceMs: 4 },
   ];
   const measured = { on: 'here', disturbed: [], referenceMs: 4, referenceByLoad: referenceByLoad(4, runs) };
-  expect(driftOf({ use: { own }, referenceMs }, measured)).toBe(drift);
+  expect(driftOf({ use: { own, stolen: 0 }, referenceMs }, measured)).toBe(drift);
+});
+
+it.each([
+  [0.5, 0.125, 1.25],
+  [0, 0.125, 1],
+])('with %d busy cores, %d stolen ones are a drift of %d', (own, stolen, drift) => {
+  const measured = { on: 'here', disturbed: [], referenceMs: 4 };
+  expect(driftOf({ use: { own, stolen }, referenceMs: 4 }, measured)).toBe(drift);
 });
 
 it('a machine file with one reference time has it for every load, and one with none has no drift', () => {
   const [run, measured] = [
-    { use: { own: 2 }, referenceMs: 3 },
+    { use: { own: 2, stolen: 0 }, referenceMs: 4.5 },
     { on: 'here', disturbed: [] },
   ];
   expect([driftOf(run, { ...measured, referenceMs: 2 }), driftOf(run, measured)]).toEqual([1.5, undefined]);

@@ -4,10 +4,11 @@ import type { ClusterSpec, FaultInput, TrialScenario } from '../experiment/scena
 import type { MachineFile } from '../experiment/scenario-file/machine-file.ts';
 import { meanOf, scaled } from '../simulator/sampler.ts';
 import type { Distribution } from '../simulator/spec.ts';
+import { type MachineUse, stealFactor } from './machine-use.ts';
 
 /**
  * The speed of a machine drifts with its clock rate and, if it is virtual, with its neighbours. A fixed reference task that shares
- * nothing with the store measures the drift, so that it does not count as an error of the model.
+ * nothing with the store measures the drift, together with steal time, so that it does not count as an error of the model.
  */
 
 const EVERY_MS = 40;
@@ -34,7 +35,15 @@ export function timeReferenceTask(): () => number {
 }
 
 type Measured = NonNullable<MachineFile['measured']>;
-type Timed = { readonly referenceMs: number; readonly use: { readonly own: number } };
+type Timed = { readonly referenceMs: number; readonly use: Pick<MachineUse, 'own' | 'stolen'> };
+
+/**
+ * How many times as long the store's work takes in a run as without steal time, and with a reference task of `usualMs`. The task
+ * scatters more than the store, so only the root of its ratio counts: over 25 trials, the median of gets went with its power of 0.4.
+ */
+export function slowdownOf({ referenceMs, use }: Timed, usualMs: number): number {
+  return Math.sqrt(referenceMs / usualMs) * stealFactor(use);
+}
 
 /** The task is faster on busy cores, whose caches stay warm. The model has that effect itself, so it is no drift. */
 export function referenceByLoad(referenceMs: number, runs: readonly Timed[]): NonNullable<Measured['referenceByLoad']> {
@@ -42,7 +51,7 @@ export function referenceByLoad(referenceMs: number, runs: readonly Timed[]): No
   return runs.map((run) => ({ busyCores: rounded(run.use.own), factor: rounded(run.referenceMs / referenceMs) }));
 }
 
-/** How many times as long the reference task took as under the same load in the calibration; undefined if that did not time it. */
+/** The slowdown of a run against the calibration under the same load; undefined if that did not time the reference task. */
 export function driftOf(run: Timed, { referenceMs, referenceByLoad: points = [] }: Measured): number | undefined {
   if (referenceMs === undefined) return undefined;
   const { own } = run.use;
@@ -53,7 +62,7 @@ export function driftOf(run: Timed, { referenceMs, referenceByLoad: points = [] 
     below && above
       ? below.factor + ((above.factor - below.factor) * (own - below.busyCores)) / (above.busyCores - below.busyCores)
       : ((below ?? above)?.factor ?? 1);
-  return run.referenceMs / (referenceMs * factor);
+  return slowdownOf(run, referenceMs * factor);
 }
 
 /** The scenario on hardware that takes `drift` times as long. */

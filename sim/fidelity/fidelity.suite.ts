@@ -42,7 +42,7 @@ describe('a short scenario in both worlds', () => {
 
   it('simulates at the speed that the machine had', () => {
     expect(result?.trials[0]?.drift).toBeGreaterThan(0);
-    expect(printed).toContain('A reference task took');
+    expect(printed).toContain('Judged by a reference task');
   });
 
   it('has each p99 in both worlds or in neither', () => {

@@ -3,20 +3,20 @@ import { fitCorrections } from './fit.ts';
 import type { Corrections } from './machine-model.ts';
 
 /** A queue in closed form, in which every correction affects several figures. */
-async function queue({ messages, writes, waits, wakeUp, diskWork, jitter }: Corrections) {
+async function queue({ messages, writes, waits, wakeUp, diskWork }: Corrections) {
   const at = (rate: number, puts = 0.1) => {
     const workMs = messages + (0.2 + 2 * puts) * diskWork;
     const busy = (rate * workMs * (1 + wakeUp)) / (1 + rate * workMs * wakeUp);
     const waitMs = busy / (1 - busy);
     const get = 0.3 + 2 * messages + waitMs;
-    const tail = get + 3 * waits + waitMs * Math.exp(2 * jitter);
+    const tail = get + 3 * waits + 4 * waitMs;
     return { get, put: get + 2 * writes, tail, requests: 1_000 / workMs };
   };
   return { light: at(0.05), heavy: at(0.4), full: at(0), writing: at(0, 0.5) };
 }
 
 describe('the fit', () => {
-  const truth = { messages: 0.45, writes: 1.3, waits: 1.2, wakeUp: 1.6, diskWork: 1.5, jitter: 0.9 };
+  const truth = { messages: 0.45, writes: 1.3, waits: 1.2, wakeUp: 1.3, diskWork: 2 };
 
   it('finds corrections that give the measured figures', async () => {
     const live = await queue(truth);
@@ -28,14 +28,21 @@ describe('the fit', () => {
 
   it('leaves a correction that changes nothing at its usual value, and fits the others', async () => {
     const deaf = (corrections: Corrections) => queue({ ...corrections, waits: truth.waits });
-    expect(await fitCorrections(await queue(truth), deaf, false)).toMatchObject({
-      waits: expect.closeTo(0.7),
-      writes: expect.closeTo(truth.writes, 1),
-    });
+    const { waits, writes } = await fitCorrections(await queue(truth), deaf, false);
+    expect(waits).toBeCloseTo(1);
+    // The usual value pulls it down a little.
+    expect(writes / truth.writes).toBeCloseTo(0.95, 1);
   });
 
-  it('raises no time on a disturbed machine', async () => {
-    expect(Math.max(...Object.values(await fitCorrections(await queue(truth), queue, true)))).toBe(1);
+  it('settles although the slopes of its start are far too flat', async () => {
+    const steep = ({ writes }: Corrections) => queue({ ...truth, writes: 1 + writes ** 6 });
+    const { writes } = await fitCorrections(await steep({ ...truth, writes: 1.05 }), steep, false);
+    expect(writes).toBeCloseTo(1.05, 1);
+  });
+
+  it('raises no time beyond the usual on a disturbed machine', async () => {
+    const fitted = await fitCorrections(await queue(truth), queue, true);
+    expect(fitted).toMatchObject({ writes: 1, waits: 1, wakeUp: 1, diskWork: 1.6 });
   });
 
   it('stays within its bounds', async () => {

@@ -11,29 +11,28 @@ type Range = readonly [least: number, usual: number, most: number];
 
 /** Bounds keep the fit from replacing the measurement. Probes add about half to the time of a message. */
 const RANGES: Readonly<Record<Name, Range>> = {
-  messages: [0.15, 0.65, 3],
-  writes: [0.2, 0.8, 3],
-  waits: [0.2, 0.7, 3],
+  messages: [0.15, 0.6, 3],
+  writes: [0.2, 0.55, 3],
+  waits: [0.2, 1, 3],
   wakeUp: [0.3, 1, 3],
-  diskWork: [0.5, 1, 3],
-  jitter: [0.2, 0.7, 1],
+  diskWork: [0.5, 1.6, 3],
 };
 const NAMES = Object.keys(RANGES) as Name[];
 /** Weights of the errors: a tail is noisier than a median, and a heavy load than a light one. */
 const TARGETS: readonly (readonly [FittedRun, keyof Figures, weight: number])[] = [
   ['light', 'get', 1],
   ['light', 'put', 0.7],
-  ['light', 'tail', 0.7],
+  ['light', 'tail', 0.4],
   ['heavy', 'get', 0.5],
-  ['heavy', 'tail', 0.2],
+  ['heavy', 'tail', 0.1],
   ['full', 'requests', 1],
   ['writing', 'requests', 1],
 ];
 /** Weight of a correction's distance from its usual value. It decides where several corrections would explain the same error. */
-const PRIOR_WEIGHT = 0.05;
+const PRIOR_WEIGHT = 0.12;
 /** Large enough to show above the noise of a simulation. */
 const SLOPE_STEP = 1.4;
-const STEPS = 4;
+const STEPS = 6;
 const SWEEPS = 200;
 
 interface Point {
@@ -42,9 +41,10 @@ interface Point {
 }
 
 /**
- * Least squares on the logarithms, by Gauss-Newton steps with the slopes of the start. Returns the best corrections that it tried.
+ * Least squares on the logarithms, by Gauss-Newton steps with the slopes of the start. Queues make the slopes change, and long steps
+ * would swing from bound to bound. So a step stays within a trust region, which shrinks when one fails.
  *
- * @param isDisturbed - Other programs ran meanwhile. No time is then raised, since their load is not the store's cost.
+ * @param isDisturbed - Other programs ran meanwhile. No time is then raised beyond its usual factor, since their load is not the store's cost.
  */
 export async function fitCorrections(
   live: FiguresByRun,
@@ -64,10 +64,11 @@ export async function fitCorrections(
       plus(errors, -1, start.errors).map((change) => change / Math.log(SLOPE_STEP)),
     );
   }
-  let [best, last] = [start, start];
+  let [best, reach] = [start, SLOPE_STEP];
   for (let step = 0; step < STEPS; step++) {
-    last = await pointAt(stepFrom(last, slopes, isDisturbed));
-    if (dot(last.errors, last.errors) < dot(best.errors, best.errors)) best = last;
+    const next = await pointAt(stepFrom(best, slopes, reach, isDisturbed));
+    if (dot(next.errors, next.errors) < dot(best.errors, best.errors)) best = next;
+    else reach = Math.sqrt(reach);
   }
   return best.corrections;
 }
@@ -77,15 +78,25 @@ function errorsOf(simulated: FiguresByRun, live: FiguresByRun, corrections: Corr
   return [...ofFigures, ...NAMES.map((name) => PRIOR_WEIGHT * Math.log(corrections[name] / RANGES[name][1]))];
 }
 
-/** The least error within the bounds if the slopes held, by coordinate descent. */
-function stepFrom(point: Point, slopes: ReadonlyMap<Name, readonly number[]>, isDisturbed: boolean): Corrections {
+/** The least error if the slopes held, by coordinate descent. No correction changes by more than the factor `reach`. */
+function stepFrom(
+  point: Point,
+  slopes: ReadonlyMap<Name, readonly number[]>,
+  reach: number,
+  isDisturbed: boolean,
+): Corrections {
   const corrections = { ...point.corrections };
   let { errors } = point;
   for (let sweep = 0; sweep < SWEEPS; sweep++)
     for (const [name, slope] of slopes) {
-      const [least, , most] = RANGES[name];
+      const [least, usual, most] = RANGES[name];
       const wanted = corrections[name] * Math.exp(-dot(slope, errors) / dot(slope, slope));
-      const bounded = Math.min(isDisturbed ? 1 : most, Math.max(least, wanted));
+      const from = point.corrections[name];
+      const bounded = Math.min(
+        isDisturbed ? Math.max(1, usual) : most,
+        from * reach,
+        Math.max(least, from / reach, wanted),
+      );
       errors = plus(errors, Math.log(bounded / corrections[name]), slope);
       corrections[name] = bounded;
     }

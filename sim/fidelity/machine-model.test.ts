@@ -18,11 +18,11 @@ const samples: Sample[] = [
 ].flat();
 const processes = (['data', 'gateway', 'metadata', 'client'] as const).map((role) => ({
   role,
-  probed: { samples, processorMs: 999, requests: 100, referenceMs: 1 },
-  light: { samples: samples.filter(({ of }) => of !== 'request'), processorMs: 340, requests: 200, referenceMs: 1 },
-  heavy: { samples, processorMs: 600, requests: 400, referenceMs: 1 },
+  probed: { samples, processorMs: 999, requests: 100, slowdown: 1 },
+  light: { samples: samples.filter(({ of }) => of !== 'request'), processorMs: 340, requests: 200, slowdown: 1 },
+  heavy: { samples, processorMs: 600, requests: 400, slowdown: 1 },
 }));
-const UNCORRECTED = { messages: 1, writes: 1, waits: 1, wakeUp: 1, diskWork: 1, jitter: 0 };
+const UNCORRECTED = { messages: 1, writes: 1, waits: 1, wakeUp: 1, diskWork: 1 };
 const always = (ms: number) => ({ ms: { p0: ms, p90: ms } });
 
 describe('the model of a machine', () => {
@@ -41,11 +41,15 @@ describe('the model of a machine', () => {
     });
   });
 
-  it('takes the drift between its runs out', () => {
-    const drifted = processes.map((each) => ({ ...each, probed: { ...each.probed, referenceMs: 2 } }));
-    expect(machineModel(drifted, 2, UNCORRECTED).data).toMatchObject({
-      cpu: { costs: { ask: { ...always(0.5), perKiBMs: 0.01 } } },
-      disk: { seek: always(2) },
+  it('takes the slowdown of each run out', () => {
+    const drifted = processes.map((each) => ({
+      ...each,
+      probed: { ...each.probed, slowdown: 2 },
+      light: { ...each.light, slowdown: 4 },
+    }));
+    expect(machineModel(drifted, 2, UNCORRECTED)).toMatchObject({
+      hosts: { wakeUp: 0, diskWorkMs: 0.25 },
+      data: { cpu: { costs: { ask: { ...always(0.5), perKiBMs: 0.01 } } }, disk: { sync: always(1) } },
     });
   });
 

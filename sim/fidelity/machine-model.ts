@@ -24,8 +24,8 @@ export interface Run {
   readonly processorMs: number;
   /** Requests that the whole store got. */
   readonly requests: number;
-  /** Time of the reference task during the run. */
-  readonly referenceMs: number;
+  /** How many times as long work took as the model shall say. */
+  readonly slowdown: number;
 }
 
 /** Factors on measured times, where the hops don't add up to the whole request. */
@@ -40,10 +40,10 @@ export interface Corrections {
   readonly wakeUp: number;
   /** Factor on `hosts.diskWorkMs`, which also stands for the other work of a write that no probe sees. */
   readonly diskWork: number;
-  /** Becomes `hosts.jitter`. */
-  readonly jitter: number;
 }
 
+/** Not measured. With these values the model gave the latencies of gets and puts at full load on Linux. */
+const SCHEDULER = { sliceMs: 3, jitter: 0.6 };
 const PERCENTILES = [0, 10, 25, 50, 75, 90, 95, 98, 99, 99.5, 99.9];
 const LEAST_SAMPLES = 10;
 const KIB = 1_024;
@@ -61,10 +61,10 @@ export function machineModel(processes: readonly Measurement[], cores: number, c
   const hops = unbatched(only(all, 'hop')).map(({ ms }) => Math.max(0, ms - sendMs));
   const of = (wanted: Role) => processes.filter(({ role }) => role === wanted);
   const cpu = (role: Role) => cpuOf(of(role), warmth, corrections);
-  const samplesOf = (role: Role) => of(role).flatMap(({ light }) => outsideStalls(light.samples));
+  const samplesOf = (role: Role) => of(role).flatMap(({ light }) => samplesIn(light));
   const disk = (role: Role) => diskOf(samplesOf(role), only(samplesOf('data'), 'read'), corrections);
   return {
-    hosts: { cores, background: 0, ...overheadOf(processes, corrections), jitter: rounded(corrections.jitter) },
+    hosts: { cores, background: 0, ...overheadOf(processes, corrections), ...SCHEDULER },
     network: { latency: { local: latencyOf(hops, corrections) } },
     data: { cpu: withCopies(cpu('data')), disk: disk('data') },
     gateways: { cpu: cpu('gateway') },
@@ -73,10 +73,13 @@ export function machineModel(processes: readonly Measurement[], cores: number, c
   };
 }
 
-/** The samples of the probed run, at the speed that the machine had in the light one. */
-function probedSamples({ probed, light }: Measurement): Sample[] {
-  const drift = light.referenceMs / probed.referenceMs;
-  return outsideStalls(probed.samples).map((sample) => ({ ...sample, ms: sample.ms * drift }));
+function probedSamples({ probed }: Measurement): Sample[] {
+  return samplesIn(probed);
+}
+
+/** The samples of a run, without its slowdown. */
+function samplesIn({ samples, slowdown }: Run): Sample[] {
+  return outsideStalls(samples).map((sample) => ({ ...sample, ms: sample.ms / slowdown }));
 }
 
 /** Divides what the light run used beyond messages and timers: first among disk operations, the rest is the cost of waking up. */
@@ -85,7 +88,10 @@ function overheadOf(processes: readonly Measurement[], corrections: Corrections)
   const workMs = total((each) => workMsOf(each, each.light, corrections));
   const operations = total(({ light }) => only(light.samples, 'read', 'append', 'sync').length);
   const diskWorkMs = median(only(processes.flatMap(probedSamples), 'disk-work').map(({ ms }) => ms));
-  const restMs = Math.max(0, total(({ light }) => light.processorMs) - workMs - operations * diskWorkMs);
+  const restMs = Math.max(
+    0,
+    total(({ light }) => light.processorMs / light.slowdown) - workMs - operations * diskWorkMs,
+  );
   return {
     wakeUp: rounded((corrections.wakeUp * restMs) / workMs),
     diskWorkMs: rounded(corrections.diskWork * diskWorkMs),
@@ -114,7 +120,7 @@ function latencyOf(hops: readonly number[], { messages, waits }: Corrections): D
 
 function cpuOf(processes: readonly Measurement[], warmth: Warmth, corrections: Corrections) {
   const samples = processes.flatMap(probedSamples);
-  const stalls = processes.flatMap(({ heavy }) => only(heavy.samples, 'stall').map(({ ms }) => ms));
+  const stalls = processes.flatMap(({ heavy }) => only(heavy.samples, 'stall').map(({ ms }) => ms / heavy.slowdown));
   const timers = only(samples, 'timer').map(({ ms }) => ms * corrections.messages);
   const handled = only(samples, 'request', 'reply');
   const costOf = (messages: readonly Sample[]) => serviceTimeOf(messages, warmth, corrections);

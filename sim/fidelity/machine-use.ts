@@ -33,6 +33,11 @@ export function watchMachine(): (batches: readonly Batch[]) => MachineUse {
   };
 }
 
+/** How many times as long the store's work took because of steal time. */
+export function stealFactor({ stolen, own }: Pick<MachineUse, 'stolen' | 'own'>): number {
+  return own > 0 ? 1 + stolen / own : 1;
+}
+
 /** Whether the host of this virtual machine held its cores back. That comes in bursts, so another try may be spared. */
 export function wasStolenFrom({ stolen, own }: MachineUse): boolean {
   return stolen > MOST_STOLEN * own;

@@ -92,6 +92,7 @@ export class Cpu {
   /** Distinguishes the work of this process from that of the one before. */
   #round = 0;
   #lastEndMs = Number.NEGATIVE_INFINITY;
+  #sliceEndMs = Number.NEGATIVE_INFINITY;
 
   constructor(kernel: Kernel, gate: PauseGate, cores: number, speed: number, host?: SharedHost) {
     this.#host = host;
@@ -164,11 +165,19 @@ export class Cpu {
     const healthyMs = work.serviceMs / this.#speed;
     let durationMs = healthyMs;
     for (const overlay of this.overlays.active) durationMs = Math.max(durationMs, overlay.stretch(healthyMs));
-    if (this.#host !== undefined) durationMs += this.#host.bookCore(nowMs, healthyMs);
+    if (this.#host !== undefined) durationMs += this.#waitForCore(this.#host, nowMs, healthyMs);
     this.#running++;
     this.gauge.begin(nowMs);
     work.endMs = nowMs + durationMs;
     work.pausedMs = this.#gate.pausedMs(nowMs);
     this.#kernel.post(durationMs, work, work.op);
+  }
+
+  /** Work that follows other work at once does not wait, as long as the process's time slice lasts. Later arrivals wait for it. */
+  #waitForCore(host: SharedHost, nowMs: number, serviceMs: number): number {
+    const waitMs = host.bookCore(nowMs, serviceMs);
+    if (nowMs === this.#lastEndMs && nowMs < this.#sliceEndMs) return 0;
+    this.#sliceEndMs = nowMs + waitMs + host.sliceMs;
+    return waitMs;
   }
 }

@@ -69,10 +69,20 @@ describe('nodes of one host', () => {
     expect(timesOf(({ id, network }) => network.send(id, PING))).toEqual(times);
   });
 
-  it('wait for a core before and after a disk operation', () => {
+  it.each([
+    [undefined, [10, 20, 30, 40, 50, 60]],
+    [15, [10, 20, 20, 30, 50, 60]],
+    [100, [10, 20, 20, 30, 30, 40]],
+  ])('keep their core for further work within a slice of %s ms', (sliceMs, times) => {
+    const { timesOf } = threeNodes({ costs: { default: fixed(10) } }, { cores: 1, sliceMs });
+    const ping = ({ id, network }: Host) => id !== 'c' && [1, 2, 3].map(() => network.send(id, PING));
+    expect(timesOf(ping)).toEqual(times);
+  });
+
+  it('wait for a core before and after a disk operation, and twice more in a sync', () => {
     const host = new SharedHost({ cores: 1 }, new Kernel('wake').stream('scheduler'));
     host.bookCore(0, 3);
-    expect([host.bookDisk(1, 9, 9), host.bookDisk(4, 9, 9)]).toEqual([4, 0]);
+    expect([host.bookDisk(1, 9, 9), host.bookDisk(1, 9, 9, true), host.bookDisk(4, 9, 9)]).toEqual([4, 8, 0]);
   });
 
   it.each([

@@ -26,11 +26,15 @@ export class Servers {
 
 /** A disk operation wakes a helper thread, and its end wakes the process. Each waits for a core. */
 const WAKE_UPS = 2;
+/** A sync also sleeps while its data is written, and again for the flush. */
+const SYNC_WAKE_UPS = 4;
 /** Mean length of the bursts in which overhead takes a core: about a time slice of Linux's scheduler. */
 const BURST_MS = 2;
 
 /** The cores and the disk for which the nodes of one host compete, after each has passed its own queues. */
 export class SharedHost {
+  /** How long a process with more work may keep its core. */
+  readonly sliceMs: number;
   readonly #cores: Servers | undefined;
   readonly #coreMsPerMs: number;
   readonly #wakeUp: number;
@@ -43,9 +47,10 @@ export class SharedHost {
   #untilBurstMs = 0;
 
   constructor(
-    { cores, background = 0, wakeUp = 0, diskWorkMs = 0, jitter, diskQueueDepth }: HostSpec,
+    { cores, background = 0, wakeUp = 0, diskWorkMs = 0, sliceMs = 0, jitter, diskQueueDepth }: HostSpec,
     random: RandomStream,
   ) {
+    this.sliceMs = sliceMs;
     this.#random = random;
     this.#jitter = jitter ? new Sampler({ kind: 'lognormal', meanMs: 1, sigma: jitter }) : undefined;
     this.#cores = cores === undefined ? undefined : new Servers(cores);
@@ -63,8 +68,8 @@ export class SharedHost {
   }
 
   /** Returns how long the operation waits for the disk and for cores. */
-  bookDisk(nowMs: number, accessMs: number, transferMs: number): number {
-    const coresMs = WAKE_UPS * this.#jittered((this.#cores?.freeMs ?? 0) - nowMs);
+  bookDisk(nowMs: number, accessMs: number, transferMs: number, isSync = false): number {
+    const coresMs = (isSync ? SYNC_WAKE_UPS : WAKE_UPS) * this.#jittered((this.#cores?.freeMs ?? 0) - nowMs);
     this.#addOverhead(nowMs, this.#diskWorkMs);
     if (this.#diskSlots === undefined) return coresMs;
     return (

@@ -130,6 +130,11 @@ export const hostSpecSchema = z.strictObject({
     .optional()
     .describe('like `background`, but only for work that finds an idle core, so it falls as the host fills up'),
   diskWorkMs: z.number().nonnegative().optional().describe('time on these cores for each disk operation'),
+  sliceMs: z
+    .number()
+    .positive()
+    .optional()
+    .describe('a process that has more work keeps its core for up to this time; if absent, it waits for one each time'),
   jitter: sigma
     .optional()
     .describe(

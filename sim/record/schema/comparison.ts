@@ -77,7 +77,7 @@ const liveSchema = z.strictObject({
         .describe(
           'cores; how many the trial and other programs kept busy, and the host of a virtual machine held back',
         ),
-      drift: z.number().optional().describe('time of a reference task over its time in the calibration'),
+      drift: z.number().optional().describe('how many times as long work took as in the machine file'),
       figures: z.array(liveFigureSchema),
     }),
   ),
