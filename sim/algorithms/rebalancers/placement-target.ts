@@ -89,5 +89,5 @@ export const placementTarget: RebalancerDefinition<z.output<typeof options>> = {
   complexity: 'O(partitions × replication²) per plan',
   weakness: 'Ignores load: it is as even as the placement is, and hot partitions stay where they are.',
   options,
-  create: (_context, { holdMs }) => ({ plan: (view) => plan(view, holdMs), whyNone }),
+  create: (_context, { holdMs }) => ({ plan: (view) => plan(view, holdMs), whyNone, restsAtTarget: true }),
 };

@@ -114,6 +114,8 @@ export interface Rebalancer {
    * uneven the nodes are.
    */
   whyNone?(view: RebalanceView): Standstill | undefined;
+  /** True if it changes nothing while the `replicas` of every partition equal its `target`. It is then asked less often. */
+  readonly restsAtTarget?: boolean;
 }
 
 /**

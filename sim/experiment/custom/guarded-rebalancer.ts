@@ -26,10 +26,12 @@ export function guardedRebalancer(
 }
 
 class GuardedRebalancer implements Rebalancer {
+  readonly restsAtTarget: boolean;
   readonly #inner: Rebalancer;
   readonly #watch: CallWatch;
 
   constructor(inner: Rebalancer, watch: CallWatch) {
+    this.restsAtTarget = inner.restsAtTarget === true;
     this.#inner = inner;
     this.#watch = watch;
   }

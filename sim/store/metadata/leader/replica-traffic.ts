@@ -4,6 +4,12 @@ import type { PartitionTraffic } from '../../messages/node.ts';
 
 const idle: Traffic = { requestsPerS: 0, bytesPerS: 0, writtenBytesPerS: 0, topKeyPerS: 0 };
 
+/** Indexed only when it is read: most reports are replaced before that. */
+interface Report {
+  readonly traffic: readonly PartitionTraffic[];
+  byPartition: ReadonlyMap<number, Traffic> | undefined;
+}
+
 interface Expected {
   readonly traffic: Traffic;
   readonly untilMs: number;
@@ -17,7 +23,7 @@ interface Expected {
  */
 export class ReplicaTraffic {
   readonly #settleMs: number;
-  readonly #reported = new Map<NodeId, ReadonlyMap<number, Traffic>>();
+  readonly #reported = new Map<NodeId, Report>();
   readonly #expected = new Map<string, Expected>();
 
   /** @param settleMs - How long a new replica counts with its predecessor's traffic. */
@@ -26,9 +32,7 @@ export class ReplicaTraffic {
   }
 
   report(node: NodeId, traffic: readonly PartitionTraffic[]): void {
-    const byPartition = new Map<number, Traffic>();
-    for (const each of traffic) byPartition.set(each.partition, each);
-    this.#reported.set(node, byPartition);
+    this.#reported.set(node, { traffic, byPartition: undefined });
   }
 
   /** `to` serves from now on what `from` did. */
@@ -49,7 +53,10 @@ export class ReplicaTraffic {
   of(partition: number, node: NodeId, nowMs: number): Traffic {
     const expected = this.#expected.size === 0 ? undefined : this.#expected.get(keyOf(partition, node));
     if (expected !== undefined && nowMs < expected.untilMs) return expected.traffic;
-    return this.#reported.get(node)?.get(partition) ?? idle;
+    const report = this.#reported.get(node);
+    if (report === undefined) return idle;
+    report.byPartition ??= new Map(report.traffic.map((each) => [each.partition, each]));
+    return report.byPartition.get(partition) ?? idle;
   }
 }
 

@@ -1,4 +1,5 @@
 import { AlgorithmError } from '../../../algorithms/algorithm.ts';
+import type { ClusterMap } from '../../../algorithms/cluster-map.ts';
 import type { Placement, PlacementNode, PlacementTable } from '../../../algorithms/placements/placement.ts';
 import { createPlacement } from '../../../algorithms/placements/registry.ts';
 import type { NodeId } from '../../../host.ts';
@@ -23,6 +24,8 @@ export class PlacementTargets {
   #latest: Placement | string | undefined;
   #origin: PlacementOrigin | undefined;
   #targets: readonly (readonly NodeId[])[] = [];
+  /** The last map that was found to match the targets. */
+  #reachedBy: ClusterMap | undefined;
   /** The shared domain of the first degraded partition; undefined if all are in distinct zones. */
   degraded: 'zone' | 'rack' | 'host' | undefined;
 
@@ -42,8 +45,21 @@ export class PlacementTargets {
     if (placedBy !== this.#placedBy) this.#last = this.#rebuild(placedBy);
     this.#members = members;
     this.#placedBy = placedBy;
+    this.#reachedBy = undefined;
     this.#targets = this.#compute(nodes);
     return this.#targets;
+  }
+
+  /** Whether every partition has exactly the owners of {@link current}, in their order. */
+  areReached(): boolean {
+    const targets = this.current();
+    const { map } = this.#state;
+    if (map === this.#reachedBy) return true;
+    const areReached = map.partitions.every(({ replicas }, number) =>
+      replicas.every((node, at) => node === targets[number]?.[at]),
+    );
+    if (areReached) this.#reachedBy = map;
+    return areReached;
   }
 
   /** The placement state to commit with the first owners that the current targets choose; undefined if there is none. */

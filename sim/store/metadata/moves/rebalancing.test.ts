@@ -4,7 +4,10 @@ import type { PlannedMove, RebalancerDefinition, RebalanceView } from '../../../
 import { TestCluster } from '../../testdata/test-cluster.ts';
 import type { MetadataConfig } from '../config.ts';
 
-function rebalancer(plan: (view: RebalanceView) => readonly PlannedMove[]): MetadataConfig['rebalancer'] {
+function rebalancer(
+  plan: (view: RebalanceView) => readonly PlannedMove[],
+  restsAtTarget = false,
+): MetadataConfig['rebalancer'] {
   const own: RebalancerDefinition<unknown> = {
     name: 'own',
     summary: '-',
@@ -12,7 +15,7 @@ function rebalancer(plan: (view: RebalanceView) => readonly PlannedMove[]): Meta
     complexity: '-',
     weakness: '-',
     options: z.strictObject({}),
-    create: () => ({ plan }),
+    create: () => ({ plan, restsAtTarget }),
   };
   return { name: own };
 }
@@ -63,6 +66,23 @@ describe('a dry run', () => {
     for (const { held } of rest.moves) expect(held).toMatch(/^the plan would raise/);
     expect(made.map().nodes.find(({ id }) => id === 'data-5')?.membership).toBe('active');
   });
+});
+
+it('a rebalancer that rests at its target is asked only for reports, until the target changes', () => {
+  let asked = 0;
+  const count = () => {
+    asked += 1;
+    return [];
+  };
+  const made = cluster({ rebalancer: rebalancer(count, true) });
+  const askedIn = (ms: number) => {
+    asked = 0;
+    made.run(ms);
+    return asked;
+  };
+  expect(askedIn(30_000)).toBeLessThan(5);
+  made.addNode('data-5', 'a');
+  expect(askedIn(30_000)).toBeGreaterThan(80);
 });
 
 describe('rebalancing waits', () => {

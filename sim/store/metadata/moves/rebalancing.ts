@@ -73,6 +73,11 @@ export class Rebalancing {
       this.#idleGapMs = FIRST_GAP_MS;
       return [];
     }
+    // Building the view is most of the work of a quiet round.
+    if (this.#rebalancer.restsAtTarget && this.#targets.areReached() && !this.#isIdleReportDue()) {
+      this.remaining = [];
+      return [];
+    }
     const view = viewOf(this.#leader, this.#targets);
     const { plan, rising } = this.#plan(view, reservations);
     this.remaining = plan;
@@ -132,11 +137,14 @@ export class Rebalancing {
 
   /** Reports why nothing moves, at growing intervals while nothing does. */
   #reportIdle(chose: string, reason: () => { readonly why: string; readonly rejected: readonly Rejection[] }): void {
-    const nowMs = this.#leader.clock.nowMs();
-    if (nowMs - this.#idleReportedMs < this.#idleGapMs) return;
-    this.#idleReportedMs = nowMs;
+    if (!this.#isIdleReportDue()) return;
+    this.#idleReportedMs = this.#leader.clock.nowMs();
     this.#idleGapMs *= 2;
     this.#leader.decide({ by: 'rebalance', subject: 'balance', chose, ...reason() });
+  }
+
+  #isIdleReportDue(): boolean {
+    return this.#leader.clock.nowMs() - this.#idleReportedMs >= this.#idleGapMs;
   }
 
   #serve({ kind, partition, node, why }: ServingChange): void {
