@@ -36,8 +36,8 @@ describe('the fit', () => {
 
   it('settles although the slopes of its start are far too flat', async () => {
     const steep = ({ writes }: Corrections) => queue({ ...truth, writes: 1 + writes ** 6 });
-    const { writes } = await fitCorrections(await steep({ ...truth, writes: 1.05 }), steep, false);
-    expect(writes).toBeCloseTo(1.05, 1);
+    const { writes } = await fitCorrections(await steep({ ...truth, writes: 1.2 }), steep, false);
+    expect(writes).toBeCloseTo(1.2, 1);
   });
 
   it('raises no time beyond the usual on a disturbed machine', async () => {

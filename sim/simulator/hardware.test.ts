@@ -79,6 +79,22 @@ describe('nodes of one host', () => {
     expect(timesOf(ping)).toEqual(times);
   });
 
+  it('lose their core when they sleep, however long the slice', () => {
+    const { timesOf } = threeNodes({ costs: { default: fixed(10) } }, { cores: 1, sliceMs: 1e6 });
+    const ping = ({ id, network }: Host) => id !== 'c' && network.send(id, PING);
+    timesOf(ping);
+    expect(timesOf(ping)).toEqual([10, 20, 1_010, 1_020]);
+  });
+
+  it('wait longer for a sync than for another disk operation', () => {
+    const { timesOf, handler } = threeNodes({ timer: fixed(10) }, { cores: 1 }, { seekMs: 1, syncMs: 1 });
+    const times = timesOf(({ id, timers, disk }) => {
+      const onTimer = () => [disk.list(handler, 0), disk.sync('log', handler, 0)];
+      if (id === 'a') timers.after(0, { onTimer }, 0);
+    });
+    expect(times).toEqual([21, 41]);
+  });
+
   it('wait for a core before and after a disk operation, and twice more in a sync', () => {
     const host = new SharedHost({ cores: 1 }, new Kernel('wake').stream('scheduler'));
     host.bookCore(0, 3);

@@ -80,7 +80,8 @@ it('a rebalancer that rests at its target is asked only for reports, until the t
     made.run(ms);
     return asked;
   };
-  expect(askedIn(30_000)).toBeLessThan(5);
+  expect(askedIn(30_000)).toBeOneOf([1, 2, 3]);
+  expect(askedIn(60_000)).toBeOneOf([1, 2]);
   made.addNode('data-5', 'a');
   expect(askedIn(30_000)).toBeGreaterThan(80);
 });
