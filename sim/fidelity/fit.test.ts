@@ -35,7 +35,7 @@ describe('the fit', () => {
   });
 
   it('settles although the slopes of its start are far too flat', async () => {
-    const steep = ({ writes }: Corrections) => queue({ ...truth, writes: 1 + writes ** 6 });
+    const steep = ({ writes }: Corrections) => queue({ ...truth, writes: 1 + Math.exp(6 * Math.log(writes)) });
     const { writes } = await fitCorrections(await steep({ ...truth, writes: 1.2 }), steep, false);
     expect(writes).toBeCloseTo(1.2, 1);
   });
