@@ -60,6 +60,22 @@ describe('the failure detector', () => {
     expect(judge(node('down'), 4_100)).toEqual([]);
   });
 
+  it('leaves a node suspect after a change of leader, until it beats', () => {
+    const { detector, judge } = stage();
+    expect(judge(node('suspect'), 100)).toEqual([]);
+    detector.beat('n', 200);
+    expect(judge(node('suspect'), 300)).toMatchObject([{ liveness: 'up', why: 'beats again' }]);
+  });
+
+  it('does not take the grace period after safe mode for a heartbeat', () => {
+    const { detector, judge } = stage();
+    detector.beat('n', 100);
+    detector.extendGrace(30_000);
+    expect(judge(node('suspect'), 30_000)).toEqual([]);
+    expect(judge(node('suspect'), 35_000)).toEqual([]);
+    expect(judge(node('suspect'), 35_001)).toMatchObject([{ liveness: 'down' }]);
+  });
+
   it('lets no lease outlast the silence after which a node is down', () => {
     const { detector, judge } = stage();
     for (let ms = 0; ms <= 10_000; ms += 10) {
@@ -103,6 +119,7 @@ describe('the failure detector', () => {
   it('keeps the hold-down across a change of leader, since the flaps are in the log', () => {
     const record = node('suspect', { falls: 3, fellMs: 90_000, registeredMs: 100_000 });
     const successor = new FailureDetector(settings, new PeerReports(settings), [record], 7);
+    successor.beat('n', 8);
     expect(successor.judge([record], { nowMs: 8, clusterMs: 109_999, mayMarkDown: true })).toEqual([]);
     expect(successor.judge([record], { nowMs: 8, clusterMs: 110_001, mayMarkDown: true })).toMatchObject([
       { liveness: 'up' },

@@ -29,6 +29,8 @@ export class FailureDetector {
   readonly #peers: PeerReports;
   readonly #lastBeatMs = new Map<NodeId, number>();
   readonly #admittedMs = new Map<NodeId, number>();
+  /** The last heartbeat that really came. A grace period moves `#lastBeatMs` without one. */
+  readonly #heardMs = new Map<NodeId, number>();
 
   /** A new leader gives every node a whole lease before it judges. */
   constructor(settings: MetadataSettings, peers: PeerReports, nodes: readonly NodeRecord[], nowMs: number) {
@@ -48,12 +50,13 @@ export class FailureDetector {
   }
 
   registered(id: NodeId, nowMs: number): void {
-    this.#lastBeatMs.set(id, nowMs);
+    this.beat(id, nowMs);
     this.#peers.clear(id);
   }
 
   beat(id: NodeId, nowMs: number): void {
     this.#lastBeatMs.set(id, nowMs);
+    this.#heardMs.set(id, nowMs);
   }
 
   /** Whether the node may still consider itself registered. */
@@ -108,10 +111,15 @@ export class FailureDetector {
     if (Math.min(silentMs, returnsMs) > this.#settings.downAfterMs && mayMarkDown)
       return { liveness: 'down', why: silent };
     if (silentMs > this.#settings.suspectAfterMs) return { liveness: 'suspect', why: silent };
+    if (record.liveness === 'suspect' && !this.#wasHeard(id, nowMs)) return { liveness: 'suspect', why: silent };
     if (this.heldMs(record, clusterMs) > 0) return { liveness: 'suspect', why: 'flapping' };
     const reported = this.#peers.verdict(id, nowMs);
     if (reported !== undefined) return { liveness: 'suspect', why: reported };
     return { liveness: 'up', why: record.falls > 1 ? 'has beaten steadily again' : 'beats again' };
+  }
+
+  #wasHeard(id: NodeId, nowMs: number): boolean {
+    return nowMs - (this.#heardMs.get(id) ?? Number.NEGATIVE_INFINITY) <= this.#settings.suspectAfterMs;
   }
 
   /** How often it has gone down recently if it goes down now. */
