@@ -39,7 +39,7 @@ function outcomes({ expectations }: Scorecard): Html | null {
     const cameTrue = trueOn === seeds;
     const howOften =
       seeds === 1
-        ? ''
+        ? ' on one seed'
         : cameTrue
           ? ` on ${seeds === 2 ? 'both' : `all ${seeds}`} seeds`
           : ` on ${seeds - trueOn} of ${seeds} seeds`;
