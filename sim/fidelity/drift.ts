@@ -1,4 +1,3 @@
-import { mean } from 'simple-statistics';
 import { machineOf, type Role } from '../experiment/cluster/machines.ts';
 import type { ClusterSpec, FaultInput, TrialScenario } from '../experiment/scenario.ts';
 import type { MachineFile } from '../experiment/scenario-file/machine-file.ts';
@@ -7,32 +6,9 @@ import type { Distribution } from '../simulator/spec.ts';
 import { type MachineUse, stealFactor } from './machine-use.ts';
 
 /**
- * The speed of a machine drifts with its clock rate and, if it is virtual, with its neighbours. A fixed reference task that shares
- * nothing with the store measures the drift, together with steal time, so that it does not count as an error of the model.
+ * The speed of a machine drifts with its clock rate and, if it is virtual, with its neighbours. The reference task and steal time
+ * measure the drift, so that it does not count as an error of the model.
  */
-
-const EVERY_MS = 40;
-/** The slowest runs were interrupted. A median would jump, since a core is either shared or not. */
-const KEPT_SHARE = 0.9;
-/** Machine files hold the time for this document, so it must not change. */
-const DOCUMENT = Array.from({ length: 50 }, (_, i) => ({ id: `block-${i}`, size: i * 1_000, nodes: ['a', 'b', 'c'] }));
-
-/** Repeats the reference task until the returned function is called, which gives its mean time in ms. */
-export function timeReferenceTask(): () => number {
-  const times: number[] = [];
-  const run = () => {
-    const startMs = performance.now();
-    // Native code, whose speed does not depend on what Node has compiled so far.
-    JSON.parse(JSON.stringify(DOCUMENT));
-    times.push(performance.now() - startMs);
-  };
-  const timer = setInterval(run, EVERY_MS).unref();
-  return () => {
-    clearInterval(timer);
-    run();
-    return Number(mean(times.sort((a, b) => a - b).slice(0, Math.ceil(KEPT_SHARE * times.length))).toPrecision(3));
-  };
-}
 
 type Measured = NonNullable<MachineFile['measured']>;
 type Timed = { readonly referenceMs: number; readonly use: Pick<MachineUse, 'own' | 'stolen'> };

@@ -13,13 +13,13 @@ import { trafficOf } from '../experiment/trial.ts';
 import { UserError } from '../experiment/user-error.ts';
 import type { RunRecord } from '../record/schema.ts';
 import { freePorts } from '../serve/free-ports.ts';
-import { timeReferenceTask } from './drift.ts';
 import { type ClusterLog, LiveCluster } from './live-cluster.ts';
 import { type LiveFault, liveFaults, playableSpecs, playFault, startsOf } from './live-faults.ts';
 import { type LiveRecord, liveRecord } from './live-record.ts';
 import { type MachineUse, wasStolenFrom, watchMachine } from './machine-use.ts';
 import { ProcessPool } from './process-pool.ts';
 import { type ClusterPlan, machineMs, type ProbeScope, type ScenarioSource } from './protocol.ts';
+import { withReferenceTask } from './reference-task.ts';
 import { rehearsalCluster } from './rehearsal.ts';
 
 /** Node needs about this long to compile the store's hot code. */
@@ -204,15 +204,17 @@ async function play(cluster: LiveCluster, trial: LiveTrial, planned: readonly Li
   const { log, signal } = cluster;
   const measure = async () => {
     await sleep(SETTLE_MS + warmup, undefined, { signal });
-    const [first, endWatch, endReference] = [log.batches.length, watchMachine(), timeReferenceTask()];
+    const [first, endWatch] = [log.batches.length, watchMachine()];
     await sleep(duration - warmup, undefined, { signal });
-    return { use: endWatch(log.batches), referenceMs: endReference(), batches: log.batches.slice(first) };
+    return { use: endWatch(log.batches), batches: log.batches.slice(first) };
   };
-  const [measured, faults] = await Promise.all([
-    measure(),
-    Promise.all(planned.map((fault) => playFault(cluster, fault, originMs, duration))),
-    cluster.askClients({ kind: 'play', originMs }),
-  ]);
+  const [[measured, faults], referenceMs] = await withReferenceTask(() =>
+    Promise.all([
+      measure(),
+      Promise.all(planned.map((fault) => playFault(cluster, fault, originMs, duration))),
+      cluster.askClients({ kind: 'play', originMs }),
+    ]),
+  );
   await cluster.askAll({ kind: 'report' });
-  return { ...measured, record: liveRecord(simulated, cluster.nodes, log, originMs, faults) };
+  return { ...measured, referenceMs, record: liveRecord(simulated, cluster.nodes, log, originMs, faults) };
 }
