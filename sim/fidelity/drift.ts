@@ -15,7 +15,7 @@ type Timed = { readonly referenceMs: number; readonly use: Pick<MachineUse, 'own
 
 /**
  * How many times as long the store's work takes in a run as without steal time, and with a reference task of `usualMs`. The task
- * scatters more than the store, so only the root of its ratio counts: over 25 trials, the median of gets went with its power of 0.4.
+ * scatters more than the store, so only the root of its ratio counts. The root is empirical.
  */
 export function slowdownOf({ referenceMs, use }: Timed, usualMs: number): number {
   return Math.sqrt(referenceMs / usualMs) * stealFactor(use);

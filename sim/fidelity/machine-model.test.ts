@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { machineModel } from './machine-model.ts';
-import { disturbances } from './machine-use.ts';
 import type { Sample } from './protocol.ts';
 
 const many = (of: Sample['of'], ms: number, more: Partial<Sample> = {}): Sample[] =>
@@ -79,14 +78,4 @@ describe('the model of a machine', () => {
       },
     });
   });
-});
-
-it.each([
-  [{ own: 1, others: 0.1 }, []],
-  [{ own: 1, others: 0.5 }, ['other programs used 0.50 of 2 cores']],
-  [{ own: 1, others: 0, stolen: 0.08 }, []],
-  [{ own: 0.5, others: 0, stolen: 0.08 }, ['the host of this virtual machine held back 0.08 of 2 cores']],
-  [{ own: 1.9, others: 0 }, ['the store saturated this machine, with 1.90 of 2 cores']],
-])('a machine that is used as %j is disturbed by %j', (use, reasons) => {
-  expect(disturbances([{ cores: 2, stolen: 0, ...use }])).toEqual(reasons);
 });

@@ -20,16 +20,25 @@ export const MOST = { others: 0.1, own: 0.85 };
 /** Share of the store's own use. Stolen time delays requests directly, so this much would take up the target for medians. */
 const MOST_STOLEN = 0.1;
 
+function readCounters() {
+  const [atMs, allCores] = [machineMs(), cpus().length];
+  return { atMs, allCores, idleMs: idleMs(), processorMs: processorMs(), stolenMs: linuxMs('steal') };
+}
+
 /** Starts measuring CPU use. The returned function stops it, given the reports of the store's processes. */
-export function watchMachine(): (batches: readonly Batch[]) => MachineUse {
-  const before = { atMs: machineMs(), idleMs: idleMs(), processorMs: processorMs(), stolenMs: linuxMs('steal') };
+export function watchMachine(
+  read = readCounters,
+): (batches: readonly Pick<Batch, 'atMs' | 'processorMs'>[]) => MachineUse {
+  const before = read();
   return (batches) => {
-    const elapsedMs = machineMs() - before.atMs;
+    const after = read();
+    const meanOf = (counter: keyof typeof after) => (after[counter] - before[counter]) / (after.atMs - before.atMs);
     const storeMs = batches.reduce((sum, batch) => (batch.atMs > before.atMs ? sum + batch.processorMs : sum), 0);
-    const own = (storeMs + processorMs() - before.processorMs) / elapsedMs;
-    const busy = cpus().length - (idleMs() - before.idleMs) / elapsedMs;
-    const stolen = (linuxMs('steal') - before.stolenMs) / elapsedMs;
-    return { cores: availableParallelism(), own, others: Math.max(0, busy - own), stolen };
+    const own = storeMs / (after.atMs - before.atMs) + meanOf('processorMs');
+    const stolen = meanOf('stolenMs');
+    // A core that is held back is not idle, though no program runs on it.
+    const others = Math.max(0, after.allCores - meanOf('idleMs') - stolen - own);
+    return { cores: availableParallelism(), own, others, stolen };
   };
 }
 
