@@ -69,8 +69,9 @@ export class Connection {
       if (frame.type === 'request' || frame.type === 'message') return false;
       if (frame.type === 'reply') this.#socket.pause();
     }
-    this.#socket.cork();
-    for (const piece of encodeFrame(frame)) this.#socket.write(piece);
+    const pieces = encodeFrame(frame);
+    if (pieces.length > 1) this.#socket.cork();
+    for (const piece of pieces) this.#socket.write(piece);
     this.#socket.uncork();
     return true;
   }

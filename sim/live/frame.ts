@@ -17,13 +17,14 @@ export type Frame =
   | { readonly type: 'abort'; readonly call: number };
 
 const PREFIX_BYTES = 12;
+const BLANK_PREFIX = ' '.repeat(PREFIX_BYTES);
 /** A peer that announces more is broken, and is cut off. */
 const LARGEST_HEADER_BYTES = 64 * 1024 * 1024;
 const LARGEST_BODY_BYTES = 1024 * 1024 * 1024;
 
 const call = z.number().int().positive();
 /** The body's bytes travel behind the header; here is only its declared size. */
-const message = z.looseObject({
+const message = z.object({
   kind: z.string(),
   body: z.strictObject({ sizeBytes: z.number().nonnegative() }).optional(),
   controlBytes: z.number().nonnegative().optional(),
@@ -43,69 +44,66 @@ export function encodeFrame(frame: Frame): Uint8Array[] {
     'message' in frame && body !== undefined
       ? { ...frame, message: { ...frame.message, body: { sizeBytes: body.sizeBytes } } }
       : frame;
-  const json = Buffer.from(JSON.stringify(bare));
-  const bodyBytes = body?.bytes ?? new Uint8Array(0);
-  const prefix = Buffer.allocUnsafe(PREFIX_BYTES);
-  prefix.writeUInt32BE(json.length, 0);
-  prefix.writeUInt32BE(bodyBytes.length, 4);
-  prefix.writeUInt32BE(crc32(json), 8);
-  return bodyBytes.length === 0 ? [prefix, json] : [prefix, json, bodyBytes];
+  const head = Buffer.from(BLANK_PREFIX + JSON.stringify(bare));
+  head.writeUInt32BE(head.length - PREFIX_BYTES, 0);
+  head.writeUInt32BE(body?.bytes.length ?? 0, 4);
+  head.writeUInt32BE(crc32(head.subarray(PREFIX_BYTES)), 8);
+  return body === undefined || body.bytes.length === 0 ? [head] : [head, body.bytes];
 }
 
 /** Puts frames together from the pieces in which a socket delivers them. */
 export class FrameReader {
   #pieces: Buffer[] = [];
   #waitingBytes = 0;
+  /** Length of the next frame, or of its prefix while that is incomplete. */
+  #neededBytes = PREFIX_BYTES;
 
   /**
-   * Takes what has arrived and returns the frames that are now complete.
+   * Takes what has arrived and returns the frames that are now complete. Their bodies may be views of `piece`.
    *
    * @throws Error if that is not the protocol; the connection is then of no more use.
    */
   push(piece: Buffer): Frame[] {
     this.#pieces.push(piece);
     this.#waitingBytes += piece.length;
+    if (this.#waitingBytes < this.#neededBytes) return [];
+    const bytes = this.#pieces.length === 1 ? piece : Buffer.concat(this.#pieces, this.#waitingBytes);
     const frames: Frame[] = [];
+    let at = 0;
     for (;;) {
-      const prefix = this.#peek(PREFIX_BYTES);
-      if (prefix === undefined) return frames;
-      const headerBytes = prefix.readUInt32BE(0);
-      const bodyBytes = prefix.readUInt32BE(4);
-      if (headerBytes > LARGEST_HEADER_BYTES || bodyBytes > LARGEST_BODY_BYTES) {
-        throw new Error(`frame of ${headerBytes} + ${bodyBytes} bytes exceeds the limit`);
-      }
-      const whole = this.#peek(PREFIX_BYTES + headerBytes + bodyBytes);
-      if (whole === undefined) return frames;
-      this.#pieces = whole.length === this.#waitingBytes ? [] : [this.#joined().subarray(whole.length)];
-      this.#waitingBytes -= whole.length;
-      if (crc32(whole.subarray(PREFIX_BYTES, PREFIX_BYTES + headerBytes)) !== prefix.readUInt32BE(8))
-        throw new Error('frame was damaged on the way: its checksum does not match');
-      frames.push(decode(whole.subarray(PREFIX_BYTES), headerBytes));
+      this.#neededBytes = bytes.length - at < PREFIX_BYTES ? PREFIX_BYTES : frameBytes(bytes, at);
+      if (bytes.length - at < this.#neededBytes) break;
+      frames.push(decode(bytes, at, at + this.#neededBytes));
+      at += this.#neededBytes;
     }
-  }
-
-  /** The first `length` bytes, without taking them; undefined while they are not all there. */
-  #peek(length: number): Buffer | undefined {
-    if (this.#waitingBytes < length) return undefined;
-    const first = this.#pieces[0];
-    return (first !== undefined && first.length >= length ? first : this.#joined()).subarray(0, length);
-  }
-
-  #joined(): Buffer {
-    const [only] = this.#pieces;
-    if (this.#pieces.length === 1 && only !== undefined) return only;
-    const joined = Buffer.concat(this.#pieces, this.#waitingBytes);
-    this.#pieces = [joined];
-    return joined;
+    this.#waitingBytes = bytes.length - at;
+    this.#pieces = this.#waitingBytes === 0 ? [] : [bytes.subarray(at)];
+    return frames;
   }
 }
 
-function decode(content: Buffer, headerBytes: number): Frame {
-  const json: unknown = JSON.parse(content.toString('utf8', 0, headerBytes));
-  const frame = header.parse(json);
-  if (!('message' in frame)) return frame;
-  const { body, ...bare } = frame.message;
-  if (body === undefined) return { ...frame, message: bare };
-  const bytes = new Uint8Array(content.subarray(headerBytes));
-  return { ...frame, message: { ...bare, body: { sizeBytes: body.sizeBytes, bytes } } };
+function frameBytes(bytes: Buffer, start: number): number {
+  const headerBytes = bytes.readUInt32BE(start);
+  const bodyBytes = bytes.readUInt32BE(start + 4);
+  if (headerBytes > LARGEST_HEADER_BYTES || bodyBytes > LARGEST_BODY_BYTES)
+    throw new Error(`frame of ${headerBytes} + ${bodyBytes} bytes exceeds the limit`);
+  return PREFIX_BYTES + headerBytes + bodyBytes;
+}
+
+function decode(bytes: Buffer, start: number, end: number): Frame {
+  const bodyStart = start + PREFIX_BYTES + bytes.readUInt32BE(start);
+  if (crc32(bytes.subarray(start + PREFIX_BYTES, bodyStart)) !== bytes.readUInt32BE(start + 8))
+    throw new Error('frame was damaged on the way: its checksum does not match');
+  const frame: unknown = JSON.parse(bytes.toString('utf8', start + PREFIX_BYTES, bodyStart));
+  // Only checked: a copy of each message would cost more than parsing it.
+  header.parse(frame);
+  const body = (frame as { message?: { body?: { bytes: Uint8Array } } }).message?.body;
+  if (body !== undefined) body.bytes = bodyIn(bytes, bodyStart, end);
+  return frame as Frame;
+}
+
+/** A small body is copied, since a cache that kept a view would keep the whole buffer. */
+function bodyIn({ buffer, byteOffset }: Buffer, start: number, end: number): Uint8Array {
+  const view = new Uint8Array(buffer, byteOffset + start, end - start);
+  return 2 * view.length > buffer.byteLength ? view : view.slice();
 }

@@ -1,4 +1,4 @@
-import { constants } from 'node:fs';
+import { constants, read as readAt } from 'node:fs';
 import { type FileHandle, open, unlink } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { DiskError, DiskResult } from '../host.ts';
@@ -77,14 +77,18 @@ export class LiveFile {
   read(offset: number, lengthBytes: number): Promise<DiskResult> {
     if (offset + lengthBytes > this.lengthBytes) return Promise.resolve(failed('out-of-range'));
     const rewrite = this.#rewrites.findLast(({ fromBytes }) => fromBytes < offset + lengthBytes || fromBytes === 0);
-    const read = Promise.resolve(rewrite?.done).then(() =>
-      attempt(async () => {
-        const bytes = await readFully(await this.#open(), offset, lengthBytes);
-        return bytes.length < lengthBytes ? failed('out-of-range') : { ok: true, bytes };
-      }),
-    );
+    const read = new Promise<DiskResult>((resolve) => {
+      const end = (result: DiskResult) => {
+        this.#reads.delete(read);
+        resolve(result);
+      };
+      const begin = ({ fd }: FileHandle) => readFully(fd, new Uint8Array(lengthBytes), offset, 0, end);
+      if (rewrite === undefined && this.#handle !== undefined) return begin(this.#handle);
+      Promise.resolve(rewrite?.done)
+        .then(() => this.#open())
+        .then(begin, (error) => end(failed(diskErrorOf(error))));
+    });
     this.#reads.add(read);
-    void read.then(() => this.#reads.delete(read));
     return read;
   }
 
@@ -192,16 +196,20 @@ export async function writeFully(file: FileHandle, bytes: Uint8Array, offset: nu
   }
 }
 
-/** Reads exactly `lengthBytes` at `offset`; fewer if the file ends there. */
-export async function readFully(file: FileHandle, offset: number, lengthBytes: number): Promise<Uint8Array> {
-  const bytes = new Uint8Array(lengthBytes);
-  let done = 0;
-  while (done < lengthBytes) {
-    const { bytesRead } = await file.read(bytes, done, lengthBytes - done, offset + done);
-    if (bytesRead === 0) return bytes.subarray(0, done);
-    done += bytesRead;
-  }
-  return bytes;
+/** Fills `bytes` from `offset` on, of which `doneBytes` are there. A `FileHandle`'s own read costs more processor time. */
+function readFully(
+  fd: number,
+  bytes: Uint8Array,
+  offset: number,
+  doneBytes: number,
+  end: (result: DiskResult) => void,
+): void {
+  readAt(fd, bytes, doneBytes, bytes.length - doneBytes, offset + doneBytes, (error, readBytes) => {
+    if (error) end(failed(diskErrorOf(error)));
+    else if (doneBytes + readBytes === bytes.length) end({ ok: true, bytes });
+    else if (readBytes === 0) end(failed('out-of-range'));
+    else readFully(fd, bytes, offset, doneBytes + readBytes, end);
+  });
 }
 
 /** Makes the names in a directory durable: a new file, or a removal. */

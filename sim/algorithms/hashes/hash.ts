@@ -188,6 +188,9 @@ function slice(tables: Int32Array, at: number): number {
   return tables[at] ?? 0;
 }
 
+/** From this length on, reading whole words saves more than their view costs. */
+const LEAST_VIEW_BYTES = 1_024;
+
 /**
  * CRC-32C of `bytes`, continued from `seed`, the checksum of the preceding bytes: `crc32c(b, crc32c(a))` is the checksum of a and b
  * together. `start` and `end` select a part without the cost of a view.
@@ -198,7 +201,12 @@ function slice(tables: Int32Array, at: number): number {
 export function crc32c(bytes: Uint8Array, seed = 0, start = 0, end = bytes.length): number {
   const body = end - ((end - start) & 7);
   let crc = ~seed;
-  for (let i = start; i < body; i += 8) {
+  let i = start;
+  if (end - start >= LEAST_VIEW_BYTES) {
+    const view = new DataView(bytes.buffer, bytes.byteOffset, end);
+    for (; i < body; i += 8) crc = crc32cWord(view.getInt32(i + 4, true), view.getInt32(i, true), crc) | 0;
+  }
+  for (; i < body; i += 8) {
     crc ^= byteAt(bytes, i) | (byteAt(bytes, i + 1) << 8) | (byteAt(bytes, i + 2) << 16) | (byteAt(bytes, i + 3) << 24);
     crc =
       slice(slices, 0x700 | (crc & 0xff)) ^
@@ -210,7 +218,7 @@ export function crc32c(bytes: Uint8Array, seed = 0, start = 0, end = bytes.lengt
       slice(slices, 0x100 | byteAt(bytes, i + 6)) ^
       slice(slices, byteAt(bytes, i + 7));
   }
-  for (let i = body; i < end; i++) crc = slice(slices, (crc ^ byteAt(bytes, i)) & 0xff) ^ (crc >>> 8);
+  for (; i < end; i++) crc = slice(slices, (crc ^ byteAt(bytes, i)) & 0xff) ^ (crc >>> 8);
   return ~crc >>> 0;
 }
 
