@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { mkdir, mkdtemp, open, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, open, rm, stat, symlink, truncate, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -67,6 +67,18 @@ describe('the live disk', () => {
     await results.count(3);
     await disk.close();
     expect((await stat(join(directory, 'f-log'))).size).toBe(11);
+  });
+
+  it('reads out of range where another program has cut the file short', async () => {
+    const disk = new LiveDisk(directory, 1000, new Lifeline());
+    const results = new Results();
+    disk.append('log', new Uint8Array(30), 30, results, 1);
+    await results.count(1);
+    await truncate(join(directory, 'f-log'), 20);
+    disk.read('log', 10, 20, 20, results, 2);
+    await results.count(2);
+    expect(results.get(2)).toEqual({ ok: false, error: 'out-of-range' });
+    await disk.close();
   });
 
   it('counts what an earlier process left', async () => {

@@ -39,6 +39,18 @@ describe('frames', () => {
     );
   });
 
+  it('share a large body with what arrived, and copy a small one', () => {
+    const frames = [10, 50_000].map((sizeBytes): Frame => {
+      const bytes = new Uint8Array(sizeBytes).fill(sizeBytes % 251);
+      return { type: 'message', message: { kind: 'q', body: { sizeBytes, bytes } } };
+    });
+    const wire = Buffer.concat(frames.flatMap(encodeFrame));
+    const received = new FrameReader().push(wire);
+    expect(received).toEqual(frames);
+    const keptBytes = received.map((frame) => 'message' in frame && frame.message.body?.bytes.buffer.byteLength);
+    expect(keptBytes).toEqual([10, wire.length]);
+  });
+
   it('are refused when they are no such thing', () => {
     const framed = (json: string): Buffer => {
       const prefix = Buffer.alloc(12);
@@ -50,6 +62,7 @@ describe('frames', () => {
     expect(() => new FrameReader().push(framed('{"type":'))).toThrow();
     expect(() => new FrameReader().push(framed('{"type":"reply","call":0,"message":{"kind":"x"}}'))).toThrow();
     expect(() => new FrameReader().push(framed('{"type":"gossip"}'))).toThrow();
+    expect(() => new FrameReader().push(framed('{"type":"message","message":{"kind":"x","body":{}}}'))).toThrow();
   });
 
   it('are refused when any bit of the header was flipped on the way', () => {

@@ -86,7 +86,8 @@ export class LiveFile {
       if (rewrite === undefined && this.#handle !== undefined) return begin(this.#handle);
       Promise.resolve(rewrite?.done)
         .then(() => this.#open())
-        .then(begin, (error) => end(failed(diskErrorOf(error))));
+        .then(begin)
+        .catch((error) => end(failed(diskErrorOf(error))));
     });
     this.#reads.add(read);
     return read;

@@ -120,6 +120,15 @@ describe('CRC-32C', () => {
     );
   });
 
+  it('is the same for a long input, anywhere in its buffer, as for its bytes one by one', () => {
+    const buffer = Uint8Array.from({ length: 3_000 }, (_, i) => (i * i + (i >> 8)) & 0xff);
+    for (let shift = 0; shift < 9; shift++) {
+      const [bytes, start, end] = [buffer.subarray(shift), 2 * shift, 2_900 + 5 * shift];
+      const stepwise = bytes.subarray(start, end).reduce((crc, byte) => crc32c(Uint8Array.of(byte), crc), 77);
+      expect(crc32c(bytes, 77, start, end)).toBe(stepwise);
+    }
+  });
+
   it('sees every flipped bit', () => {
     const bytes = Uint8Array.from({ length: 70 }, (_, i) => (i * 37) & 0xff);
     const seen = new Set([crc32c(bytes)]);
