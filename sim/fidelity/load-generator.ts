@@ -11,7 +11,7 @@ import type { StoreClient } from '../store/client/client.ts';
 import type { MetadataRequest } from '../store/messages/metadata.ts';
 import { openTraffic } from '../traffic/open.ts';
 import type { Load, TrafficPlan } from '../traffic/plan.ts';
-import type { StoredObject } from '../traffic/request.ts';
+import type { StoredObject, TrafficRequest } from '../traffic/request.ts';
 import { machineMs } from './protocol.ts';
 import { rehearseMoves, rehearseRequests } from './rehearsal.ts';
 import { WallSchedule } from './wall-schedule.ts';
@@ -27,6 +27,7 @@ export class LoadGenerator {
   readonly #plan: Promise<TrafficPlan>;
   readonly #orders: OperatorOrders;
   #objects: readonly StoredObject[] = [];
+  #loads: readonly Load[] = [];
   #schedule: WallSchedule | undefined;
 
   constructor(client: StoreClient, { cluster, traffic, duration }: TrialScenario, root: string, seed: number) {
@@ -46,7 +47,9 @@ export class LoadGenerator {
 
   async fill(): Promise<void> {
     const { position, of } = this.#share;
-    this.#objects = [...(await this.#plan).keySpace].filter((_, i) => i % of === position);
+    const plan = await this.#plan;
+    this.#objects = [...plan.keySpace].filter((_, i) => i % of === position);
+    this.#loads = shareOf(plan, this.#seed, this.#share);
     await this.#untilReady();
     const run = fillStore([this.#client], this.#objects, realBody);
     run.start();
@@ -67,10 +70,9 @@ export class LoadGenerator {
     const plan = await this.#plan;
     const schedule = new WallSchedule(plan.isClosed ? 0 : LEAD_MS);
     this.#schedule = schedule;
-    const loads = shareOf(plan, this.#seed, this.#share);
     const untilOriginMs = originMs - machineMs();
     const localMs = performance.now() + untilOriginMs;
-    const driver = new TrafficDriver(schedule, [this.#client], loads, localMs, undefined, undefined, realBody);
+    const driver = new TrafficDriver(schedule, [this.#client], this.#loads, localMs, undefined, undefined, realBody);
     driver.start();
     await sleep(untilOriginMs + plan.durationMs);
     await until(() => driver.answered >= driver.sent && (plan.isClosed || schedule.pending === 0));
@@ -97,18 +99,18 @@ interface Share {
 }
 
 /**
- * The requests that the simulator gives to this client. In a closed loop their order depends on the answers of all clients, so
- * there each client draws its own for its users.
+ * The requests that the simulator gives to this client. They are drawn ahead, since each client draws those of all, on the cores that
+ * are measured. In a closed loop their order depends on the answers of all clients, so there each client draws its own for its users.
  */
 export function shareOf(plan: TrafficPlan, seed: number, { position, of }: Share): Load[] {
   const loadsOf = (kernel: Kernel) => plan.loads((purpose) => kernel.stream(purpose));
   const open = loadsOf(new Kernel(String(seed))).flatMap((load) => {
-    const next = () => {
-      let request = load.source.next();
-      while (request !== undefined && request.client % of !== position) request = load.source.next();
-      return request;
-    };
-    return load.closedLoop === undefined ? [{ ...load, source: { next } }] : [];
+    if (load.closedLoop !== undefined) return [];
+    const own: TrafficRequest[] = [];
+    for (let request = load.source.next(); request !== undefined; request = load.source.next())
+      if (request.client % of === position) own.push({ ...request });
+    own.reverse();
+    return [{ ...load, source: { next: () => own.pop() } }];
   });
   const closed = (plan.isClosed ? loadsOf(new Kernel(`${seed}/${position}`)) : []).flatMap(({ closedLoop, ...load }) =>
     closedLoop
