@@ -28,6 +28,8 @@ import type { ProcessPool } from './process-pool.ts';
 import type { ProbeScope } from './protocol.ts';
 
 const LEAD_IN_MS = 1_000;
+/** A new kind of load costs a quarter more in its first seconds. So this share of the plan's duration is played first, unmeasured. */
+const LEAD_IN_SHARE = 0.3;
 /** Requests per second, at which little queues. */
 const LIGHT_RATE = 200;
 const MOST_RATE = 2_000;
@@ -46,7 +48,6 @@ const SCENARIO = {
   name: 'calibration',
   question: 'What does each hop of a request cost on this machine?',
   hypothesis: 'None.',
-  warmup: LEAD_IN_MS,
   traffic: {
     keys: { count: 1_000, popularity: { kind: 'uniform' } },
     sizes: { kind: 'lognormal', medianBytes: '16kb', sigma: 1.1, maxBytes: '256kb' },
@@ -146,7 +147,8 @@ async function measureRuns(pool: ProcessPool, setup: TimedSetup, plan: Calibrati
   let step = 0;
   const measure = async (name: string, load: Load, share: number, probes: ProbeScope = 'waits'): Promise<Played> => {
     const durationMs = share * plan.durationMs;
-    const variant = variantOn({}, { ...plan, durationMs }, load);
+    const leadInMs = load === LIGHT ? LEAD_IN_MS : Math.max(LEAD_IN_MS, LEAD_IN_SHARE * plan.durationMs);
+    const variant = variantOn({}, { ...plan, durationMs }, load, leadInMs);
     const trial = { variant, simulated: await simulate(setup, variant), probes };
     step += 1;
     const onProgress = (text: string) => setup.onProgress(`run ${step}/${RUNS}, ${name}: ${text}`);
@@ -204,7 +206,7 @@ export function machineText({ machine, corrections }: Calibration): string {
   const document = new Document(machine, { aliasDuplicateObjects: false });
   document.commentBefore = ` Written by evenkeel calibrate, for --machine. Times are in ms.
  Fitted factors, applied below: ${factor('messages')} on the time per message, ${factor('writes')} on appends and syncs, ${factor('waits')} on waits for a core,
- ${factor('wakeUp')} on hosts.wakeUp, ${factor('diskWork')} on hosts.diskWorkMs.`;
+ ${factor('background')} on hosts.background, ${factor('wakeUp')} on hosts.wakeUp, ${factor('diskWork')} on hosts.diskWriteWorkMs.`;
   visit(document, {
     Map(_, map) {
       map.flow = map.has('kind') || map.has('p0') || map.has('busyCores');
@@ -213,14 +215,20 @@ export function machineText({ machine, corrections }: Calibration): string {
   return document.toString({ lineWidth: 0 });
 }
 
-function variantOn(machine: MachineFile, { durationMs, nodes }: CalibrationPlan, load: Load): ResolvedVariant {
+function variantOn(
+  machine: MachineFile,
+  { durationMs, nodes }: CalibrationPlan,
+  load: Load,
+  leadInMs = LEAD_IN_MS,
+): ResolvedVariant {
   const traffic = { ...SCENARIO.traffic, ...load };
   const cluster = { ...nodes, partitions: 64, hosts: { single: true } };
   const raw = machineSettings(machine).reduce(withSetting, {
     ...SCENARIO,
     cluster,
     traffic,
-    duration: LEAD_IN_MS + durationMs,
+    warmup: leadInMs,
+    duration: leadInMs + durationMs,
   });
   return resolveVariant({ file: SCENARIO.name, raw, scenario: scenarioSchema.parse(raw), sets: [] }, 'plain');
 }

@@ -9,7 +9,7 @@ it('drift stretches the work of the processor, but neither a device nor the dela
     traffic: { rate: 10, keys: { count: 10 } },
     cluster: {
       network: { latency: { local: fixed(1) } },
-      hosts: { diskWorkMs: 0.25 },
+      hosts: { diskWorkMs: 0.25, diskWriteWorkMs: 1 },
       data: { count: 3, cpu: { stalls: { everyMs: 9, length: fixed(3) } }, disk: { seek: fixed(0.25), sync: 8 } },
     },
     faults: [{ kind: 'slow-disk', target: 'data-1', factor: 11, at: '1s' }],
@@ -17,7 +17,7 @@ it('drift stretches the work of the processor, but neither a device nor the dela
   expect(withDrift(scenario, 2)).toMatchObject({
     cluster: {
       network: { latency: { local: fixed(2) } },
-      hosts: { diskWorkMs: 0.5 },
+      hosts: { diskWorkMs: 0.5, diskWriteWorkMs: 2 },
       data: { cpu: { speed: 0.5, stalls: { everyMs: 9, length: fixed(6) } }, disk: { seek: fixed(0.5), sync: 9 } },
       gateways: { cpu: { speed: 0.5 } },
     },
@@ -28,8 +28,8 @@ it('drift stretches the work of the processor, but neither a device nor the dela
 it.each([
   [0.2, 4, 1],
   [1, 3, 1],
-  [1, 12, 2],
-  [1.9, 4.5, 1.5],
+  [1, 6, 2],
+  [1.9, 3, 1.5],
 ])('with %d busy cores, a reference task of %d ms is a drift of %d', (own, referenceMs, drift) => {
   const runs = [
     { use: { own: 1.5, stolen: 0 }, referenceMs: 2 },
@@ -49,7 +49,7 @@ it.each([
 
 it('a machine file with one reference time has it for every load, and one with none has no drift', () => {
   const [run, measured] = [
-    { use: { own: 2, stolen: 0 }, referenceMs: 4.5 },
+    { use: { own: 2, stolen: 0 }, referenceMs: 3 },
     { on: 'here', disturbed: [] },
   ];
   expect([driftOf(run, { ...measured, referenceMs: 2 }), driftOf(run, measured)]).toEqual([1.5, undefined]);

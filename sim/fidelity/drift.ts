@@ -2,7 +2,7 @@ import { machineOf, type Role } from '../experiment/cluster/machines.ts';
 import type { ClusterSpec, FaultInput, TrialScenario } from '../experiment/scenario.ts';
 import type { MachineFile } from '../experiment/scenario-file/machine-file.ts';
 import { meanOf, scaled } from '../simulator/sampler.ts';
-import type { Distribution } from '../simulator/spec.ts';
+import type { Distribution, HostSpec } from '../simulator/spec.ts';
 import { type MachineUse, stealFactor } from './machine-use.ts';
 
 /**
@@ -13,12 +13,9 @@ import { type MachineUse, stealFactor } from './machine-use.ts';
 type Measured = NonNullable<MachineFile['measured']>;
 type Timed = { readonly referenceMs: number; readonly use: Pick<MachineUse, 'own' | 'stolen'> };
 
-/**
- * How many times as long the store's work takes in a run as without steal time, and with a reference task of `usualMs`. The task
- * scatters more than the store, so only the root of its ratio counts. The root is empirical.
- */
+/** How many times as long the store's work takes in a run as without steal time, and with a reference task of `usualMs`. */
 export function slowdownOf({ referenceMs, use }: Timed, usualMs: number): number {
-  return Math.sqrt(referenceMs / usualMs) * stealFactor(use);
+  return (referenceMs / usualMs) * stealFactor(use);
 }
 
 /** The task is faster on busy cores, whose caches stay warm. The model has that effect itself, so it is no drift. */
@@ -52,13 +49,18 @@ export function withDrift(scenario: TrialScenario, drift: number): TrialScenario
     cluster: {
       ...cluster,
       network: local ? { ...network, latency: { ...network.latency, local: scaled(local, drift) } } : network,
-      ...(hosts?.diskWorkMs ? { hosts: { ...hosts, diskWorkMs: hosts.diskWorkMs * drift } } : {}),
+      ...(hosts ? { hosts: withSlowerDiskWork(hosts, drift) } : {}),
       data: slowed('data', cluster.data, drift),
       gateways: slowed('gateway', cluster.gateways, drift),
       metadata: slowed('metadata', cluster.metadata, drift),
       clients: slowed('client', cluster.clients, drift),
     },
   };
+}
+
+function withSlowerDiskWork<Hosts extends HostSpec>(hosts: Hosts, drift: number): Hosts {
+  const { diskWorkMs = 0, diskWriteWorkMs = diskWorkMs } = hosts;
+  return { ...hosts, diskWorkMs: diskWorkMs * drift, diskWriteWorkMs: diskWriteWorkMs * drift };
 }
 
 /** Up to this time a disk operation is mostly the work of kernel and threads. The rest is the device's, which does not drift. */

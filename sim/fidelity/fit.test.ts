@@ -3,9 +3,9 @@ import { fitCorrections } from './fit.ts';
 import type { Corrections } from './machine-model.ts';
 
 /** A queue in closed form, in which every correction affects several figures. */
-async function queue({ messages, writes, waits, wakeUp, diskWork }: Corrections) {
+async function queue({ messages, writes, waits, background, wakeUp, diskWork }: Corrections) {
   const at = (rate: number, puts = 0.1) => {
-    const workMs = messages + (0.2 + 2 * puts) * diskWork;
+    const workMs = messages * (1 + background) + (0.2 + 2 * puts) * diskWork;
     const busy = (rate * workMs * (1 + wakeUp)) / (1 + rate * workMs * wakeUp);
     const waitMs = busy / (1 - busy);
     const get = 0.3 + 2 * messages + waitMs;
@@ -16,7 +16,7 @@ async function queue({ messages, writes, waits, wakeUp, diskWork }: Corrections)
 }
 
 describe('the fit', () => {
-  const truth = { messages: 0.45, writes: 1.3, waits: 1.2, wakeUp: 1.3, diskWork: 2 };
+  const truth = { messages: 0.45, writes: 1.3, waits: 1.2, background: 0.5, wakeUp: 0.75, diskWork: 2 };
 
   it('finds corrections that give the measured figures', async () => {
     const live = await queue(truth);
@@ -40,9 +40,9 @@ describe('the fit', () => {
     expect(writes).toBeCloseTo(1.2, 1);
   });
 
-  it('raises no time beyond the usual on a disturbed machine', async () => {
+  it('raises no factor beyond 1, or its usual value, on a disturbed machine', async () => {
     const fitted = await fitCorrections(await queue(truth), queue, true);
-    expect(fitted).toMatchObject({ writes: 1, waits: 1, wakeUp: 1, diskWork: 1.6 });
+    expect(fitted).toMatchObject({ writes: 1, waits: 1, diskWork: 1.6 });
   });
 
   it('stays within its bounds', async () => {

@@ -14,14 +14,15 @@ const RANGES: Readonly<Record<Name, Range>> = {
   messages: [0.15, 0.6, 3],
   writes: [0.2, 0.55, 3],
   waits: [0.2, 1, 3],
-  wakeUp: [0.3, 1, 3],
-  diskWork: [0.5, 1.6, 3],
+  background: [0.05, 0.4, 3],
+  wakeUp: [0.1, 0.6, 3],
+  diskWork: [0.5, 1.6, 4],
 };
 const NAMES = Object.keys(RANGES) as Name[];
 /** Weights of the errors: a tail is noisier than a median, and a heavy load than a light one. */
 const TARGETS: readonly (readonly [FittedRun, keyof Figures, weight: number])[] = [
-  ['light', 'get', 1],
-  ['light', 'put', 0.7],
+  ['light', 'get', 1.5],
+  ['light', 'put', 1],
   ['light', 'tail', 0.4],
   ['heavy', 'get', 0.5],
   ['heavy', 'tail', 0.1],
@@ -44,7 +45,7 @@ interface Point {
  * Least squares on the logarithms, by Gauss-Newton steps with the slopes of the start. Queues make the slopes change, and long steps
  * would swing from bound to bound. So a step stays within a trust region, which shrinks when one fails.
  *
- * @param isDisturbed - Other programs ran meanwhile. No time is then raised beyond its usual factor, since their load is not the store's cost.
+ * @param isDisturbed - Other programs ran meanwhile. No factor then exceeds 1 or its usual value, since their load is not the store's cost.
  */
 export async function fitCorrections(
   live: FiguresByRun,

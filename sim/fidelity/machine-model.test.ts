@@ -9,7 +9,7 @@ const LARGE = { sizeBytes: 100 * 1_024 };
 const samples: Sample[] = [
   ...[many('request', 1), many('request', 3, LARGE), many('request', 0.25, { sleptMs: 0 })],
   ...[many('send', 0.75), many('hop', 1), many('read', 2), many('read', 3, LARGE), many('append', 1), many('sync', 4)],
-  many('disk-work', 0.5),
+  ...[many('disk-work', 0.25, { kind: 'read' }), many('disk-work', 0.75, { kind: 'sync' })],
   many('hop', 2).slice(0, 5),
   // These lie in the stall.
   many('request', 50, { endMs: 505 }),
@@ -21,13 +21,13 @@ const processes = (['data', 'gateway', 'metadata', 'client'] as const).map((role
   light: { samples: samples.filter(({ of }) => of !== 'request'), processorMs: 340, requests: 200, slowdown: 1 },
   heavy: { samples, processorMs: 600, requests: 400, slowdown: 1 },
 }));
-const UNCORRECTED = { messages: 1, writes: 1, waits: 1, wakeUp: 1, diskWork: 1 };
+const UNCORRECTED = { messages: 1, writes: 1, waits: 1, background: 0, wakeUp: 1, diskWork: 1 };
 const always = (ms: number) => ({ ms: { p0: ms, p90: ms } });
 
 describe('the model of a machine', () => {
   it('recovers the costs behind the samples', () => {
     expect(machineModel(processes, 2, UNCORRECTED)).toMatchObject({
-      hosts: { cores: 2, wakeUp: 0.5, diskWorkMs: 0.5 },
+      hosts: { cores: 2, wakeUp: 0.5, diskWorkMs: 0.25, diskWriteWorkMs: 0.75 },
       network: { latency: { local: { ms: { p50: 0.25, p90: 1.25 } } } },
       data: {
         cpu: {
@@ -47,7 +47,7 @@ describe('the model of a machine', () => {
       light: { ...each.light, slowdown: 4 },
     }));
     expect(machineModel(drifted, 2, UNCORRECTED)).toMatchObject({
-      hosts: { wakeUp: 0, diskWorkMs: 0.25 },
+      hosts: { wakeUp: 0, diskWorkMs: 0.125, diskWriteWorkMs: 0.375 },
       data: { cpu: { costs: { ask: { ...always(0.5), perKiBMs: 0.01 } } }, disk: { sync: always(1) } },
     });
   });
@@ -69,8 +69,10 @@ describe('the model of a machine', () => {
   });
 
   it('keeps the time per byte and the use of the cores when times are corrected', () => {
-    expect(machineModel(processes, 2, { ...UNCORRECTED, messages: 0.5, writes: 2, waits: 2 })).toMatchObject({
-      hosts: { wakeUp: 1.14 },
+    expect(
+      machineModel(processes, 2, { ...UNCORRECTED, messages: 0.5, writes: 2, waits: 2, background: 0.5, diskWork: 2 }),
+    ).toMatchObject({
+      hosts: { background: 0.589, wakeUp: 1.18, diskWorkMs: 0.125, diskWriteWorkMs: 1.5 },
       network: { latency: { local: { ms: { p50: 0.125, p90: 2.13 } } } },
       data: {
         cpu: { costs: { ask: { ...always(0.5), perKiBMs: 0.02 } }, stalls: { length: { ms: { p50: 40 } } } },

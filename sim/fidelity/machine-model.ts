@@ -30,15 +30,16 @@ export interface Run {
 
 /** Factors on measured times, where the hops don't add up to the whole request. */
 export interface Corrections {
-  /** Factor on the time per message and timer, and on the median latency. Probes add nothing to the time per byte. */
+  /** Factor on the time per message, timer and disk read, and on the median latency. Probes add nothing to the time per byte. */
   readonly messages: number;
   /** Factor on appends and syncs. Their measured times include waits for a core, which the model adds itself. */
   readonly writes: number;
   /** Factor on the part of a hop's latency beyond the median, which is the wait for a core. */
   readonly waits: number;
-  /** Factor on `hosts.wakeUp`. */
+  /** Shares of the processor time that no probe saw: for `hosts.background`, and for `hosts.wakeUp`. */
+  readonly background: number;
   readonly wakeUp: number;
-  /** Factor on `hosts.diskWorkMs`, which also stands for the other work of a write that no probe sees. */
+  /** Factor on `hosts.diskWriteWorkMs`, which also stands for the other work of a write that no probe sees. */
   readonly diskWork: number;
 }
 
@@ -64,7 +65,7 @@ export function machineModel(processes: readonly Measurement[], cores: number, c
   const samplesOf = (role: Role) => of(role).flatMap(({ light }) => samplesIn(light));
   const disk = (role: Role) => diskOf(samplesOf(role), only(samplesOf('data'), 'read'), corrections);
   return {
-    hosts: { cores, background: 0, ...overheadOf(processes, corrections), ...SCHEDULER },
+    hosts: { cores, ...overheadOf(processes, corrections), ...SCHEDULER },
     network: { latency: { local: latencyOf(hops, corrections) } },
     data: { cpu: withCopies(cpu('data')), disk: disk('data') },
     gateways: { cpu: cpu('gateway') },
@@ -82,19 +83,24 @@ function samplesIn({ samples, slowdown }: Run): Sample[] {
   return outsideStalls(samples).map((sample) => ({ ...sample, ms: sample.ms / slowdown }));
 }
 
-/** Divides what the light run used beyond messages and timers: first among disk operations, the rest is the cost of waking up. */
+/** Divides what the light run used beyond messages and timers: first among disk operations, the rest is background work and waking up. */
 function overheadOf(processes: readonly Measurement[], corrections: Corrections) {
   const total = (of: (process: Measurement) => number) => sum(processes.map(of));
   const workMs = total((each) => workMsOf(each, each.light, corrections));
-  const operations = total(({ light }) => only(light.samples, 'read', 'append', 'sync').length);
-  const diskWorkMs = median(only(processes.flatMap(probedSamples), 'disk-work').map(({ ms }) => ms));
-  const restMs = Math.max(
-    0,
-    total(({ light }) => light.processorMs / light.slowdown) - workMs - operations * diskWorkMs,
+  const diskWork = only(processes.flatMap(probedSamples), 'disk-work');
+  const medianOf = (isRead: boolean) =>
+    median(diskWork.filter(({ kind }) => (kind === 'read') === isRead).map(({ ms }) => ms));
+  const [readMs, writeMs] = [medianOf(true) * corrections.messages, medianOf(false)];
+  const diskMs = total(
+    ({ light: { samples } }) =>
+      only(samples, 'read').length * readMs + only(samples, 'append', 'sync').length * writeMs,
   );
+  const restMs = Math.max(0, total(({ light }) => light.processorMs / light.slowdown) - workMs - diskMs);
   return {
+    background: rounded((corrections.background * restMs) / workMs),
     wakeUp: rounded((corrections.wakeUp * restMs) / workMs),
-    diskWorkMs: rounded(corrections.diskWork * diskWorkMs),
+    diskWorkMs: rounded(readMs),
+    diskWriteWorkMs: rounded(corrections.diskWork * writeMs),
   };
 }
 

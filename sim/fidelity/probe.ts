@@ -51,7 +51,7 @@ export class Probe {
     // The helper thread's work, and waking up for its result.
     const beforeMs = this.#processorMs;
     this.#lap();
-    this.#add('disk-work', this.#processorMs - beforeMs, sizeBytes);
+    this.#add('disk-work', this.#processorMs - beforeMs, sizeBytes, of);
   }
 
   ports({ network, timers }: Host): Pick<Host, 'network' | 'timers'> {

@@ -60,7 +60,7 @@ export type NodeCommand =
 /** One measured duration. */
 export interface Sample {
   readonly of: 'request' | 'reply' | 'send' | 'timer' | 'hop' | 'stall' | 'read' | 'append' | 'sync' | 'disk-work';
-  /** Kind of the request or reply. */
+  /** Kind of the request, reply or disk operation. */
   readonly kind?: string;
   readonly ms: number;
   readonly sizeBytes: number;

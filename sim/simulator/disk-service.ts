@@ -76,7 +76,7 @@ export class DiskService {
   #begin(operation: DiskOperation): void {
     const nowMs = this.#kernel.nowMs;
     // Booked at its healthy time: a fault of one node does not slow its neighbours.
-    const waitMs = this.#host?.bookDisk(nowMs, operation.accessMs, operation.transferMs, operation.kind === 'sync');
+    const waitMs = this.#host?.bookDisk(nowMs, operation);
     for (const overlay of this.overlays.active) overlay.apply(operation);
     if (waitMs !== undefined) operation.accessMs += waitMs;
     const { file, kind, accessMs, transferMs } = operation;

@@ -98,13 +98,15 @@ describe('nodes of one host', () => {
   it('wait for a core before and after a disk operation, and twice more in a sync', () => {
     const host = new SharedHost({ cores: 1 }, new Kernel('wake').stream('scheduler'));
     host.bookCore(0, 3);
-    expect([host.bookDisk(1, 9, 9), host.bookDisk(1, 9, 9, true), host.bookDisk(4, 9, 9)]).toEqual([4, 8, 0]);
+    const waitOf = (nowMs: number, kind: 'read' | 'sync') => host.bookDisk(nowMs, { kind, accessMs: 9, transferMs: 9 });
+    expect([waitOf(1, 'read'), waitOf(1, 'sync'), waitOf(4, 'read')]).toEqual([4, 8, 0]);
   });
 
   it.each([
     ['waking up, while cores are idle', { wakeUp: 1 }, 0.2, 0.4 / 1.2],
     ['hardly any waking up, once they are full', { wakeUp: 1 }, 0.8, 1.6 / 1.8],
-    ['each disk operation', { diskWorkMs: 0.3 }, 0.2, 0.5],
+    ['each disk operation', { diskWorkMs: 0.1 }, 0.2, 0.5],
+    ['appends and syncs apart from reads', { diskWorkMs: 0.05, diskWriteWorkMs: 0.2 }, 0.2, 0.65],
   ])('spend time on %s', (_, overhead, workMs, busy) => {
     const host = new SharedHost({ cores: 1, ...overhead }, new Kernel('overhead').stream('scheduler'));
     const arrivals = new Kernel('overhead').stream('arrivals');
@@ -113,7 +115,8 @@ describe('nodes of one host', () => {
     const waited = Array.from({ length: 100_000 }, () => {
       nowMs += arrivals.exponential(1);
       const waitMs = host.bookCore(nowMs, workMs);
-      host.bookDisk(nowMs, 0, 0);
+      for (const kind of ['read', 'append', 'sync'] as const)
+        host.bookDisk(nowMs, { kind, accessMs: 0, transferMs: 0 });
       return waitMs > 0 ? 1 : 0;
     });
     expect(mean(waited)).toBeCloseTo(busy, 1.7);

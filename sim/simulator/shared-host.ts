@@ -1,4 +1,5 @@
 import type { RandomStream } from '../host.ts';
+import type { DiskOperation } from './disk-operation.ts';
 import { Sampler } from './sampler.ts';
 import type { HostSpec } from './spec.ts';
 
@@ -39,6 +40,7 @@ export class SharedHost {
   readonly #coreMsPerMs: number;
   readonly #wakeUp: number;
   readonly #diskWorkMs: number;
+  readonly #diskWriteWorkMs: number;
   readonly #jitter: Sampler | undefined;
   readonly #random: RandomStream;
   readonly #diskSlots: Servers | undefined;
@@ -47,7 +49,16 @@ export class SharedHost {
   #untilBurstMs = 0;
 
   constructor(
-    { cores, background = 0, wakeUp = 0, diskWorkMs = 0, sliceMs = 0, jitter, diskQueueDepth }: HostSpec,
+    {
+      cores,
+      background = 0,
+      wakeUp = 0,
+      diskWorkMs = 0,
+      diskWriteWorkMs = diskWorkMs,
+      sliceMs = 0,
+      jitter,
+      diskQueueDepth,
+    }: HostSpec,
     random: RandomStream,
   ) {
     this.sliceMs = sliceMs;
@@ -57,6 +68,7 @@ export class SharedHost {
     this.#coreMsPerMs = 1 + background;
     this.#wakeUp = wakeUp;
     this.#diskWorkMs = diskWorkMs;
+    this.#diskWriteWorkMs = diskWriteWorkMs;
     this.#diskSlots = diskQueueDepth === undefined ? undefined : new Servers(diskQueueDepth);
   }
 
@@ -68,9 +80,12 @@ export class SharedHost {
   }
 
   /** Returns how long the operation waits for the disk and for cores. */
-  bookDisk(nowMs: number, accessMs: number, transferMs: number, isSync = false): number {
-    const coresMs = (isSync ? SYNC_WAKE_UPS : WAKE_UPS) * this.#jittered((this.#cores?.freeMs ?? 0) - nowMs);
-    this.#addOverhead(nowMs, this.#diskWorkMs);
+  bookDisk(
+    nowMs: number,
+    { kind, accessMs, transferMs }: Pick<DiskOperation, 'kind' | 'accessMs' | 'transferMs'>,
+  ): number {
+    const coresMs = (kind === 'sync' ? SYNC_WAKE_UPS : WAKE_UPS) * this.#jittered((this.#cores?.freeMs ?? 0) - nowMs);
+    this.#addOverhead(nowMs, kind === 'append' || kind === 'sync' ? this.#diskWriteWorkMs : this.#diskWorkMs);
     if (this.#diskSlots === undefined) return coresMs;
     return (
       coresMs + Math.max(this.#diskSlots.book(nowMs, accessMs + transferMs), this.#diskChannel.book(nowMs, transferMs))

@@ -130,6 +130,7 @@ export const hostSpecSchema = z.strictObject({
     .optional()
     .describe('like `background`, but only for work that finds an idle core, so it falls as the host fills up'),
   diskWorkMs: z.number().nonnegative().optional().describe('time on these cores for each disk operation'),
+  diskWriteWorkMs: z.number().nonnegative().optional().describe('replaces `diskWorkMs` for appends and syncs'),
   sliceMs: z
     .number()
     .positive()
