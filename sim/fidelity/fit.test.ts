@@ -40,9 +40,9 @@ describe('the fit', () => {
     expect(writes).toBeCloseTo(1.2, 1);
   });
 
-  it('raises no factor beyond 1, or its usual value, on a disturbed machine', async () => {
+  it('does not take the load of other programs for the cost of the store', async () => {
     const fitted = await fitCorrections(await queue(truth), queue, true);
-    expect(fitted).toMatchObject({ writes: 1, waits: 1, diskWork: 1.6 });
+    expect(fitted).toMatchObject({ writes: 1, waits: 1, background: 0.4, wakeUp: 0.6, diskWork: 1.6 });
   });
 
   it('stays within its bounds', async () => {

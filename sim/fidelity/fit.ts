@@ -7,16 +7,16 @@ export type FittedRun = 'light' | 'heavy' | 'full' | 'writing';
 export type FiguresByRun = Readonly<Record<FittedRun, Figures>>;
 
 type Name = keyof Corrections;
-type Range = readonly [least: number, usual: number, most: number];
+type Range = readonly [least: number, usual: number, mostIfDisturbed: number, most: number];
 
 /** Bounds keep the fit from replacing the measurement. Probes add about half to the time of a message. */
 const RANGES: Readonly<Record<Name, Range>> = {
-  messages: [0.15, 0.6, 3],
-  writes: [0.2, 0.55, 3],
-  waits: [0.2, 1, 3],
-  background: [0.05, 0.4, 3],
-  wakeUp: [0.1, 0.6, 3],
-  diskWork: [0.5, 1.6, 4],
+  messages: [0.15, 0.6, 1, 3],
+  writes: [0.2, 0.55, 1, 3],
+  waits: [0.2, 1, 1, 3],
+  background: [0.05, 0.4, 0.4, 3],
+  wakeUp: [0.1, 0.6, 0.6, 3],
+  diskWork: [0.5, 1.6, 1.6, 4],
 };
 const NAMES = Object.keys(RANGES) as Name[];
 /** Weights of the errors: a tail is noisier than a median, and a heavy load than a light one. */
@@ -45,7 +45,7 @@ interface Point {
  * Least squares on the logarithms, by Gauss-Newton steps with the slopes of the start. Queues make the slopes change, and long steps
  * would swing from bound to bound. So a step stays within a trust region, which shrinks when one fails.
  *
- * @param isDisturbed - Other programs ran meanwhile. No factor then exceeds 1 or its usual value, since their load is not the store's cost.
+ * @param isDisturbed - Other programs ran meanwhile. The bounds are then tighter, since their load is not the store's cost.
  */
 export async function fitCorrections(
   live: FiguresByRun,
@@ -90,11 +90,11 @@ function stepFrom(
   let { errors } = point;
   for (let sweep = 0; sweep < SWEEPS; sweep++)
     for (const [name, slope] of slopes) {
-      const [least, usual, most] = RANGES[name];
+      const [least, , mostIfDisturbed, most] = RANGES[name];
       const wanted = corrections[name] * Math.exp(-dot(slope, errors) / dot(slope, slope));
       const from = point.corrections[name];
       const bounded = Math.min(
-        isDisturbed ? Math.max(1, usual) : most,
+        isDisturbed ? mostIfDisturbed : most,
         from * reach,
         Math.max(least, from / reach, wanted),
       );

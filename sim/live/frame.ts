@@ -95,7 +95,7 @@ function decode(bytes: Buffer, start: number, end: number): Frame {
   if (crc32(bytes.subarray(start + PREFIX_BYTES, bodyStart)) !== bytes.readUInt32BE(start + 8))
     throw new Error('frame was damaged on the way: its checksum does not match');
   const frame: unknown = JSON.parse(bytes.toString('utf8', start + PREFIX_BYTES, bodyStart));
-  // Only checked: a copy of each message would cost more than parsing it.
+  // The schema only checks. Its result lacks the message's other fields, since copying them is slow.
   header.parse(frame);
   const body = (frame as { message?: { body?: { bytes: Uint8Array } } }).message?.body;
   if (body !== undefined) body.bytes = bodyIn(bytes, bodyStart, end);
