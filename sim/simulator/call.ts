@@ -1,5 +1,5 @@
 import type { AbortHandler, CallFailure, CallHandler, CallId, Exchange, Message, NodeId } from '../host.ts';
-import { Work } from './cpu.ts';
+import type { Work } from './cpu.ts';
 import { type Fabric, HEADER_BYTES, wireBytes } from './fabric.ts';
 import type { EventId, Kernel } from './kernel/kernel.ts';
 import type { SimulatedNode } from './node.ts';
@@ -25,7 +25,14 @@ const LONGEST_ROUND_MS = 0x40000000;
  * queues, and the exchange that the server answers. One object a call, and its own event handler, so that a call
  * allocates nothing else.
  */
-export class SimulatedCall extends Work implements Exchange {
+export class SimulatedCall implements Work, Exchange {
+  // The fields of `Work`. Inheriting them would cost a second constructor for each call.
+  serviceMs = 0;
+  op = 0;
+  endMs = 0;
+  pausedMs = 0;
+  round = 0;
+
   id: CallId = 0;
   readonly from: NodeId;
   aborted = false;
@@ -61,7 +68,6 @@ export class SimulatedCall extends Work implements Exchange {
     handler: CallHandler,
     tag: number,
   ) {
-    super();
     this.kernel = kernel;
     this.fabric = fabric;
     this.caller = caller;

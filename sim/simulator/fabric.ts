@@ -46,9 +46,8 @@ export interface LinkOverlay {
 }
 
 /** Size of a message on the wire, in bytes. */
-export function wireBytes(message: Message): number {
-  const bodyBytes = message.body === undefined ? 0 : message.body.sizeBytes;
-  return HEADER_BYTES + bodyBytes + (message.controlBytes ?? 0);
+export function wireBytes({ body, controlBytes = 0 }: Message): number {
+  return HEADER_BYTES + (body?.sizeBytes ?? 0) + controlBytes;
 }
 
 /**

@@ -7,13 +7,20 @@ export interface Serial {
 
 /** Reads a block's id or a token; undefined if it has another form. The writer's name may hold dots itself. */
 export function parseSerial(text: string): Serial | undefined {
-  const last = text.lastIndexOf('.');
-  const middle = text.lastIndexOf('.', last - 1);
+  const last = dotBefore(text, text.length);
+  const middle = dotBefore(text, last);
   if (last <= 0 || middle <= 0) return undefined;
   const incarnation = parseCount(text, middle + 1, last);
   const counter = parseCount(text, last + 1, text.length);
   if (incarnation === undefined || counter === undefined) return undefined;
   return { writer: text.slice(0, middle), incarnation, counter };
+}
+
+/** Negative if there is none. `lastIndexOf` would call into V8's runtime. */
+function dotBefore(text: string, end: number): number {
+  let at = end - 1;
+  while (at >= 0 && text[at] !== '.') at--;
+  return at;
 }
 
 /** Digits by hand: this runs for every write on every member. */

@@ -52,8 +52,8 @@ export const HARMLESS: readonly Change[] = [
     edits: [
       {
         file: 'sim/simulator/fabric.ts',
-        find: 'return HEADER_BYTES + bodyBytes',
-        replace: 'return HEADER_BYTES + 8 + bodyBytes',
+        find: 'return HEADER_BYTES + (body?.sizeBytes ?? 0)',
+        replace: 'return HEADER_BYTES + 8 + (body?.sizeBytes ?? 0)',
       },
     ],
   },

@@ -98,12 +98,29 @@ export class Observation implements KernelObserver {
     return this.#wholeness.holds;
   }
 
-  /** Events must arrive in order. */
-  onEvent(node: NodeId, event: TraceEvent): void {
+  /** Events must arrive in order. The kinds that each request causes come first: they say nothing about the cluster's state. */
+  onEvent(node: NodeId, traced: TraceEvent): void {
     if (this.#stage === 'closed') return;
-    if (isWorldEvent(event)) this.#onWorldEvent(node, event);
-    else if (isDiskEvent(event)) this.#onDiskEvent(node, event);
-    else this.#reports.onEvent(node, event as StoreEvent);
+    const event = traced as StoreEvent | WorldEvent | DiskEvent;
+    switch (event.kind) {
+      case 'served':
+      case 'attempt':
+      case 'block-accepted':
+      case 'raft-applied':
+        return this.#pass(node, event);
+      case 'operation':
+        return this.#pass(node, inTrueTime(event, this.#cluster.world.node(node).drift, this.#kernel.nowMs));
+      case 'process-started':
+      case 'process-resumed':
+      case 'process-paused':
+      case 'process-ended':
+        return this.#onWorldEvent(node, event);
+      case 'disk-corrupted':
+      case 'disk-wiped':
+        return this.#onDiskEvent(node, event);
+      default:
+        return this.#reports.onEvent(node, event);
+    }
   }
 
   /** An object was stored without a client. */
@@ -221,11 +238,7 @@ export class Observation implements KernelObserver {
     if (this.#stage === 'recording') this.#recorder?.diskDestroyed(node, this.#nowMs);
   }
 
-  #onStoreEvent(node: NodeId, reported: StoreEvent): void {
-    const event =
-      reported.kind === 'operation'
-        ? inTrueTime(reported, this.#cluster.world.node(node).drift, this.#kernel.nowMs)
-        : reported;
+  #onStoreEvent(node: NodeId, event: StoreEvent): void {
     if (event.kind === 'epoch') {
       // A deposed leader may report an old map late.
       if (event.map.epoch <= (this.#map?.epoch ?? 0)) return this.#checker.onEvent(node, event, this.#kernel.nowMs);
@@ -235,6 +248,10 @@ export class Observation implements KernelObserver {
     } else if (event.kind === 'replica') {
       this.#wholeness.setReplica(event.partition, event.node, event.complete);
     } else if (event.kind === 'election') this.#election = event;
+    this.#pass(node, event);
+  }
+
+  #pass(node: NodeId, event: StoreEvent): void {
     this.#checker.onEvent(node, event, this.#kernel.nowMs);
     if (this.#stage === 'recording') this.#recorder?.onEvent(node, event, this.#nowMs);
     this.#custom?.onEvent(node, event, this.#nowMs);
@@ -300,22 +317,6 @@ function neverAnswered({ op, key, body, condition, consumed }: OpenWrite): Store
     condition,
     consumed,
   };
-}
-
-function isWorldEvent(event: TraceEvent): event is WorldEvent {
-  switch (event.kind) {
-    case 'process-started':
-    case 'process-resumed':
-    case 'process-paused':
-    case 'process-ended':
-      return true;
-    default:
-      return false;
-  }
-}
-
-function isDiskEvent(event: TraceEvent): event is DiskEvent {
-  return event.kind === 'disk-corrupted' || event.kind === 'disk-wiped';
 }
 
 function processState(event: WorldEvent): 'up' | 'down' | 'paused' {

@@ -2,10 +2,13 @@ import type { BlockRef } from '../model.ts';
 import type { BlockFetch, BlockHandler, BlockReply } from './block-call.ts';
 import { Operation } from './operation.ts';
 
+/** Stands for a list until its length is known, so that an operation allocates none in vain. */
+export const NONE: never[] = [];
+
 /** An operation on a body. It fetches or stores several blocks at a time. */
 export abstract class BlockwiseOperation extends Operation implements BlockHandler {
-  protected blocks: readonly BlockRef[] = [];
-  #calls: (BlockFetch | undefined)[] = [];
+  protected blocks: readonly BlockRef[] = NONE;
+  #calls: (BlockFetch | undefined)[] = NONE;
   #next = 0;
   #open = 0;
 

@@ -6,7 +6,7 @@ import type { MetadataReply } from '../messages/metadata.ts';
 import type { MetadataCall, MetadataHandler } from '../metadata/channel.ts';
 import type { BlockRef, ObjectVersion } from '../model.ts';
 import { BlockCall, type BlockFetch, type BlockReply } from './block-call.ts';
-import { BlockwiseOperation } from './blockwise-operation.ts';
+import { BlockwiseOperation, NONE } from './blockwise-operation.ts';
 import type { StoreClient } from './client.ts';
 import { HedgedCall } from './hedged-call.ts';
 import { Lookup } from './lookup.ts';
@@ -28,7 +28,7 @@ export class GetOperation extends BlockwiseOperation implements MetadataHandler,
   #asked: MetadataCall | undefined;
   #version: ObjectVersion | undefined;
   #ranges = ALL;
-  #parts: (Body | undefined)[] = [];
+  #parts: (Body | undefined)[] = NONE;
   #lookups = 0;
 
   /** @param staleWithinMs - How old the answer may be; 0: nothing acknowledged before may be missing from it. */

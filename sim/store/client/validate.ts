@@ -25,7 +25,7 @@ export class InvalidRequest extends Error {
 
 /** @throws InvalidRequest unless the key is well-formed and has 1 to {@link MAX_KEY_BYTES} bytes. */
 export function checkKey(key: string, field = 'key'): void {
-  if (key.length === 0) throw new InvalidRequest(field, 'an empty text', `1 to ${MAX_KEY_BYTES} bytes of UTF-8`);
+  if (key.length === 0) refuseText(field, 'an empty text', 1);
   checkText(field, key, 1);
 }
 
@@ -84,14 +84,15 @@ export function checkAge(staleWithinMs: number): void {
     throw new InvalidRequest('staleWithinMs', staleWithinMs, 'a finite number, 0 or more');
 }
 
-const LONE_SURROGATE = /[\ud800-\udfff]/u;
-
 function checkText(field: string, text: string, least: number): void {
-  const accepted = `${least} to ${MAX_KEY_BYTES} bytes of UTF-8`;
   // RFC 3629 has no form for half a pair: two such keys would be one on the wire.
-  if (LONE_SURROGATE.test(text)) throw new InvalidRequest(field, 'half a surrogate pair', accepted);
+  if (!text.isWellFormed()) refuseText(field, 'half a surrogate pair', least);
   // A UTF-16 unit makes one to three bytes, so short and very long texts need no counting.
   if (text.length * 3 <= MAX_KEY_BYTES) return;
   const bytes = text.length > MAX_KEY_BYTES ? text.length : utf8(text).length;
-  if (bytes > MAX_KEY_BYTES) throw new InvalidRequest(field, `${bytes} bytes or more`, accepted);
+  if (bytes > MAX_KEY_BYTES) refuseText(field, `${bytes} bytes or more`, least);
+}
+
+function refuseText(field: string, found: string, least: number): never {
+  throw new InvalidRequest(field, found, `${least} to ${MAX_KEY_BYTES} bytes of UTF-8`);
 }

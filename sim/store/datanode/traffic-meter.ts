@@ -146,14 +146,14 @@ export class TrafficMeter {
   #updateRates(elapsedMs: number): void {
     const weight = elapsedMs / (elapsedMs + this.#config.trafficWindowMs);
     const perS = 1_000 / elapsedMs;
-    for (const [partition, traffic] of this.#partitions) {
+    for (const traffic of this.#partitions.values()) {
       traffic.requestsPerS += weight * (traffic.requests * perS - traffic.requestsPerS);
       traffic.bytesPerS += weight * (traffic.bytes * perS - traffic.bytesPerS);
       traffic.writtenBytesPerS += weight * (traffic.writtenBytes * perS - traffic.writtenBytesPerS);
       traffic.requests = 0;
       traffic.bytes = 0;
       traffic.writtenBytes = 0;
-      if (traffic.requestsPerS < MIN_REQUESTS_PER_S) this.#partitions.delete(partition);
+      if (traffic.requestsPerS < MIN_REQUESTS_PER_S) this.#partitions.delete(traffic.partition);
     }
   }
 

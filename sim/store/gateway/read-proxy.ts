@@ -16,6 +16,8 @@ import type { Verdict } from './traffic-window.ts';
 
 type GetRequest = Extract<GatewayRequest, { kind: 'gateway.get' }>;
 
+const NONE: readonly PooledBackend[] = [];
+
 /**
  * A read on its way: one data node at a time, and the next one if that fails, while budget, deadline and untried replicas last. A
  * block never changes, so any replica's verified copy is the right answer, and a retry does no harm.
@@ -38,7 +40,7 @@ export class ReadProxy
   #call: CallId = 0;
   #timer: TimerId = 0;
   /** The replicas for one of which it is queued. */
-  #queuedFor: readonly PooledBackend[] = [];
+  #queuedFor: readonly PooledBackend[] = NONE;
   /** When the first attempt was sent. */
   #startedMs = 0;
   #attempts = 0;

@@ -124,6 +124,13 @@ describe('a request to metadata', () => {
     },
   );
 
+  it.each([
+    [{ digests: [[8, 1, 1]] }, 'digests[0][0]'],
+    [{ traffic: [{ ...sound['node.heartbeat'].traffic[0], partition: 8 }] }, 'traffic[0].partition'],
+  ])('is refused if it is a heartbeat that names an unknown partition: %j', (change, place) => {
+    expect(faultIn({ ...sound['node.heartbeat'], ...change })).toBe(`${place}: found 8, accepted: 0 to 7`);
+  });
+
   it('is refused where a field is missing that it needs', () => {
     expect(faultIn({ kind: 'object.delete', key: 'k', token })).toBe('condition: found nothing, accepted: a record');
     expect(faultIn({ ...commit, controlBytes: undefined })).toBeUndefined();

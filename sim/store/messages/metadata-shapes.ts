@@ -12,6 +12,7 @@ import {
   is,
   isAmount,
   isCount,
+  isRecord,
   list,
   mismatch,
   name,
@@ -123,7 +124,7 @@ function faultInCommit(
   if (acked.length !== blocks.length)
     return `acked: found ${acked.length} lists, accepted: one for each of ${blocks.length} blocks`;
   for (const [position, nodes] of acked.entries()) {
-    const distinct = new Set(nodes).size;
+    const distinct = nodes.length === 2 && nodes[0] !== nodes[1] ? 2 : new Set(nodes).size;
     if (distinct < writeQuorum) return `acked[${position}]: found ${distinct} nodes, accepted: at least ${writeQuorum}`;
   }
   if (blocks.length > 1 && new Set(blocks.map(({ id }) => id)).size < blocks.length)
@@ -158,7 +159,6 @@ function nodeRequests({ partitions, zones }: RequestLimits) {
     copiedBytes: amount,
     detail: text,
   });
-  const traffic = { partition, requestsPerS: amount, bytesPerS: amount, writtenBytesPerS: amount, topKeyPerS: amount };
   const attempts = { node: name, attempts: count, failures: count, timeouts: count, p50Ms: amount };
   return {
     'node.register': { node, cluster: text },
@@ -177,8 +177,8 @@ function nodeRequests({ partitions, zones }: RequestLimits) {
       corrupt: list(record({ id: name, partition })),
       transfers: list(transfer),
       doneCommands: list(count),
-      digests: list(digestOf(partition)),
-      traffic: list(record<PartitionTraffic>(traffic)),
+      digests: list(digestOf(partitions)),
+      traffic: list(trafficOf(partitions)),
       controlBytes: amount,
     },
     'node.inventory': {
@@ -209,11 +209,26 @@ function faultInReport({ nodes }: HealthReport): string | undefined {
   return undefined;
 }
 
-/** `[partition, digest, blocks]` */
-function digestOf(partition: Check): Check {
+/** A heartbeat has dozens of these, so valid ones take a fast path. The general check explains a failure. */
+function trafficOf(partitions: number): Check {
+  const rates = { requestsPerS: amount, bytesPerS: amount, writtenBytesPerS: amount, topKeyPerS: amount };
+  const fields = record<PartitionTraffic>({ partition: partitionOf(partitions), ...rates });
+  return (value) => {
+    if (!isRecord(value)) return fields(value);
+    const { partition, requestsPerS, bytesPerS, writtenBytesPerS, topKeyPerS } = value;
+    const hasRates =
+      isAmount(requestsPerS) && isAmount(bytesPerS) && isAmount(writtenBytesPerS) && isAmount(topKeyPerS);
+    return hasRates && isCount(partition) && partition < partitions ? undefined : fields(value);
+  };
+}
+
+/** `[partition, digest, blocks]`, with a fast path like {@link trafficOf}. */
+function digestOf(partitions: number): Check {
+  const partition = partitionOf(partitions);
   const numbers = list(count);
   return (value) => {
     if (!Array.isArray(value) || value.length !== 3) return mismatch(value, 'a partition, its digest and its blocks');
+    if (isCount(value[0]) && value[0] < partitions && isCount(value[1]) && isCount(value[2])) return undefined;
     const fault = partition(value[0]);
     return fault === undefined ? numbers(value) : `[0]${fault}`;
   };
@@ -251,7 +266,7 @@ export class RequestCheck {
 
   /** Whether a message is a request to the metadata service; its fields are still to be checked. */
   isRequest(message: Message): message is MetadataRequest {
-    return this.#checks.has(message.kind);
+    return message.kind === 'object.lookup' || this.#checks.has(message.kind);
   }
 
   /** What is wrong with a request, in words: the field, what was found, what is accepted. Undefined if it is valid. */

@@ -236,7 +236,7 @@ const metadataReplyKinds: ReadonlySet<string> = new Set<MetadataReply['kind']>([
 
 /** Whether a message is an answer of the metadata service, judged by its kind. */
 export function isMetadataReply(message: Message): message is MetadataReply {
-  return metadataReplyKinds.has(message.kind);
+  return message.kind === 'object.found' || metadataReplyKinds.has(message.kind);
 }
 
 /** What a gateway saw of the data nodes in a window of about a second. Sent to the leader while there is traffic. */

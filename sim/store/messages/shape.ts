@@ -102,6 +102,6 @@ export const flag = is('true or false', (value) => typeof value === 'boolean');
 export const name = is('text', isName);
 export const text = is('text, which may be empty', (value) => typeof value === 'string');
 
-function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

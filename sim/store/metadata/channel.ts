@@ -116,7 +116,7 @@ export class MetadataCall implements CallHandler, TimerHandler {
   #tries = 0;
   #mayTakeEffect = false;
   /** Members at which earlier attempts may have caused work that was wasted. */
-  readonly #wastedAt: NodeId[] = [];
+  #wastedAt: NodeId[] | undefined;
 
   constructor(
     channel: MetadataChannel,
@@ -220,6 +220,7 @@ export class MetadataCall implements CallHandler, TimerHandler {
   }
 
   #recordWaste(): void {
+    this.#wastedAt ??= [];
     this.#wastedAt.push(this.#asked);
     this.#channel.retries?.ended?.(false);
   }
@@ -230,7 +231,7 @@ export class MetadataCall implements CallHandler, TimerHandler {
    */
   #mayAsk(member: NodeId): boolean {
     const { retries, config } = this.#channel;
-    if (retries === undefined || this.#wastedAt.length === 0) return true;
+    if (retries === undefined || this.#wastedAt === undefined) return true;
     const isServedByAny = config.metadataReads === 'any' && isReadRequest(this.#request);
     return !(isServedByAny || this.#wastedAt.includes(member)) || retries.spend();
   }

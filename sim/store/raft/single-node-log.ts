@@ -15,6 +15,8 @@ interface Entry<Command, Result> {
   readonly command: Command;
   readonly handler: ProposalHandler<Result>;
   readonly tag: number;
+  /** Of its frame, once it is being written. */
+  checksum: number;
 }
 
 /**
@@ -42,8 +44,6 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
   #snapshotting = false;
   #queued: Entry<Command, Result>[] = [];
   #writing: Entry<Command, Result>[] = [];
-  /** Checksums of the batch being written. */
-  readonly #checksums: number[] = [];
   #batchBytes = 0;
   #appendFailed = false;
 
@@ -78,7 +78,7 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
   }
 
   propose(command: Command, handler: ProposalHandler<Result>, tag: number): void {
-    this.#queued.push({ command, handler, tag });
+    this.#queued.push({ command, handler, tag, checksum: 0 });
     if (this.#state === 'leading' && this.#writing.length === 0) this.#write();
   }
 
@@ -132,10 +132,9 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
     this.#writing = this.#queued;
     this.#queued = [];
     let revision = this.#revision;
-    this.#checksums.length = 0;
-    for (const { command } of this.#writing) {
+    for (const entry of this.#writing) {
       revision += 1;
-      this.#checksums.push(this.#frames.add(revision, JSON.stringify(command)));
+      entry.checksum = this.#frames.add(revision, JSON.stringify(entry.command));
     }
     const bytes = this.#frames.take();
     this.#appendFailed = false;
@@ -152,10 +151,10 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
       this.#writing = [];
       for (const { handler, tag } of batch) handler.onProposalFailed(tag, 'unavailable');
     } else {
-      for (const [place, { command, handler, tag }] of batch.entries()) {
+      for (const { command, handler, tag, checksum } of batch) {
         this.#revision += 1;
         const result = this.#machine.apply(this.#revision, command);
-        this.#reportApplied(this.#checksums[place] ?? 0);
+        this.#reportApplied(checksum);
         this.#observer.onCommitted(this.#revision, command, result);
         handler.onApplied(tag, result);
       }

@@ -53,25 +53,26 @@ export class PartitionInventory {
 
 /** The position of each block in the log, by partition and id. Rebuilt from the log at each start. */
 export class BlockIndex {
-  readonly #partitions = new Map<number, PartitionInventory>();
-  /** The same, ascending, since each heartbeat reports all of them. Undefined when there is a new one. */
+  /** By number, with holes. */
+  readonly #partitions: PartitionInventory[] = [];
+  /** The same without holes, since each heartbeat reports all of them. Undefined when there is a new one. */
   #inOrder: readonly PartitionInventory[] | undefined;
   /** Blocks that are kept though they failed their checksum. */
   quarantined = 0;
 
   /** The partition's inventory, made if there is none. */
   partition(partition: number): PartitionInventory {
-    let inventory = this.#partitions.get(partition);
+    let inventory = this.#partitions[partition];
     if (inventory === undefined) {
       inventory = new PartitionInventory(partition);
-      this.#partitions.set(partition, inventory);
+      this.#partitions[partition] = inventory;
       this.#inOrder = undefined;
     }
     return inventory;
   }
 
   get(partition: number, id: string): BlockEntry | undefined {
-    return this.#partitions.get(partition)?.entries.get(id);
+    return this.#partitions[partition]?.entries.get(id);
   }
 
   /** Makes `entry` the block of its id, in place of any other. */
@@ -102,7 +103,7 @@ export class BlockIndex {
 
   /** All partitions that were ever touched, ascending. */
   inventories(): readonly PartitionInventory[] {
-    this.#inOrder ??= [...this.#partitions.values()].sort((a, b) => a.partition - b.partition);
+    this.#inOrder ??= Object.values(this.#partitions);
     return this.#inOrder;
   }
 

@@ -8,8 +8,8 @@ export interface CommitWaiter {
 
 /** Appends to one segment that one sync will make durable. */
 interface CommitGroup {
-  sequence: number;
-  segment: Segment;
+  readonly sequence: number;
+  readonly segment: Segment;
   readonly waiters: CommitWaiter[];
 }
 
@@ -24,7 +24,6 @@ interface CommitGroup {
 export class CommitQueue implements DiskHandler {
   readonly #host: Host;
   readonly #groups: CommitGroup[] = [];
-  readonly #spare: CommitGroup[] = [];
   #syncing = false;
   #sequence = 0;
   #durable = 0;
@@ -75,8 +74,6 @@ export class CommitQueue implements DiskHandler {
     this.#syncing = false;
     if (this.#groups.length > 0) this.#sync();
     for (const waiter of group.waiters) waiter.onDurable();
-    group.waiters.length = 0;
-    this.#spare.push(group);
   }
 
   #openGroup(segment: Segment): CommitGroup {
@@ -84,9 +81,7 @@ export class CommitQueue implements DiskHandler {
     const beingSynced = this.#syncing && this.#groups.length === 1;
     if (last !== undefined && !beingSynced && last.segment === segment) return last;
     this.#sequence += 1;
-    const group = this.#spare.pop() ?? { sequence: 0, segment, waiters: [] };
-    group.sequence = this.#sequence;
-    group.segment = segment;
+    const group = { sequence: this.#sequence, segment, waiters: [] };
     this.#groups.push(group);
     return group;
   }

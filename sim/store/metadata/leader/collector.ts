@@ -16,6 +16,8 @@ export class Collector {
   readonly #leader: Leader;
   /** By block: the nodes that have confirmed its deletion. */
   readonly #confirmed = new Map<string, NodeId[]>();
+  /** Garbage that arose later was not ordered to be deleted, so no node has confirmed it. */
+  orderedUpToMs = Number.NEGATIVE_INFINITY;
 
   constructor(leader: Leader) {
     this.#leader = leader;
@@ -60,6 +62,7 @@ export class Collector {
     const { state, outbox, ids } = this.#leader;
     const batches = new Map<NodeId, BlockAt[]>();
     for (const { partition, garbage } of this.#due()) {
+      this.orderedUpToMs = Math.max(this.orderedUpToMs, garbage.sinceMs);
       for (const node of partition.holders()) {
         if (!state.nodes.isUp(node) || this.hasConfirmed(node, garbage.id)) continue;
         const batch = batches.get(node) ?? [];
@@ -97,6 +100,7 @@ export class Collector {
   *#due(): Generator<{ readonly partition: Partition; readonly garbage: Garbage }, void> {
     const dueMs = this.#leader.clock.nowMs() - this.#leader.settings.garbageGraceMs;
     for (const partition of this.#leader.state.partitions) {
+      if (partition.garbage.size === 0) continue;
       for (const garbage of partition.garbage.values()) {
         if (garbage.sinceMs > dueMs) break;
         yield { partition, garbage };

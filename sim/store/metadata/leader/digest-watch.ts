@@ -14,8 +14,8 @@ export class DigestWatch {
   readonly #collector: Collector;
   /** By node and partition, since when it differs. */
   readonly #differsSince = new Map<NodeId, Map<number, number>>();
-  /** By node, the partitions listed in its last heartbeat. */
-  readonly #reported = new Map<NodeId, ReadonlySet<number>>();
+  /** By node and partition: 1 if its last heartbeat listed the partition. */
+  readonly #reported = new Map<NodeId, Uint8Array>();
 
   constructor(state: MetadataState, collector: Collector) {
     this.#state = state;
@@ -24,13 +24,13 @@ export class DigestWatch {
 
   /** Called after a heartbeat's reports were applied. */
   onBeat({ id, digests }: Heartbeat, nowMs: number): void {
-    const reported = new Set<number>();
-    for (const [number, digest] of digests) {
-      reported.add(number);
+    const reported = this.#reported.get(id)?.fill(0) ?? new Uint8Array(this.#state.partitions.length);
+    for (const { 0: number, 1: digest } of digests) {
+      reported[number] = 1;
       this.#compare(id, number, digest, nowMs);
     }
     for (const number of this.#differsSince.get(id)?.keys() ?? []) {
-      if (!reported.has(number)) this.#compare(id, number, 0, nowMs);
+      if (reported[number] === 0) this.#compare(id, number, 0, nowMs);
     }
     this.#reported.set(id, reported);
   }
@@ -40,7 +40,7 @@ export class DigestWatch {
     for (const partition of this.#state.partitions) {
       for (const node of partition.holders()) {
         const reported = this.#reported.get(node);
-        if (reported !== undefined && !reported.has(partition.number)) this.#compare(node, partition.number, 0, nowMs);
+        if (reported?.[partition.number] === 0) this.#compare(node, partition.number, 0, nowMs);
       }
     }
   }
@@ -75,7 +75,8 @@ export class DigestWatch {
     let expected = partition.expectedDigest(node);
     if (digest === expected) return true;
     if (!this.#collector.hasConfirmations || !partition.isHolder(node)) return false;
-    for (const { id, checksum } of partition.garbage.values()) {
+    for (const { id, checksum, sinceMs } of partition.garbage.values()) {
+      if (sinceMs > this.#collector.orderedUpToMs) break;
       if (this.#collector.hasConfirmed(node, id)) expected = (expected ^ blockDigest(id, checksum)) >>> 0;
     }
     return digest === expected;

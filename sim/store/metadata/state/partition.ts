@@ -65,7 +65,8 @@ export class Partition {
     return owns || this.readers.includes(node) || this.former.has(node);
   }
 
-  holders(): NodeId[] {
+  holders(): readonly NodeId[] {
+    if (this.joining.length + this.readers.length + this.former.size === 0) return this.replicas;
     return [...this.replicas, ...this.joining, ...this.readers, ...this.former.keys()];
   }
 
@@ -79,10 +80,7 @@ export class Partition {
     this.blocks.set(block.id, block);
     this.bytes += block.sizeBytes;
     this.#digest ^= blockDigest(block.id, block.checksum);
-    for (const node of this.replicas) if (!acked.includes(node)) this.#markMissing(node, block.id, dueMs);
-    for (const node of this.joining) if (!acked.includes(node)) this.#markMissing(node, block.id, dueMs);
-    for (const node of this.readers) if (!acked.includes(node)) this.#markMissing(node, block.id, dueMs);
-    for (const node of this.former.keys()) if (!acked.includes(node)) this.#markMissing(node, block.id, dueMs);
+    for (const node of this.holders()) if (!acked.includes(node)) this.#markMissing(node, block.id, dueMs);
   }
 
   /** One more version refers to a block that is here. */
