@@ -24,12 +24,14 @@ import { rehearsalCluster } from './rehearsal.ts';
 
 /** Node needs about this long to compile the store's hot code. */
 export const WARM_UP_MS = 15_000;
-/** Each process compiles for itself: 21 of them on two cores gained a quarter in throughput over 40 s at full load, then no more. */
-const WARM_UP_CORE_MS = 4_000;
+/** Each process compiles for itself. After half of this, compilers still took a tenth of the store's processor time. */
+const WARM_UP_CORE_MS = 8_000;
+/** From this length on, a rehearsal is worth the start of a second cluster. */
+const LONG_REHEARSAL_MS = 8_000;
 /** The scenario's own warm-up counts for at most this share, since its load is lighter. */
 const OWN_SHARE = 0.25;
 /** The last part of the warm-up reads from the trial's own cluster, for which Node compiles some code again. */
-const READS_SHARE = 0.3;
+const READS_SHARE = 0.15;
 const LEAST_READS_MS = 3_000;
 /** Between the warm-up and time 0, in which the clients get their traffic ready. */
 const SETTLE_MS = 300;
@@ -156,11 +158,11 @@ export async function runOn(pool: ProcessPool, trial: LiveTrial, setup: TimedSet
   const readsMs = Math.min(warmUpMs, Math.max(LEAST_READS_MS, READS_SHARE * warmUpMs));
 
   setup.onProgress(`warming up for ${warmUpMs / 1_000} s and filling the store`);
-  if (warmUpMs > readsMs) {
+  for (const durationMs of rehearsalsOf(warmUpMs - readsMs)) {
     const nodes = layOut(rehearsalCluster(spec, spares));
     await withCluster(pool, setup.folder, nodes, { ...plan, addedNodes: spares }, async (cluster) => {
       await cluster.start(0);
-      await cluster.askClients({ kind: 'rehearse', durationMs: warmUpMs - readsMs });
+      await cluster.askClients({ kind: 'rehearse', durationMs });
     });
   }
   return withCluster(pool, setup.folder, layOut(spec), plan, async (cluster) => {
@@ -171,6 +173,12 @@ export async function runOn(pool: ProcessPool, trial: LiveTrial, setup: TimedSet
     setup.onProgress(`playing ${variant.scenario.duration / 1_000} s`);
     return play(cluster, trial, planned);
   });
+}
+
+/** The lengths of the rehearsals. Node discards much code when a process builds its second node, which must not be the trial's. */
+export function rehearsalsOf(totalMs: number): number[] {
+  if (totalMs >= LONG_REHEARSAL_MS) return [0.2 * totalMs, 0.8 * totalMs];
+  return totalMs > 0 ? [totalMs] : [];
 }
 
 function withCluster<T>(

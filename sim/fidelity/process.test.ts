@@ -6,7 +6,7 @@ import { openTraffic } from '../traffic/open.ts';
 import type { Load } from '../traffic/plan.ts';
 import { trafficSchema } from '../traffic/schema.ts';
 import { shareOf } from './load-generator.ts';
-import { rehearsalCluster } from './rehearsal.ts';
+import { rehearsalCluster, rehearseRequests } from './rehearsal.ts';
 import { SimulatedDraws } from './simulated-draws.ts';
 import { TimedDisk } from './timed-disk.ts';
 import { WallSchedule } from './wall-schedule.ts';
@@ -40,6 +40,22 @@ it('a balancer draws what the simulated one does, whatever the warm-up drew', ()
   draws.below(3);
   draws.rewind();
   expect(draws.next()).toBe(new Kernel('7').stream('gateway-1/balancer').next());
+});
+
+it('a rehearsal keeps putting to its end, in bodies that do not fill the disk', async () => {
+  const sizes = [];
+  let requests = 0;
+  const now = vi.spyOn(performance, 'now').mockImplementation(() => requests);
+  const answer = ({ onOutcome }) => onOutcome(requests++);
+  const client = {
+    host: { id: 'client-1' },
+    get: (_key, _range, handler) => answer(handler),
+    put: (_key, { sizeBytes }, handler) => sizes.push(sizeBytes) && answer(handler),
+  };
+  await rehearseRequests(client, (sizeBytes) => ({ sizeBytes }), 30_000).finally(() => now.mockRestore());
+  expect(sizes.length / requests).toBeCloseTo(1 / 3, 1);
+  expect(Math.max(...sizes)).toBeGreaterThan(64 * 1_024);
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(30e6);
 });
 
 it('a rehearsal runs the spares, on a placement that has room for them', () => {

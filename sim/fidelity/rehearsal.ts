@@ -10,11 +10,13 @@ import type { StoreClient } from '../store/client/client.ts';
 
 /** Requests that each client keeps open, so that the cores stay busy. */
 const OPEN_REQUESTS = 4;
-const KEYS = 120;
+const KEYS = 100;
 const SIZES = [1_000, 4_000, 9_000, 16_000, 30_000, 90_000];
-const PUT_EVERY = 10;
-/** Bounds what a fast machine writes: about 40 MB for each client and replica. */
-const MOST_PUTS = 1_500;
+/** Node compiles a function after about a thousand calls, and each data node gets only a part of the puts. */
+const PUT_EVERY = 3;
+/** Later puts are tiny, which bounds what a fast machine writes: about 25 MB for each client and replica. */
+const FULL_PUTS = 1_000;
+const TINY_SIZES = [100, 300];
 
 /** The throwaway cluster, in which the spare processes are data nodes. The scenario's placement may have no room for them. */
 export function rehearsalCluster(cluster: ClusterSpec, spares: number): ClusterSpec {
@@ -33,9 +35,10 @@ export async function rehearseRequests(
   const next = () =>
     new Promise((onOutcome) => {
       requests += 1;
-      if (puts < KEYS || (puts < MOST_PUTS && requests % PUT_EVERY === 0)) {
+      if (puts < KEYS || requests % PUT_EVERY === 0) {
         puts += 1;
-        client.put(keyOf(puts), bodyOf(SIZES[puts % SIZES.length] ?? 0, puts), { onOutcome }, 0);
+        const sizes = puts <= FULL_PUTS ? SIZES : TINY_SIZES;
+        client.put(keyOf(puts), bodyOf(sizes[puts % sizes.length] ?? 0, puts), { onOutcome }, 0);
       } else client.get(keyOf(requests), undefined, { onOutcome }, 0);
     });
   const loop = async () => {
