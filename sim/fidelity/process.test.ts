@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { scenarioSchema } from '../experiment/scenario.ts';
-import type { Disk, DiskHandler } from '../host.ts';
+import type { Body, Disk, DiskHandler } from '../host.ts';
 import { Kernel } from '../simulator/kernel/kernel.ts';
 import { openTraffic } from '../traffic/open.ts';
 import type { Load } from '../traffic/plan.ts';
@@ -43,16 +43,19 @@ it('a balancer draws what the simulated one does, whatever the warm-up drew', ()
 });
 
 it('a rehearsal keeps putting to its end, in bodies that do not fill the disk', async () => {
-  const sizes = [];
+  const sizes: number[] = [];
+  type Handler = { onOutcome(tag: number): void };
   let requests = 0;
   const now = vi.spyOn(performance, 'now').mockImplementation(() => requests);
-  const answer = ({ onOutcome }) => onOutcome(requests++);
+  const answer = ({ onOutcome }: Handler) => onOutcome(requests++);
   const client = {
     host: { id: 'client-1' },
-    get: (_key, _range, handler) => answer(handler),
-    put: (_key, { sizeBytes }, handler) => sizes.push(sizeBytes) && answer(handler),
+    get: (_key: string, _range: unknown, handler: Handler) => answer(handler),
+    put: (_key: string, { sizeBytes }: Body, handler: Handler) => sizes.push(sizeBytes) && answer(handler),
   };
-  await rehearseRequests(client, (sizeBytes) => ({ sizeBytes }), 30_000).finally(() => now.mockRestore());
+  await rehearseRequests(client as never, (sizeBytes) => ({ sizeBytes }) as Body, 30_000).finally(() =>
+    now.mockRestore(),
+  );
   expect(sizes.length / requests).toBeCloseTo(1 / 3, 1);
   expect(Math.max(...sizes)).toBeGreaterThan(64 * 1_024);
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(30e6);
