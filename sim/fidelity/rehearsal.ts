@@ -14,7 +14,7 @@ const KEYS = 100;
 const SIZES = [1_000, 4_000, 9_000, 16_000, 30_000, 90_000];
 /** Node compiles a function after about a thousand calls, and each data node gets only a part of the puts. */
 const PUT_EVERY = 3;
-/** Later puts are tiny, which bounds what a fast machine writes: about 25 MB for each client and replica. */
+/** These puts write about 25 MB for each client and replica. Later ones are tiny, so that a fast machine does not fill its disk. */
 const FULL_PUTS = 1_000;
 const TINY_SIZES = [100, 300];
 

@@ -124,7 +124,7 @@ function faultInCommit(
   if (acked.length !== blocks.length)
     return `acked: found ${acked.length} lists, accepted: one for each of ${blocks.length} blocks`;
   for (const [position, nodes] of acked.entries()) {
-    const distinct = nodes.length === 2 && nodes[0] !== nodes[1] ? 2 : new Set(nodes).size;
+    const distinct = new Set(nodes).size;
     if (distinct < writeQuorum) return `acked[${position}]: found ${distinct} nodes, accepted: at least ${writeQuorum}`;
   }
   if (blocks.length > 1 && new Set(blocks.map(({ id }) => id)).size < blocks.length)
