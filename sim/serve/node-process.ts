@@ -23,9 +23,10 @@ export interface ProcessOptions<Start, Report> {
 const STOP_LIMIT_MS = 10_000;
 /**
  * V8 counts bodies as growth of the heap, and lets a small heap grow by only 8 MB: a gateway would run a full collection every 150
- * requests. Young objects are too few to be worth waiting for helper threads.
+ * requests. Young objects are too few to be worth waiting for helper threads. The memory reducer, which shrinks the heap of a quiet
+ * process, also discards the optimized code of its hot functions, and the next load would pay for compiling them again.
  */
-const GC_FLAGS = ['--heap-growing-percent=300', '--no-parallel-scavenge'];
+const GC_FLAGS = ['--heap-growing-percent=300', '--no-parallel-scavenge', '--no-memory-reducer'];
 
 /** The parent's handle on the process of one node, across its restarts. Messages are structured clones. */
 export class NodeProcess<Start extends object, Report, Command extends object = never> {
