@@ -13,7 +13,7 @@ import { openTraffic } from '../traffic/open.ts';
 import type { Load, TrafficPlan } from '../traffic/plan.ts';
 import type { StoredObject, TrafficRequest } from '../traffic/request.ts';
 import { machineMs } from './protocol.ts';
-import { rehearseMoves, rehearseRequests } from './rehearsal.ts';
+import { atCapacity, type Request, readsAndWrites, readsOf, rehearseMoves } from './rehearsal.ts';
 import { WallSchedule } from './wall-schedule.ts';
 
 const READY_LIMIT_MS = 120_000;
@@ -42,7 +42,7 @@ export class LoadGenerator {
   async rehearse(durationMs: number): Promise<void> {
     await this.#untilReady();
     if (this.#share.position === 0) rehearseMoves(this.#client, this.#orders, durationMs);
-    await rehearseRequests(this.#client, realBody, performance.now() + durationMs);
+    await this.#playAtCapacity(readsAndWrites(this.#client.host.id), durationMs);
   }
 
   async fill(): Promise<void> {
@@ -56,23 +56,17 @@ export class LoadGenerator {
     await until(() => run.done);
   }
 
-  /** Reads without pause, since a new cluster makes Node compile some code again. */
-  async warmUp(durationMs: number): Promise<void> {
-    const endMs = performance.now() + durationMs;
-    for (let i = 0; performance.now() < endMs; i++) {
-      const key = this.#objects[i % this.#objects.length]?.key ?? 'warm-up';
-      await new Promise((onOutcome) => this.#client.get(key, undefined, { onOutcome }, 0));
-    }
+  /** A new cluster makes Node compile some code again. */
+  warmUp(durationMs: number): Promise<void> {
+    return this.#playAtCapacity(readsOf(this.#objects.map(({ key }) => key)), durationMs);
   }
 
   /** Resolves when every request has its outcome. */
   async play(originMs: number): Promise<void> {
     const plan = await this.#plan;
     const schedule = new WallSchedule(plan.isClosed ? 0 : LEAD_MS);
-    this.#schedule = schedule;
     const untilOriginMs = originMs - machineMs();
-    const localMs = performance.now() + untilOriginMs;
-    const driver = new TrafficDriver(schedule, [this.#client], this.#loads, localMs, undefined, undefined, realBody);
+    const driver = this.#driverOf(schedule, this.#loads, performance.now() + untilOriginMs);
     driver.start();
     await sleep(untilOriginMs + plan.durationMs);
     await until(() => driver.answered >= driver.sent && (plan.isClosed || schedule.pending === 0));
@@ -84,6 +78,20 @@ export class LoadGenerator {
 
   latenessOf(startedMs: number): number {
     return this.#schedule?.latenessOf(startedMs) ?? 0;
+  }
+
+  async #playAtCapacity(requests: Iterator<Request, never>, durationMs: number): Promise<void> {
+    const [schedule, originMs] = [new WallSchedule(LEAD_MS), performance.now()];
+    const open = (): number => driver.sent - driver.answered;
+    const load = atCapacity(requests, durationMs, () => performance.now() - originMs, open);
+    const driver = this.#driverOf(schedule, [load], originMs);
+    driver.start();
+    await until(() => schedule.pending === 0 && open() <= 0);
+  }
+
+  #driverOf(schedule: WallSchedule, loads: readonly Load[], originMs: number): TrafficDriver {
+    this.#schedule = schedule;
+    return new TrafficDriver(schedule, [this.#client], loads, originMs, undefined, undefined, realBody);
   }
 
   async #untilReady(): Promise<void> {

@@ -1,12 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { scenarioSchema } from '../experiment/scenario.ts';
-import type { Body, Disk, DiskHandler } from '../host.ts';
+import type { Disk, DiskHandler } from '../host.ts';
 import { Kernel } from '../simulator/kernel/kernel.ts';
 import { openTraffic } from '../traffic/open.ts';
 import type { Load } from '../traffic/plan.ts';
 import { trafficSchema } from '../traffic/schema.ts';
 import { shareOf } from './load-generator.ts';
-import { rehearsalCluster, rehearseRequests } from './rehearsal.ts';
+import { atCapacity, readsAndWrites, readsOf, rehearsalCluster } from './rehearsal.ts';
 import { SimulatedDraws } from './simulated-draws.ts';
 import { TimedDisk } from './timed-disk.ts';
 import { WallSchedule } from './wall-schedule.ts';
@@ -42,23 +42,31 @@ it('a balancer draws what the simulated one does, whatever the warm-up drew', ()
   expect(draws.next()).toBe(new Kernel('7').stream('gateway-1/balancer').next());
 });
 
-it('a rehearsal keeps putting to its end, in bodies that do not fill the disk', async () => {
-  const sizes: number[] = [];
-  type Handler = { onOutcome(tag: number): void };
-  let requests = 0;
-  const now = vi.spyOn(performance, 'now').mockImplementation(() => requests);
-  const answer = ({ onOutcome }: Handler) => onOutcome(requests++);
-  const client = {
-    host: { id: 'client-1' },
-    get: (_key: string, _range: unknown, handler: Handler) => answer(handler),
-    put: (_key: string, { sizeBytes }: Body, handler: Handler) => sizes.push(sizeBytes) && answer(handler),
-  };
-  await rehearseRequests(client as never, (sizeBytes) => ({ sizeBytes }) as Body, 30_000).finally(() =>
-    now.mockRestore(),
-  );
-  expect(sizes.length / requests).toBeCloseTo(1 / 3, 1);
+it('a rehearsal keeps putting to its end, in bodies that do not fill the disk, and reads what it has put', () => {
+  const source = readsAndWrites('client-1');
+  const requests = Array.from({ length: 30_000 }, () => source.next().value);
+  const puts = requests.filter(({ op }) => op === 'put');
+  const sizes = puts.map(({ sizeBytes }) => sizeBytes);
+  expect(puts.length / requests.length).toBeCloseTo(1 / 3, 1);
   expect(Math.max(...sizes)).toBeGreaterThan(64 * 1_024);
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(30e6);
+  const keysOf = (wanted: string) => new Set(requests.filter(({ op }) => op === wanted).map(({ key }) => key));
+  expect([keysOf('get'), keysOf('head')]).toEqual([keysOf('put'), keysOf('put')]);
+});
+
+it.each([0.5, 5, 50])('a load at capacity keeps a server busy that takes %d ms, with a short queue', (serviceMs) => {
+  const durationMs = 10_000;
+  const endsMs: number[] = [];
+  let [nowMs, mostOpen] = [0, 0];
+  const open = () => endsMs.slice(-50).filter((endMs) => endMs > nowMs).length;
+  const { source } = atCapacity(readsOf(['key']), durationMs, () => nowMs, open);
+  for (let request = source.next(); request !== undefined; request = source.next()) {
+    nowMs = request.atMs;
+    endsMs.push(Math.max(nowMs, endsMs.at(-1) ?? 0) + serviceMs);
+    mostOpen = Math.max(mostOpen, open());
+  }
+  expect((endsMs.length * serviceMs) / durationMs).toBeGreaterThan(0.95);
+  expect(mostOpen).toBeLessThanOrEqual(10);
 });
 
 it('a rehearsal runs the spares, on a placement that has room for them', () => {

@@ -1,19 +1,23 @@
 import type { OperatorOrders } from '../experiment/faults/operator-orders.ts';
 import { type ClusterSpec, scenarioSchema } from '../experiment/scenario.ts';
-import type { Body } from '../host.ts';
+import type { NodeId } from '../host.ts';
 import type { StoreClient } from '../store/client/client.ts';
+import type { Load } from '../traffic/plan.ts';
+import type { TrafficRequest } from '../traffic/request.ts';
 
 /**
  * Node compiles code while it runs, which the model leaves out. So the processes of a trial first run a throwaway cluster, where
  * writes and moves can warm their code without changing what the trial's store holds.
  */
 
-/** Requests that each client keeps open, so that the cores stay busy. */
-const OPEN_REQUESTS = 4;
+const LEAST_GAP_MS = 0.1;
+const MOST_DOUBLINGS = 12;
 const KEYS = 100;
 const SIZES = [1_000, 4_000, 9_000, 16_000, 30_000, 90_000];
 /** Node compiles a function after about a thousand calls, and each data node gets only a part of the puts. */
-const PUT_EVERY = 3;
+const READS_PER_PUT = 2;
+/** Code that was compiled for gets alone is discarded at the first head. */
+const HEAD_EVERY = 11;
 /** These puts write about 25 MB for each client and replica. Later ones are tiny, so that a fast machine does not fill its disk. */
 const FULL_PUTS = 1_000;
 const TINY_SIZES = [100, 300];
@@ -24,27 +28,42 @@ export function rehearsalCluster(cluster: ClusterSpec, spares: number): ClusterS
   return { ...cluster, placement, data: { ...cluster.data, count: cluster.data.count + spares, standby: 0 } };
 }
 
-/** Reads and writes without pause until `endMs`. Outcomes do not matter. */
-export async function rehearseRequests(
-  client: StoreClient,
-  bodyOf: (sizeBytes: number, stamp: number) => Body,
-  endMs: number,
-): Promise<void> {
-  let [requests, puts] = [0, 0];
-  const keyOf = (i: number) => `${client.host.id}/${i % KEYS}`;
-  const next = () =>
-    new Promise((onOutcome) => {
-      requests += 1;
-      if (puts < KEYS || requests % PUT_EVERY === 0) {
-        puts += 1;
-        const sizes = puts <= FULL_PUTS ? SIZES : TINY_SIZES;
-        client.put(keyOf(puts), bodyOf(sizes[puts % sizes.length] ?? 0, puts), { onOutcome }, 0);
-      } else client.get(keyOf(requests), undefined, { onOutcome }, 0);
-    });
-  const loop = async () => {
-    while (performance.now() < endMs) await next();
+export type Request = Pick<TrafficRequest, 'op' | 'key' | 'sizeBytes'>;
+
+/** Reads and writes of a client's own keys. */
+export function* readsAndWrites(client: NodeId): Generator<Request, never> {
+  const keys = Array.from({ length: KEYS }, (_, i) => `${client}/${i}`);
+  const reads = readsOf(keys);
+  for (let puts = 0; ; puts++) {
+    const sizes = puts < FULL_PUTS ? SIZES : TINY_SIZES;
+    yield { op: 'put', key: `${client}/${puts % KEYS}`, sizeBytes: sizes[puts % sizes.length] ?? 0 };
+    if (puts >= KEYS) for (let read = 0; read < READS_PER_PUT; read++) yield reads.next().value;
+  }
+}
+
+/** Reads of the keys in turn. */
+export function* readsOf(keys: readonly string[]): Generator<Request, never> {
+  for (let i = 1; ; i++)
+    yield { op: i % HEAD_EVERY === 0 ? 'head' : 'get', key: keys[i % keys.length] ?? 'warm-up', sizeBytes: 0 };
+}
+
+/**
+ * A load that keeps the store busy without overloading it: the gap doubles with each open request. A closed loop would do the same,
+ * but not through the code that plays an open one.
+ *
+ * @param nowMs - The clock of the load.
+ */
+export function atCapacity(
+  requests: Iterator<Request, never>,
+  durationMs: number,
+  nowMs: () => number,
+  openRequests: () => number,
+): Load {
+  const next = () => {
+    const atMs = nowMs() + LEAST_GAP_MS * (1 << Math.min(openRequests(), MOST_DOUBLINGS));
+    return atMs < durationMs ? { atMs, ...requests.next().value, client: 0 } : undefined;
   };
-  await Promise.all(Array.from({ length: OPEN_REQUESTS }, loop));
+  return { name: '', source: { next }, durationMs };
 }
 
 /** Drains a node, so that data moves, and takes it back unless it has left by then. */
