@@ -8,7 +8,7 @@ import { type MachineFile, machineSettings } from '../experiment/scenario-file/m
 import { withSetting } from '../experiment/scenario-file/set-path.ts';
 import { runTrial } from '../experiment/trial.ts';
 import { UserError } from '../experiment/user-error.ts';
-import { referenceByLoad, slowdownOf, withDrift } from './drift.ts';
+import { driftOf, usualReference, withDrift } from './drift.ts';
 import { requestsOf } from './figures.ts';
 import { type Figures, type FiguresByRun, type FittedRun, fitCorrections } from './fit.ts';
 import type { LiveRecord } from './live-record.ts';
@@ -23,7 +23,7 @@ import {
   withProcesses,
 } from './live-trial.ts';
 import { type Corrections, machineModel, type Run } from './machine-model.ts';
-import { describeMachine, disturbances, MOST, stealFactor } from './machine-use.ts';
+import { describeMachine, disturbances, MOST } from './machine-use.ts';
 import type { ProcessPool } from './process-pool.ts';
 import type { ProbeScope } from './protocol.ts';
 
@@ -96,7 +96,7 @@ export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promis
   const warmUpMs = setup.warmUpMs ?? neededMs;
   const runs = await withProcesses(setup, (pool) => measureRuns(pool, { ...setup, warmUpMs }, plan));
   const { probed, light, heavy, full, writing } = runs;
-  const { use, referenceMs } = light;
+  const { use } = light;
   // These runs may fill the cores.
   const loaded = [heavy, full, writing].map((run) => ({
     ...run.use,
@@ -109,21 +109,21 @@ export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promis
   const { machine, corrections } = await fitModel(setup, runs, plan, isDisturbed);
   const measured = {
     on: describeMachine(),
-    referenceMs,
-    referenceByLoad: referenceByLoad(referenceMs, [light, heavy, full]),
+    ...usualReference(Object.values(runs)),
     disturbed: [...disturbances(uses), ...shortWarmUp(neededMs, warmUpMs)],
   };
   return { machine: { measured, ...machine }, corrections };
 }
 
-/** The machine at the speed of the light run, without steal time. Each run is simulated with the steal time that it had. */
+/** The machine at its usual speed, without steal time. Each run is simulated with the drift that it had. */
 async function fitModel(setup: LiveSetup, runs: Runs, plan: CalibrationPlan, isDisturbed: boolean) {
   const { probed, light, heavy } = runs;
+  const usual = usualReference(Object.values(runs));
   const processes = light.record.nodes.map(({ id, role }) => ({
     role,
-    probed: runOf(probed, id, slowdownOf(probed, light.referenceMs)),
-    light: runOf(light, id, stealFactor(light.use)),
-    heavy: runOf(heavy, id, stealFactor(heavy.use)),
+    probed: runOf(probed, id, driftOf(probed, usual)),
+    light: runOf(light, id, driftOf(light, usual)),
+    heavy: runOf(heavy, id, driftOf(heavy, usual)),
   }));
   const figuresBy = async (recordOf: (run: Played) => Promise<LiveRecord>): Promise<FiguresByRun> => ({
     light: figuresOf(await recordOf(light)),
@@ -133,9 +133,9 @@ async function fitModel(setup: LiveSetup, runs: Runs, plan: CalibrationPlan, isD
   });
   const simulated = (tried: Corrections) => {
     const machine = machineModel(processes, light.use.cores, tried);
-    return figuresBy(({ load, durationMs, use }) => {
-      const variant = variantOn(machine, { ...plan, durationMs }, load);
-      return simulate(setup, { ...variant, scenario: withDrift(variant.scenario, stealFactor(use)) });
+    return figuresBy((run) => {
+      const variant = variantOn(machine, { ...plan, durationMs: run.durationMs }, run.load);
+      return simulate(setup, { ...variant, scenario: withDrift(variant.scenario, driftOf(run, usual)) });
     });
   };
   const corrections = await fitCorrections(await figuresBy(async ({ record }) => record), simulated, isDisturbed);

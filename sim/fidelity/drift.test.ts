@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { scenarioSchema } from '../experiment/scenario.ts';
-import { driftOf, referenceByLoad, withDrift } from './drift.ts';
+import { driftOf, usualReference, withDrift } from './drift.ts';
+
+const timed = (own: number, referenceMs: number, stolen = 0) => ({ use: { own, stolen }, referenceMs });
 
 it('drift stretches the work of the processor, but neither a device nor the delay that a slow disk adds', () => {
   const fixed = (meanMs: number) => ({ kind: 'fixed', meanMs });
@@ -31,26 +33,24 @@ it.each([
   [1, 6, 2],
   [1.9, 3, 1.5],
 ])('with %d busy cores, a reference task of %d ms is a drift of %d', (own, referenceMs, drift) => {
-  const runs = [
-    { use: { own: 1.5, stolen: 0 }, referenceMs: 2 },
-    { use: { own: 0.5, stolen: 0 }, referenceMs: 4 },
-  ];
-  const measured = { on: 'here', disturbed: [], referenceMs: 4, referenceByLoad: referenceByLoad(4, runs) };
-  expect(driftOf({ use: { own, stolen: 0 }, referenceMs }, measured)).toBe(drift);
+  const usual = usualReference([timed(1.5, 2), timed(0.5, 4)]);
+  expect(driftOf(timed(own, referenceMs), usual)).toBe(drift);
+});
+
+it('a run of the calibration in a slow spell is a drift, not an effect of its load', () => {
+  const runs = [timed(0.5, 4), timed(0.5, 4), timed(1, 6), timed(1.5, 4), timed(1.5, 4)];
+  const usual = usualReference(runs);
+  expect(usual.referenceByLoad?.map(({ factor }) => factor)).toEqual([1, 1]);
+  expect(driftOf(timed(1, 6), usual) / driftOf(timed(0.5, 4), usual)).toBeCloseTo(1.5);
 });
 
 it.each([
   [0.5, 0.125, 1.25],
   [0, 0.125, 1],
 ])('with %d busy cores, %d stolen ones are a drift of %d', (own, stolen, drift) => {
-  const measured = { on: 'here', disturbed: [], referenceMs: 4 };
-  expect(driftOf({ use: { own, stolen }, referenceMs: 4 }, measured)).toBe(drift);
+  expect(driftOf(timed(own, 4, stolen), { referenceMs: 4 })).toBe(drift);
 });
 
-it('a machine file with one reference time has it for every load, and one with none has no drift', () => {
-  const [run, measured] = [
-    { use: { own: 2, stolen: 0 }, referenceMs: 3 },
-    { on: 'here', disturbed: [] },
-  ];
-  expect([driftOf(run, { ...measured, referenceMs: 2 }), driftOf(run, measured)]).toEqual([1.5, undefined]);
+it('a machine file with one reference time has it for every load', () => {
+  expect(driftOf(timed(2, 3), { referenceMs: 2 })).toBe(1.5);
 });

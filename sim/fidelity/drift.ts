@@ -1,3 +1,4 @@
+import { extent, linearRegression, linearRegressionLine } from 'simple-statistics';
 import { machineOf, type Role } from '../experiment/cluster/machines.ts';
 import type { ClusterSpec, FaultInput, TrialScenario } from '../experiment/scenario.ts';
 import type { MachineFile } from '../experiment/scenario-file/machine-file.ts';
@@ -10,32 +11,37 @@ import { type MachineUse, stealFactor } from './machine-use.ts';
  * measure the drift, so that it does not count as an error of the model.
  */
 
-type Measured = NonNullable<MachineFile['measured']>;
+type Reference = Pick<NonNullable<MachineFile['measured']>, 'referenceByLoad'> & { readonly referenceMs: number };
 type Timed = { readonly referenceMs: number; readonly use: Pick<MachineUse, 'own' | 'stolen'> };
 
-/** How many times as long the store's work takes in a run as without steal time, and with a reference task of `usualMs`. */
-export function slowdownOf({ referenceMs, use }: Timed, usualMs: number): number {
-  return (referenceMs / usualMs) * stealFactor(use);
-}
-
-/** The task is faster on busy cores, whose caches stay warm. The model has that effect itself, so it is no drift. */
-export function referenceByLoad(referenceMs: number, runs: readonly Timed[]): NonNullable<Measured['referenceByLoad']> {
+/**
+ * The usual time of the reference task at each load. Busy cores run faster, which the model learns, so that is no drift. A straight
+ * line through all runs separates that effect from the drift of each one.
+ */
+export function usualReference(runs: readonly Timed[]): Reference {
+  const points = runs.map(({ use, referenceMs }) => [use.own, Math.log(referenceMs)]);
+  const line = linearRegressionLine(linearRegression(points));
+  const loads = extent(runs.map(({ use }) => use.own));
+  const referenceMs = Number(Math.exp(line(loads[0])).toPrecision(3));
   const rounded = (value: number) => Number(value.toFixed(2));
-  return runs.map((run) => ({ busyCores: rounded(run.use.own), factor: rounded(run.referenceMs / referenceMs) }));
+  const referenceByLoad = loads.map((own) => ({
+    busyCores: rounded(own),
+    factor: rounded(Math.exp(line(own)) / referenceMs),
+  }));
+  return { referenceMs, referenceByLoad };
 }
 
-/** The slowdown of a run against the calibration under the same load; undefined if that did not time the reference task. */
-export function driftOf(run: Timed, { referenceMs, referenceByLoad: points = [] }: Measured): number | undefined {
-  if (referenceMs === undefined) return undefined;
-  const { own } = run.use;
-  const sorted = points.toSorted((a, b) => a.busyCores - b.busyCores);
+/** How many times as long the store's work took in a run as without steal time, and at the usual speed under the same load. */
+export function driftOf({ referenceMs, use }: Timed, usual: Reference): number {
+  const { own } = use;
+  const sorted = (usual.referenceByLoad ?? []).toSorted((a, b) => a.busyCores - b.busyCores);
   const below = sorted.findLast(({ busyCores }) => busyCores <= own);
   const above = sorted.find(({ busyCores }) => busyCores > own);
   const factor =
     below && above
       ? below.factor + ((above.factor - below.factor) * (own - below.busyCores)) / (above.busyCores - below.busyCores)
       : ((below ?? above)?.factor ?? 1);
-  return slowdownOf(run, referenceMs * factor);
+  return (referenceMs / (usual.referenceMs * factor)) * stealFactor(use);
 }
 
 /** The scenario on hardware that takes `drift` times as long. */

@@ -1,9 +1,9 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import { mean } from 'simple-statistics';
+import { mean, median } from 'simple-statistics';
 
-/** The slowest runs were interrupted. A median would jump, since a core is either shared or not. */
-const KEPT_SHARE = 0.9;
+/** A run that took this many times the median was interrupted. The median itself would jump, since a core is either shared or not. */
+const INTERRUPTED = 2;
 
 /**
  * Native code, whose speed does not depend on what Node has compiled so far. Machine files hold the time for this document, so it
@@ -33,7 +33,8 @@ export async function withReferenceTask<T>(work: () => Promise<T>): Promise<[res
     const result = await work();
     worker.postMessage('times');
     const [times] = (await once(worker, 'message')) as [number[]];
-    const kept = times.sort((a, b) => a - b).slice(0, Math.ceil(KEPT_SHARE * times.length));
+    const mostMs = INTERRUPTED * median(times);
+    const kept = times.filter((ms) => ms <= mostMs);
     return [result, Number(mean(kept).toPrecision(3))];
   } finally {
     await worker.terminate();

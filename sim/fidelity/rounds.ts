@@ -76,8 +76,9 @@ async function paired(played: Played, { measured }: MachineFile, { root, onProgr
   const { variant, simulated, record, use } = played;
   const { seed } = simulated;
   const trial = { variant: variant.name, seed, use };
-  const drift = measured?.on === describeMachine() ? driftOf(played, measured) : undefined;
-  if (drift === undefined) return { ...trial, figures: pairFigures(simulated, simulated, record) };
+  if (measured?.on !== describeMachine() || measured.referenceMs === undefined)
+    return { ...trial, figures: pairFigures(simulated, simulated, record) };
+  const drift = driftOf(played, { ...measured, referenceMs: measured.referenceMs });
   onProgress(`${variant.name}, seed ${seed}: simulating at the speed that this machine had`);
   const scenario = withDrift(variant.scenario, drift);
   const drifted = await runTrial({ root, variant: { ...variant, scenario }, seed, command: '' });
