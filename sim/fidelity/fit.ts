@@ -9,14 +9,14 @@ export type FiguresByRun = Readonly<Record<FittedRun, Figures>>;
 type Name = keyof Corrections;
 type Range = readonly [least: number, usual: number, mostIfDisturbed: number, most: number];
 
-/** Bounds keep the fit from replacing the measurement. Probes add about half to the time of a message. */
+/** Bounds keep the fit from replacing the measurement. The usual values are those of fits on two cores under Linux. */
 const RANGES: Readonly<Record<Name, Range>> = {
-  messages: [0.15, 0.6, 1, 3],
-  writes: [0.2, 0.55, 1, 3],
-  waits: [0.2, 1, 1, 3],
-  background: [0.05, 0.4, 0.4, 3],
-  wakeUp: [0.1, 0.6, 0.6, 3],
-  diskWork: [0.5, 1.6, 1.6, 4],
+  messages: [0.15, 0.45, 1, 3],
+  writes: [0.15, 0.4, 1, 3],
+  waits: [0.2, 0.6, 1, 3],
+  background: [0.05, 0.7, 0.7, 3],
+  wakeUp: [0.1, 0.4, 0.4, 3],
+  diskWork: [0.3, 1, 1, 4],
 };
 const NAMES = Object.keys(RANGES) as Name[];
 /** Weights of the errors: a tail is noisier than a median, and a heavy load than a light one. */
@@ -31,8 +31,13 @@ const TARGETS: readonly (readonly [FittedRun, keyof Figures, weight: number])[] 
 ];
 /** Weight of a correction's distance from its usual value. It decides where several corrections would explain the same error. */
 const PRIOR_WEIGHT = 0.12;
-/** Large enough to show above the noise of a simulation. */
-const SLOPE_STEP = 1.4;
+/**
+ * Which corrections are raised and which lowered in the simulations that give the slopes: the orthogonal design of Plackett and Burman
+ * (Biometrika, 1946). Each slope draws on all eight. From one change at a time, noise gave slopes of the wrong sign.
+ */
+const DESIGN = ['+++-+-', '-+++-+', '--+++-', '+--+++', '-+--++', '+-+--+', '++-+--', '------'];
+const SPREAD = 1.2;
+const FIRST_REACH = 1.4;
 const STEPS = 6;
 const SWEEPS = 200;
 
@@ -56,16 +61,14 @@ export async function fitCorrections(
     corrections,
     errors: errorsOf(await simulate(corrections), live, corrections),
   });
-  const start = await pointAt(Object.fromEntries(NAMES.map((name) => [name, RANGES[name][1]])) as Record<Name, number>);
-  const slopes = new Map<Name, number[]>();
-  for (const name of NAMES) {
-    const { errors } = await pointAt({ ...start.corrections, [name]: start.corrections[name] * SLOPE_STEP });
-    slopes.set(
-      name,
-      plus(errors, -1, start.errors).map((change) => change / Math.log(SLOPE_STEP)),
-    );
-  }
-  let [best, reach] = [start, SLOPE_STEP];
+  const around: Point[] = [];
+  for (const signs of DESIGN)
+    around.push(await pointAt(correctionsOf((name, i) => usual(name) * (signs[i] === '+' ? SPREAD : 1 / SPREAD))));
+  const slopes = new Map(
+    NAMES.map((name) => [name, meanErrors(around, ({ corrections }) => 1 / Math.log(corrections[name] / usual(name)))]),
+  );
+  let best: Point = { corrections: correctionsOf(usual), errors: meanErrors(around, () => 1) };
+  let reach = FIRST_REACH;
   for (let step = 0; step < STEPS; step++) {
     const next = await pointAt(stepFrom(best, slopes, reach, isDisturbed));
     if (dot(next.errors, next.errors) < dot(best.errors, best.errors)) best = next;
@@ -74,9 +77,21 @@ export async function fitCorrections(
   return best.corrections;
 }
 
+function usual(name: Name): number {
+  return RANGES[name][1];
+}
+
+function correctionsOf(value: (name: Name, i: number) => number): Corrections {
+  return Object.fromEntries(NAMES.map((name, i) => [name, value(name, i)])) as Record<Name, number>;
+}
+
+function meanErrors(points: readonly Point[], weightOf: (point: Point) => number): number[] {
+  return points.reduce<number[]>((mean, point) => plus(mean, weightOf(point) / points.length, point.errors), []);
+}
+
 function errorsOf(simulated: FiguresByRun, live: FiguresByRun, corrections: Corrections): number[] {
   const ofFigures = TARGETS.map(([run, of, weight]) => weight * Math.log(simulated[run][of] / live[run][of]));
-  return [...ofFigures, ...NAMES.map((name) => PRIOR_WEIGHT * Math.log(corrections[name] / RANGES[name][1]))];
+  return [...ofFigures, ...NAMES.map((name) => PRIOR_WEIGHT * Math.log(corrections[name] / usual(name)))];
 }
 
 /** The least error if the slopes held, by coordinate descent. No correction changes by more than the factor `reach`. */
@@ -109,5 +124,5 @@ function dot(a: readonly number[], b: readonly number[]): number {
 }
 
 function plus(a: readonly number[], factor: number, b: readonly number[]): number[] {
-  return a.map((value, i) => value + factor * (b[i] ?? 0));
+  return b.map((value, i) => (a[i] ?? 0) + factor * value);
 }
