@@ -27,7 +27,7 @@ const always = (ms: number) => ({ ms: { p0: ms, p90: ms } });
 describe('the model of a machine', () => {
   it('recovers the costs behind the samples', () => {
     expect(machineModel(processes, 2, UNCORRECTED)).toMatchObject({
-      hosts: { cores: 2, wakeUp: 0.5, diskWorkMs: 0.25, diskWriteWorkMs: 0.75 },
+      hosts: { cores: 2, wakeUp: 0.833, diskWorkMs: 0.25, diskWriteWorkMs: 0.75 },
       network: { latency: { local: { ms: { p50: 0.25, p90: 1.25 } } } },
       data: {
         cpu: {
@@ -72,7 +72,7 @@ describe('the model of a machine', () => {
     expect(
       machineModel(processes, 2, { ...UNCORRECTED, messages: 0.5, writes: 2, waits: 2, background: 0.5, diskWork: 2 }),
     ).toMatchObject({
-      hosts: { background: 0.589, wakeUp: 1.18, diskWorkMs: 0.125, diskWriteWorkMs: 1.5 },
+      hosts: { background: 1.38, wakeUp: 2.75, diskWorkMs: 0.125, diskWriteWorkMs: 1.5 },
       network: { latency: { local: { ms: { p50: 0.125, p90: 2.13 } } } },
       data: {
         cpu: { costs: { ask: { ...always(0.5), perKiBMs: 0.02 } }, stalls: { length: { ms: { p50: 40 } } } },

@@ -87,6 +87,7 @@ function samplesIn({ samples, slowdown }: Run): Sample[] {
 function overheadOf(processes: readonly Measurement[], corrections: Corrections) {
   const total = (of: (process: Measurement) => number) => sum(processes.map(of));
   const workMs = total((each) => workMsOf(each, each.light, corrections));
+  const messagesMs = workMs - total((each) => workMsOf(each, each.light, { messages: 0 }));
   const diskWork = only(processes.flatMap(probedSamples), 'disk-work');
   const medianOf = (isRead: boolean) =>
     median(diskWork.filter(({ kind }) => (kind === 'read') === isRead).map(({ ms }) => ms));
@@ -97,15 +98,15 @@ function overheadOf(processes: readonly Measurement[], corrections: Corrections)
   );
   const restMs = Math.max(0, total(({ light }) => light.processorMs / light.slowdown) - workMs - diskMs);
   return {
-    background: rounded((corrections.background * restMs) / workMs),
-    wakeUp: rounded((corrections.wakeUp * restMs) / workMs),
+    background: rounded((corrections.background * restMs) / messagesMs),
+    wakeUp: rounded((corrections.wakeUp * restMs) / messagesMs),
     diskWorkMs: rounded(readMs),
     diskWriteWorkMs: rounded(corrections.diskWork * writeMs),
   };
 }
 
 /** The processor time of the messages and timers in `run`, at their cost in the probed run. */
-function workMsOf(process: Measurement, run: Run, { messages }: Corrections): number {
+function workMsOf(process: Measurement, run: Run, { messages }: Pick<Corrections, 'messages'>): number {
   const all = probedSamples(process);
   const scale = run.requests / process.probed.requests;
   return (

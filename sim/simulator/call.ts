@@ -28,6 +28,7 @@ const LONGEST_ROUND_MS = 0x40000000;
 export class SimulatedCall implements Work, Exchange {
   // The fields of `Work`. Inheriting them would cost a second constructor for each call.
   serviceMs = 0;
+  bytesMs = 0;
   op = 0;
   endMs = 0;
   pausedMs = 0;
@@ -164,7 +165,7 @@ export class SimulatedCall implements Work, Exchange {
     this.serverLife = server.life;
     const cost = server.costs.ofRequest(request.kind);
     if (cost === undefined) this.serve();
-    else server.cpu.submit(this, cost.sample(server.cpuStream, this.requestBytes - HEADER_BYTES), REQUEST_WORKED);
+    else server.cpu.submitMessage(this, cost, server.cpuStream, this.requestBytes - HEADER_BYTES, REQUEST_WORKED);
   }
 
   private serve(): void {
@@ -214,7 +215,7 @@ export class SimulatedCall implements Work, Exchange {
     if (response === undefined || !this.arrivesAtCaller(REPLY_ARRIVES, this.responseBytes)) return;
     const cost = caller.costs.ofReply(response.kind);
     if (cost === undefined) this.conclude();
-    else caller.cpu.submit(this, cost.sample(caller.cpuStream, this.responseBytes - HEADER_BYTES), REPLY_WORKED);
+    else caller.cpu.submitMessage(this, cost, caller.cpuStream, this.responseBytes - HEADER_BYTES, REPLY_WORKED);
   }
 
   /** False if a message for the caller has to wait, or finds its process ended. */

@@ -1,8 +1,10 @@
+import type { RandomStream } from '../host.ts';
 import { Fifo } from './fifo.ts';
 import type { EventHandler, Kernel } from './kernel/kernel.ts';
 import { LoadGauge, type LoadReading } from './load-gauge.ts';
 import { Overlays } from './overlays.ts';
 import type { PauseGate } from './pause-gate.ts';
+import type { ServiceSampler } from './sampler.ts';
 import type { SharedHost } from './shared-host.ts';
 
 /** A fault's effect on CPU time. Of several the worst counts, as for disks: multiplied, they would stall the CPU. */
@@ -13,8 +15,9 @@ export interface CpuOverlay {
 
 /** A piece of work for a CPU. When its time is over it gets the event given to {@link Cpu.submit}. */
 export abstract class Work implements EventHandler {
-  /** Only the CPU uses the fields below. */
+  /** Only the CPU writes the fields below. */
   serviceMs = 0;
+  bytesMs = 0;
   op = 0;
   endMs = 0;
   pausedMs = 0;
@@ -82,10 +85,11 @@ class PausableGauge extends LoadGauge {
 export class Cpu {
   readonly gauge: PausableGauge;
   readonly overlays = new Overlays<CpuOverlay>();
+  /** A change applies to the work that begins after it. */
+  speed: number;
   readonly #kernel: Kernel;
   readonly #gate: PauseGate;
   readonly #cores: number;
-  readonly #speed: number;
   readonly #host: SharedHost | undefined;
   readonly #queue = new Fifo<Work>();
   #running = 0;
@@ -99,7 +103,7 @@ export class Cpu {
     this.#kernel = kernel;
     this.#gate = gate;
     this.#cores = cores;
-    this.#speed = speed;
+    this.speed = speed;
     this.gauge = new PausableGauge(cores, gate);
   }
 
@@ -124,6 +128,12 @@ export class Cpu {
     this.gauge.arrive(this.#kernel.nowMs);
     if (this.#running < this.#cores) this.#begin(work);
     else this.#queue.push(work);
+  }
+
+  /** Like {@link submit}, for a message whose time is drawn. */
+  submitMessage(work: Work, cost: ServiceSampler, stream: RandomStream, sizeBytes: number, op: number): void {
+    if (this.#host !== undefined) work.bytesMs = cost.bytesMs(sizeBytes);
+    this.submit(work, cost.sample(stream, sizeBytes), op);
   }
 
   /** True if the work is really over: the process that it belongs to lives, and was not stopped meanwhile. */
@@ -162,10 +172,10 @@ export class Cpu {
 
   #begin(work: Work): void {
     const nowMs = this.#kernel.nowMs;
-    const healthyMs = work.serviceMs / this.#speed;
+    const healthyMs = work.serviceMs / this.speed;
     let durationMs = healthyMs;
     for (const overlay of this.overlays.active) durationMs = Math.max(durationMs, overlay.stretch(healthyMs));
-    if (this.#host !== undefined) durationMs += this.#waitForCore(this.#host, nowMs, healthyMs);
+    if (this.#host !== undefined) durationMs += this.#waitForCore(this.#host, nowMs, work);
     this.#running++;
     this.gauge.begin(nowMs);
     work.endMs = nowMs + durationMs;
@@ -174,8 +184,8 @@ export class Cpu {
   }
 
   /** Work that follows other work at once does not wait, as long as the process's time slice lasts. Later arrivals wait for it. */
-  #waitForCore(host: SharedHost, nowMs: number, serviceMs: number): number {
-    const waitMs = host.bookCore(nowMs, serviceMs);
+  #waitForCore(host: SharedHost, nowMs: number, { serviceMs, bytesMs }: Work): number {
+    const waitMs = host.bookCore(nowMs, serviceMs / this.speed, bytesMs / this.speed);
     if (nowMs === this.#lastEndMs && nowMs < this.#sliceEndMs) return 0;
     this.#sliceEndMs = nowMs + waitMs + host.sliceMs;
     return waitMs;

@@ -122,6 +122,18 @@ describe('nodes of one host', () => {
     expect(mean(waited)).toBeCloseTo(busy, 1.7);
   });
 
+  it.each([
+    ['background', { background: 1 }],
+    ['waking up', { wakeUp: 1 }],
+  ])('spend no %s on the time per byte', (_, overhead) => {
+    const host = new SharedHost({ cores: 1, ...overhead }, new Kernel('bytes').stream('scheduler'));
+    const heldMs = Array.from({ length: 5_000 }, (_, i) => {
+      host.bookCore(1_000 * i, 11, 10);
+      return host.bookCore(1_000 * i, 0);
+    });
+    expect(mean(heldMs)).toBeCloseTo(12, 1);
+  });
+
   it('wait as long on average with jitter, but less in the median', () => {
     const host = new SharedHost({ cores: 1, jitter: 1 }, new Kernel('jitter').stream('scheduler'));
     host.bookCore(0, 1);

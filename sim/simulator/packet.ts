@@ -54,7 +54,7 @@ class Packet extends Work {
     this.fabric.deliver(to, this.sizeBytes);
     const cost = to.costs.ofRequest(message.kind);
     if (cost === undefined) this.dispatch();
-    else to.cpu.submit(this, cost.sample(to.cpuStream, this.sizeBytes - HEADER_BYTES), WORKED);
+    else to.cpu.submitMessage(this, cost, to.cpuStream, this.sizeBytes - HEADER_BYTES, WORKED);
   }
 
   private dispatch(): void {

@@ -39,12 +39,12 @@ export class Runtime implements EventHandler {
   /** Returns when the message leaves, from now. Messages of one handler leave one after the other. */
   chargeSend(sizeBytes: number): number {
     if (this.#send === undefined) return 0;
-    const { cpu, cpuStream, spec } = this.#node;
-    const serviceMs = this.#send.sample(cpuStream, sizeBytes);
-    cpu.submit(new Overhead(cpu), serviceMs, 0);
+    const { cpu, cpuStream } = this.#node;
+    const work = new Overhead(cpu);
+    cpu.submitMessage(work, this.#send, cpuStream, sizeBytes, 0);
     if (this.#sendingSinceMs !== this.#kernel.nowMs) this.#sendingMs = 0;
     this.#sendingSinceMs = this.#kernel.nowMs;
-    this.#sendingMs += serviceMs / spec.cpu.speed;
+    this.#sendingMs += work.serviceMs / cpu.speed;
     return this.#sendingMs;
   }
 

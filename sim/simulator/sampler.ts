@@ -91,7 +91,12 @@ export class ServiceSampler {
 
   /** Draws the time for work on `sizeBytes`, in ms at speed 1. */
   sample(stream: RandomStream, sizeBytes: number): number {
-    return this.#base.sample(stream) + sizeBytes * this.#perByteMs;
+    return this.#base.sample(stream) + this.bytesMs(sizeBytes);
+  }
+
+  /** The part of that time which grows with the size. */
+  bytesMs(sizeBytes: number): number {
+    return sizeBytes * this.#perByteMs;
   }
 }
 

@@ -37,7 +37,7 @@ export class SharedHost {
   /** How long a process with more work may keep its core. */
   readonly sliceMs: number;
   readonly #cores: Servers | undefined;
-  readonly #coreMsPerMs: number;
+  readonly #background: number;
   readonly #wakeUp: number;
   readonly #diskWorkMs: number;
   readonly #diskWriteWorkMs: number;
@@ -65,17 +65,23 @@ export class SharedHost {
     this.#random = random;
     this.#jitter = jitter ? new Sampler({ kind: 'lognormal', meanMs: 1, sigma: jitter }) : undefined;
     this.#cores = cores === undefined ? undefined : new Servers(cores);
-    this.#coreMsPerMs = 1 + background;
+    this.#background = background;
     this.#wakeUp = wakeUp;
     this.#diskWorkMs = diskWorkMs;
     this.#diskWriteWorkMs = diskWriteWorkMs;
     this.#diskSlots = diskQueueDepth === undefined ? undefined : new Servers(diskQueueDepth);
   }
 
-  /** Returns how long the work waits for a core. */
-  bookCore(nowMs: number, serviceMs: number): number {
-    const waitMs = this.#cores?.book(nowMs, serviceMs * this.#coreMsPerMs) ?? 0;
-    if (waitMs === 0) this.#addOverhead(nowMs, serviceMs * this.#wakeUp);
+  /**
+   * Returns how long the work waits for a core.
+   *
+   * @param bytesMs - The part of `serviceMs` that grows with the size. It causes no overhead, which comes with each message and not
+   * with each byte.
+   */
+  bookCore(nowMs: number, serviceMs: number, bytesMs = 0): number {
+    const messageMs = serviceMs - bytesMs;
+    const waitMs = this.#cores?.book(nowMs, serviceMs + messageMs * this.#background) ?? 0;
+    if (waitMs === 0) this.#addOverhead(nowMs, messageMs * this.#wakeUp);
     return this.#jittered(waitMs);
   }
 

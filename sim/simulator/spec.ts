@@ -123,7 +123,9 @@ export const hostSpecSchema = z.strictObject({
     .number()
     .nonnegative()
     .optional()
-    .describe('time on these cores that the kernel and helper threads add to each ms of work, in ms'),
+    .describe(
+      'time on these cores that the kernel and helper threads add to each ms of work, in ms; none for `perKiBMs`',
+    ),
   wakeUp: z
     .number()
     .nonnegative()
