@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClusterNode } from '../experiment/cluster/components.ts';
 import { LiveRoles } from '../experiment/cluster/live-roles.ts';
 import type { NodeId } from '../host.ts';
@@ -76,6 +77,19 @@ export class LiveCluster {
     else void process?.kill();
     this.#note(id, 'down');
     if (isSilent && isForGood) this.#note(id, 'lost');
+  }
+
+  /** Peers see a crash and a restart, but the process keeps its compiled code. */
+  async closeFor(id: NodeId, downMs: number): Promise<void> {
+    const member = this.#current.get(id);
+    if (member === undefined) return;
+    await this.#pool.ask([member], { kind: 'close' });
+    this.#note(id, 'down');
+    this.#current.delete(id);
+    member.onBatch = undefined;
+    await sleep(downMs, undefined, { signal: this.signal });
+    await this.#pool.ask([member], { kind: 'load', plan: this.#plan });
+    await this.boot(id);
   }
 
   pause(id: NodeId): void {

@@ -79,7 +79,10 @@ export class LiveNode {
     const { disk } = machineFor(node, cluster);
     const addressOf = (peer: NodeId) => ({ host: '127.0.0.1', port: ports.get(peer) ?? 0 });
     const live = new LiveHost({
-      ...{ id, directory: join(folder, id), seed: `${seed}/${id}`, listen: addressOf(id) },
+      id,
+      directory: join(folder, id),
+      seed: `${seed}/${id}`,
+      listen: addressOf(id),
       capacityBytes: disk.capacityBytes - (disk.foreignBytes ?? 0),
       addressOf: (peer) => (ports.has(peer) ? addressOf(peer) : undefined),
       onTrace: (event) => this.#onEvent(event as StoreEvent),
@@ -90,9 +93,13 @@ export class LiveNode {
     this.#disk.slowDown(slowdown);
     const draws = new SimulatedDraws(seed, `${id}/balancer`);
     this.#draws = draws;
+    // An object that begins with a spread gets a new shape each time, at which V8 discards the code that it compiled in a rehearsal.
     const host: Host = {
-      ...live,
-      ...this.#probe?.ports(live),
+      id,
+      incarnation: live.incarnation,
+      clock: live.clock,
+      trace: live.trace,
+      ...(this.#probe?.ports(live) ?? { network: live.network, timers: live.timers }),
       disk: this.#disk,
       random: { stream: (purpose) => (purpose === 'balancer' ? draws : live.random.stream(purpose)) },
       abort: (reason) => live.abort(reason),

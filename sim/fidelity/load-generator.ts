@@ -116,7 +116,7 @@ export function shareOf(plan: TrafficPlan, seed: number, { position, of }: Share
     if (load.closedLoop !== undefined) return [];
     const own: TrafficRequest[] = [];
     for (let request = load.source.next(); request !== undefined; request = load.source.next())
-      if (request.client % of === position) own.push({ ...request });
+      if (request.client % of === position) own.push(copyOf(request));
     own.reverse();
     return [{ ...load, source: { next: () => own.pop() } }];
   });
@@ -126,6 +126,11 @@ export function shareOf(plan: TrafficPlan, seed: number, { position, of }: Share
       : [],
   );
   return [...open, ...closed];
+}
+
+/** A plain request gets the shape of those of the rehearsal, for which Node has compiled the client. */
+function copyOf({ atMs, op, key, sizeBytes, client, detail }: TrafficRequest): TrafficRequest {
+  return detail ? { atMs, op, key, sizeBytes, client, detail } : { atMs, op, key, sizeBytes, client };
 }
 
 const BODY_OFFSETS = 65_536;

@@ -4,6 +4,12 @@ import type { NodeId } from '../host.ts';
 import { NodeProcess } from '../serve/node-process.ts';
 import type { Batch, Command, Report, Start } from './protocol.ts';
 
+/**
+ * V8 learns nothing from code that has run only a few times, such as the constructors of a node. So the empty arrays of each new
+ * node would have a layout that the compiled code does not expect, and that code would be discarded.
+ */
+const FLAGS = ['--no-lazy-feedback-allocation'];
+
 export interface Member {
   readonly process: NodeProcess<Start, Report, Command>;
   /** Emits the kind of each command that was carried out. */
@@ -51,6 +57,7 @@ export class ProcessPool {
       process: new NodeProcess({
         entry: 'sim/fidelity/entry.ts',
         name: 'evenkeel-live',
+        flags: FLAGS,
         start: () => ({ root: this.#root }),
         onReport: (report) => {
           if (report.kind === 'done') member.done.emit(report.command);

@@ -13,7 +13,8 @@ import type { TrafficRequest } from '../traffic/request.ts';
 const LEAST_GAP_MS = 0.1;
 const MOST_DOUBLINGS = 12;
 const KEYS = 100;
-const SIZES = [1_000, 4_000, 9_000, 16_000, 30_000, 90_000];
+/** Traffic holds sizes as floats. Code that was compiled for integers is discarded at the first float. */
+const SIZES = Float64Array.of(1_000, 4_000, 9_000, 16_000, 30_000, 90_000);
 /** Node compiles a function after about a thousand calls, and each data node gets only a part of the puts. */
 const READS_PER_PUT = 2;
 /** Code that was compiled for gets alone is discarded at the first head. */
@@ -61,7 +62,8 @@ export function atCapacity(
 ): Load {
   const next = () => {
     const atMs = nowMs() + LEAST_GAP_MS * (1 << Math.min(openRequests(), MOST_DOUBLINGS));
-    return atMs < durationMs ? { atMs, ...requests.next().value, client: 0 } : undefined;
+    const { op, key, sizeBytes } = requests.next().value;
+    return atMs < durationMs ? { atMs, op, key, sizeBytes, client: 0 } : undefined;
   };
   return { name: '', source: { next }, durationMs };
 }

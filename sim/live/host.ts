@@ -55,7 +55,7 @@ export class LiveHost implements Host {
     this.timers = this.#timers = new LiveTimers(lifeline, this.clock);
     this.random = new LiveRandom(options.seed);
     const onListenFailed = (error: Error): void => this.abort(`cannot listen: ${error.message}`);
-    this.network = this.#network = new LiveNetwork({ ...options, onListenFailed }, lifeline, this.clock);
+    this.network = this.#network = new LiveNetwork({ onListenFailed, ...options }, lifeline, this.clock);
     this.disk = this.#disk = new LiveDisk(join(options.directory, 'disk'), options.capacityBytes, lifeline);
     this.trace = {
       emit: (event) => {

@@ -14,6 +14,8 @@ export interface ProcessOptions<Start, Report> {
   readonly entry: string;
   /** Shows in the list of processes. */
   readonly name: string;
+  /** More flags for Node. */
+  readonly flags?: readonly string[];
   /** Called at each start. Sent over a pipe, so it may hold secrets. */
   start(): Start;
   onReport(report: Report): void;
@@ -49,8 +51,9 @@ export class NodeProcess<Start extends object, Report, Command extends object = 
   start(): void {
     if (this.#child !== undefined) return;
     const options = this.#options;
+    const flags = [...GC_FLAGS, ...(options.flags ?? [])];
     // Detached, it gets no Ctrl-C from the terminal: the parent decides the order of stopping.
-    const child = spawn(process.execPath, [...GC_FLAGS, ...nodeArguments(options.entry), options.name], {
+    const child = spawn(process.execPath, [...flags, ...nodeArguments(options.entry), options.name], {
       stdio: ['ignore', 2, 2, 'ipc'],
       serialization: 'advanced',
       detached: true,
