@@ -8,7 +8,8 @@ import { type MachineFile, machineSettings } from '../experiment/scenario-file/m
 import { withSetting } from '../experiment/scenario-file/set-path.ts';
 import { runTrial } from '../experiment/trial.ts';
 import { UserError } from '../experiment/user-error.ts';
-import { driftOf, usualReference, withDrift } from './drift.ts';
+import { driftOf, usualReference } from './drift.ts';
+import { runDriftedTrial } from './drifted-trial.ts';
 import { requestsOf } from './figures.ts';
 import { type Figures, type FiguresByRun, type FittedRun, fitCorrections } from './fit.ts';
 import type { LiveRecord } from './live-record.ts';
@@ -38,6 +39,9 @@ const HEAVY_SHARE = 0.6;
 /** Users with hardly any think time, who fill the cores. Their throughput is the capacity, which a fixed rate would miss or exceed. */
 const USERS_PER_CORE = 8;
 const MOST_USERS = 64;
+/** Shares of puts. Runs with none and with many tell the cost of a get from that of a put. */
+const USUAL_PUTS = 0.1;
+const WRITING_PUTS = 0.5;
 const RUNS = 5;
 const LEAST_AVAILABILITY = 0.95;
 /** The warm-up of processes that an earlier run has warmed. Probes on messages are new code. */
@@ -51,7 +55,7 @@ const SCENARIO = {
   traffic: {
     keys: { count: 1_000, popularity: { kind: 'uniform' } },
     sizes: { kind: 'lognormal', medianBytes: '16kb', sigma: 1.1, maxBytes: '256kb' },
-    mix: { get: 0.9, put: 0.1 },
+    mix: mixOf(USUAL_PUTS),
   },
   checks: { linearizability: 'off' },
   variants: { plain: {} },
@@ -95,10 +99,10 @@ export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promis
   const neededMs = defaultWarmUpMs(variantOn({}, plan, LIGHT).scenario.cluster);
   const warmUpMs = setup.warmUpMs ?? neededMs;
   const runs = await withProcesses(setup, (pool) => measureRuns(pool, { ...setup, warmUpMs }, plan));
-  const { probed, light, heavy, full, writing } = runs;
+  const { probed, light, heavy, reading, writing } = runs;
   const { use } = light;
   // These runs may fill the cores.
-  const loaded = [heavy, full, writing].map((run) => ({
+  const loaded = [heavy, reading, writing].map((run) => ({
     ...run.use,
     own: Math.min(run.use.own, MOST.own * use.cores),
   }));
@@ -109,7 +113,7 @@ export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promis
   const { machine, corrections } = await fitModel(setup, runs, plan, isDisturbed);
   const measured = {
     on: describeMachine(),
-    ...usualReference(Object.values(runs)),
+    ...usualOf(runs),
     disturbed: [...disturbances(uses), ...shortWarmUp(neededMs, warmUpMs)],
   };
   return { machine: { measured, ...machine }, corrections };
@@ -118,7 +122,7 @@ export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promis
 /** The machine at its usual speed, without steal time. Each run is simulated with the drift that it had. */
 async function fitModel(setup: LiveSetup, runs: Runs, plan: CalibrationPlan, isDisturbed: boolean) {
   const { probed, light, heavy } = runs;
-  const usual = usualReference(Object.values(runs));
+  const usual = usualOf(runs);
   const processes = light.record.nodes.map(({ id, role }) => ({
     role,
     probed: runOf(probed, id, driftOf(probed, usual)),
@@ -128,14 +132,14 @@ async function fitModel(setup: LiveSetup, runs: Runs, plan: CalibrationPlan, isD
   const figuresBy = async (recordOf: (run: Played) => Promise<LiveRecord>): Promise<FiguresByRun> => ({
     light: figuresOf(await recordOf(light)),
     heavy: figuresOf(await recordOf(heavy)),
-    full: figuresOf(await recordOf(runs.full)),
+    reading: figuresOf(await recordOf(runs.reading)),
     writing: figuresOf(await recordOf(runs.writing)),
   });
   const simulated = (tried: Corrections) => {
     const machine = machineModel(processes, light.use.cores, tried);
-    return figuresBy((run) => {
+    return figuresBy(async (run) => {
       const variant = variantOn(machine, { ...plan, durationMs: run.durationMs }, run.load);
-      return simulate(setup, { ...variant, scenario: withDrift(variant.scenario, driftOf(run, usual)) });
+      return runDriftedTrial(await trialOf(setup, variant), afterShortLeadIn(run), usual);
     });
   };
   const corrections = await fitCorrections(await figuresBy(async ({ record }) => record), simulated, isDisturbed);
@@ -149,7 +153,7 @@ async function measureRuns(pool: ProcessPool, setup: TimedSetup, plan: Calibrati
     const durationMs = share * plan.durationMs;
     const leadInMs = load === LIGHT ? LEAD_IN_MS : Math.max(LEAD_IN_MS, LEAD_IN_SHARE * plan.durationMs);
     const variant = variantOn({}, { ...plan, durationMs }, load, leadInMs);
-    const trial = { variant, simulated: await simulate(setup, variant), probes };
+    const trial = { variant, simulated: await runTrial(await trialOf(setup, variant)), probes };
     step += 1;
     const onProgress = (text: string) => setup.onProgress(`run ${step}/${RUNS}, ${name}: ${text}`);
     const run = () => {
@@ -164,18 +168,25 @@ async function measureRuns(pool: ProcessPool, setup: TimedSetup, plan: Calibrati
   };
   const users = Math.min(MOST_USERS, USERS_PER_CORE * availableParallelism());
   const closedLoop = { arrivals: { kind: 'closed-loop', users, thinkTime: 1 } };
-  const full = await measure('full load', closedLoop, 1 / 2);
-  const writing = await measure('half of it puts', { ...closedLoop, mix: { get: 0.5, put: 0.5 } }, 1 / 4);
-  const heavy = await measure('heavy load', { rate: heavyRate(full) }, 1);
+  // The reads come second: the compiler is still busy in the first run, and a read is cheap enough for that to show.
+  const writing = await measure('full load, half of it puts', { ...closedLoop, mix: mixOf(WRITING_PUTS) }, 1 / 4);
+  const reading = await measure('full load of gets', { ...closedLoop, mix: mixOf(0) }, 1 / 2);
+  const heavy = await measure('heavy load', { rate: heavyRate(reading, writing) }, 1);
   const light = await measure('light load', LIGHT, 1);
-  return { full, writing, heavy, light, probed: await measure('with probes', LIGHT, 1 / 2, 'all') };
+  return { writing, reading, heavy, light, probed: await measure('with probes', LIGHT, 1 / 2, 'all') };
 }
 
-async function simulate({ root, interrupt }: LiveSetup, variant: ResolvedVariant) {
+async function trialOf({ root, interrupt }: LiveSetup, variant: ResolvedVariant) {
   // Lets a Ctrl-C arrive.
   await setImmediate();
   interrupt.throwIfAborted();
-  return runTrial({ root, variant, seed: 1, command: '' });
+  return { root, variant, seed: 1, command: '' };
+}
+
+/** A simulation has no compiler to wait for, so all have the shortest lead-in. */
+function afterShortLeadIn(run: Played): Played {
+  const earlierMs = (run.stretches[0]?.fromMs ?? 0) - LEAD_IN_MS;
+  return { ...run, stretches: run.stretches.map((each) => ({ ...each, fromMs: each.fromMs - earlierMs })) };
 }
 
 interface Played extends LiveResult {
@@ -184,6 +195,10 @@ interface Played extends LiveResult {
 }
 
 type Runs = Readonly<Record<FittedRun | 'probed', Played>>;
+
+function usualOf(runs: Runs) {
+  return usualReference(Object.values(runs).flatMap(({ stretches }) => stretches));
+}
 
 function runOf({ batches, record }: Played, id: string, slowdown: number): Run {
   const own = batches.filter(({ node }) => node === id);
@@ -195,8 +210,14 @@ function runOf({ batches, record }: Played, id: string, slowdown: number): Run {
   };
 }
 
-function heavyRate(full: Played): number {
-  const capacity = (1_000 * requestsOf(full.record, 'all')) / full.durationMs;
+function mixOf(puts: number) {
+  return { get: 1 - puts, put: puts };
+}
+
+/** The time per request is linear in the share of puts, which gives the capacity for the usual mix. */
+function heavyRate(reading: Played, writing: Played): number {
+  const gapMs = ({ record, durationMs }: Played) => durationMs / requestsOf(record, 'all');
+  const capacity = 1_000 / (gapMs(reading) + ((gapMs(writing) - gapMs(reading)) * USUAL_PUTS) / WRITING_PUTS);
   return Math.min(MOST_RATE, Math.max(LIGHT_RATE, 10 * Math.round((HEAVY_SHARE * capacity) / 10)));
 }
 
@@ -238,8 +259,8 @@ function figuresOf(record: LiveRecord): Figures {
   const [get, put] = ['getP50Ms', 'putP50Ms'].map((id) => figures[id]?.value);
   const percentiles = operations.find(({ op }) => op === 'get')?.latency?.percentiles ?? [];
   const tails = percentiles.filter(([share]) => share >= 0.9 && share <= 0.99).map(([, ms]) => ms);
-  if (!get || !put || tails.length === 0)
+  if (!get || tails.length === 0)
     throw new UserError('calibrate: the store answered no requests; this machine is too busy or too slow');
   // In a run this short, one hiccup decides a p99.
-  return { get, put, tail: geometricMean(tails), requests: requestsOf(record, 'all') };
+  return { get, put: put ?? Number.NaN, tail: geometricMean(tails), requests: requestsOf(record, 'all') };
 }

@@ -1,31 +1,7 @@
 import { expect, it } from 'vitest';
-import { scenarioSchema } from '../experiment/scenario.ts';
-import { driftOf, usualReference, withDrift } from './drift.ts';
+import { driftOf, paceOf, usualReference } from './drift.ts';
 
 const timed = (own: number, referenceMs: number, stolen = 0) => ({ use: { own, stolen }, referenceMs });
-
-it('drift stretches the work of the processor, but neither a device nor the delay that a slow disk adds', () => {
-  const fixed = (meanMs: number) => ({ kind: 'fixed', meanMs });
-  const scenario = scenarioSchema.parse({
-    ...{ name: 'drift', question: '?', hypothesis: '!', duration: '2s', variants: { plain: {} } },
-    traffic: { rate: 10, keys: { count: 10 } },
-    cluster: {
-      network: { latency: { local: fixed(1) } },
-      hosts: { diskWorkMs: 0.25, diskWriteWorkMs: 1 },
-      data: { count: 3, cpu: { stalls: { everyMs: 9, length: fixed(3) } }, disk: { seek: fixed(0.25), sync: 8 } },
-    },
-    faults: [{ kind: 'slow-disk', target: 'data-1', factor: 11, at: '1s' }],
-  });
-  expect(withDrift(scenario, 2)).toMatchObject({
-    cluster: {
-      network: { latency: { local: fixed(2) } },
-      hosts: { diskWorkMs: 0.5, diskWriteWorkMs: 2 },
-      data: { cpu: { speed: 0.5, stalls: { everyMs: 9, length: fixed(6) } }, disk: { seek: fixed(0.5), sync: 9 } },
-      gateways: { cpu: { speed: 0.5 } },
-    },
-    faults: [{ factor: 6 }],
-  });
-});
 
 it.each([
   [0.2, 4, 1],
@@ -53,4 +29,18 @@ it.each([
 
 it('a machine file with one reference time has it for every load', () => {
   expect(driftOf(timed(2, 3), { referenceMs: 2 })).toBe(1.5);
+});
+
+it('each stretch of the measured time has its own reference time and load, and the steal time of the whole', () => {
+  const at = (atMs: number, ms: number) => ({ atMs, ms, processorMs: 1_000 * ms });
+  const reports = [at(10_500, 9), at(11_500, 1), at(13_500, 1.5), at(15_500, 9)];
+  const use = { own: 0.625, stolen: 0.3125 };
+  expect(paceOf(reports, { originMs: 10_000, fromMs: 1_000, toMs: 5_000, use, batches: reports })).toEqual({
+    referenceMs: 1.25,
+    use,
+    stretches: [
+      { fromMs: 1_000, ...timed(0.5, 1, 0.25) },
+      { fromMs: 3_000, ...timed(0.75, 1.5, 0.375) },
+    ],
+  });
 });

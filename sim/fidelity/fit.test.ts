@@ -14,7 +14,7 @@ async function queue({ messages, writes, waits, background, wakeUp, diskWork }: 
     const tail = get + 3 * waits + 4 * waitMs;
     return { get, put: get + 2 * writes, tail, requests: 1_000 / workMs };
   };
-  return { light: at(0.05), heavy: at(0.4), full: at(0), writing: at(0, 0.5) };
+  return { light: at(0.05), heavy: at(0.4), reading: at(0, 0), writing: at(0, 0.5) };
 }
 
 describe('the fit', () => {
@@ -23,7 +23,7 @@ describe('the fit', () => {
   it('finds corrections that give the measured figures', async () => {
     const live = await queue(truth);
     const fitted = await queue(await fitCorrections(live, queue, false));
-    for (const run of ['light', 'heavy', 'full', 'writing'] as const)
+    for (const run of ['light', 'heavy', 'reading', 'writing'] as const)
       for (const of of ['get', 'put', 'tail', 'requests'] as const)
         expect(fitted[run][of] / live[run][of], `${run} ${of}`).toBeCloseTo(1, 1);
   });
@@ -53,7 +53,7 @@ describe('the fit', () => {
         return { ...others, light: { ...light, put: off(light.put), tail: off(light.tail) } };
       };
       const fitted = await queue(await fitCorrections(live, noisy, false));
-      errors.push(Math.abs(fitted.full.requests / live.full.requests - 1));
+      errors.push(Math.abs(fitted.reading.requests / live.reading.requests - 1));
     }
     expect(mean(errors)).toBeLessThan(0.02);
   });

@@ -1,9 +1,9 @@
 import { sum } from 'simple-statistics';
 import type { Corrections } from './machine-model.ts';
 
-/** The figures of a run that the fit matches. Latencies are in ms: the medians of get and put, and the tail of get. */
+/** The figures of a run that the fit matches. Latencies are in ms: the medians of get and put, and the tail of get. Without puts, `put` is NaN. */
 export type Figures = Readonly<Record<'get' | 'put' | 'tail' | 'requests', number>>;
-export type FittedRun = 'light' | 'heavy' | 'full' | 'writing';
+export type FittedRun = 'light' | 'heavy' | 'reading' | 'writing';
 export type FiguresByRun = Readonly<Record<FittedRun, Figures>>;
 
 type Name = keyof Corrections;
@@ -26,7 +26,7 @@ const TARGETS: readonly (readonly [FittedRun, keyof Figures, weight: number])[] 
   ['light', 'tail', 0.4],
   ['heavy', 'get', 0.5],
   ['heavy', 'tail', 0.1],
-  ['full', 'requests', 1],
+  ['reading', 'requests', 1],
   ['writing', 'requests', 1],
 ];
 /** Weight of a correction's distance from its usual value. It decides where several corrections would explain the same error. */

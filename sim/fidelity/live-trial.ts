@@ -13,6 +13,7 @@ import { trafficOf } from '../experiment/trial.ts';
 import { UserError } from '../experiment/user-error.ts';
 import type { RunRecord } from '../record/schema.ts';
 import { freePorts } from '../serve/free-ports.ts';
+import { type Pace, paceOf } from './drift.ts';
 import { type ClusterLog, LiveCluster } from './live-cluster.ts';
 import { type LiveFault, liveFaults, playableSpecs, playFault, startsOf } from './live-faults.ts';
 import { type LiveRecord, liveRecord } from './live-record.ts';
@@ -28,6 +29,10 @@ export const WARM_UP_MS = 15_000;
 const WARM_UP_CORE_MS = 8_000;
 /** From this length on, a rehearsal is worth the start of a second cluster. */
 const LONG_REHEARSAL_MS = 8_000;
+/** When a rehearsal's crash begins, and how long it lasts, as shares of the rehearsal. */
+const CRASH = { from: 0.15, length: 0.3 };
+/** A rehearsal has a crash only if this many data nodes are left to serve its load. */
+const SURVIVORS = 3;
 /** The scenario's own warm-up counts for at most this share, since its load is lighter. */
 const OWN_SHARE = 0.25;
 /** The last part of the warm-up reads from the trial's own cluster, for which Node compiles some code again. */
@@ -61,11 +66,9 @@ export interface LiveTrial {
   readonly probes?: ProbeScope;
 }
 
-export interface LiveResult {
+export interface LiveResult extends Pace {
   readonly record: LiveRecord;
   readonly use: MachineUse;
-  /** Time of the reference task meanwhile. */
-  readonly referenceMs: number;
   /** The reports of the measured time. */
   readonly batches: ClusterLog['batches'];
 }
@@ -162,7 +165,7 @@ export async function runOn(pool: ProcessPool, trial: LiveTrial, setup: TimedSet
     const nodes = layOut(rehearsalCluster(spec, spares));
     await withCluster(pool, setup.folder, nodes, { ...plan, addedNodes: spares }, async (cluster) => {
       await cluster.start(0);
-      await cluster.askClients({ kind: 'rehearse', durationMs });
+      await Promise.all([cluster.askClients({ kind: 'rehearse', durationMs }), rehearseCrash(cluster, durationMs)]);
     });
   }
   return withCluster(pool, setup.folder, layOut(spec), plan, async (cluster) => {
@@ -179,6 +182,15 @@ export async function runOn(pool: ProcessPool, trial: LiveTrial, setup: TimedSet
 export function rehearsalsOf(totalMs: number): number[] {
   if (totalMs >= LONG_REHEARSAL_MS) return [0.2 * totalMs, 0.8 * totalMs];
   return totalMs > 0 ? [totalMs] : [];
+}
+
+/** Without this, a trial's first crash would discard much compiled code, in every process that notices it. */
+async function rehearseCrash(cluster: LiveCluster, durationMs: number): Promise<void> {
+  const dataNodes = cluster.nodes.filter(({ role }) => role === 'data');
+  const victim = dataNodes[SURVIVORS];
+  if (victim === undefined || durationMs < LONG_REHEARSAL_MS / 2) return;
+  await sleep(CRASH.from * durationMs, undefined, { signal: cluster.signal });
+  await cluster.closeFor(victim.id, CRASH.length * durationMs);
 }
 
 function withCluster<T>(
@@ -216,7 +228,7 @@ async function play(cluster: LiveCluster, trial: LiveTrial, planned: readonly Li
     await sleep(duration - warmup, undefined, { signal });
     return { use: endWatch(log.batches), batches: log.batches.slice(first) };
   };
-  const [[measured, faults], referenceMs] = await withReferenceTask(() =>
+  const [[measured, faults], runs] = await withReferenceTask(() =>
     Promise.all([
       measure(),
       Promise.all(planned.map((fault) => playFault(cluster, fault, originMs, duration))),
@@ -224,5 +236,6 @@ async function play(cluster: LiveCluster, trial: LiveTrial, planned: readonly Li
     ]),
   );
   await cluster.askAll({ kind: 'report' });
-  return { ...measured, referenceMs, record: liveRecord(simulated, cluster.nodes, log, originMs, faults) };
+  const pace = paceOf(runs, { ...measured, originMs, fromMs: warmup, toMs: duration });
+  return { ...pace, ...measured, record: liveRecord(simulated, cluster.nodes, log, originMs, faults) };
 }

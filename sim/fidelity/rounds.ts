@@ -1,9 +1,9 @@
 import { type LoadedScenario, type ResolvedVariant, resolveVariant } from '../experiment/load.ts';
 import type { MachineFile } from '../experiment/scenario-file/machine-file.ts';
 import { parseSetting } from '../experiment/scenario-file/set-path.ts';
-import { runTrial } from '../experiment/trial.ts';
 import type { LiveComparison, RunRecord } from '../record/schema.ts';
-import { driftOf, withDrift } from './drift.ts';
+import { driftOf } from './drift.ts';
+import { runDriftedTrial } from './drifted-trial.ts';
 import { pairFigures } from './figures.ts';
 import { defaultWarmUpMs, type LiveResult, type LiveSetup, runLiveTrial, shortWarmUp } from './live-trial.ts';
 import { describeMachine, disturbances } from './machine-use.ts';
@@ -78,11 +78,10 @@ async function paired(played: Played, { measured }: MachineFile, { root, onProgr
   const trial = { variant: variant.name, seed, use };
   if (measured?.on !== describeMachine() || measured.referenceMs === undefined)
     return { ...trial, figures: pairFigures(simulated, simulated, record) };
-  const drift = driftOf(played, { ...measured, referenceMs: measured.referenceMs });
+  const usual = { ...measured, referenceMs: measured.referenceMs };
   onProgress(`${variant.name}, seed ${seed}: simulating at the speed that this machine had`);
-  const scenario = withDrift(variant.scenario, drift);
-  const drifted = await runTrial({ root, variant: { ...variant, scenario }, seed, command: '' });
-  return { ...trial, drift, figures: pairFigures(simulated, drifted, record) };
+  const drifted = await runDriftedTrial({ root, variant, seed, command: '' }, played, usual);
+  return { ...trial, drift: driftOf(played, usual), figures: pairFigures(simulated, drifted, record) };
 }
 
 /** Settings that override the speeds in the machine file. Real processes can't follow them. */
