@@ -3,10 +3,15 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { layOut } from '../experiment/cluster/components.ts';
+import { loadScenario, resolveVariant } from '../experiment/load.ts';
 import { HOME } from '../installation.ts';
 import { readComparison } from '../record/comparison-file.ts';
 import type { LiveComparison } from '../record/schema.ts';
+import { freePorts } from '../serve/free-ports.ts';
+import { LiveCluster } from './live-cluster.ts';
+import { ProcessPool } from './process-pool.ts';
 
 const cwd = mkdtempSync(join(tmpdir(), 'evenkeel-fidelity-'));
 const QUICK = join(HOME, 'sim/testdata/live-quick.yaml');
@@ -66,6 +71,28 @@ describe('a short scenario in both worlds', () => {
     for (const node of [1, 2, 3]) expect(figure(`load of data-${node}`).distance).toBeLessThan(0.08);
     expect(figure('timeToDetectMs').distance).toBeLessThan(1_500);
   });
+});
+
+it('a node that a rehearsal crashes comes back in its own process, and serves again', async () => {
+  const sets = ['data.count', 'clients.count', 'replication', 'writeQuorum'].map((field) => `cluster.${field}=1`);
+  const { scenario } = resolveVariant(await loadScenario(HOME, QUICK, [...sets, 'faults=[]']), 'round-robin');
+  const nodes = layOut(scenario.cluster);
+  const ports = new Map((await freePorts(nodes.length)).map((port, i) => [nodes[i]?.id ?? '', port]));
+  const pool = new ProcessPool(HOME, new AbortController().signal);
+  onTestFinished(() => pool.close());
+  const cluster = new LiveCluster(
+    nodes,
+    { scenario, seed: 1, folder: join(cwd, 'crash'), ports, probes: undefined },
+    pool,
+  );
+  const pids = () => pool.living.map(({ process }) => process.pid);
+  await cluster.start(0);
+  const before = pids();
+  await cluster.closeFor('data-1', 100);
+  await cluster.askClients({ kind: 'fill' });
+  await cluster.askAll({ kind: 'report' });
+  expect(pids()).toEqual(before);
+  expect(cluster.log.batches.findLast(({ node }) => node === 'data-1')?.storedBytes).toBeGreaterThan(500_000);
 });
 
 it('refuses a fault that real processes cannot play', async () => {

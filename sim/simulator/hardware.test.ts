@@ -69,6 +69,13 @@ describe('nodes of one host', () => {
     expect(timesOf(({ id, network }) => network.send(id, PING))).toEqual(times);
   });
 
+  it('add background work to the time per message, not to the time for its body', () => {
+    const { timesOf } = threeNodes({ costs: { default: { ...fixed(10), perKiBMs: 1 } } }, { cores: 1, background: 1 });
+    const body = { sizeBytes: 100 * 1_024, bytes: new Uint8Array(1) };
+    const times = timesOf(({ id, network }) => id !== 'c' && network.send(id, { ...PING, body }));
+    expect(times.map(Math.round)).toEqual([110, 230]);
+  });
+
   it.each([
     [undefined, [10, 20, 30, 40, 50, 60]],
     [15, [10, 20, 20, 30, 50, 60]],
