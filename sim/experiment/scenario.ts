@@ -7,6 +7,7 @@ import { RUN_STATES } from '../record/schema.ts';
 import {
   cpuSpecSchema,
   type Distribution,
+  diskSpecSchema,
   distributionSchema,
   hostSpecSchema,
   serviceTimeSchema,
@@ -74,6 +75,7 @@ const disk = strict({
   bandwidthPerS: byteSize.optional(),
   sync: accessTime.optional(),
   queueDepth: wholeFromOne.optional().describe('operations in progress at once'),
+  serialWrites: diskSpecSchema.shape.serialWrites,
 });
 
 const machine = { cpu: cpu.optional(), disk: disk.optional() };

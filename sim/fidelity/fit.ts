@@ -12,7 +12,7 @@ type Range = readonly [least: number, usual: number, mostIfDisturbed: number, mo
 /** Bounds keep the fit from replacing the measurement. The usual values are those of fits on two cores under Linux. */
 const RANGES: Readonly<Record<Name, Range>> = {
   messages: [0.15, 0.45, 1, 3],
-  writes: [0.15, 0.4, 1, 3],
+  writes: [0.15, 0.7, 1, 3],
   waits: [0.2, 0.6, 1, 3],
   background: [0.05, 0.7, 0.7, 3],
   wakeUp: [0.1, 0.4, 0.4, 3],

@@ -35,7 +35,7 @@ describe('the model of a machine', () => {
           costs: { ask: { ...always(1), perKiBMs: 0.02 } },
           stalls: { everyMs: 200, whileBusy: true },
         },
-        disk: { seek: always(2), sync: always(4), bandwidthPerS: 102e6 },
+        disk: { seek: always(2), sync: always(4), bandwidthPerS: 102e6, serialWrites: true },
       },
     });
   });

@@ -161,6 +161,8 @@ function diskOf(samples: readonly Sample[], reads: readonly Sample[], correction
     sync: scaled(baseOf(only(samples, 'sync'), 0), corrections.writes),
     bandwidthPerS: rounded(1_000 / msPerByte),
     queueDepth: QUEUE_DEPTH,
+    // As in `LiveFile`.
+    serialWrites: true,
   };
 }
 

@@ -115,12 +115,14 @@ describe('on the wall clock', () => {
     expect(ends).toEqual(['1 at 20', '2 at 20', '3 at 40']);
   });
 
-  it('the delays of appends overlap, and a sync waits for them', () => {
+  it('changes of a file take turns, and leave the other slot to reads', () => {
     const { disk, ends, handler } = slowDisk();
     for (const tag of [1, 2]) disk.append('log', new Uint8Array(1), 1, handler, tag);
     disk.sync('log', handler, 3);
+    vi.advanceTimersByTime(5);
+    disk.read('log', 0, 1, 1, handler, 4);
     vi.runAllTimers();
-    expect(ends).toEqual(['1 at 20', '2 at 20', '3 at 38']);
+    expect(ends).toEqual(['1 at 20', '4 at 25', '2 at 38', '3 at 56']);
   });
 
   it('changes of a file end in order when the disk heals', () => {

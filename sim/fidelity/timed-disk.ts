@@ -10,13 +10,21 @@ type Kind = 'read' | 'append' | 'sync';
 interface Changes {
   endedMs: number;
   dueMs: number;
-  readonly held: (() => void)[];
+  readonly held: Held[];
+}
+
+interface Held {
+  readonly issuedMs: number;
+  /** Its time on the real disk, and on the simulated one. */
+  readonly tookMs: number;
+  readonly healthyMs: number;
+  release(): void;
 }
 
 /**
  * Times the operations of a real disk, and slows it down at the port. A slowed operation holds one of the disk's slots for as much
  * longer as in the simulator. Multiplying its real time instead would also multiply each wait for a core.
- * Changes of one file still end in order.
+ * Changes of one file take their turns, as with `disk.serialWrites`.
  */
 export class TimedDisk implements Disk {
   readonly #disk: Disk;
@@ -83,18 +91,26 @@ export class TimedDisk implements Disk {
         if (kind !== undefined) this.#probe?.onDisk(kind, tookMs, sizeBytes);
         turn.endedMs = nowMs;
         if (this.#slowdown === 1 && turn.held.length === 0) return handler.onDisk(tag, result);
-        const addedMs = (this.#slowdown - 1) * this.#healthyMs(kind ?? 'read', sizeBytes);
-        const earlierMs = Math.max(0, turn.dueMs - Math.max(issuedMs, this.#slots.freeMs));
-        // As in the simulator, only a sync begins after the earlier changes. The delays of appends overlap.
-        const slotMs = kind === 'sync' ? earlierMs + tookMs + addedMs : Math.max(earlierMs, tookMs + addedMs);
-        turn.dueMs = issuedMs + this.#slots.book(issuedMs, slotMs) + slotMs;
-        turn.held.push(() => handler.onDisk(tag, result));
-        const release = () => turn.held.shift()?.();
-        const delayMs = Math.round(turn.dueMs - nowMs);
-        if (delayMs < 1) release();
-        else setTimeout(release, delayMs);
+        const healthyMs = this.#healthyMs(kind ?? 'read', sizeBytes);
+        turn.held.push({ issuedMs, tookMs, healthyMs, release: () => handler.onDisk(tag, result) });
+        if (turn.held.length === 1) this.#serveFirst(turn);
       },
     };
+  }
+
+  #serveFirst(turn: Changes): void {
+    const [first] = turn.held;
+    if (first === undefined) return;
+    const readyMs = Math.max(first.issuedMs, turn.dueMs);
+    const slotMs = first.tookMs + (this.#slowdown - 1) * first.healthyMs;
+    turn.dueMs = readyMs + this.#slots.book(readyMs, slotMs) + slotMs;
+    const end = () => {
+      turn.held.shift()?.release();
+      this.#serveFirst(turn);
+    };
+    const delayMs = Math.round(turn.dueMs - performance.now());
+    if (delayMs < 1) end();
+    else setTimeout(end, delayMs);
   }
 }
 

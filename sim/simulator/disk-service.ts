@@ -5,7 +5,9 @@ import type { Kernel } from './kernel/kernel.ts';
 import { LoadGauge } from './load-gauge.ts';
 import { Overlays } from './overlays.ts';
 import type { PauseGate } from './pause-gate.ts';
+import { SerialWrites } from './serial-writes.ts';
 import type { SharedHost } from './shared-host.ts';
+import type { DiskSpec } from './spec.ts';
 
 /**
  * The timing model of a disk. Up to `queueDepth` are served at once, the rest wait first in first out. Each has an access time, in
@@ -22,6 +24,7 @@ export class DiskService {
   readonly #queueDepth: number;
   readonly #content: DiskContent;
   readonly #host: SharedHost | undefined;
+  readonly #serialWrites: SerialWrites | undefined;
   readonly #queue = new Fifo<DiskOperation>();
   readonly #channel = new Channel();
   #running = 0;
@@ -29,19 +32,19 @@ export class DiskService {
   /**
    * @param content - Notified of each operation that was served.
    */
-  constructor(kernel: Kernel, gate: PauseGate, queueDepth: number, content: DiskContent, host?: SharedHost) {
+  constructor(kernel: Kernel, gate: PauseGate, spec: DiskSpec, content: DiskContent, host?: SharedHost) {
     this.#host = host;
     this.#kernel = kernel;
     this.gate = gate;
-    this.#queueDepth = queueDepth;
+    this.#queueDepth = spec.queueDepth;
+    this.#serialWrites = spec.serialWrites ? new SerialWrites() : undefined;
     this.#content = content;
-    this.gauge = new LoadGauge(queueDepth);
+    this.gauge = new LoadGauge(spec.queueDepth);
   }
 
   submit(operation: DiskOperation): void {
     this.gauge.arrive(this.#kernel.nowMs);
-    if (this.#running < this.#queueDepth) this.#begin(operation);
-    else this.#queue.push(operation);
+    if (this.#serialWrites?.admits(operation) ?? true) this.#enqueue(operation);
   }
 
   /** A read queues for the channel only after its seek. */
@@ -57,6 +60,8 @@ export class DiskService {
     this.#content.served(operation);
     const next = this.#queue.shift();
     if (next !== undefined) this.#begin(next);
+    const change = this.#serialWrites?.next(operation);
+    if (change !== undefined) this.#enqueue(change);
   }
 
   /** Ends all operations without a result. */
@@ -64,6 +69,7 @@ export class DiskService {
     this.round++;
     this.#running = 0;
     this.#queue.clear();
+    this.#serialWrites?.clear();
     this.#channel.clear(this.#kernel.nowMs);
     this.gauge.empty(this.#kernel.nowMs);
   }
@@ -71,6 +77,11 @@ export class DiskService {
   /** Time up to now in which the channel transferred, in ms: starts at 0 and only grows. */
   get channelBusyMs(): number {
     return this.#channel.busyMs(this.#kernel.nowMs);
+  }
+
+  #enqueue(operation: DiskOperation): void {
+    if (this.#running < this.#queueDepth) this.#begin(operation);
+    else this.#queue.push(operation);
   }
 
   #begin(operation: DiskOperation): void {

@@ -39,7 +39,7 @@ export class SimulatedDisk {
     this.#msPerByte = 1000 / spec.bandwidthBytesPerS;
     this.capacityBytes = spec.capacityBytes;
     this.foreignBytes = spec.foreignBytes ?? 0;
-    this.#service = new DiskService(kernel, gate, spec.queueDepth, this.#content, host);
+    this.#service = new DiskService(kernel, gate, spec, this.#content, host);
   }
 
   get usedBytes(): number {

@@ -160,6 +160,43 @@ describe('nodes of one host', () => {
   });
 });
 
+describe('a disk with serial writes', () => {
+  const BYTE = new Uint8Array(1);
+  const disk = { appendMs: 10, syncMs: 100, seekMs: 1, queueDepth: 2 };
+
+  it.each([
+    [false, [10, 10, 11, 110]],
+    [true, [1, 10, 20, 120]],
+  ])('%s: two appends, a sync and a read end at %j', (serialWrites, ends) => {
+    const { timesOf, handler } = threeNodes({}, undefined, { ...disk, serialWrites });
+    const times = timesOf(({ id, disk }) => {
+      if (id !== 'a') return;
+      for (const tag of [0, 1]) disk.append('log', BYTE, 0, handler, tag);
+      disk.sync('log', handler, 2);
+      disk.read('log', 0, 1, 0, handler, 3);
+    });
+    expect(times).toEqual(ends);
+  });
+
+  it('changes different files at once, as far as its queue depth allows', () => {
+    const { timesOf, handler } = threeNodes({}, undefined, { ...disk, serialWrites: true });
+    const append = ({ id, disk }: Host) =>
+      id === 'a' && ['x', 'x', 'y', 'z'].map((file) => disk.append(file, BYTE, 0, handler, 0));
+    expect(timesOf(append)).toEqual([10, 10, 20, 20]);
+  });
+
+  it('lets a new process write to a file for which the crashed one was waiting', () => {
+    const { timesOf, handler, world } = threeNodes({}, undefined, { ...disk, serialWrites: true });
+    const append = () => world.node('a').disk.append('log', BYTE, 0, handler, 0);
+    append();
+    append();
+    world.crash('a', { mode: 'process' });
+    world.restart('a');
+    append();
+    expect(timesOf(() => {})).toEqual([10]);
+  });
+});
+
 describe('a process', () => {
   it('draws the time of each sync', () => {
     const { timesOf, handler } = threeNodes({}, undefined, { syncMs: { kind: 'quantiles', ms: { p0: 5, p100: 6 } } });

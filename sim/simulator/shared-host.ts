@@ -30,7 +30,7 @@ const WAKE_UPS = 2;
 /** A sync also sleeps while its data is written, and again for the flush. */
 const SYNC_WAKE_UPS = 4;
 /** Mean length of the bursts in which overhead takes a core: about a time slice of Linux's scheduler. */
-const BURST_MS = 2;
+const BURST_MS = 3;
 
 /** The cores and the disk for which the nodes of one host compete, after each has passed its own queues. */
 export class SharedHost {

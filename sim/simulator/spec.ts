@@ -113,6 +113,10 @@ export const diskSpecSchema = z.strictObject({
     .min(1)
     .max(4096)
     .describe('operations in progress at once; more wait, first in first out'),
+  serialWrites: z
+    .boolean()
+    .optional()
+    .describe('changes of one file run one at a time, and those that wait do not count for `queueDepth`'),
 });
 export type DiskSpec = z.infer<typeof diskSpecSchema>;
 

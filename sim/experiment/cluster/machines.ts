@@ -68,7 +68,7 @@ export function machineOf(role: Role, ...wanted: readonly MachineInput[]): Machi
   for (const want of wanted) {
     const { costs, ...rest } = want.cpu ?? {};
     cpu = { ...cpu, ...defined(rest), costs: { ...cpu.costs, ...costs } };
-    const { capacity, used, seek, append, bandwidthPerS, sync, queueDepth } = want.disk ?? {};
+    const { capacity, used, seek, append, bandwidthPerS, sync, queueDepth, serialWrites } = want.disk ?? {};
     disk = {
       ...disk,
       ...defined({
@@ -79,6 +79,7 @@ export function machineOf(role: Role, ...wanted: readonly MachineInput[]): Machi
         bandwidthBytesPerS: bandwidthPerS,
         syncMs: sync,
         queueDepth,
+        serialWrites,
       }),
     };
   }
