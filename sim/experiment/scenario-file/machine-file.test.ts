@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { machineOf } from '../cluster/machines.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'evenkeel-machine-'));
@@ -24,6 +25,12 @@ describe('a machine file', () => {
   it('overrides the fields that it names, and yields to later settings', async () => {
     const { scenario } = await load('data: { disk: { seek: 1ms, sync: 2 } }', 'cluster.data.disk.sync=3');
     expect(scenario.cluster.data).toMatchObject({ count: 3, disk: { seek: 1, sync: 3, capacity: 1e9 } });
+  });
+
+  it('gives serial writes to the disks of one role', async () => {
+    const { cluster } = (await load('data: { disk: { serialWrites: true } }')).scenario;
+    expect(machineOf('data', cluster.data).disk.serialWrites).toBe(true);
+    expect(machineOf('metadata', cluster.metadata).disk.serialWrites).toBeUndefined();
   });
 
   it('changes the digest by its content, not by its encoding', async () => {
