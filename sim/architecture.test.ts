@@ -204,6 +204,10 @@ describe('determinism', () => {
   ])('keeps everything in virtual time free of %s', (_what, pattern) => {
     expect(virtual.filter(({ text }) => pattern.test(withoutComments(text))).map(({ file }) => file)).toEqual([]);
   });
+
+  it('keeps everything in virtual time free of private accessors, which V8 calls through its runtime', () => {
+    expect(virtual.filter(({ text }) => /\b[gs]et #/.test(withoutComments(text))).map(({ file }) => file)).toEqual([]);
+  });
 });
 
 /** Paths from the root, without generated reports and hidden files. */

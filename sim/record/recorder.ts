@@ -74,8 +74,9 @@ export class Recorder {
   readonly #gauges: GaugeSource;
   #ownedPeakToMean: number | null = null;
   #bucket = 0;
-  #nextMs = 0;
-  #endMs: number;
+  #nextMs = Number.POSITIVE_INFINITY;
+  readonly #warmupMs: number;
+  readonly #endMs: number;
   /** Counted after warm-up by their end: an attempt does not say when its operation started. */
   #attempts = 0;
   #attempted = 0;
@@ -87,6 +88,7 @@ export class Recorder {
     this.#input = input;
     this.#gauges = gauges;
     this.buckets = new Buckets(durationMs, input.bucketWidthMs);
+    this.#warmupMs = warmupMs;
     this.#endMs = durationMs;
     this.#table = new NodeTable(input.nodes);
     const { all, data } = this.#table;
@@ -108,7 +110,7 @@ export class Recorder {
 
   /** When the next tick is due; infinite when the run's time is over. */
   get nextTickMs(): number {
-    return this.#bucket < this.buckets.count ? this.#bucketEndMs : Number.POSITIVE_INFINITY;
+    return this.#bucket < this.buckets.count ? this.#bucketEndMs() : Number.POSITIVE_INFINITY;
   }
 
   /** An event of a node. The three frequent kinds allocate nothing. */
@@ -120,7 +122,7 @@ export class Recorder {
         return;
       case 'attempt':
         if (event.outcome === 'failed' || event.outcome === 'timeout') this.#table.get(nodeId).errors++;
-        if (event.retry && nowMs >= this.#input.scenario.warmupMs) this.#attempts++;
+        if (event.retry && nowMs >= this.#warmupMs) this.#attempts++;
         return;
       case 'operation':
         this.#onOperation(nodeId, event, nowMs);
@@ -204,7 +206,7 @@ export class Recorder {
     };
   }
 
-  get #bucketEndMs(): number {
+  #bucketEndMs(): number {
     return Math.min(this.#endMs, this.buckets.startMs(this.#bucket + 1));
   }
 
@@ -221,8 +223,8 @@ export class Recorder {
     const node = this.#table.get(nodeId);
     node.requests++;
     if (event.status !== 'ok') node.errors++;
-    const measured = calledMs >= this.#input.scenario.warmupMs;
-    if (nowMs >= this.#input.scenario.warmupMs) {
+    const measured = calledMs >= this.#warmupMs;
+    if (nowMs >= this.#warmupMs) {
       this.#attempts += Math.max(1, event.attempts, event.metadataAttempts);
       this.#attempted++;
       if (event.op === 'get' || event.op === 'head') {
@@ -240,7 +242,7 @@ export class Recorder {
       const atMs = this.#nextMs;
       while (this.#hotspots.nextEndMs <= atMs) this.#hotspots.closeWindow(this.#hotspots.nextEndMs);
       while (this.#phases.nextEndMs <= atMs) this.#phases.closePhase(atMs);
-      if (this.#bucket < this.buckets.count && this.#bucketEndMs <= atMs) this.#closeBucket(atMs);
+      if (this.#bucket < this.buckets.count && this.#bucketEndMs() <= atMs) this.#closeBucket(atMs);
       this.#scheduleNext();
     }
   }
@@ -248,7 +250,7 @@ export class Recorder {
   #closeBucket(atMs: number): void {
     this.#operations.closeBucket(this.#bucket);
     this.#imbalance.closeBucket(this.#bucket, atMs);
-    const isMeasured = this.buckets.startMs(this.#bucket) >= this.#input.scenario.warmupMs;
+    const isMeasured = this.buckets.startMs(this.#bucket) >= this.#warmupMs;
     for (const series of this.#nodeSeries) series.closeBucket(this.#bucket, atMs, isMeasured);
     this.#bucket++;
     if (this.#bucket === this.buckets.count)

@@ -14,7 +14,8 @@ export interface Numbered {
 export class OpenCalls<T extends Numbered> implements Iterable<T> {
   #slots: (T | undefined)[] = [];
   #free: number[] = [];
-  #round = 0;
+  /** Ids are beyond V8's small integers from the start. Growing out of them would make it compile all callers again. */
+  #round = 0x80000000 / SLOTS;
   #size = 0;
 
   get size(): number {

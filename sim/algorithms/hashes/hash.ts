@@ -161,7 +161,8 @@ export function blockName(key: string, position: number): string {
  * high bits, and the keys of one partition must not be neighbours on it.
  */
 export function partitionOfHash(keyHash: number, partitionCount: number): number {
-  return keyHash % partitionCount;
+  // V8 boxes the remainder of a large hash, and then the partition of every block, message and event.
+  return (keyHash % partitionCount) | 0;
 }
 
 /** The reflected Castagnoli polynomial 0x1EDC6F41. */

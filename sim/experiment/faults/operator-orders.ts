@@ -56,9 +56,9 @@ export class OperatorOrders implements MetadataHandler, TimerHandler {
     const console = this.#cluster?.livingClients[0] ?? this.#cluster?.clients[0];
     if (console === undefined) throw new Error(`${request.kind}: no client to give the order from`);
     const subject = subjectOf(request);
-    const confirm = subject !== undefined && this.#newest.has(subject);
+    const confirm = subject !== undefined && this.#newest().has(subject);
     const order = { request, retry, console, tries: 0, confirm, done: false };
-    if (subject !== undefined) this.#newest.set(subject, order);
+    if (subject !== undefined) this.#newest().set(subject, order);
     this.#orders.push(order);
     this.onTimer(this.#orders.length - 1);
   }
@@ -67,7 +67,7 @@ export class OperatorOrders implements MetadataHandler, TimerHandler {
     const order = this.#orders[tag];
     if (order === undefined || order.tries >= TRIES) return;
     const subject = subjectOf(order.request);
-    if (subject !== undefined && this.#newest.get(subject) !== order) return;
+    if (subject !== undefined && this.#newest().get(subject) !== order) return;
     order.tries += 1;
     const { console, request } = order;
     console.metadata.ask(request, console.host.clock.nowMs() + DEADLINE_MS, this, tag);
@@ -84,7 +84,7 @@ export class OperatorOrders implements MetadataHandler, TimerHandler {
     this.#retry(tag);
   }
 
-  get #newest(): Map<string, Order> {
+  #newest(): Map<string, Order> {
     if (this.#cluster === undefined) return new Map<string, Order>();
     const known = newest.get(this.#cluster) ?? new Map<string, Order>();
     newest.set(this.#cluster, known);

@@ -75,9 +75,9 @@ export class Observation implements KernelObserver {
   #stillOpen = 0;
   #isBulkFilled = false;
   #originMs = 0;
-  #endMs = 0;
+  #endMs = Number.POSITIVE_INFINITY;
   /** Events after this time are ignored. */
-  #closedMs = 0;
+  #closedMs = Number.POSITIVE_INFINITY;
   #endState: EndState | undefined;
   #switchedOff: RunRecord['switchedOff'];
 
@@ -131,7 +131,7 @@ export class Observation implements KernelObserver {
 
   /** Records the end of an operation of a named load. */
   onLoadOperation(load: string, ended: EndedOperation): void {
-    if (this.#stage === 'recording') this.#recorder?.loadOperation(load, ended, this.#nowMs);
+    if (this.#stage === 'recording') this.#recorder?.loadOperation(load, ended, this.#nowMs());
   }
 
   /** From now on, `originMs` of the kernel and 0 of the scenario, everything is recorded. */
@@ -221,7 +221,7 @@ export class Observation implements KernelObserver {
       this.#wholeness.onStarted(node);
     }
     this.#checker.nodeState(node, state, this.#kernel.nowMs, incarnation);
-    if (this.#stage === 'recording') this.#recorder?.nodeState(node, state, this.#nowMs);
+    if (this.#stage === 'recording') this.#recorder?.nodeState(node, state, this.#nowMs());
   }
 
   #onDiskEvent(node: NodeId, event: DiskEvent): void {
@@ -235,7 +235,7 @@ export class Observation implements KernelObserver {
     }
     this.#wholeness.loseDisk(node);
     this.#checker.diskDestroyed(node, this.#kernel.nowMs);
-    if (this.#stage === 'recording') this.#recorder?.diskDestroyed(node, this.#nowMs);
+    if (this.#stage === 'recording') this.#recorder?.diskDestroyed(node, this.#nowMs());
   }
 
   #onStoreEvent(node: NodeId, event: StoreEvent): void {
@@ -253,11 +253,11 @@ export class Observation implements KernelObserver {
 
   #pass(node: NodeId, event: StoreEvent): void {
     this.#checker.onEvent(node, event, this.#kernel.nowMs);
-    if (this.#stage === 'recording') this.#recorder?.onEvent(node, event, this.#nowMs);
-    this.#custom?.onEvent(node, event, this.#nowMs);
+    if (this.#stage === 'recording') this.#recorder?.onEvent(node, event, this.#nowMs());
+    this.#custom?.onEvent(node, event, this.#nowMs());
   }
 
-  get #nowMs(): number {
+  #nowMs(): number {
     return this.#kernel.nowMs - this.#originMs;
   }
 

@@ -2,6 +2,7 @@ import type {
   AbortHandler,
   CallFailure,
   CallHandler,
+  CallId,
   Disk,
   DiskHandler,
   Exchange,
@@ -10,8 +11,11 @@ import type {
   Network,
   NodeId,
   Service,
+  TimerHandler,
+  TimerId,
   Timers,
   Trace,
+  TraceEvent,
 } from '../../host.ts';
 import type { Causality, Span } from './causality.ts';
 
@@ -22,38 +26,73 @@ export function tracedHost(host: Host, causality: Causality): Host {
     incarnation: host.incarnation,
     clock: host.clock,
     random: host.random,
-    timers: tracedTimers(host.timers, causality),
-    network: tracedNetwork(host.id, host.network, causality),
-    disk: tracedDisk(host.id, host.disk, causality),
-    trace: tracedTrace(host.trace, causality),
+    timers: new TracedTimers(host.timers, causality),
+    network: new TracedNetwork(host.id, host.network, causality),
+    disk: new TracedDisk(host.id, host.disk, causality),
+    trace: new TracedTrace(host.trace, causality),
     abort: (reason) => host.abort(reason),
   };
 }
 
-function tracedTimers(timers: Timers, causality: Causality): Timers {
-  return {
-    after(delayMs, handler, tag) {
-      const cause = causality.unfinished;
-      if (cause === undefined) return timers.after(delayMs, handler, tag);
-      return timers.after(delayMs, { onTimer: () => causality.workFor(cause, () => handler.onTimer(tag)) }, tag);
-    },
-    cancel: (timer) => timers.cancel(timer),
-  };
+/** The ports are classes: V8 inlines their methods, but not closures that each node has its own of. */
+class TracedTimers implements Timers {
+  readonly #timers: Timers;
+  readonly #causality: Causality;
+
+  constructor(timers: Timers, causality: Causality) {
+    this.#timers = timers;
+    this.#causality = causality;
+  }
+
+  after(delayMs: number, handler: TimerHandler, tag: number): TimerId {
+    const cause = this.#causality.unfinished;
+    return this.#timers.after(delayMs, cause === undefined ? handler : this.#under(cause, handler), tag);
+  }
+
+  cancel(timer: TimerId): void {
+    this.#timers.cancel(timer);
+  }
+
+  #under(cause: Span, handler: TimerHandler): TimerHandler {
+    return { onTimer: (tag) => this.#causality.workFor(cause, () => handler.onTimer(tag)) };
+  }
 }
 
-function tracedNetwork(id: NodeId, network: Network, causality: Causality): Network {
-  return {
-    send: (to, message) => network.send(to, message),
-    call(to, request, timeoutMs, handler, tag) {
-      const cause = causality.current;
-      const span = cause && causality.begin(cause, id, `${request.kind} to ${to}`);
-      if (cause === undefined || span === undefined) return network.call(to, request, timeoutMs, handler, tag);
-      causality.sent(request, to, span);
-      return network.call(to, request, timeoutMs, tracedHandler(cause, span, handler, causality), tag);
-    },
-    cancel: (call) => network.cancel(call),
-    serve: (service) => network.serve(tracedService(id, service, causality)),
-  };
+class TracedNetwork implements Network {
+  readonly #id: NodeId;
+  readonly #network: Network;
+  readonly #causality: Causality;
+
+  constructor(id: NodeId, network: Network, causality: Causality) {
+    this.#id = id;
+    this.#network = network;
+    this.#causality = causality;
+  }
+
+  send(to: NodeId, message: Message): void {
+    this.#network.send(to, message);
+  }
+
+  call(to: NodeId, request: Message, timeoutMs: number, handler: CallHandler, tag: number): CallId {
+    const cause = this.#causality.current;
+    const next = cause === undefined ? handler : this.#follow(cause, to, request, handler);
+    return this.#network.call(to, request, timeoutMs, next, tag);
+  }
+
+  cancel(call: CallId): void {
+    this.#network.cancel(call);
+  }
+
+  serve(service: Service): void {
+    this.#network.serve(new TracedService(this.#id, service, this.#causality));
+  }
+
+  #follow(cause: Span, to: NodeId, request: Message, handler: CallHandler): CallHandler {
+    const span = this.#causality.begin(cause, this.#id, `${request.kind} to ${to}`);
+    if (span === undefined) return handler;
+    this.#causality.sent(request, to, span);
+    return tracedHandler(cause, span, handler, this.#causality);
+  }
 }
 
 /** Ends the call's span when the answer arrives, and runs the handler under `cause`. */
@@ -70,19 +109,33 @@ function tracedHandler(cause: Span, span: Span, handler: CallHandler, causality:
   };
 }
 
-function tracedService(id: NodeId, service: Service, causality: Causality): Service {
-  return {
-    onRequest(request, exchange) {
-      const call = causality.arrived(request, id);
-      const span = call && causality.begin(call, id, `serves ${request.kind}`);
-      if (span === undefined) service.onRequest(request, exchange);
-      else causality.workFor(span, () => service.onRequest(request, new TracedExchange(exchange, span, causality)));
-    },
-    onMessage: (message, from) => service.onMessage(message, from),
-  };
+class TracedService implements Service {
+  readonly #id: NodeId;
+  readonly #service: Service;
+  readonly #causality: Causality;
+
+  constructor(id: NodeId, service: Service, causality: Causality) {
+    this.#id = id;
+    this.#service = service;
+    this.#causality = causality;
+  }
+
+  onRequest(request: Message, exchange: Exchange): void {
+    const call = this.#causality.arrived(request, this.#id);
+    const span = call && this.#causality.begin(call, this.#id, `serves ${request.kind}`);
+    if (span === undefined) this.#service.onRequest(request, exchange);
+    else this.#serveUnder(span, request, new TracedExchange(exchange, span, this.#causality));
+  }
+
+  onMessage(message: Message, from: NodeId): void {
+    this.#service.onMessage(message, from);
+  }
+
+  #serveUnder(span: Span, request: Message, exchange: Exchange): void {
+    this.#causality.workFor(span, () => this.#service.onRequest(request, exchange));
+  }
 }
 
-/** A class, since an object literal with getters is slow to make and slows down every place that reads an exchange. */
 class TracedExchange implements Exchange {
   readonly from: NodeId;
   readonly #exchange: Exchange;
@@ -114,48 +167,91 @@ class TracedExchange implements Exchange {
   }
 }
 
-function tracedDisk(id: NodeId, disk: Disk, causality: Causality): Disk {
-  const follow = (what: string, handler: DiskHandler): DiskHandler => {
-    const cause = causality.current;
-    const span = cause && causality.begin(cause, id, what);
-    if (cause === undefined || span === undefined) return handler;
-    return {
-      onDisk(tag, result) {
-        causality.end(span, result.ok ? '' : result.error);
-        causality.workFor(cause, () => handler.onDisk(tag, result));
-      },
-    };
-  };
+class TracedDisk implements Disk {
+  readonly #id: NodeId;
+  readonly #disk: Disk;
+  readonly #causality: Causality;
+
+  constructor(id: NodeId, disk: Disk, causality: Causality) {
+    this.#id = id;
+    this.#disk = disk;
+    this.#causality = causality;
+  }
+
+  get usedBytes(): number {
+    return this.#disk.usedBytes;
+  }
+
+  get capacityBytes(): number {
+    return this.#disk.capacityBytes;
+  }
+
+  append(file: string, bytes: Uint8Array, chargedBytes: number, handler: DiskHandler, tag: number): number {
+    return this.#disk.append(file, bytes, chargedBytes, this.#follow('disk append', handler), tag);
+  }
+
+  read(
+    file: string,
+    offset: number,
+    lengthBytes: number,
+    chargedBytes: number,
+    handler: DiskHandler,
+    tag: number,
+  ): void {
+    this.#disk.read(file, offset, lengthBytes, chargedBytes, this.#follow('disk read', handler), tag);
+  }
+
+  sync(file: string, handler: DiskHandler, tag: number): void {
+    this.#disk.sync(file, this.#follow('disk sync', handler), tag);
+  }
+
+  truncate(file: string, lengthBytes: number, handler: DiskHandler, tag: number): void {
+    this.#disk.truncate(file, lengthBytes, this.#follow('disk truncate', handler), tag);
+  }
+
+  list(handler: DiskHandler, tag: number): void {
+    this.#disk.list(this.#follow('disk list', handler), tag);
+  }
+
+  remove(file: string, handler: DiskHandler, tag: number): void {
+    this.#disk.remove(file, this.#follow('disk remove', handler), tag);
+  }
+
+  #follow(what: string, handler: DiskHandler): DiskHandler {
+    const cause = this.#causality.current;
+    const span = cause && this.#causality.begin(cause, this.#id, what);
+    return cause === undefined || span === undefined
+      ? handler
+      : tracedDiskHandler(cause, span, handler, this.#causality);
+  }
+}
+
+function tracedDiskHandler(cause: Span, span: Span, handler: DiskHandler, causality: Causality): DiskHandler {
   return {
-    get usedBytes() {
-      return disk.usedBytes;
+    onDisk(tag, result) {
+      causality.end(span, result.ok ? '' : result.error);
+      causality.workFor(cause, () => handler.onDisk(tag, result));
     },
-    get capacityBytes() {
-      return disk.capacityBytes;
-    },
-    append: (file, bytes, chargedBytes, handler, tag) =>
-      disk.append(file, bytes, chargedBytes, follow('disk append', handler), tag),
-    read: (file, offset, lengthBytes, chargedBytes, handler, tag) =>
-      disk.read(file, offset, lengthBytes, chargedBytes, follow('disk read', handler), tag),
-    sync: (file, handler, tag) => disk.sync(file, follow('disk sync', handler), tag),
-    truncate: (file, lengthBytes, handler, tag) =>
-      disk.truncate(file, lengthBytes, follow('disk truncate', handler), tag),
-    list: (handler, tag) => disk.list(follow('disk list', handler), tag),
-    remove: (file, handler, tag) => disk.remove(file, follow('disk remove', handler), tag),
   };
 }
 
-function tracedTrace(trace: Trace, causality: Causality): Trace {
-  return {
-    emit(event) {
-      const request = causality.current?.request;
-      if (request !== undefined && request.endMs === null && event.kind === 'operation') {
-        request.endMs = causality.nowMs;
-        request.status = 'status' in event ? String(event.status) : '';
-      }
-      trace.emit(event);
-    },
-  };
+class TracedTrace implements Trace {
+  readonly #trace: Trace;
+  readonly #causality: Causality;
+
+  constructor(trace: Trace, causality: Causality) {
+    this.#trace = trace;
+    this.#causality = causality;
+  }
+
+  emit(event: TraceEvent): void {
+    const request = this.#causality.current?.request;
+    if (request !== undefined && request.endMs === null && event.kind === 'operation') {
+      request.endMs = this.#causality.nowMs;
+      request.status = 'status' in event ? String(event.status) : '';
+    }
+    this.#trace.emit(event);
+  }
 }
 
 /** '' on success. */

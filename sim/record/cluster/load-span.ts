@@ -15,18 +15,22 @@ export interface NodeLoad {
 export class LoadSpan {
   readonly #nodes: readonly TrackedNode[];
   #startMs = 0;
-  #requests: number[] = [];
-  #liveMs: number[] = [];
+  readonly #requests: Float64Array;
+  readonly #liveMs: Float64Array;
 
   constructor(nodes: readonly TrackedNode[]) {
     this.#nodes = nodes;
+    this.#requests = new Float64Array(nodes.length);
+    this.#liveMs = new Float64Array(nodes.length);
     this.restart(0);
   }
 
   restart(nowMs: number): void {
     this.#startMs = nowMs;
-    this.#requests = this.#nodes.map((node) => node.requests);
-    this.#liveMs = this.#nodes.map((node) => node.liveMs(nowMs));
+    this.#nodes.forEach((node, i) => {
+      this.#requests[i] = node.requests;
+      this.#liveMs[i] = node.liveMs(nowMs);
+    });
   }
 
   /** The nodes that were live for at least `leastLive` (0 to 1) of the time since the span began. */

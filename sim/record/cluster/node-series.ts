@@ -50,7 +50,7 @@ export class NodeSeries {
     this.#series.queueMean[index] = roundValue(Math.max(cpuQueueMs, diskQueueMs) / elapsedMs);
     this.#series.queueMax[index] = Math.max(gauges.cpuQueueMax, gauges.diskQueueMax);
     this.#series.storedBytes[index] = gauges.usedBytes;
-    this.#series.requests[index] = this.#reportsRequests
+    this.#series.requests[index] = this.#reportsRequests()
       ? this.#node.requests - this.#lastRequests
       : gauges.workDone - (last?.workDone ?? 0);
     this.#series.errors[index] = this.#node.errors - this.#lastErrors;
@@ -69,7 +69,7 @@ export class NodeSeries {
   }
 
   /** Data nodes and clients report each request that they end; for other nodes only the tasks of their CPU are known. */
-  get #reportsRequests(): boolean {
+  #reportsRequests(): boolean {
     return this.#node.info.role === 'data' || this.#node.info.role === 'client';
   }
 

@@ -31,7 +31,7 @@ export class ListOperation extends MetadataOperation {
       prefix: this.key,
       delimiter: this.#query.delimiter ?? '',
       limit: this.#limit,
-      after: this.#after,
+      after: this.#after(),
       revision: this.#position?.revision,
       attributes: this.#query.attributes,
     });
@@ -48,7 +48,7 @@ export class ListOperation extends MetadataOperation {
     this.succeed({ kind: 'page', entries, prefixes, next, revision }, controlBytes, 0, {
       prefix: this.key,
       delimiter: this.#query.delimiter ?? '',
-      after: this.#after,
+      after: this.#after(),
       continues: this.#position !== undefined,
       limit: this.#limit,
       revision,
@@ -59,7 +59,7 @@ export class ListOperation extends MetadataOperation {
     return true;
   }
 
-  get #after(): string {
+  #after(): string {
     return this.#position?.after ?? this.#query.after ?? '';
   }
 }

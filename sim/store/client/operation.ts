@@ -66,7 +66,7 @@ export abstract class Operation {
   }
 
   /** Attempts of the step that needed most. */
-  get #attempts(): number {
+  #attempts(): number {
     return Math.max(1, this.#blockAttempts, this.#metadataAttempts);
   }
 
@@ -74,18 +74,18 @@ export abstract class Operation {
   protected succeed(result: Result, sizeBytes: number, checksum = 0, listing?: Listing): void {
     // A failed condition read and wrote no generation.
     const generation = result.kind !== 'precondition-failed' && 'generation' in result ? result.generation : 0;
-    const outcome = { status: 'ok', result, attempts: this.#attempts } as const;
+    const outcome = { status: 'ok', result, attempts: this.#attempts() } as const;
     this.#end(outcome, sizeBytes, generation, checksum, listing);
   }
 
   /** Did not take effect and never will. `checksum` is what a write would have written. */
   protected fail(error: string, checksum = 0): void {
-    this.#end({ status: 'failed', error, attempts: this.#attempts }, 0, 0, checksum);
+    this.#end({ status: 'failed', error, attempts: this.#attempts() }, 0, 0, checksum);
   }
 
   /** A write that may take effect. `checksum` is what would then be read. */
   protected leaveUnknown(error: string, checksum: number): void {
-    this.#end({ status: 'unknown', error, attempts: this.#attempts }, 0, 0, checksum);
+    this.#end({ status: 'unknown', error, attempts: this.#attempts() }, 0, 0, checksum);
   }
 
   #end(outcome: Outcome, sizeBytes: number, generation: number, checksum: number, listing?: Listing): void {

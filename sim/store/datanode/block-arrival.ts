@@ -72,7 +72,7 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
 
   onReply(_tag: number, response: Message): void {
     if (this.#state !== 'asking') return;
-    this.#transfer.peers.answered(this.#source ?? '');
+    this.#transfer.peers.answered(this.#source() ?? '');
     if (!isDataReply(response)) return this.#tryNext(`unexpected answer ${response.kind}`);
     if (response.kind === 'block.refused') return this.#tryNext(response.refusal);
     if (response.kind !== 'block.data') return this.#tryNext(`unexpected answer ${response.kind}`);
@@ -83,13 +83,13 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
       // Damaged on the way, or the source has another content: either way no copy of this block.
       return this.#tryNext('the copy has another checksum');
     }
-    this.#transfer.copied(this.#source ?? '', block.sizeBytes);
+    this.#transfer.copied(this.#source() ?? '', block.sizeBytes);
     this.#store(body, generation);
   }
 
   onCallFailed(_tag: number, failure: CallFailure): void {
     if (this.#state !== 'asking') return;
-    this.#transfer.peers.failed(this.#source ?? '');
+    this.#transfer.peers.failed(this.#source() ?? '');
     this.#tryNext(failure);
   }
 
@@ -97,7 +97,7 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
     if (this.#state === 'pausing') this.#ask();
   }
 
-  get #source(): string | undefined {
+  #source(): string | undefined {
     const { sources } = this.#transfer;
     return sources[this.#asked % Math.max(1, sources.length)];
   }
@@ -105,7 +105,7 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
   #ask(): void {
     const { log, config } = this.#service;
     const { block } = this;
-    const source = this.#source;
+    const source = this.#source();
     if (source === undefined) return this.#end(this.#lastFailure);
     if (!this.#reserve()) return this.#end('no-space');
     this.#state = 'asking';
@@ -117,7 +117,7 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
   #tryNext(failure: string): void {
     const { sources } = this.#transfer;
     const { config, log } = this.#service;
-    this.#lastFailure = `${this.#source ?? ''}: ${failure}`;
+    this.#lastFailure = `${this.#source() ?? ''}: ${failure}`;
     this.#asked += 1;
     if (this.#asked >= config.transferRounds * sources.length) return this.#end(this.#lastFailure);
     if (this.#asked % sources.length !== 0) return this.#ask();

@@ -172,7 +172,7 @@ export class ReadProxy
     return this.#state === 'waiting';
   }
 
-  get #route(): Route {
+  #route(): Route {
     return this.#gateway.director.route(this.partition);
   }
 
@@ -199,7 +199,7 @@ export class ReadProxy
   #queue(timeoutMs: number): void {
     const { guard, host } = this.#gateway;
     this.#state = 'queued';
-    this.#queuedFor = this.#route.replicas;
+    this.#queuedFor = this.#route().replicas;
     guard.queue.join(this, this.#queuedFor);
     this.#timer = host.timers.after(timeoutMs, this, 0);
   }
@@ -212,7 +212,7 @@ export class ReadProxy
 
   /** The list is reused, and valid only until the next call. */
   #eligible(nowMs: number): readonly PooledBackend[] {
-    return this.#gateway.guard.selection.eligible(this.#route, this.#tried, nowMs);
+    return this.#gateway.guard.selection.eligible(this.#route(), this.#tried, nowMs);
   }
 
   #attempt(eligible: readonly PooledBackend[], nowMs: number): void {
@@ -286,7 +286,7 @@ export class ReadProxy
   }
 
   #untried(): readonly PooledBackend[] {
-    return this.#route.replicas.filter((backend) => this.#tried?.includes(backend) !== true);
+    return this.#route().replicas.filter((backend) => this.#tried?.includes(backend) !== true);
   }
 
   /** There are no replicas, their circuits are open, or they are at their limits. */

@@ -126,7 +126,7 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
     const { host, config, budget } = gateway;
     const route = gateway.director.route(this.partition);
     const { writers, voters } = route;
-    const remainingMs = this.#remainingMs;
+    const remainingMs = this.#remainingMs();
     const admission = gateway.guard.admitWrite(route, config.writeQuorum, this.isRetry);
     const obstacle = remainingMs <= 0 ? 'timeout' : this.#obstacle(route, admission);
     if (obstacle !== undefined) {
@@ -180,7 +180,7 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
   }
 
   /** What is left of the caller's time, less what the answer needs to reach it. */
-  get #remainingMs(): number {
+  #remainingMs(): number {
     const { config, host } = this.#gateway;
     return this.#context.exchange.deadlineMs - config.deadlineMarginMs - host.clock.nowMs();
   }
@@ -233,7 +233,7 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
       return;
     }
     this.#state = 'refreshing';
-    this.#refresh = new MapRefresh(this.#gateway, this.#fencedEpoch, this.#remainingMs, this);
+    this.#refresh = new MapRefresh(this.#gateway, this.#fencedEpoch, this.#remainingMs(), this);
     this.#refresh.start();
   }
 

@@ -123,7 +123,7 @@ export class RaftRecovery implements DiskHandler {
     const start = this.#logs[this.#position];
     if (start === undefined || start >= (this.#snapshot?.index ?? 0)) this.#joinSnapshot();
     if (start === undefined) this.#sync();
-    else if (start > this.#lastIndex) this.#damaged(`no entries between ${this.#lastIndex} and ${start}`);
+    else if (start > this.#lastIndex()) this.#damaged(`no entries between ${this.#lastIndex()} and ${start}`);
     else this.#read(raftFiles.log(start), tagLog);
   }
 
@@ -199,8 +199,8 @@ export class RaftRecovery implements DiskHandler {
 
   #finish(): void {
     const bootstrap = this.#bootstrap;
-    if (this.#hardState.commit > this.#lastIndex) {
-      this.#damaged(`no entries after ${this.#lastIndex}, though ${this.#hardState.commit} is committed`);
+    if (this.#hardState.commit > this.#lastIndex()) {
+      this.#damaged(`no entries after ${this.#lastIndex()}, though ${this.#hardState.commit} is committed`);
       return;
     }
     if (bootstrap === undefined && this.#snapshot !== undefined) {
@@ -223,7 +223,7 @@ export class RaftRecovery implements DiskHandler {
   }
 
   /** The last index covered by snapshot and entries. */
-  get #lastIndex(): number {
+  #lastIndex(): number {
     return this.#entries.at(-1)?.index ?? this.#snapshot?.index ?? 0;
   }
 

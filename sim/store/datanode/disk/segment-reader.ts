@@ -101,7 +101,7 @@ export class SegmentReader implements DiskHandler, TurnHandler {
       const within = this.#at - this.#windowAt;
       if (within >= this.#window.length) return this.#fetch(this.#at, this.#windowBytes);
       const header = decodeHeader(this.#window, within, this.#salt);
-      if (header === 'incomplete' && !this.#seesEnd) {
+      if (header === 'incomplete' && !this.#seesEnd()) {
         const longer = within === 0 ? 2 * this.#window.length : this.#windowBytes;
         return this.#fetch(this.#at, longer);
       }
@@ -126,7 +126,7 @@ export class SegmentReader implements DiskHandler, TurnHandler {
     }
   }
 
-  get #seesEnd(): boolean {
+  #seesEnd(): boolean {
     return this.#windowAt + this.#window.length >= this.#lengthBytes;
   }
 
@@ -137,7 +137,7 @@ export class SegmentReader implements DiskHandler, TurnHandler {
     const last = this.#window.length - 4;
     while (next <= last && getU32(this.#window, next) !== RECORD_MAGIC) next += 1;
     // The last three bytes may begin a magic that the next window completes.
-    this.#at = next > last && this.#seesEnd ? this.#lengthBytes : this.#windowAt + next;
+    this.#at = next > last && this.#seesEnd() ? this.#lengthBytes : this.#windowAt + next;
   }
 
   #reportUnreadable(): void {

@@ -39,8 +39,8 @@ export class SpaceBudget {
   get readOnly(): boolean {
     if (this.#clock.nowMs() < this.#refusedUntilMs) return true;
     const { readOnlyRatio } = this.#config;
-    const filled = this.#filledBytes;
-    if (filled <= this.#reopenBytes) this.#readOnly = false;
+    const filled = this.#filledBytes();
+    if (filled <= this.#reopenBytes()) this.#readOnly = false;
     else if (filled >= readOnlyRatio * this.#disk.capacityBytes) this.#readOnly = true;
     return this.#readOnly;
   }
@@ -48,10 +48,10 @@ export class SpaceBudget {
   /** Is there room for a client's block of this charge, which is written at once? */
   admits(chargeBytes: number): boolean {
     if (this.readOnly) return false;
-    const filled = this.#filledBytes;
+    const filled = this.#filledBytes();
     if (filled + chargeBytes <= this.#config.readOnlyRatio * this.#disk.capacityBytes) return true;
     // A small block that finds no room shows that the disk is full; a large one only that it is large.
-    if (filled > this.#reopenBytes) this.#readOnly = true;
+    if (filled > this.#reopenBytes()) this.#readOnly = true;
     return false;
   }
 
@@ -71,7 +71,7 @@ export class SpaceBudget {
     if (bytes === 0) return true;
     const { readOnlyRatio, repairReserve, deleteReserve } = this.#config;
     const ratio = purpose === 'repair' ? readOnlyRatio + repairReserve : 1 - deleteReserve;
-    return this.#filledBytes + bytes <= Math.min(ratio, fillTo) * this.#disk.capacityBytes;
+    return this.#filledBytes() + bytes <= Math.min(ratio, fillTo) * this.#disk.capacityBytes;
   }
 
   /** The reserved space was written, or is no longer needed. */
@@ -84,11 +84,11 @@ export class SpaceBudget {
     this.#refusedUntilMs = this.#clock.nowMs() + this.#config.noSpaceRetryMs;
   }
 
-  get #filledBytes(): number {
+  #filledBytes(): number {
     return this.#disk.usedBytes + this.#reservedBytes;
   }
 
-  get #reopenBytes(): number {
+  #reopenBytes(): number {
     const { readOnlyRatio, readOnlyHysteresis } = this.#config;
     return Math.max(0, readOnlyRatio - readOnlyHysteresis) * this.#disk.capacityBytes;
   }

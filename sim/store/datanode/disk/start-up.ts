@@ -134,11 +134,11 @@ export class StartUp implements DiskHandler, SegmentVisitor {
     this.#scanned += 1;
     const segment = log.segments[this.#scanned];
     if (segment === undefined) return this.#sync(log);
-    const mode = this.#mayBeUnsynced ? 'whole' : 'skim';
+    const mode = this.#mayBeUnsynced() ? 'whole' : 'skim';
     new SegmentReader(log, segment, mode, this).start();
   }
 
-  get #mayBeUnsynced(): boolean {
+  #mayBeUnsynced(): boolean {
     const segments = this.#log?.segments.length ?? 0;
     return this.#config.fsync === 'never' || this.#scanned >= segments - UNSYNCED_SEGMENTS;
   }
@@ -165,7 +165,7 @@ export class StartUp implements DiskHandler, SegmentVisitor {
     const segment = this.#log?.segments[this.#scanned];
     if (segment === undefined) return;
     const restBytes = segment.lengthBytes - readableBytes;
-    if (restBytes > 0 && this.#mayBeUnsynced) {
+    if (restBytes > 0 && this.#mayBeUnsynced()) {
       segment.lengthBytes = readableBytes;
       this.#host.disk.truncate(segment.file, readableBytes, this, TRIMMED);
       return;

@@ -57,7 +57,7 @@ export class Rebalancing {
   }
 
   /** Built again when the settings of a running cluster name another. */
-  get #rebalancer(): Rebalancer {
+  #rebalancer(): Rebalancer {
     const choice = this.#leader.settings.rebalancer;
     if (this.#built?.choice !== choice)
       this.#built = { choice, rebalancer: createRebalancer(choice.name, choice.options) };
@@ -74,7 +74,7 @@ export class Rebalancing {
       return [];
     }
     // Building the view is most of the work of a quiet round.
-    if (this.#rebalancer.restsAtTarget && this.#targets.areReached() && !this.#isIdleReportDue()) {
+    if (this.#rebalancer().restsAtTarget && this.#targets.areReached() && !this.#isIdleReportDue()) {
       this.remaining = [];
       return [];
     }
@@ -82,7 +82,7 @@ export class Rebalancing {
     const { plan, rising } = this.#plan(view, reservations);
     this.remaining = plan;
     for (const [planned, why] of rising) this.#refuse(planned, this.#whyRefused(planned, reservations) ?? why);
-    const serving = this.#rebalancer.serve?.(view) ?? [];
+    const serving = this.#rebalancer().serve?.(view) ?? [];
     const alternatives = new Alternatives(view, plan, (move) => this.#whyRefused(move, reservations));
     /** The reasons for moves that do not start. */
     const held = [...rising.values()];
@@ -118,7 +118,7 @@ export class Rebalancing {
 
   /** The rebalancer's explanation, or else how uneven the nodes are. */
   #whyNone(view: RebalanceView, alternatives: Alternatives): NonNullable<AdminPlanned['whyNone']> {
-    const standstill = this.#rebalancer.whyNone?.(view);
+    const standstill = this.#rebalancer().whyNone?.(view);
     if (standstill === undefined) return alternatives.none();
     const byMap = predictBalance(view, []).before.max;
     // Nodes report the usage of the whole disk, so it can't be compared with a share of the store's data.
@@ -189,7 +189,9 @@ export class Rebalancing {
   } {
     const { nodes } = this.#leader.state;
     // Repair rebuilds the replicas of replaced nodes, without waiting for a stable membership.
-    const wanted = this.#rebalancer.plan(view).filter((move) => nodes.get(move.from)?.replaced !== true);
+    const wanted = this.#rebalancer()
+      .plan(view)
+      .filter((move) => nodes.get(move.from)?.replaced !== true);
     if (wanted.length === 0) return { plan: wanted, rising: new Map() };
     const rising = new Map(risingMoves(view, wanted));
     const rest = wanted.filter((move) => !rising.has(move));

@@ -70,7 +70,7 @@ export class RaftCore {
   }
 
   get leads(): boolean {
-    return this.#leader !== undefined;
+    return this.#leader() !== undefined;
   }
 
   get hardState(): HardState {
@@ -111,7 +111,7 @@ export class RaftCore {
 
   /** A leader's view of the members, undefined for all others. */
   get progress(): ReadonlyMap<NodeId, Progress> | undefined {
-    return this.#leader?.progress;
+    return this.#leader()?.progress;
   }
 
   tick(): void {
@@ -121,7 +121,7 @@ export class RaftCore {
   /** Starts an election now, as after an election timeout. A leader does nothing. */
   campaign(): void {
     const { settings } = this.#member;
-    if (this.#leader === undefined) this.#member.campaign(settings.preVote ? 'pre-vote' : 'vote');
+    if (this.#leader() === undefined) this.#member.campaign(settings.preVote ? 'pre-vote' : 'vote');
   }
 
   receive(message: RaftMessage): void {
@@ -130,14 +130,15 @@ export class RaftCore {
 
   /** Returns the index of the new entry, or the reason for refusing it. */
   propose(payload: Payload): number | Refusal {
-    return this.#leader?.propose(payload) ?? 'not-leader';
+    return this.#leader()?.propose(payload) ?? 'not-leader';
   }
 
   /** Requests a read index, which arrives in a Ready. False if no leader is known. */
   read(read: number): boolean {
     const { id, leader, belongs } = this.#member;
     if (!belongs) return false;
-    if (this.#leader !== undefined) this.#leader.read(id, read);
+    const leading = this.#leader();
+    if (leading !== undefined) leading.read(id, read);
     else if (leader !== undefined) this.#member.send(leader, { kind: 'raft.read', read });
     else return false;
     return true;
@@ -145,23 +146,23 @@ export class RaftCore {
 
   /** Hands leadership to `node`; nothing happens unless this member leads and `node` is another voter. */
   transfer(node: NodeId): void {
-    this.#leader?.transfer(node);
+    this.#leader()?.transfer(node);
   }
 
   /** Steps down if this member leads. */
   resign(): void {
-    if (this.#leader !== undefined) this.#member.becomeFollower(this.#member.term, undefined);
+    if (this.#leader() !== undefined) this.#member.becomeFollower(this.#member.term, undefined);
   }
 
   /** Resets the timeout of the snapshot being sent to `node`. */
   onSnapshotProgress(node: NodeId): void {
-    this.#leader?.progress.get(node)?.renewSnapshot();
+    this.#leader()?.progress.get(node)?.renewSnapshot();
   }
 
   /** Undefined if there is nothing to do. Not to be called again before `advance`. */
   ready(): Ready | undefined {
     if (this.#outstanding !== undefined) throw new Error('raft: ready before advance');
-    this.#leader?.flushReads();
+    this.#leader()?.flushReads();
     const member = this.#member;
     const { log } = member;
     const hardState = changed(this.#reportedHardState, this.hardState, ['term', 'vote', 'commit']);
@@ -216,7 +217,7 @@ export class RaftCore {
 
   applyMembership(change: MembershipChange): void {
     this.#member.takeMembership(changedMembership(this.#member, change));
-    this.#leader?.onMembershipChanged();
+    this.#leader()?.onMembershipChanged();
   }
 
   /** Discards applied entries up to `index`, which a durable snapshot covers. */
@@ -224,7 +225,7 @@ export class RaftCore {
     this.#member.log.compactTo(index);
   }
 
-  get #leader(): Leader | undefined {
+  #leader(): Leader | undefined {
     const { role } = this.#member;
     return role instanceof Leader ? role : undefined;
   }
