@@ -24,6 +24,7 @@ export default defineScenario({
   warmup: '4s',
   cluster: { data: { count: 12, disk: { seek: '5ms' } }, gateways: { count: 2 }, clients: { count: 6 } },
   traffic: { profile: 'nasa-web-day', timeScale: 1157 },
+  fill: 'fastest',
   faults: [at('10s').crash('data-3').for('6s'), at('26s').slowDisk('data-8', { factor: 6 }).for('8s')],
   variants,
   baseline: 'random',

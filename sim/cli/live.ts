@@ -81,7 +81,8 @@ async function prepare(reference: string, given: LiveOptions, setup: LiveSetup) 
     ...given,
     ...(given.rounds === undefined ? {} : { seeds: given.rounds }),
     machine: given.machine ?? calibrated,
-    set: [...given.set, 'cluster.hosts.single=true'],
+    // Real processes are always filled by puts.
+    set: [...given.set, 'fill=clients', 'cluster.hosts.single=true'],
     cache: given.cache || join(setup.folder, 'cache'),
   };
 }

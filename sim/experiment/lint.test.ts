@@ -54,6 +54,7 @@ describe('the linter', () => {
     expect(await warningsOf(large)).toEqual([expect.stringMatching(/^fill: .* for cached, but in bulk for plain/)]);
     expect(await warningsOf({ ...large, fill: 'clients' })).toEqual([]);
     expect(await warningsOf({ variants })).toEqual([]);
+    expect(await warningsOf({ variants, fill: 'fastest' })).toEqual([expect.stringMatching(/^fill: .* for cached/)]);
   });
 
   it('warns if a rebalancer would take the fill for load', async () => {

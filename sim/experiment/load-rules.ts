@@ -9,10 +9,10 @@ const IDLE = 0.02;
 /** A looped trace with fewer requests is dominated by a few objects. */
 const FEW_REQUESTS = 1_000;
 
-/** Warns if the default fill differs between variants. Only puts leave heat and latency estimates behind. */
+/** Warns if variants get different fills without asking for them. Only puts leave heat and latency estimates behind. */
 export const mixedFill: Rule = (_scenario, variants) => {
   const by = (method: string) =>
-    variants.find(({ scenario, keyCount }) => scenario.fill === undefined && fillMethod(scenario, keyCount) === method);
+    variants.find(({ scenario, keyCount }) => scenario.fill !== method && fillMethod(scenario, keyCount) === method);
   const [clients, bulk] = [by('clients'), by('bulk')];
   if (clients === undefined || bulk === undefined) return [];
   const message = `the store is filled by the clients for ${clients.name}, but in bulk for ${bulk.name}, so their balancers and rebalancers start differently; use --set fill=clients`;
@@ -30,7 +30,7 @@ export const fillAsHeat: Rule = (_scenario, variants) => {
   const misled = variants.find(
     ({ scenario, keyCount, demand }) =>
       followsHeat(scenario.cluster.rebalancer) &&
-      scenario.fill === undefined &&
+      scenario.fill !== 'clients' &&
       fillMethod(scenario, keyCount) === 'clients' &&
       keyCount > demand.requestsPerS,
   );

@@ -252,9 +252,11 @@ export const scenarioSchema = strict({
     ),
   slo: z.record(z.string(), limits).default({}).describe('by figure'),
   fill: z
-    .enum(['clients', 'bulk'])
+    .enum(['clients', 'bulk', 'fastest'])
     .optional()
-    .describe('how objects are stored before time 0: by puts, or faster, past clients and gateways'),
+    .describe(
+      'how objects are stored before time 0: by puts, or in bulk, past clients and gateways; fastest is bulk unless a custom layer or a client cache needs the puts',
+    ),
   followRequests: z
     .int()
     .min(1)

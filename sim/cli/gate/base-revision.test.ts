@@ -1,17 +1,29 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { ROOT } from '../../testdata/trials.ts';
 import { placeScenario } from './base-revision.ts';
 
-it('gives another revision a scenario that contains code', async () => {
+/** The scenario as another revision gets it. `files` are those that it shares with this one. */
+async function placed(scenario: string, files: readonly string[] = []) {
   // --against accepts only scenarios inside the project.
   await mkdir('reports/out', { recursive: true });
   const folder = await mkdtemp(resolve('reports/out/base-test-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const [file, there] = [join(folder, 'here/coded.ts'), join(folder, 'there')];
   await mkdir(join(folder, 'here'));
-  await writeFile(file, 'export default { variants: { own: { balancer: { create: () => 7 } } } };');
-  const { default: placed } = await import(join(there, await placeScenario(ROOT, there, file)));
-  expect(placed.variants.own.balancer.create()).toBe(7);
+  await writeFile(file, `export default ${scenario};`);
+  for (const each of files) await cp(join(ROOT, each), join(there, each));
+  return (await import(join(there, await placeScenario(ROOT, there, file)))).default;
+}
+
+it('gives another revision a scenario that contains code', async () => {
+  const { variants } = await placed('{ variants: { own: { balancer: { create: () => 7 } } } }');
+  expect(variants.own.balancer.create()).toBe(7);
+});
+
+it('asks only a revision that knows it for the fastest fill', async () => {
+  const scenario = "{ fill: 'fastest', variants: {} }";
+  expect(await placed(scenario, ['sim/scenario.schema.json'])).toHaveProperty('fill', 'fastest');
+  expect(await placed(scenario)).not.toHaveProperty('fill');
 });

@@ -107,12 +107,19 @@ export async function placeScenario(root: string, there: string, file: string): 
   const text = [
     await declaration(join(root, path)),
     'const { gate, seeds, incident, answeredBy, predictions, variants, ...plain } = scenario;',
+    ...((await knowsFastestFill(there)) ? [] : ["if (plain.fill === 'fastest') delete plain.fill;"]),
     'const bare = Object.entries(variants).map(([name, { expect, ...variant }]) => [name, variant]);',
     'export default { ...plain, variants: Object.fromEntries(bare) };',
     '',
   ].join('\n');
   await writeFile(join(folder, plain), text);
   return join(dirname(path), plain);
+}
+
+/** An older revision would refuse the scenario. It fills the store by its own default. */
+async function knowsFastestFill(there: string): Promise<boolean> {
+  const schema = join(there, 'sim/scenario.schema.json');
+  return existsSync(schema) && (await readFile(schema, 'utf8')).includes('"fastest"');
 }
 
 /** As plain data: older revisions read modules only, and know nothing of `evenkeel` as a name to import. */

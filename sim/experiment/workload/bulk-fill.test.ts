@@ -111,3 +111,13 @@ it('fills through the clients if their settings turn on a cache that cluster.cli
   const cached = { ...cluster, client: { cacheBytes: 0 }, settings: { client: { cacheBytes: 1_000 } } };
   expect(fillMethod(variantOf(smallScenario({ cluster: cached }), 'only').scenario, 20_001)).toBe('clients');
 });
+
+it.each([
+  [undefined, 0, 'clients'],
+  ['fastest', 0, 'bulk'],
+  ['fastest', 1_000, 'clients'],
+  ['bulk', 1_000, 'bulk'],
+] as const)('takes fill %s of a few keys, with a client cache of %i bytes, for %s', (fill, cacheBytes, method) => {
+  const scenario = smallScenario({ fill, cluster: { ...cluster, client: { cacheBytes } } });
+  expect(fillMethod(variantOf(scenario, 'only').scenario, 100)).toBe(method);
+});

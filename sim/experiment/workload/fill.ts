@@ -45,9 +45,10 @@ export function fill(
 }
 
 export function fillMethod(scenario: TrialScenario, keyCount: number): 'clients' | 'bulk' {
+  const { fill = keyCount > BULK_ABOVE_KEYS ? 'fastest' : 'clients' } = scenario;
+  if (fill !== 'fastest') return fill;
   // A layer may change what is stored, and a cache keeps what its client wrote.
-  const needsPuts = hasCustomLayer(scenario) || hasClientCache(scenario);
-  return scenario.fill ?? (needsPuts || keyCount <= BULK_ABOVE_KEYS ? 'clients' : 'bulk');
+  return hasCustomLayer(scenario) || hasClientCache(scenario) ? 'clients' : 'bulk';
 }
 
 export function hasClientCache({ cluster }: TrialScenario): boolean {
