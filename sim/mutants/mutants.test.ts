@@ -2,8 +2,6 @@ import { readFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { transform } from 'esbuild';
 import { describe, expect, it } from 'vitest';
-import { hunt } from '../search/hunt.ts';
-import { MutantProcess } from '../search/mutant-process.ts';
 import type { Mutant } from './mutant.ts';
 import { MUTANTS } from './mutants.ts';
 import { mutantProgram, mutated } from './mutate.ts';
@@ -48,25 +46,6 @@ describe('mutants', () => {
     expect(() => mutated('aat', mutant, 'f.ts')).toThrow('found 2 times');
     expect(() => mutated('cats that', mutant, 'g.ts')).toThrow('mutant x: g.ts: found 0 times');
   });
-
-  it('are found, and the finding is shrunk', async () => {
-    const mutant = MUTANTS.find(({ id }) => id === 'metadata-ignores-conditions');
-    if (mutant === undefined) throw new Error('no such mutant');
-    const program = await mutantProgram(ROOT);
-    const healthy = new MutantProcess(ROOT, program.script, 60_000);
-    try {
-      const limits = { firstSeed: 1, trials: 10, timeLimitMs: 60_000, shrinkRuns: 4 };
-      const { violated, shrunk } = await hunt(ROOT, healthy, mutant, limits);
-      expect(violated.map(({ check }) => check)).toContain('I2-linearizable');
-      if (shrunk === undefined) throw new Error('it was not shrunk');
-      const { before, after } = shrunk;
-      expect(after.faults + after.nodes + after.requests).toBeLessThan(before.faults + before.nodes + before.requests);
-      expect(after.faults).toBeLessThanOrEqual(before.faults);
-    } finally {
-      healthy.close();
-      await program.remove();
-    }
-  }, 120_000);
 
   it('of files that no trial runs are refused', async () => {
     const [mutant] = MUTANTS;

@@ -81,15 +81,10 @@ describe.each([
 ])('%s', (_, bucketOf) => {
   it('moves keys to the newest bucket only, and to it 1 / n of them', () => {
     for (const buckets of [1, 2, 7, 8, 15, 16, 100]) {
-      let moved = 0;
-      for (const hash of hashes) {
-        const [before, after] = [bucketOf(hash, buckets), bucketOf(hash, buckets + 1)];
-        if (before === after) continue;
-        expect(after).toBe(buckets);
-        moved++;
-      }
+      const moved = hashes.filter((hash) => bucketOf(hash, buckets) !== bucketOf(hash, buckets + 1));
+      expect(new Set(moved.map((hash) => bucketOf(hash, buckets + 1)))).toEqual(new Set([buckets]));
       const mean = hashes.length / (buckets + 1);
-      expect(Math.abs(moved - mean)).toBeLessThan(4 * Math.sqrt(mean));
+      expect(Math.abs(moved.length - mean)).toBeLessThan(4 * Math.sqrt(mean));
     }
   });
 });

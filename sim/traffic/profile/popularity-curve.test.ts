@@ -32,8 +32,7 @@ describe('a popularity curve', () => {
     const counts = Array.from({ length: 100_000 }, (_, i) => Math.max(1, Math.round(50_000 / (i + 1))));
     const curve = fitCurve(counts);
     expect(curve.ranks.length).toBeLessThan(70);
-    countsOf(curve).forEach((count, i) => {
-      expect(Math.abs(count - (counts[i] ?? 0))).toBeLessThanOrEqual(1 + 0.03 * (counts[i] ?? 0));
-    });
+    const fitted = countsOf(curve);
+    expect(counts.findIndex((count, i) => !(Math.abs((fitted[i] ?? Number.NaN) - count) <= 1 + 0.03 * count))).toBe(-1);
   });
 });

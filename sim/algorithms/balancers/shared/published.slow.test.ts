@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { murmur3Word } from '../../hashes/hash.ts';
 import { type Crowd, latenciesOf, quantile } from '../../testdata/crowd.ts';
+import { meanTimeInSystem } from '../../testdata/supermarket.ts';
 
 const tail = (name: string, crowd: Crowd, share: number) => quantile(latenciesOf(name, {}, crowd), share);
 
@@ -48,4 +49,28 @@ it('C3 against the fewest requests in flight: the 99th percentile is 1.2 to 3 ti
   const times = tail('least-outstanding', crowd, 0.99) / tail('c3', crowd, 0.99);
   expect(times).toBeGreaterThan(1.2);
   expect(times).toBeLessThan(3);
+});
+
+const timeOf = (name: string, options: unknown, load: number) =>
+  meanTimeInSystem(name, options, { servers: 100, load, customers: 150_000, seed: 2 });
+
+describe('mean time in the system of 100 servers', () => {
+  // Mitzenmacher, IEEE TPDS 12 (2001), simulated with 100 queues; for the shortest of all, an independent simulation.
+  it.each([
+    { name: 'power-of-d', options: { d: 2 }, load: 0.9, published: 2.6454 },
+    { name: 'power-of-d', options: { d: 3 }, load: 0.9, published: 2.0614 },
+    { name: 'power-of-d', options: { d: 5 }, load: 0.9, published: 1.6714 },
+    { name: 'join-shortest-queue', options: {}, load: 0.7, published: 1.0002 },
+    { name: 'join-shortest-queue', options: {}, load: 0.9, published: 1.0653 },
+  ])('$name $options at load $load', ({ name, options, load, published }) => {
+    expect(Math.abs(timeOf(name, options, load) / published - 1)).toBeLessThan(0.03);
+  });
+
+  it('join-idle-queue: no waiting at half load, and between one choice and all near load 1', () => {
+    // Stolyar (2015): waiting vanishes below load 1/2 as servers get many.
+    expect(Math.abs(timeOf('join-idle-queue', {}, 0.5) - 1)).toBeLessThan(0.01);
+    const crowded = timeOf('join-idle-queue', {}, 0.95);
+    expect(crowded).toBeGreaterThan(1.2);
+    expect(crowded).toBeLessThan(1.4);
+  });
 });
