@@ -22,6 +22,7 @@ afterAll(() => rmSync(cwd, { recursive: true }));
 describe('a short scenario in both worlds', () => {
   let result: LiveComparison | undefined;
   let printed = '';
+  let notes: readonly string[] = [];
   const figure = (wanted: string) => {
     const found = result?.trials[0]?.figures.find(({ id }) => id === wanted);
     const [simulated, live] = [found?.simulated ?? Number.NaN, found?.live ?? Number.NaN];
@@ -30,14 +31,20 @@ describe('a short scenario in both worlds', () => {
 
   beforeAll(async () => {
     await evenkeel('calibrate', '--warm-up', '2s', '--duration', '3s');
-    const options = '--machine this-machine.yaml --warm-up 5s --rounds 1 --jobs 1 --out out'.split(' ');
+    const options = '--machine this-machine.yaml --warm-up 5s --rounds 1 --jobs 1 --set fill=bulk --out out'.split(' ');
     printed = (await evenkeel('live', QUICK, ...options)).stdout;
-    result = (await readComparison(join(cwd, 'out/quick'))).comparison.live;
+    const { comparison, records } = await readComparison(join(cwd, 'out/quick'));
+    result = comparison.live;
+    notes = records.flatMap((record) => record.notes);
   });
 
   it('has the same requests', () => {
     expect(figure('requests').live).toBeGreaterThan(1_000);
     expect(figure('requests').distance).toBeLessThanOrEqual(2);
+  });
+
+  it('is filled by puts in both, whatever the scenario says', () => {
+    expect(notes.join()).not.toContain('filled in bulk');
   });
 
   it('shows both in the terminal and on the page, unjudged after so short a warm-up', () => {
