@@ -2,13 +2,13 @@ import { expect, it } from 'vitest';
 import { smallScenario, trialOf, variantOf } from '../testdata/trials.ts';
 import { runTrial } from './trial.ts';
 
-it('metadata forgets garbage as fast as a large cluster deletes it', async () => {
-  // 8,000 blocks are deleted in about a second.
+// 8,000 blocks are deleted in about a second.
+it.each([60, 3])('garbage is deleted and forgotten within seconds on %i data nodes', async (count) => {
   const scenario = smallScenario({
     duration: '6s',
     fill: 'bulk',
     cluster: {
-      data: { count: 60 },
+      data: { count },
       partitions: 512,
       replication: 1,
       writeQuorum: 1,

@@ -34,13 +34,14 @@ export class Removal extends LogWrite {
   }
 
   #removeBatch(): void {
-    const batch: BlockEntry[] = [];
-    while (this.#next < this.#blocks.length && batch.length < BATCH_BLOCKS) {
+    const found = new Set<BlockEntry>();
+    while (this.#next < this.#blocks.length && found.size < BATCH_BLOCKS) {
       const block = this.#blocks[this.#next];
       this.#next += 1;
       const entry = block === undefined ? undefined : this.#log.index.get(block.partition, block.id);
-      if (entry !== undefined && !batch.includes(entry)) batch.push(entry);
+      if (entry !== undefined) found.add(entry);
     }
+    const batch = [...found];
     this.#batch = batch;
     if (batch.length > 0 && this.#why === 'dropped') this.#log.drop(batch, this);
     else if (batch.length > 0) this.#log.remove(batch, this);

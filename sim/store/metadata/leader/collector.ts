@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../host.ts';
 import type { NodeCommand } from '../../messages/node.ts';
 import type { BlockAt } from '../state/commands.ts';
-import type { Garbage, Partition } from '../state/partition.ts';
 import type { Leader } from './leader.ts';
 
-const maxPerCommand = 256;
+/** A node gets one order at a time, about every second heartbeat, so this limits how fast it deletes. */
+const maxPerCommand = 8_192;
 const maxPerEntry = 1_024;
 
 /**
@@ -25,15 +25,18 @@ export class Collector {
 
   round(): void {
     this.#orderDrops();
-    this.#orderDeletes();
-    this.#forget();
+    this.#forget(this.#orderDeletes());
   }
 
   /** A node has carried out a command. @returns the partitions that it has dropped. */
   onDone(node: NodeId, command: NodeCommand): number | undefined {
     if (command.kind === 'drop-partition') return command.partition;
     if (command.kind !== 'delete-blocks' || command.why === 'orphan') return undefined;
-    for (const { id } of command.blocks) this.#confirmed.set(id, [...(this.#confirmed.get(id) ?? []), node]);
+    for (const { id } of command.blocks) {
+      const nodes = this.#confirmed.get(id);
+      if (nodes === undefined) this.#confirmed.set(id, [node]);
+      else nodes.push(node);
+    }
     return undefined;
   }
 
@@ -58,31 +61,39 @@ export class Collector {
     }
   }
 
-  #orderDeletes(): void {
-    const { state, outbox, ids } = this.#leader;
+  /** @returns the garbage that every holder has deleted. */
+  #orderDeletes(): BlockAt[] {
+    const { state, outbox, ids, clock, settings } = this.#leader;
+    const dueMs = clock.nowMs() - settings.garbageGraceMs;
     const batches = new Map<NodeId, BlockAt[]>();
-    for (const { partition, garbage } of this.#due()) {
-      this.orderedUpToMs = Math.max(this.orderedUpToMs, garbage.sinceMs);
-      for (const node of partition.holders()) {
-        if (!state.nodes.isUp(node) || this.hasConfirmed(node, garbage.id)) continue;
-        const batch = batches.get(node) ?? [];
-        if (batch.length < maxPerCommand) batch.push({ id: garbage.id, partition: partition.number });
-        batches.set(node, batch);
+    const deleted: BlockAt[] = [];
+    for (const partition of state.partitions) {
+      if (partition.garbage.size === 0) continue;
+      const holders = partition.holders();
+      for (const { id, sinceMs } of partition.garbage.values()) {
+        // Garbage is kept in the order in which it arose.
+        if (sinceMs > dueMs) break;
+        this.orderedUpToMs = Math.max(this.orderedUpToMs, sinceMs);
+        const block = { id, partition: partition.number };
+        const confirmed = this.#confirmed.get(id);
+        const owing = confirmed === undefined ? holders : holders.filter((node) => !confirmed.includes(node));
+        if (owing.length === 0) deleted.push(block);
+        for (const node of owing) {
+          const batch = batches.get(node);
+          if (batch === undefined) batches.set(node, [block]);
+          else if (batch.length < maxPerCommand) batch.push(block);
+        }
       }
     }
     for (const [node, blocks] of batches) {
-      if (isDeleting(outbox.waiting(node))) continue;
+      if (!state.nodes.isUp(node) || isDeleting(outbox.waiting(node))) continue;
       outbox.add(node, { kind: 'delete-blocks', commandId: ids.next(), blocks });
     }
+    return deleted;
   }
 
-  #forget(): void {
+  #forget(blocks: BlockAt[]): void {
     const { state, clock } = this.#leader;
-    const blocks: BlockAt[] = [];
-    for (const { partition, garbage } of this.#due()) {
-      const everywhere = partition.holders().every((node) => this.hasConfirmed(node, garbage.id));
-      if (everywhere) blocks.push({ id: garbage.id, partition: partition.number });
-    }
     const [oldest] = state.objects.tombstones.values();
     const hasExpiredTombstone =
       oldest !== undefined &&
@@ -94,18 +105,6 @@ export class Collector {
     do {
       this.#leader.propose({ kind: 'garbage.collected', atMs: clock.nowMs(), blocks: blocks.splice(0, maxPerEntry) });
     } while (blocks.length > 0);
-  }
-
-  /** Garbage is kept in the order in which it arose, so the first that is too young ends the search. */
-  *#due(): Generator<{ readonly partition: Partition; readonly garbage: Garbage }, void> {
-    const dueMs = this.#leader.clock.nowMs() - this.#leader.settings.garbageGraceMs;
-    for (const partition of this.#leader.state.partitions) {
-      if (partition.garbage.size === 0) continue;
-      for (const garbage of partition.garbage.values()) {
-        if (garbage.sinceMs > dueMs) break;
-        yield { partition, garbage };
-      }
-    }
   }
 }
 
