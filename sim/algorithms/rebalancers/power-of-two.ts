@@ -21,8 +21,9 @@ function plan(view: RebalanceView, chosen: Options): readonly PlannedMove[] {
     layout.plan({ partition, from, to }, `${from.id} is leaving; ${to.id} is the emptiest that was drawn`);
   }
   for (const partition of layout.partitions) {
-    const [from] = [...partition.owners].sort((a, b) => fullness(b) - fullness(a));
-    if (view.partitions[partition.number]?.bytes !== 0 || from === undefined || !partition.open) continue;
+    if (view.partitions[partition.number]?.bytes !== 0 || !partition.open) continue;
+    const [from] = partition.owners.toSorted((a, b) => fullness(b) - fullness(a));
+    if (from === undefined) continue;
     const to = draw(layout, partition, from, chosen);
     if (to === undefined || fullness(to, partition.bytes) >= fullness(from)) continue;
     layout.plan({ partition, from, to }, `it holds nothing yet, and ${to.id} is emptier than ${from.id}`);
@@ -48,7 +49,8 @@ function draw(
 ): LayoutNode | undefined {
   const able = layout.nodes.filter((to) => layout.allowsEvacuation({ partition, from, to }));
   const zones = able.map((to) => zonesAfter({ partition, from, to }));
-  const best = able.filter((_, at) => zones[at] === Math.max(...zones));
+  const most = Math.max(...zones);
+  const best = able.filter((_, at) => zones[at] === most);
   const drawn = Array.from(
     { length: draws },
     (_, n) => best[murmur3Word(partition.number, draws * seed + n) % best.length],

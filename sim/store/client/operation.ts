@@ -7,16 +7,23 @@ export type OperationName = Extract<StoreEvent, { kind: 'operation' }>['op'];
 
 /** What all operations have in common: a key, a deadline, a handler for the outcome, and exactly one end. */
 export abstract class Operation {
-  protected readonly client: StoreClient;
-  readonly name: OperationName;
-  readonly key: string;
-  readonly startedMs: number;
-  protected deadlineMs: number;
-  readonly #handler: OutcomeHandler;
-  readonly #tag: number;
-  #blockAttempts = 0;
-  #metadataAttempts = 0;
-  #ended = false;
+  // Fields are only declared: with more than four subclasses in use, V8 defines each class field by a slow call into its runtime.
+  declare protected readonly client: StoreClient;
+  declare readonly name: OperationName;
+  declare readonly key: string;
+  declare readonly startedMs: number;
+  declare protected deadlineMs: number;
+  /** Undefined unless this is a conditional write. */
+  declare protected condition: Condition | undefined;
+  /** The source key of a copy, or the own key of a put of a range. */
+  declare protected readonly from: string | undefined;
+  /** The keys that a compose deletes. */
+  declare protected consumed: readonly string[] | undefined;
+  declare private readonly handler: OutcomeHandler;
+  declare private readonly tag: number;
+  declare private mostBlockAttempts: number;
+  declare private mostMetadataAttempts: number;
+  declare private hasEnded: boolean;
 
   constructor(
     client: StoreClient,
@@ -32,21 +39,18 @@ export abstract class Operation {
     this.key = key;
     this.startedMs = client.host.clock.nowMs();
     this.deadlineMs = this.startedMs + client.config.deadlineMs;
-    this.#handler = handler;
-    this.#tag = tag;
+    this.handler = handler;
+    this.tag = tag;
     this.condition = condition?.kind === 'none' ? undefined : condition;
     this.from = from;
+    this.consumed = undefined;
+    this.mostBlockAttempts = 0;
+    this.mostMetadataAttempts = 0;
+    this.hasEnded = false;
   }
 
-  /** Undefined unless this is a conditional write. */
-  protected condition: Condition | undefined;
-  /** The source key of a copy, or the own key of a put of a range. */
-  protected readonly from: string | undefined;
-  /** The keys that a compose deletes. */
-  protected consumed: readonly string[] | undefined;
-
   protected get ended(): boolean {
-    return this.#ended;
+    return this.hasEnded;
   }
 
   /** Extends the deadline by the transfer time at `minBytesPerS`. */
@@ -57,40 +61,40 @@ export abstract class Operation {
 
   /** The operation reports the attempts of the block that needed most. */
   protected countBlockAttempts(attempts: number): void {
-    if (attempts > this.#blockAttempts) this.#blockAttempts = attempts;
+    if (attempts > this.mostBlockAttempts) this.mostBlockAttempts = attempts;
   }
 
   /** The same for a request to metadata. */
   protected countMetadataAttempts(attempts: number): void {
-    if (attempts > this.#metadataAttempts) this.#metadataAttempts = attempts;
+    if (attempts > this.mostMetadataAttempts) this.mostMetadataAttempts = attempts;
   }
 
   /** Attempts of the step that needed most. */
-  #attempts(): number {
-    return Math.max(1, this.#blockAttempts, this.#metadataAttempts);
+  private mostAttempts(): number {
+    return Math.max(1, this.mostBlockAttempts, this.mostMetadataAttempts);
   }
 
   /** `checksum` is that of the whole object, where it was read or written as a whole. */
   protected succeed(result: Result, sizeBytes: number, checksum = 0, listing?: Listing): void {
     // A failed condition read and wrote no generation.
     const generation = result.kind !== 'precondition-failed' && 'generation' in result ? result.generation : 0;
-    const outcome = { status: 'ok', result, attempts: this.#attempts() } as const;
-    this.#end(outcome, sizeBytes, generation, checksum, listing);
+    const outcome = { status: 'ok', result, attempts: this.mostAttempts() } as const;
+    this.report(outcome, sizeBytes, generation, checksum, listing);
   }
 
   /** Did not take effect and never will. `checksum` is what a write would have written. */
   protected fail(error: string, checksum = 0): void {
-    this.#end({ status: 'failed', error, attempts: this.#attempts() }, 0, 0, checksum);
+    this.report({ status: 'failed', error, attempts: this.mostAttempts() }, 0, 0, checksum);
   }
 
   /** A write that may take effect. `checksum` is what would then be read. */
   protected leaveUnknown(error: string, checksum: number): void {
-    this.#end({ status: 'unknown', error, attempts: this.#attempts() }, 0, 0, checksum);
+    this.report({ status: 'unknown', error, attempts: this.mostAttempts() }, 0, 0, checksum);
   }
 
-  #end(outcome: Outcome, sizeBytes: number, generation: number, checksum: number, listing?: Listing): void {
-    if (this.#ended) throw new Error(`${this.name} of '${this.key}' ended twice`);
-    this.#ended = true;
+  private report(outcome: Outcome, sizeBytes: number, generation: number, checksum: number, listing?: Listing): void {
+    if (this.hasEnded) throw new Error(`${this.name} of '${this.key}' ended twice`);
+    this.hasEnded = true;
     const { host } = this.client;
     const event: StoreEvent = {
       kind: 'operation',
@@ -105,8 +109,8 @@ export abstract class Operation {
       sizeBytes,
       generation,
       checksum,
-      attempts: this.#blockAttempts,
-      metadataAttempts: this.#metadataAttempts,
+      attempts: this.mostBlockAttempts,
+      metadataAttempts: this.mostMetadataAttempts,
       error: outcome.status === 'ok' ? '' : outcome.error,
       condition: this.condition,
       from: this.from,
@@ -115,6 +119,6 @@ export abstract class Operation {
     };
     host.trace.emit(event);
     this.client.ended();
-    this.#handler.onOutcome(this.#tag, outcome);
+    this.handler.onOutcome(this.tag, outcome);
   }
 }

@@ -52,9 +52,12 @@ export class Collector {
 
   #orderDrops(): void {
     const { state, outbox, ids } = this.#leader;
+    const ordered = new Map<NodeId, ReadonlySet<number>>();
     for (const partition of state.partitions) {
       for (const node of partition.dropping) {
-        if (!state.nodes.isUp(node) || isDropping(outbox.waiting(node), partition.number)) continue;
+        const drops = ordered.get(node) ?? dropsIn(outbox.waiting(node));
+        ordered.set(node, drops);
+        if (!state.nodes.isUp(node) || drops.has(partition.number)) continue;
         const { epoch } = state.map;
         outbox.add(node, { kind: 'drop-partition', commandId: ids.next(), partition: partition.number, epoch });
       }
@@ -108,9 +111,8 @@ export class Collector {
   }
 }
 
-function isDropping(commands: Iterable<NodeCommand>, partition: number): boolean {
-  for (const command of commands) if (command.kind === 'drop-partition' && command.partition === partition) return true;
-  return false;
+function dropsIn(commands: Iterable<NodeCommand>): ReadonlySet<number> {
+  return new Set([...commands].flatMap((command) => (command.kind === 'drop-partition' ? [command.partition] : [])));
 }
 
 function isDeleting(commands: Iterable<NodeCommand>): boolean {

@@ -151,10 +151,12 @@ export class Repairs {
   }
 
   /** Placement's choice first, then nodes that keep the zones apart, the one that holds least for its weight first. */
-  #candidates(replicas: readonly NodeId[], from: NodeId, partition: number): NodeId[] {
+  *#candidates(replicas: readonly NodeId[], from: NodeId, partition: number): Generator<NodeId, void> {
     const { state } = this.#leader;
     const records = state.nodes.all();
     const preferred = (this.#targets.current()[partition] ?? []).filter((node) => !replicas.includes(node));
+    // Ranking the others takes a pass over all partitions, and they are rarely needed.
+    yield* preferred;
     const zones = new Set(
       replicas.filter((node) => node !== from).map((node) => state.nodes.get(node)?.description.zone),
     );
@@ -171,6 +173,6 @@ export class Repairs {
         load: (held.get(id) ?? 0) / weight,
       }))
       .sort((a, b) => a.shared - b.shared || a.load - b.load || byName(a.id, b.id));
-    return [...preferred, ...others.map(({ id }) => id)];
+    yield* others.map(({ id }) => id);
   }
 }
