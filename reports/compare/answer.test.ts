@@ -128,7 +128,7 @@ describe('the answer', () => {
     const slow = [900, 800, 950, 940, 910];
     const getP99Ms = {
       unlucky: [95, 99, 104, 93, 97],
-      lucky: [93, 95, 98, 92, 94],
+      lucky: [93, 95, 98, 93, 94],
       a: slow,
       b: slow,
       c: slow,
@@ -138,6 +138,25 @@ describe('the answer', () => {
     const { sentence, claims } = answer({ getP99Ms }, { slo: [{ figure: 'getP99Ms', max: 100 }] });
     expect(sentence).toMatch(/^Use lucky: .* for a; unlucky missed an objective, which may be chance$/);
     expect(claims.map(({ worse }) => worse)).toEqual([...'abcde']);
+  });
+
+  it('tells close contenders apart beside many variants that miss the objective', () => {
+    const slow = Object.fromEntries([...'abcde'].map((name, i) => [name, [900, 800, 950, 940, 910].with(i, 700)]));
+    const getP99Ms = { second: [22, 24, 26, 21.5, 23], first: [20, 20, 20, 20, 20], ...slow };
+    const bestWithin = (max: number) => {
+      const { comparison, records } = comparing({ getP99Ms }, { slo: [{ figure: 'getP99Ms', max }] });
+      return scorecard(comparison, records).rows[0]?.best;
+    };
+    expect(bestWithin(100)).toBe('first');
+    expect(bestWithin(5_000)).toBeNull();
+  });
+
+  it('spends no error on a figure that is the same in every trial', () => {
+    const getP99Ms = { second: [22, 24, 26, 20, 23], first: [20, 20, 20, 20, 20] };
+    const bestBeside = (second: number[]) =>
+      answer({ getP99Ms, putP99Ms: { second, first: [5, 5, 5, 5, 5] } }, { answeredBy: ['getP99Ms', 'putP99Ms'] }).best;
+    expect(bestBeside([5, 5, 5, 5, 5])).toEqual(['first']);
+    expect(bestBeside([5, 6, 4, 5, 5])).toEqual([]);
   });
 
   it('does not take an availability of 98 % for nearly 100 %', () => {

@@ -40,7 +40,8 @@ export function apartBeyondChance(
   const asked = figures.flatMap(({ figure, valuesOf }) =>
     pairs.flatMap(([one, other]) => {
       const difference = pairedDifference(valuesOf(one), valuesOf(other));
-      return difference === null
+      // A test that has no difference on any seed cannot err, so it need not share the error (Tarone, Biometrics 46, 1990).
+      return difference === null || difference.equal === difference.pairs
         ? []
         : [{ key: keyOf(figure, one, other), chance: difference.probability / shareAt(difference.pairs) }];
     }),

@@ -147,13 +147,29 @@ function compareFigures(
   });
   return [true, false].flatMap((isHeadline) => {
     const family = figures.filter(({ figure }) => headlines.includes(figure) === isHeadline);
-    const apart = apartBeyondChance(family, pairs, isHeadline ? error : ERROR, trials.isSequential);
+    const tests = shareError(pairs, fitness, trials.baseline).map((group) =>
+      apartBeyondChance(family, group.pairs, group.share * (isHeadline ? error : ERROR), trials.isSequential),
+    );
     return family.map((each) => {
       const areApart: AreApart = (figure, one, other) =>
-        apart(figure, one, other) || differByObjective(fitness, each, one, other);
+        tests.some((apart) => apart(figure, one, other)) || differByObjective(fitness, each, one, other);
       return compareFigure(trials, eligible, each, headlines.indexOf(each.figure), pairs, areApart);
     });
   });
+}
+
+const CONTENDERS_SHARE = 3 / 4;
+
+/** Variants that are known not to do their job must not use up the error that it takes to tell the others and the baseline apart. */
+function shareError(pairs: Pairs, { isBeyondChance, fit }: Fitness, baseline: string) {
+  const contend = (pair: Pairs[number]) => pair.every((variant) => variant === baseline || fit.includes(variant));
+  const contenders = pairs.filter(contend);
+  if (!isBeyondChance || contenders.length === 0 || contenders.length >= CONTENDERS_SHARE * pairs.length)
+    return [{ pairs, share: 1 }];
+  return [
+    { pairs: contenders, share: CONTENDERS_SHARE },
+    { pairs: pairs.filter((pair) => !contend(pair)), share: 1 - CONTENDERS_SHARE },
+  ];
 }
 
 /** Of equal variants near an objective, one often misses it on half of the seeds while another never does. */
