@@ -7,6 +7,7 @@ import { resolveVariant } from '../experiment/load.ts';
 import { placeOf } from '../experiment/scenario-file/find.ts';
 import { readMachineFile } from '../experiment/scenario-file/machine-file.ts';
 import { quoted } from '../experiment/sweep/command.ts';
+import { firstSeeds } from '../experiment/sweep/sweep-plan.ts';
 import { UserError, withErrorPrefix } from '../experiment/user-error.ts';
 import { calibrationFor } from '../fidelity/calibrate.ts';
 import { checkPlayable, type LiveSetup } from '../fidelity/live-trial.ts';
@@ -16,14 +17,14 @@ import { writeComparison } from '../record/comparison-file.ts';
 import { MACHINE_FILE, type SetupOptions, withSetup, withSetupOptions, writeCalibration } from './calibrate.ts';
 import { interruptedCode } from './interrupt.ts';
 import { openReport } from './open-report.ts';
-import { parseSeeds, type RunOptions, withRunOptions } from './options.ts';
+import { MAX_SEEDS, type RunOptions, wholeBetween, withRunOptions } from './options.ts';
 import { progressOf } from './progress.ts';
 import { claimFile } from './result-files.ts';
 import { planSession, runTrials, sweepSession, writeReports } from './session.ts';
 import { wrapped } from './tables.ts';
 
 interface LiveOptions extends RunOptions, SetupOptions {
-  readonly rounds?: readonly number[];
+  readonly rounds?: number;
 }
 
 const ROUNDS = 3;
@@ -35,7 +36,7 @@ export function liveCommand(): Command {
     .argument('<scenario>', 'a name that `list` shows, or the path of a file')
     .addOption(
       new Option('--rounds <n>', `how often each variant is played, each time with the next seed (default: ${ROUNDS})`)
-        .argParser(parseSeeds)
+        .argParser(wholeBetween(1, MAX_SEEDS))
         .conflicts('seeds'),
     );
   withRunOptions(withSetupOptions(command), 'reports/out/live');
@@ -71,6 +72,7 @@ async function live(reference: string, given: LiveOptions, setup: LiveSetup, wor
 /** Finds mistakes before minutes are spent, calibrates unless a machine file is given, and gives the options of the simulation. */
 async function prepare(reference: string, given: LiveOptions, setup: LiveSetup) {
   if (given.watch) throw new UserError('--watch: found with live; accepted with run and compare');
+  if (given.seeds === 'auto') throw new UserError("--seeds: found 'auto' with live; accepted: a number or a list");
   const { loaded, variants } = await planSession(setup.root, reference, given, ROUNDS);
   for (const name of variants)
     await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkPlayable(resolveVariant(loaded, name), setup));
@@ -79,7 +81,7 @@ async function prepare(reference: string, given: LiveOptions, setup: LiveSetup) 
   if (given.machine === undefined) await writeCalibration(setup, calibrated, calibrationFor(loaded.scenario.cluster));
   return {
     ...given,
-    ...(given.rounds === undefined ? {} : { seeds: given.rounds }),
+    ...(given.rounds === undefined ? {} : { seeds: firstSeeds(given.rounds) }),
     machine: given.machine ?? calibrated,
     // Real processes are always filled by puts.
     set: [...given.set, 'fill=clients', 'cluster.hosts.single=true'],

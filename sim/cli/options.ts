@@ -38,7 +38,7 @@ export interface RunOptions
   readonly open?: true;
 }
 
-const MAX_SEEDS = 1_000;
+export const MAX_SEEDS = 1_000;
 
 /** Adds the part of {@link RunOptions} that chooses scenario and trials, and leaves pace and output open. */
 export function withScenarioOptions(command: Command): Command {

@@ -109,3 +109,10 @@ it('refuses a fault that real processes cannot play', async () => {
     stderr: expect.stringContaining('faults.0: found slow-cpu; accepted on real processes: crash'),
   });
 });
+
+it.each(['--rounds', '--seeds'])('refuses %s auto, since every round plays every variant', async (option) => {
+  await expect(evenkeel('live', QUICK, option, 'auto')).rejects.toMatchObject({
+    code: 2,
+    stderr: expect.stringMatching(/found 'auto'.*; accepted: a /),
+  });
+});
