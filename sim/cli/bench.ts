@@ -17,7 +17,7 @@ import {
 import { didYouMean } from '../names.ts';
 import { againstCpp, type HoldFigures, hold, mm1, p2c } from '../simulator/kernel/kernel.bench.ts';
 import { type LargeLogFigures, largeLogs } from '../traffic/trace/read-trace.bench.ts';
-import { AMONG_ALL, DEMO, LONG_RUN, timeToVerdict } from './verdict.bench.ts';
+import { AMONG_ALL, DEMO, LONG_RUN, MANY_KEYS, ONLY_PUTS, timeToVerdict } from './verdict.bench.ts';
 
 /** `npm run bench -- [group…]`: runs benchmark groups by name, the usual ones if none is named. */
 
@@ -107,6 +107,18 @@ const GROUPS: readonly BenchmarkGroup[] = [
     about: 'the same for 1.2 million requests on one thread',
     alone: true,
     run: () => timeToVerdict(LONG_RUN, 2),
+  },
+  {
+    name: 'only-puts',
+    about: 'the same for 210,000 puts on one thread',
+    alone: true,
+    run: () => timeToVerdict(ONLY_PUTS, 2),
+  },
+  {
+    name: 'many-keys',
+    about: 'the same for two trials that fill 100,000 keys and send few requests',
+    alone: true,
+    run: () => timeToVerdict(MANY_KEYS, 1),
   },
   cppGroup('mm1', 1),
   cppGroup('p2c', 1_000),

@@ -13,7 +13,13 @@ type Question = (folder: string) => string[];
 
 export const DEMO: Question = () => ['web-day'];
 export const AMONG_ALL: Question = (folder) => ['web-day', '--balancers', `all,${join(folder, 'fewest-open.ts')}`];
-export const LONG_RUN: Question = (folder) => [join(folder, 'long-run.yaml'), '--jobs', '1'];
+export const LONG_RUN = onOneThread('long-run.yaml');
+export const ONLY_PUTS = onOneThread('only-puts.yaml');
+export const MANY_KEYS = onOneThread('many-keys.yaml');
+
+function onOneThread(file: keyof typeof FILES): Question {
+  return (folder) => [join(folder, file), '--jobs', '1'];
+}
 
 const FILES = {
   'fewest-open.ts': `export const fewestOpen = {
@@ -28,19 +34,25 @@ const FILES = {
     onDone() {},
   }),
 };`,
-  'long-run.yaml': `name: long-run
-question: How long do 1.2 million requests take?
+  'long-run.yaml': twoTrials({ seconds: 400, rate: 1_500, keys: 1_000, mix: '{ get: 0.95, put: 0.05 }' }),
+  'only-puts.yaml': twoTrials({ seconds: 150, rate: 700, keys: 1_000, mix: '{ put: 1 }' }),
+  'many-keys.yaml': twoTrials({ seconds: 6, rate: 10, keys: 100_000, mix: '{ get: 1 }' }),
+};
+
+function twoTrials({ seconds, rate, keys, mix }: { seconds: number; rate: number; keys: number; mix: string }): string {
+  return `name: speed
+question: How long does this run take?
 hypothesis: Start-up hardly counts in so long a run.
-duration: 400s
+duration: ${seconds}s
 seeds: 1
 cluster: { data: { count: 12 }, gateways: { count: 3 }, clients: { count: 3 }, partitions: 256 }
 traffic:
-  rate: 1500
-  keys: { count: 1000, popularity: { kind: zipf, exponent: 0.9 } }
+  rate: ${rate}
+  keys: { count: ${keys}, popularity: { kind: zipf, exponent: 0.9 } }
   sizes: { kind: fixed, bytes: 16kb }
-  mix: { get: 0.95, put: 0.05 }
-variants: { power-of-two: { balancer: power-of-two }, least-outstanding: { balancer: least-outstanding } }`,
-};
+  mix: ${mix}
+variants: { power-of-two: { balancer: power-of-two }, least-outstanding: { balancer: least-outstanding } }`;
+}
 
 /** User processor time of a comparison without cached trials, here and at the first release in turns. Both verdicts go to stderr. */
 export function timeToVerdict(question: Question, rounds: number): Promise<string> {
