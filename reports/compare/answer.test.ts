@@ -14,17 +14,22 @@ const answer = (...made: Parameters<typeof comparing>) => {
 };
 
 describe('the answer', () => {
-  it('recommends those that alone meet the objectives', () => {
+  it('recommends those that alone meet the objectives, unless one of them is beaten', () => {
     const getP99Ms = {
       random: [800, 820, 90, 840, 810],
       ring: [900, 800, 950, 940, 910],
       turns: [810, 80, 900, 740, 910],
       least: [22, 21, 22, 23, 22],
-      p2c: [24, 25, 23, 24, 24],
+      p2c: [24, 25, 23, 21, 25],
     };
-    expect(answer({ getP99Ms }, { slo: [{ figure: 'getP99Ms', max: 100 }] })).toMatchObject({
+    const slo = [{ figure: 'getP99Ms', max: 100 }];
+    expect(answer({ getP99Ms: { ...getP99Ms, p2c: [24, 24, 24, 25, 24] } }, { slo })).toMatchObject({
+      sentence: expect.stringMatching(/^Use least: .* for random; p2c also meets the objective$/),
+      best: ['least'],
+    });
+    expect(answer({ getP99Ms }, { slo })).toMatchObject({
       sentence:
-        'Use least or p2c: only they meet the objective; get p99 22 ms and 24 ms (worst seeds 23 ms and 25 ms) against 672 ms for random',
+        'Use least or p2c: only they meet the objective; get p99 22 ms and 23.6 ms (worst seeds 23 ms and 25 ms) against 672 ms for random',
       best: ['least', 'p2c'],
     });
   });
@@ -138,6 +143,15 @@ describe('the answer', () => {
     const { sentence, claims } = answer({ getP99Ms }, { slo: [{ figure: 'getP99Ms', max: 100 }] });
     expect(sentence).toMatch(/^Use lucky: .* for a; unlucky missed an objective, which may be chance$/);
     expect(claims.map(({ worse }) => worse)).toEqual([...'abcde']);
+  });
+
+  it('names a variant that the table shows ahead, but that missed an objective', () => {
+    const getP99Ms = { a: [20, 21, 22], b: [21, 20, 23], slow: [900, 800, 950] };
+    const peakToMean = { a: [1.5, 1.6, 1.5], b: [1.6, 1.5, 1.6], slow: [1.1, 1.1, 1.1] };
+    const { comparison, records } = comparing({ getP99Ms, peakToMean }, { slo: [{ figure: 'getP99Ms', max: 100 }] });
+    expect(verdict(scorecard(comparison, records)).filter((text) => text.includes('slow'))).toEqual([
+      expect.stringMatching(/peak to mean.*; slow \(1\.1\) missed an objective$/),
+    ]);
   });
 
   it('tells close contenders apart beside many variants that miss the objective', () => {

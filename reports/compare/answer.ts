@@ -78,9 +78,7 @@ function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sc
   const gap = (one?: string, other?: string) =>
     Math.abs((cellOf(row, one)?.mean ?? 0) - (cellOf(row, other)?.mean ?? 0));
   const best =
-    (isSplit && fit.length <= FEW) || beaten === undefined
-      ? candidates
-      : candidates.filter((variant) => gap(variant, leader) <= gap(variant, beaten));
+    beaten === undefined ? candidates : candidates.filter((variant) => gap(variant, leader) <= gap(variant, beaten));
   const bySplit = isSplit ? splitClaims(row, best, card) : [];
   const isWorse = (variant: string) => isBeaten(variant) || bySplit.some(({ worse }) => worse === variant);
   const unlucky = isSplit ? unfit.filter(({ variant }) => !isWorse(variant)) : [];
@@ -101,13 +99,15 @@ function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sc
       ? `only ${best.length === 1 ? 'it' : 'they'} ${job(best.length, card)}; `
       : '';
   const open = candidates.filter((variant) => !best.includes(variant) && !isBeaten(variant));
+  const others = isSplit && fit.length <= FEW ? candidates.filter(isBeaten) : [];
+  const alsoFit = others.length === 0 ? '' : `; ${namesOf(others, 'and')} also ${job(others.length, card)}`;
   const areSame = best.length > 1 && card.alike.some((group) => best.every((variant) => group.includes(variant)));
   const opening =
     fit.length === 0
       ? `No variant ${job(1, card)}; nearest ${best.length === 1 ? 'comes' : 'come'} ${namesOf(best, 'and')}: `
       : `Use ${namesOf(best, 'or')}${areSame ? ', the same event by event' : ''}: `;
   return {
-    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${formatMean(against, row.unit)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}${mayBeChance(unlucky)}`,
+    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${formatMean(against, row.unit)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${alsoFit}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}${mayBeChance(unlucky)}`,
     best: fit.length === 0 ? [] : best,
     claims: [...known.values()],
   };

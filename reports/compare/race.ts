@@ -50,7 +50,7 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
   const isSame = card.alike.some((group) => group.includes(cell.variant) && group.includes(rival.variant));
   if (cell === rival || isSame || isDisqualified(cell, rival, card)) return true;
   if (beats(rival, cell, row) || beats(cell, rival, row)) return true;
-  // The answer then recommends all that did their job.
+  // The answer then names all that did their job.
   if (!asksForRank(card)) return card.fitness.isBeyondChance && card.fitness.fit.length <= FEW;
   const { low = null, high = null } = cell.difference?.relative ?? {};
   return row.unit !== 'fraction' && low !== null && high !== null && Math.max(-low, high) <= NEGLIGIBLE;

@@ -114,6 +114,13 @@ describe('verdict', () => {
     expect(first).toMatch(
       /beats ring .*; its lead over least, \d+ % \[\d.*\], may be chance among so many comparisons$/,
     );
+    const [level] = sentences({
+      p2c: [12, 13, 11, 12.3],
+      least: [14, 26, 19, 18],
+      far: [120, 131, 110, 123],
+      alike: [125, 122, 116, 120],
+    });
+    expect(level).toMatch(/p2c and least lead, and their difference may be chance among so many comparisons/);
   });
 
   it('says who shares the lead', () => {

@@ -172,8 +172,20 @@ function magnitudes({ value, low, high }: Estimate): [number | null, number | nu
 }
 
 function sentence(row: ScorecardRow, card: Scorecard): string {
-  const missing = withoutSample(row, card);
-  return `${standing(row, card)}${missing === '' ? '' : `; ${missing}`}`;
+  return [standing(row, card), passedOver(row, card), withoutSample(row, card)].filter(Boolean).join('; ');
+}
+
+/** Variants that the table shows ahead of the runner-up, but that did not do their job. */
+function passedOver(row: ScorecardRow, { fitness }: Scorecard): string {
+  const second = cellOf(row, row.lead?.over)?.mean;
+  if (second == null || fitness.fit.length === 0) return '';
+  const ahead = fitness.unfit.filter(({ variant }) => {
+    const mean = cellOf(row, variant)?.mean;
+    return mean != null && (row.better === 'lower' ? mean < second : mean > second);
+  });
+  return formatSome(
+    ahead.map(({ variant, why }) => `${shorten(variant)} (${formatMean(cellOf(row, variant), row.unit)}) ${why}`),
+  );
 }
 
 /** `p2c has no sample on 2 of 5 seeds`: nothing where every variant has one wherever another has. */
@@ -253,7 +265,11 @@ function standing(row: ScorecardRow, card: Scorecard): string {
     const last = row.leaders.at(-1) ?? leader;
     return `${opening}: from ${mean(leader)} (${name(leader)}) to ${mean(last)} (${name(last)}), but no difference to the best is beyond chance ${seeds}`;
   }
-  return `${opening}: ${formatList(row.leaders.map(name))} lead, no significant difference between them ${seeds} (${name(leader)} ${mean(leader)}, ${name(lead.over)} ${mean(lead.over)}, apart by ${by})`;
+  const between =
+    difference.probability <= ERROR
+      ? 'and their difference may be chance among so many comparisons'
+      : `no significant difference between them ${seeds}`;
+  return `${opening}: ${formatList(row.leaders.map(name))} lead, ${between} (${name(leader)} ${mean(leader)}, ${name(lead.over)} ${mean(lead.over)}, apart by ${by})`;
 }
 
 /** A difference whose whole interval is below this share is a tie. Any other may be large, hidden by too few seeds. */

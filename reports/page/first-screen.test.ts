@@ -49,8 +49,8 @@ describe('the picture of the answer', () => {
 
   it('has the best first, and marks who missed an objective', () => {
     expect(rowsOf(shown).map(plain)).toEqual([
-      'least 22 ms ★ best',
-      'p2c 24 ms ★ best',
+      'least 22 ms ✓ use this',
+      'p2c 24 ms',
       'ring 756 ms ✗ missed',
       'random 800 ms ✗ missed',
     ]);
@@ -86,7 +86,7 @@ describe('the picture of the answer', () => {
   });
 
   it('marks no variant without a significant difference', () => {
-    expect(page({ a: [5, 6, 7], b: [6, 5, 8] })).not.toMatch(/★|✗/);
+    expect(page({ a: [5, 6, 7], b: [6, 5, 8] })).not.toMatch(/★|✗|use this/);
   });
 });
 

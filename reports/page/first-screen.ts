@@ -39,7 +39,7 @@ function bars(row: ScorecardRow, order: readonly ScorecardCell[], best: readonly
     const unfit = card.fitness.unfit.find(({ variant }) => variant === cell.variant);
     const why = unfit && (unfit.missed.length > 0 ? 'missed' : unfit.why);
     const isAnswer = best.includes(cell.variant);
-    const mark = isAnswer ? ['★', 'best'] : why === undefined ? null : ['✗', why];
+    const mark = isAnswer ? ['✓', 'use this'] : why === undefined ? null : ['✗', why];
     return html`<tr class="${isAnswer ? 'best' : why === undefined ? '' : 'unfit'}"><th scope="row" title="${shorten(cell.variant, 200)}">${shorten(cell.variant, 28)}</th><td class="bar">${bar(cell, axis)}</td><td class="value">${formatMean(cell, row.unit)}</td><td class="mark">${mark === null ? null : html`${mark[0]}<span> ${mark[1]}</span>`}</td></tr>`;
   };
   return html`<div><table class="bars"><caption>${shorten(row.label, 60)}<small>${row.better} is better</small></caption><tbody>
