@@ -129,10 +129,11 @@ describe('the answer', () => {
     expect(answerOf(scorecard(comparison, rebalancers)).sentence).toContain(`: ${figure}`);
   });
 
-  it('claims nothing against a variant that misses an objective once, however badly others miss it', () => {
+  it('does not count one missed objective as a difference, however badly others miss it', () => {
     const slow = [900, 800, 950, 940, 910];
     const getP99Ms = {
       unlucky: [95, 99, 104, 93, 97],
+      // An uncorrected t test would tell these two apart (p = 0.04).
       lucky: [93, 95, 98, 93, 94],
       a: slow,
       b: slow,

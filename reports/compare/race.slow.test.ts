@@ -81,10 +81,11 @@ it.each([
 
 it('claims a difference between equals in at most one race of twenty, beside variants that are far worse', () => {
   const draws = 300;
+  const isGood = (name: string) => name.startsWith('good');
   const claiming = Array.from({ length: draws }, (_, draw) => {
     const means = { good1: 80, good2: 80, good3: 80, bad1: 900, bad2: 900, bad3: 900, bad4: 900 };
     const values = Object.entries(means).map(([name, mean]) => [name, around(mean, `${draw} ${name}`, 0.1)]);
     return race(Object.fromEntries(values), { slo });
-  }).filter(({ card }) => card.rows[0]?.apart.some(({ better, worse }) => better[0] === worse[0]));
+  }).filter(({ card }) => card.rows[0]?.apart.some(({ better, worse }) => isGood(better) === isGood(worse)));
   expect(claiming.length / draws).toBeLessThanOrEqual(0.05);
 });

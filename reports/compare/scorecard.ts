@@ -158,9 +158,10 @@ function compareFigures(
   });
 }
 
+/** The contenders are the baseline and the variants that did their job. */
 const CONTENDERS_SHARE = 3 / 4;
 
-/** Variants that are known not to do their job must not use up the error that it takes to tell the others and the baseline apart. */
+/** Divides the allowed error among the pairs, so that many failing variants do not hide a difference between contenders. */
 function shareError(pairs: Pairs, { isBeyondChance, fit }: Fitness, baseline: string) {
   const contend = (pair: Pairs[number]) => pair.every((variant) => variant === baseline || fit.includes(variant));
   const contenders = pairs.filter(contend);

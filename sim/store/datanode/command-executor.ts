@@ -85,7 +85,7 @@ export class CommandExecutor {
         this.#finish(command.commandId);
         return;
       case 'delete-blocks':
-        this.#remove(command.commandId, command.blocks, command.why ?? 'deleted');
+        this.#remove(command.commandId, command.blocks, command.why ?? 'deleted', command.hasNext);
         return;
       case 'drop-partition':
         this.#drop(command.commandId, command.partition, command.epoch);
@@ -138,9 +138,12 @@ export class CommandExecutor {
     this.#remove(commandId, [...inventory.entries.values()], 'dropped');
   }
 
-  #remove(commandId: number, blocks: readonly BlockAt[], why: RemovalReason): void {
+  #remove(commandId: number, blocks: readonly BlockAt[], why: RemovalReason, hasNext = false): void {
     this.#running.add(commandId);
-    new Removal(this.service.log, blocks, why, (removed) => this.#onEnded(commandId, removed)).start();
+    new Removal(this.service.log, blocks, why, (removed) => {
+      this.#onEnded(commandId, removed);
+      if (removed && hasNext) this.#agent.reportNow();
+    }).start();
   }
 
   #sendInventory(commandId: number, partition: number): void {

@@ -58,7 +58,7 @@ export class MetadataAgent {
     }
   }
 
-  /** Sends a heartbeat early, since metadata waits for the end of a transfer. */
+  /** Sends a heartbeat early, since metadata waits for the end of a transfer or a deletion. */
   reportNow(): void {
     this.#heartbeat.beatNow();
   }

@@ -83,6 +83,8 @@ export type NodeCommand =
   | { readonly kind: 'cancel-transfer'; readonly commandId: number; readonly transferId: number }
   | {
       readonly kind: 'delete-blocks';
+      /** Another such order waits, so the node reports this one at once. */
+      readonly hasNext?: true;
       readonly commandId: number;
       readonly blocks: readonly { readonly id: string; readonly partition: number }[];
       /** `orphan`: no object ever referred to them; absent for those of replaced and deleted versions. */

@@ -2,9 +2,11 @@ import type { NodeId } from '../../../host.ts';
 import type { NodeCommand } from '../../messages/node.ts';
 import type { BlockAt } from '../state/commands.ts';
 import type { Leader } from './leader.ts';
+import { deletesGarbage } from './outbox.ts';
 
-/** A node gets one order at a time, about every second heartbeat, so this limits how fast it deletes. */
-const maxPerCommand = 8_192;
+/** An order rides on the answer that renews the node's lease, which must arrive in time on a slow link too. */
+const maxPerCommand = 256;
+const maxPerNode = 32 * maxPerCommand;
 const maxPerEntry = 1_024;
 
 /**
@@ -84,13 +86,20 @@ export class Collector {
         for (const node of owing) {
           const batch = batches.get(node);
           if (batch === undefined) batches.set(node, [block]);
-          else if (batch.length < maxPerCommand) batch.push(block);
+          else if (batch.length < maxPerNode) batch.push(block);
         }
       }
     }
     for (const [node, blocks] of batches) {
       if (!state.nodes.isUp(node) || isDeleting(outbox.waiting(node))) continue;
-      outbox.add(node, { kind: 'delete-blocks', commandId: ids.next(), blocks });
+      while (blocks.length > 0) {
+        const order = {
+          kind: 'delete-blocks',
+          commandId: ids.next(),
+          blocks: blocks.splice(0, maxPerCommand),
+        } as const;
+        outbox.add(node, blocks.length > 0 ? { ...order, hasNext: true } : order);
+      }
     }
     return deleted;
   }
@@ -116,6 +125,6 @@ function dropsIn(commands: Iterable<NodeCommand>): ReadonlySet<number> {
 }
 
 function isDeleting(commands: Iterable<NodeCommand>): boolean {
-  for (const command of commands) if (command.kind === 'delete-blocks' && command.why !== 'orphan') return true;
+  for (const command of commands) if (deletesGarbage(command)) return true;
   return false;
 }

@@ -25,12 +25,12 @@ export class Outbox {
     return command;
   }
 
-  /** The commands for the next heartbeat's answer, oldest first. */
+  /** The commands for the next heartbeat's answer, oldest first. Orders to delete garbage go one at a time. */
   next(node: NodeId): NodeCommand[] {
     const next: NodeCommand[] = [];
     for (const command of this.waiting(node)) {
       if (next.length === maxPerHeartbeat) break;
-      next.push(command);
+      if (!deletesGarbage(command) || !next.some(deletesGarbage)) next.push(command);
     }
     return next;
   }
@@ -44,6 +44,10 @@ export class Outbox {
   clear(node: NodeId): void {
     this.#byNode.delete(node);
   }
+}
+
+export function deletesGarbage(command: NodeCommand): boolean {
+  return command.kind === 'delete-blocks' && command.why !== 'orphan';
 }
 
 /** Approximate size on the wire. */
