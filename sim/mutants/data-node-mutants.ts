@@ -174,7 +174,7 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
     edits: [
       {
         file: 'sim/store/datanode/command-executor.ts',
-        find: "this.#remove(command.commandId, command.blocks, command.why ?? 'deleted');",
+        find: "this.#remove(command.commandId, command.blocks, command.why ?? 'deleted', command.hasNext);",
         replace: 'this.#finish(command.commandId);',
       },
     ],
