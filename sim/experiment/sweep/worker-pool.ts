@@ -1,3 +1,4 @@
+import { setFlagsFromString } from 'node:v8';
 import { Piscina } from 'piscina';
 import { programOf } from './program.ts';
 
@@ -7,9 +8,24 @@ export const WORKER = 'sim/experiment/sweep/worker-entry.mjs';
 /** A run makes much short-lived garbage: a larger nursery saves a quarter of its time. */
 const YOUNG_GENERATION_MB = 64;
 
+/**
+ * A thread starts with the heap that a trial needs, instead of growing it through many collections. `resourceLimits` has no initial
+ * sizes; V8 reads these flags only when it makes a heap.
+ */
+const INITIAL_HEAP = ['--min-semi-space-size=32', '--initial-old-space-size=160'];
+
+/**
+ * Node 20 spends a quarter of a short comparison on compiling. Without these two optimizations it compiles less, and trials run as
+ * fast. Later versions have other compilers.
+ */
+const CHEAPER_COMPILER = ['--no-turbo-inline-array-builtins', '--no-turbo-loop-peeling'];
+
+const V8_FLAGS = process.versions.node.startsWith('20.') ? [...INITIAL_HEAP, ...CHEAPER_COMPILER] : [];
+
 /** Threads that run one task each at a time, by the default export of a program. */
 export class WorkerPool<Task, Result> extends Piscina<Task, Result> {
   constructor(program: string, threads: number) {
+    for (const flag of V8_FLAGS) setFlagsFromString(flag);
     super({
       filename: program,
       minThreads: 1,
