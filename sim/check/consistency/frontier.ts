@@ -128,7 +128,7 @@ export class Frontier<State, Op> {
     const configs: Configuration<State>[] = [];
     for (const config of this.#configurations) {
       if ((config.taken & bit) !== 0n) {
-        configs.push({ ...config, taken: config.taken & ~bit });
+        configs.push(withTaken(config, config.taken & ~bit));
         continue;
       }
       const next = this.#step(config, op);
@@ -152,7 +152,7 @@ export class Frontier<State, Op> {
     const reach = ({ config, byDoubt }: Step<State>) => {
       const read = this.#answerReads(config, complete);
       if (read === undefined) return;
-      if ((read.taken & operation.bit) !== 0n) placed.add({ ...read, taken: read.taken & ~operation.bit });
+      if ((read.taken & operation.bit) !== 0n) placed.add(withTaken(read, read.taken & ~operation.bit));
       else if (visited.add(read)) work.push({ config: read, byDoubt: byDoubt && read === config });
     };
     for (const config of this.#configurations) reach({ config, byDoubt: false });
@@ -201,7 +201,7 @@ export class Frontier<State, Op> {
       if (read && this.#step(from, op)?.stateKey === from.stateKey) taken |= bit;
       else if (complete && this.#model.isTooLate?.(from.state, op)) return undefined;
     }
-    return taken === from.taken ? from : { ...from, taken };
+    return taken === from.taken ? from : withTaken(from, taken);
   }
 
   #step(from: Configuration<State>, op: Op): { readonly state: State; readonly stateKey: string } | undefined {
@@ -232,6 +232,11 @@ export class Frontier<State, Op> {
       else this.#doubtful.set(effect, left);
     }
   }
+}
+
+/** A copy by spread would get a hidden class of its own in V8, and slow down all code that reads configurations. */
+function withTaken<State>({ state, stateKey, spent }: Configuration<State>, taken: bigint): Configuration<State> {
+  return { state, stateKey, taken, spent };
 }
 
 /** A configuration in a search, and whether its last operation was of unknown outcome. */

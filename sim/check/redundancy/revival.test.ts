@@ -49,6 +49,13 @@ describe('I16 blocks', () => {
     expect(restart(['x'], undefined, ['x'])).toContain('not-judged');
   });
 
+  it('forgets the oldest removals of a long run, and still catches a recent one', () => {
+    const removeMany = (check: RevivalCheck) => {
+      for (let i = 0; i < 250_000; i++) check.onRemoved('a', `b${i}`);
+    };
+    expect(restart(['x', 'b0', 'b50000'], removeMany)).toMatch(/^violated: [^;]*holds block b50000 again[^;]*$/);
+  });
+
   it('ignores nodes with corrupted data, and other disks', () => {
     expect(restart(['x'], (check) => check.onCorrupted('a'))).toContain('not-judged');
     expect(restart(['x'], (check) => check.onDestroyed('a'))).toContain('not-judged');

@@ -2,8 +2,10 @@ import type { NodeId } from '../../host.ts';
 import type { FaultRecord } from '../../record/schema.ts';
 import { Check } from '../check.ts';
 
-/** Number of newest removals that are remembered, shared evenly among the nodes. */
+/** Number of newest removals that are remembered at most, shared evenly among the nodes. */
 const MAX_REMOVED = 240_000;
+/** Many are forgotten at once, since V8 finds the first element of a set by walking past all that were deleted before it. */
+const KEPT_SHARE = 7 / 8;
 
 /** A block that was removed, and existed again when its node started. */
 interface Revived {
@@ -42,10 +44,11 @@ export class RevivalCheck extends Check {
       this.#removed.set(node, removed);
     }
     removed.add(id);
-    if (removed.size <= MAX_REMOVED / this.#removed.size) return;
+    const most = MAX_REMOVED / this.#removed.size;
+    if (removed.size <= most) return;
     for (const oldest of removed) {
+      if (removed.size <= KEPT_SHARE * most) return;
       removed.delete(oldest);
-      return;
     }
   }
 

@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache';
 import type { Outcome } from '../../store/client/outcome.ts';
 import type { Condition } from '../../store/model.ts';
 
@@ -6,14 +7,14 @@ const MAX_KEYS = 4_096;
 
 /** The last returned generation of each key, for conditional writes. Tracking starts with the first write that needs it. */
 export class KnownGenerations {
-  readonly #byKey = new Map<string, number>();
+  readonly #byKey = new LRUCache<string, number>({ max: MAX_KEYS });
   #isTracking = false;
 
   /** If no generation is known, a write "over the known version" is sent as "if absent": its refusal returns the generation. */
   condition(key: string, kind: 'if-absent' | 'if-match'): Condition {
     if (kind === 'if-absent') return { kind };
     this.#isTracking = true;
-    const generation = this.#byKey.get(key) ?? 0;
+    const generation = this.#byKey.peek(key) ?? 0;
     return generation === 0 ? { kind: 'if-absent' } : { kind: 'if-generation', generation };
   }
 
@@ -24,10 +25,5 @@ export class KnownGenerations {
     this.#byKey.delete(key);
     if (result.kind !== 'stored' && result.kind !== 'copied' && result.kind !== 'precondition-failed') return;
     this.#byKey.set(key, result.generation);
-    if (this.#byKey.size <= MAX_KEYS) return;
-    for (const oldest of this.#byKey.keys()) {
-      this.#byKey.delete(oldest);
-      return;
-    }
   }
 }

@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache';
 import type { Body } from '../../host.ts';
 import type { ObjectVersion } from '../model.ts';
 
@@ -24,47 +25,43 @@ interface Entry {
  * The generation of an entry never falls: a late answer does not overwrite a newer one.
  */
 export class ObjectCache {
-  readonly #limitBytes: number;
   readonly #largestBodyBytes: number;
-  /** Least recently used first. */
-  readonly #entries = new Map<string, Entry>();
-  #usedBytes = 0;
+  readonly #entries: LRUCache<string, Entry>;
 
   /** @param largestBodyBytes - Larger bodies are not kept: they would push out many small ones. */
   constructor(limitBytes: number, largestBodyBytes: number) {
-    this.#limitBytes = limitBytes;
+    const maxSize = Math.max(1, Math.floor(limitBytes));
+    this.#entries = new LRUCache({ maxSize, sizeCalculation: ({ chargedBytes }) => chargedBytes });
     this.#largestBodyBytes = largestBodyBytes;
   }
 
   /** Declared bytes of the entries with their overhead. Never above the limit. */
   get usedBytes(): number {
-    return this.#usedBytes;
+    return this.#entries.calculatedSize;
   }
 
   /** The newest version that is known, if it was so at `sinceMs` or later. */
   newest(key: string, sinceMs: number): ObjectVersion | undefined {
-    const entry = this.#entries.get(key);
+    const entry = this.#entries.peek(key);
     if (entry?.version === undefined || entry.confirmedMs < sinceMs) return undefined;
-    this.#touch(key, entry);
-    return entry.version;
+    return this.#entries.get(key)?.version;
   }
 
   /** The body of exactly this version. */
   bodyOf({ key, generation }: ObjectVersion): Body | undefined {
-    const entry = this.#entries.get(key);
+    const entry = this.#entries.peek(key);
     if (entry?.body === undefined || entry.generation !== generation) return undefined;
-    this.#touch(key, entry);
-    return entry.body;
+    return this.#entries.get(key)?.body;
   }
 
   /** `version` was the newest at `atMs`. `body`, if given, must be whole and verified. */
   confirm(version: ObjectVersion, atMs: number, body?: Body): void {
     const { key, generation } = version;
-    const known = this.#entries.get(key);
+    const known = this.#entries.peek(key);
     if (known !== undefined && known.generation > generation) return;
     const same = known?.generation === generation ? known : undefined;
     const kept = body !== undefined && body.sizeBytes <= this.#largestBodyBytes ? body : same?.body;
-    this.#put(key, {
+    this.#entries.set(key, {
       generation,
       version,
       confirmedMs: Math.max(atMs, same?.confirmedMs ?? atMs),
@@ -75,39 +72,17 @@ export class ObjectCache {
 
   /** The key has come to `generation`, by a deletion or by a write whose content is not known here; 0: it has no version. */
   outdate(key: string, generation: number): void {
-    const known = this.#entries.get(key);
-    if (generation === 0 && known !== undefined) this.#remove(key, known);
+    const known = this.#entries.peek(key);
+    if (generation === 0) this.#entries.delete(key);
     if (generation === 0 || (known !== undefined && known.generation >= generation)) return;
     const chargedBytes = ENTRY_BYTES + 2 * key.length;
-    this.#put(key, { generation, version: undefined, confirmedMs: 0, body: undefined, chargedBytes });
+    this.#entries.set(key, { generation, version: undefined, confirmedMs: 0, body: undefined, chargedBytes });
   }
 
   /** The key had no version at `atMs`. */
   missing(key: string, atMs: number): void {
-    const known = this.#entries.get(key);
+    const known = this.#entries.peek(key);
     // An entry with only a generation stays, to reject late answers.
-    if (known?.version !== undefined && known.confirmedMs <= atMs) this.#remove(key, known);
-  }
-
-  #touch(key: string, entry: Entry): void {
-    this.#entries.delete(key);
-    this.#entries.set(key, entry);
-  }
-
-  #put(key: string, entry: Entry): void {
-    const known = this.#entries.get(key);
-    if (known !== undefined) this.#remove(key, known);
-    if (entry.chargedBytes > this.#limitBytes) return;
-    this.#entries.set(key, entry);
-    this.#usedBytes += entry.chargedBytes;
-    for (const [oldest, evicted] of this.#entries) {
-      if (this.#usedBytes <= this.#limitBytes) return;
-      this.#remove(oldest, evicted);
-    }
-  }
-
-  #remove(key: string, { chargedBytes }: Entry): void {
-    this.#entries.delete(key);
-    this.#usedBytes -= chargedBytes;
+    if (known?.version !== undefined && known.confirmedMs <= atMs) this.#entries.delete(key);
   }
 }

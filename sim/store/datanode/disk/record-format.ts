@@ -170,7 +170,7 @@ export function decodeHeader(bytes: Uint8Array, at: number, salt: number): Recor
   if (available < length) return 'incomplete';
   const checksumAt = at + length - CHECKSUM_BYTES;
   const headerChecksum = getU32(bytes, checksumAt);
-  if (headerChecksum !== crc32c(bytes.subarray(at, checksumAt), salt)) return 'invalid';
+  if (headerChecksum !== crc32c(bytes, salt, at, checksumAt)) return 'invalid';
   let id = '';
   for (let i = 0; i < idLength; i++) id += String.fromCharCode(bytes[at + FIXED_HEADER_BYTES + i] ?? 0);
   return {
