@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { comparing } from '../testdata/comparing.ts';
 import { answerOf } from './answer.ts';
 import { LOOKS } from './certainty.ts';
-import { nextRound, type Round } from './race.ts';
+import { describeUndecided, nextRound, type Round } from './race.ts';
 import { scorecard } from './scorecard.ts';
 import { verdict } from './verdict.ts';
 
@@ -41,6 +41,16 @@ it('spends further seeds on the close pair only, and prints no difference that d
   expect([...best].sort()).toEqual(['a', 'b']);
   expect(verdict(card)).toContain('Stopped after 4 of 10 seeds, with means over those only: far');
   expect(card.rows[0]?.cells[2]).toMatchObject({ difference: null, judgement: 'worse' });
+});
+
+it('says which question the limit of seeds left open, and nothing if it was decided or the seeds were given', () => {
+  const { card } = race({ a: around(20, 'a'), b: around(20, 'b'), far: around(80) });
+  expect(describeUndecided(card)).toEqual([
+    expect.stringMatching(/^The limit of 10 seeds left (a against b|b against a) undecided on .*p99.*; --seeds 20 may/),
+  ]);
+  expect(describeUndecided({ ...card, isSequential: false })).toEqual([]);
+  const late = race({ slow: [21, 24, 20, 23, 21, 24, 22, 22, 23, 22], fast: Array(10).fill(20) });
+  expect([late.ran, describeUndecided(late.card)]).toEqual([{ slow: 10, fast: 10 }, []]);
 });
 
 it('judges a prediction only on the seeds that all variants ran', () => {

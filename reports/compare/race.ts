@@ -1,6 +1,7 @@
 import { answeringRow, FEW } from './answer.ts';
 import { LOOKS } from './certainty.ts';
-import type { Scorecard, ScorecardCell, ScorecardRow } from './scorecard.ts';
+import { formatSome, inSentence, shorten } from './format.ts';
+import { cellOf, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
 import { asksForRank } from './standings.ts';
 
 /**
@@ -25,16 +26,34 @@ export function nextRound(card: Scorecard): Round | undefined {
   const row = answeringRow(card);
   if (row === undefined) return undefined;
   const seeds = card.seeds.length;
-  const rival = row.cells.find(({ variant }) => variant === (asksForRank(card) ? card.baseline : row.leaders[0]));
-  const running = row.cells.filter(
-    (cell) => cell.variant === card.baseline || !rival || !isOut(cell, rival, row, card),
-  );
+  const { rival, running, open } = stateOfRace(row, card);
   const variants = running.map(({ variant }) => variant);
   // The variant that another was dropped for may have failed since. The dropped one then catches up.
   if (running.some(({ trials }) => trials < seeds)) return { variants, seeds };
   const next = LOOKS.find((look) => look.seeds > seeds);
-  const isDecided = rival !== undefined && running.every((cell) => isSettled(cell, rival, row, card));
+  const isDecided = rival !== undefined && open.length === 0;
   return next === undefined || (isDecided && seeds >= FEWEST_SEEDS) ? undefined : { variants, seeds: next.seeds };
+}
+
+/** A sentence if the race has ended at its limit of seeds with a question open. */
+export function describeUndecided(card: Scorecard): string[] {
+  const row = answeringRow(card);
+  const seeds = card.seeds.length;
+  if (row === undefined || !card.isSequential || LOOKS.some((look) => look.seeds > seeds)) return [];
+  const { rival, open } = stateOfRace(row, card);
+  if (rival === undefined || open.length === 0) return [];
+  const others = formatSome(open.map(({ variant }) => shorten(variant)));
+  return [
+    `The limit of ${seeds} seeds left ${shorten(rival.variant)} against ${others} undecided on ${inSentence(row.label)}; --seeds ${2 * seeds} may decide it`,
+  ];
+}
+
+/** The variant that all others are measured against, those that still run, and those of them that are not settled. */
+function stateOfRace(row: ScorecardRow, card: Scorecard) {
+  const rival = cellOf(row, asksForRank(card) ? card.baseline : row.leaders[0]);
+  if (rival === undefined) return { rival, running: row.cells, open: row.cells };
+  const running = row.cells.filter((cell) => cell.variant === card.baseline || !isOut(cell, rival, row, card));
+  return { rival, running, open: running.filter((cell) => !isSettled(cell, rival, row, card)) };
 }
 
 /** A close loser runs on: its mean over fewer seeds could take a wrong place in the ranking. */

@@ -76,6 +76,8 @@ export interface Scorecard {
   readonly asksForOwn: boolean;
   readonly variants: readonly string[];
   readonly seeds: readonly number[];
+  /** Whether `seeds: 'auto'` chose the number of seeds. */
+  readonly isSequential: boolean;
   /** Variants that `seeds: 'auto'` stopped early. Their means are over fewer seeds. */
   readonly dropped: readonly string[];
   readonly rows: readonly ScorecardRow[];
@@ -114,6 +116,7 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
     asksForOwn,
     variants: trials.variants,
     seeds: trials.seeds,
+    isSequential: trials.isSequential,
     dropped: trials.dropped,
     rows: compareFigures(trials, eligible, pairsOf(trials, asksForOwn), error, fitness),
     fitness,

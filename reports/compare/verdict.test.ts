@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
 import { isBest, scorecard } from './scorecard.ts';
-import { failures, verdict } from './verdict.ts';
+import { failures, formatDifference, verdict } from './verdict.ts';
 
 /** A comparison in which get p99 is all there is, with the given values by variant and seed. */
 function comparing(
@@ -35,6 +35,14 @@ const sentences = (p99: Record<string, (number | null)[]>): string[] => {
 };
 
 describe('verdict', () => {
+  it('does not round a large fall to 100 %', () => {
+    const { comparison, records } = comparing({ slow: [9_000, 11_000, 9_500, 10_500], fast: [30, 31, 29, 30] });
+    const card = scorecard(comparison, records);
+    expect(verdict(card)[0]).toContain('by 99.7 % [99.7, 99.7]');
+    const [row] = card.rows;
+    expect(row?.cells[1] && formatDifference(row.cells[1], row)).toBe('−99.7 % [−99.7, −99.7]');
+  });
+
   it('names a winner with size, interval, seeds and values where the interval excludes zero', () => {
     expect(sentences({ ring: [20, 22, 18, 21], p2c: [12, 13, 11, 12.3] })[0]).toMatch(
       /^p2c beats ring on get p99 by 40 % \[39, 4\d(\.\d)?\], 4 of 4 seeds \(12\.1 ms against 20\.3 ms\)$/,

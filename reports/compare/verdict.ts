@@ -160,9 +160,16 @@ export function describeSize(difference: PairedDifference, unit: Figure['unit'])
     const points = unit === 'fraction' ? ' points' : '';
     return `${print(Math.abs(absolute.value))}${points}${low === null || high === null ? '' : ` [${print(low)}, ${print(high)}]`}`;
   }
-  const percent = (value: number): string => formatNumber(value * 100, Math.abs(value) >= 1 ? 3 : 2);
+  const percent = (value: number): string =>
+    formatNumber(value * 100, Math.abs(value) >= 1 ? 3 : digitsOfChange(value));
   const [low, high] = magnitudes(relative);
   return `${percent(Math.abs(relative.value))} %${low === null || high === null ? '' : ` [${percent(low)}, ${percent(high)}]`}`;
+}
+
+/** Two, or as many as keep a fall of 99.7 % from reading as a fall to nothing. */
+function digitsOfChange(share: number): number {
+  const rest = 1 - Math.abs(share);
+  return rest > 0 && rest < 0.01 ? Math.min(8, -Math.floor(Math.log10(rest))) : 2;
 }
 
 /** Ends of an interval as sizes: the sign that the value has becomes plus, the smaller end stands first. */
@@ -326,7 +333,11 @@ export function formatDifference({ difference }: ScorecardCell, row: ScorecardRo
   const estimate = relative ?? absolute;
   const print = (value: number): string => {
     // Round to hundredths of a per cent.
-    if (relative) return formatNumber(Math.abs(value) < 0.01 ? Math.round(value * 10_000) / 100 : value * 100, 2);
+    if (relative)
+      return formatNumber(
+        Math.abs(value) < 0.01 ? Math.round(value * 10_000) / 100 : value * 100,
+        digitsOfChange(value),
+      );
     return row.unit === 'fraction' ? formatNumber(value * 100, 2) : formatValue(value, row.unit);
   };
   const unit = relative ? ' %' : row.unit === 'fraction' ? ' points' : '';

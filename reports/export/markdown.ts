@@ -1,4 +1,5 @@
 import { answerOf } from '../compare/answer.ts';
+import { describeUndecided } from '../compare/race.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
 import { failures, formatMean, verdict } from '../compare/verdict.ts';
 
@@ -16,7 +17,7 @@ export function comparisonMarkdown(card: Scorecard, report: string): string {
     `**${escaped(answerOf(card).sentence)}**`,
     card.load === null ? '' : escaped(`This holds ${card.load.holds} (${card.load.replayed}).`),
     table(['variant', ...figures.map(({ label }) => label)], rows),
-    list([...verdict(card), ...failures(card), `report: \`${report}\``]),
+    list([...verdict(card), ...describeUndecided(card), ...failures(card), `report: \`${report}\``]),
   ]);
 }
 

@@ -1,6 +1,7 @@
 import { groupBy } from '../../sim/collections.ts';
 import { answeringRow } from '../compare/answer.ts';
 import { formatList, formatNumber, formatValue, inSentence, shorten } from '../compare/format.ts';
+import { describeUndecided } from '../compare/race.ts';
 import { describeStates } from '../compare/run-states.ts';
 import { isBest, type Scorecard, type ScorecardCell, type ScorecardRow } from '../compare/scorecard.ts';
 import { formatDifference, formatMean, verdict } from '../compare/verdict.ts';
@@ -16,7 +17,7 @@ export function scorecardSection(card: Scorecard, chart: Html | null): Html {
     .filter(isInformative);
   const folded = rows.slice(OPEN_FIGURES);
   return html`<h2>Scorecard</h2>
-${card.variants.length === 1 ? null : html`<ul class="verdict" aria-label="Verdict">${verdict(card).map((text) => html`<li>${text}.</li>`)}</ul>`}
+${card.variants.length === 1 ? null : html`<ul class="verdict" aria-label="Verdict">${[...verdict(card), ...describeUndecided(card)].map((text) => html`<li>${text}.</li>`)}</ul>`}
 ${figureTable('Scorecard', html`${stateRow(card)}${rows.slice(0, OPEN_FIGURES).map((row) => figureRow(row, card))}`, card)}
 ${
   folded.length === 0

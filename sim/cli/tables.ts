@@ -8,6 +8,7 @@ import {
   switchedOff,
 } from '../../reports/compare/explanations.ts';
 import { counted, formatMs } from '../../reports/compare/format.ts';
+import { describeUndecided } from '../../reports/compare/race.ts';
 import { resemblance } from '../../reports/compare/resemblance.ts';
 import { describeStates } from '../../reports/compare/run-states.ts';
 import {
@@ -40,7 +41,11 @@ export function printScorecard(root: string, result: SessionResult): void {
   const card = scorecard(result.comparison, result.records);
   const answer = answerOf(card).sentence;
   process.stdout.write(`${pc.bold(wrapped(answer))}\n`);
-  for (const sentence of [...verdict(card), ...(card.parting === null ? [] : [card.parting])])
+  for (const sentence of [
+    ...verdict(card),
+    ...describeUndecided(card),
+    ...(card.parting === null ? [] : [card.parting]),
+  ])
     if (sentence !== answer) process.stdout.write(`${wrapped(`- ${sentence}`)}\n`);
   print(root, result, card, (cell, row) => `${formatMean(cell, row.unit)}${difference(cell, row)}`);
 }
