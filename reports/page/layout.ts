@@ -8,7 +8,7 @@ import { thinningNotes } from '../charts/thinning-notes.ts';
 import { grayNodes, standstill, switchedOff } from '../compare/explanations.ts';
 import { formatMs, formatNumber, formatSome, formatValue, shorten } from '../compare/format.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
-import { type Standings, withColumns } from '../compare/standings.ts';
+import type { Standings } from '../compare/standings.ts';
 import { onlyOf, type Trials } from '../compare/trials.ts';
 import type { Drawing } from './draw.ts';
 import { chartFigure, switches } from './figure.ts';
@@ -59,7 +59,7 @@ export function body({ comparison, trials: all, card, standings, page, drawings 
     {
       id: 'scorecard',
       label: 'Scorecard',
-      content: scorecardSection(standings === null ? card : withColumns(card, standings.closer), charts('scorecard')),
+      content: scorecardSection(card, trials.variants, charts('scorecard')),
     },
     { id: 'load', label: 'Load', content: charts('load', faultButtons(page)) },
     {

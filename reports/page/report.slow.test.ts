@@ -45,6 +45,7 @@ describe('report file', () => {
     const columns = variants.filter((name) => rowsOf('scorecard stacks').includes(`title="${name}"`));
     expect(columns).toContain('mine');
     expect(columns.length).toBeLessThan(9);
+    expect(page.split('aria-label="Verdict"')[1]?.split('</ul>')[0]).toMatch(/mine (takes|shares) place \d+ of 14/);
   });
 
   it('is listed with its verdict in the index, which skips other files', async () => {

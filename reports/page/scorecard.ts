@@ -4,20 +4,23 @@ import { formatList, formatNumber, formatValue, inSentence, shorten } from '../c
 import { describeUndecided } from '../compare/race.ts';
 import { describeStates } from '../compare/run-states.ts';
 import { isBest, type Scorecard, type ScorecardCell, type ScorecardRow } from '../compare/scorecard.ts';
+import { withColumns } from '../compare/standings.ts';
 import { formatDifference, formatMean, verdict } from '../compare/verdict.ts';
 import { type Html, html } from './html.ts';
 
 /** The number of figures that are shown unfolded; those that answer the question come first. */
 const OPEN_FIGURES = 5;
 
-export function scorecardSection(card: Scorecard, chart: Html | null): Html {
-  const answering = answeringRow(card)?.figure;
+/** The verdict speaks of all variants; the tables show only `columns`. */
+export function scorecardSection(whole: Scorecard, columns: readonly string[], chart: Html | null): Html {
+  const card = withColumns(whole, columns);
+  const answering = answeringRow(whole)?.figure;
   const rows = [...card.rows]
     .sort((a, b) => Number(b.figure === answering) - Number(a.figure === answering))
     .filter(isInformative);
   const folded = rows.slice(OPEN_FIGURES);
   return html`<h2>Scorecard</h2>
-${card.variants.length === 1 ? null : html`<ul class="verdict" aria-label="Verdict">${[...verdict(card), ...describeUndecided(card)].map((text) => html`<li>${text}.</li>`)}</ul>`}
+${card.variants.length === 1 ? null : html`<ul class="verdict" aria-label="Verdict">${[...verdict(whole), ...describeUndecided(whole)].map((text) => html`<li>${text}.</li>`)}</ul>`}
 ${figureTable('Scorecard', html`${stateRow(card)}${rows.slice(0, OPEN_FIGURES).map((row) => figureRow(row, card))}`, card)}
 ${
   folded.length === 0
