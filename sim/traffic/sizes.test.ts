@@ -16,6 +16,14 @@ const shareAbove = (sizes: readonly number[], limit: number) => sizes.filter((si
 const fourSigma = (share: number) => 4 * Math.sqrt((share * (1 - share)) / count);
 
 describe('sizes', () => {
+  it.each([
+    { kind: 'fixed', bytes: 1000.5 },
+    { kind: 'lognormal', medianBytes: 1000, sigma: 1, minBytes: 500.5, maxBytes: 2000.5 },
+    { kind: 'pareto', minBytes: 1000, shape: 1, maxBytes: 2000.5 },
+  ])('are whole bytes even if the scenario has a fraction: $kind', (spec) => {
+    expect(sizesOf(spec).filter((size) => !Number.isInteger(size))).toEqual([]);
+  });
+
   it('by Pareto have the tail of their exponent, within their limits', () => {
     const sizes = sizesOf({ kind: 'pareto', minBytes: 1000, shape: 1.2, maxBytes: '1mb' });
     for (const times of [2, 10, 100]) {

@@ -59,7 +59,7 @@ function lognormal(spec: z.output<typeof lognormalSchema>): SizeModel {
       // Box–Muller; the second draw is a hash of the first.
       const radius = Math.sqrt(-2 * Math.log(toUnit(hash)));
       const normal = radius * Math.cos(2 * Math.PI * toUnit(mix32(hash ^ 0x5bd1e995)));
-      return Math.min(maxBytes, Math.max(minBytes, Math.round(medianBytes * Math.exp(sigma * normal))));
+      return Math.round(Math.min(maxBytes, Math.max(minBytes, medianBytes * Math.exp(sigma * normal))));
     },
     describe: () => `median ${bytes.format(medianBytes)}, sigma ${sigma}`,
   };
@@ -67,7 +67,7 @@ function lognormal(spec: z.output<typeof lognormalSchema>): SizeModel {
 
 function pareto({ minBytes, maxBytes, shape }: z.output<typeof paretoSchema>): SizeModel {
   return {
-    sizeBytes: (hash) => Math.min(maxBytes, Math.round(minBytes * Math.exp(-Math.log(toUnit(hash)) / shape))),
+    sizeBytes: (hash) => Math.round(Math.min(maxBytes, minBytes * Math.exp(-Math.log(toUnit(hash)) / shape))),
     describe: () => `from ${bytes.format(minBytes)}, Pareto ${shape}`,
   };
 }
@@ -125,7 +125,7 @@ function correlated({ correlation, sizes: spec }: z.output<typeof correlatedSche
 export const sizeKinds = kindsFor<number, SizeModel>()(
   {
     schema: fixedSchema,
-    build: ({ bytes: size }) => ({ sizeBytes: () => size, describe: () => `${bytes.format(size)} each` }),
+    build: ({ bytes: size }) => ({ sizeBytes: () => Math.round(size), describe: () => `${bytes.format(size)} each` }),
   },
   ...variable,
   { schema: correlatedSchema, build: correlated },

@@ -40,7 +40,7 @@ export const duration = quantity("ms from 0, or a text such as '250ms', '60s', '
 
 export const positiveDuration = duration.refine((value) => value > 0, 'accepted: longer than 0 ms');
 
-/** A size: a number of bytes, or a text with a unit. Gives whole bytes, 0 or more. */
+/** A size: a number of bytes, or a text with a unit. Gives bytes, 0 or more. */
 export const byteSize = quantity("bytes from 0, or a text such as '512b', '64kb', '64 KiB', '1gb'", parseByteSize);
 
 /** The units that times of a trace can have; `us` is µs on a keyboard without it. */
