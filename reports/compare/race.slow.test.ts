@@ -1,7 +1,7 @@
 import seedrandom from 'seedrandom';
 import { expect, it } from 'vitest';
 import { comparing } from '../testdata/comparing.ts';
-import { answerOf } from './answer.ts';
+import { answeringRow, answerOf } from './answer.ts';
 import { LOOKS } from './certainty.ts';
 import { describeUndecided, nextRound, type Round } from './race.ts';
 import { scorecard } from './scorecard.ts';
@@ -46,11 +46,30 @@ it('spends further seeds on the close pair only, and prints no difference that d
 it('says which question the limit of seeds left open, and nothing if it was decided or the seeds were given', () => {
   const { card } = race({ a: around(20, 'a'), b: around(20, 'b'), far: around(80) });
   expect(describeUndecided(card)).toEqual([
-    expect.stringMatching(/^The limit of 10 seeds left (a against b|b against a) undecided on .*p99.*; --seeds 20 may/),
+    expect.stringMatching(/^The limit of 10 seeds was reached before (a .* from b|b .* from a) in .*p99/i),
   ]);
   expect(describeUndecided({ ...card, isSequential: false })).toEqual([]);
   const late = race({ slow: [21, 24, 20, 23, 21, 24, 22, 22, 23, 22], fast: Array(10).fill(20) });
   expect([late.ran, describeUndecided(late.card)]).toEqual([{ slow: 10, fast: 10 }, []]);
+});
+
+it('does not blame the limit of seeds for an interrupted race, or for a variant without samples', () => {
+  const { comparison, records } = comparing({ getP99Ms: { a: around(20, 'a'), b: around(20, 'b') } });
+  const finished = records.filter(({ seed }) => seed <= 7);
+  expect(describeUndecided(scorecard({ ...comparison, sequential: true }, finished))).toEqual([]);
+  expect(describeUndecided(race({ a: around(20), b: Array(10).fill(null) }).card)).toEqual([]);
+});
+
+it('spends no further seeds on a variant that did less than is needed', () => {
+  const moved = { a: around(1.5), b: around(0.3) };
+  const { comparison, records } = comparing({ bytesMovedOverLeast: moved });
+  const four = { ...comparison, sequential: true as const, seeds: [1, 2, 3, 4] };
+  const card = scorecard(
+    four,
+    records.filter(({ seed }) => seed <= 4),
+  );
+  expect(answeringRow(card)?.tooLittle).toEqual(['b']);
+  expect(nextRound(card)).toBeUndefined();
 });
 
 it('judges a prediction only on the seeds that all variants ran', () => {

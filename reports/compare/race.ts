@@ -35,16 +35,16 @@ export function nextRound(card: Scorecard): Round | undefined {
   return next === undefined || (isDecided && seeds >= FEWEST_SEEDS) ? undefined : { variants, seeds: next.seeds };
 }
 
-/** A sentence if the race has ended at its limit of seeds with a question open. */
+/** A sentence if the race has ended only because it reached its limit of seeds. */
 export function describeUndecided(card: Scorecard): string[] {
   const row = answeringRow(card);
-  const seeds = card.seeds.length;
-  if (row === undefined || !card.isSequential || LOOKS.some((look) => look.seeds > seeds)) return [];
+  // A race that could go on was interrupted.
+  if (row === undefined || !card.isSequential || nextRound(card) !== undefined) return [];
   const { rival, open } = stateOfRace(row, card);
-  if (rival === undefined || open.length === 0) return [];
-  const others = formatSome(open.map(({ variant }) => shorten(variant)));
+  const others = open.filter(({ samples }) => samples > 0).map(({ variant }) => shorten(variant));
+  if (rival === undefined || rival.samples === 0 || others.length === 0) return [];
   return [
-    `The limit of ${seeds} seeds left ${shorten(rival.variant)} against ${others} undecided on ${inSentence(row.label)}; --seeds ${2 * seeds} may decide it`,
+    `The limit of ${card.seeds.length} seeds was reached before ${shorten(rival.variant)} differed significantly from ${formatSome(others)} in ${inSentence(row.label)}`,
   ];
 }
 
@@ -69,6 +69,8 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
   const isSame = card.alike.some((group) => group.includes(cell.variant) && group.includes(rival.variant));
   if (cell === rival || isSame || isDisqualified(cell, rival, card)) return true;
   if (beats(rival, cell, row) || beats(cell, rival, row)) return true;
+  // A variant that did less than is needed on one seed is never compared.
+  if (row.tooLittle.includes(cell.variant) || row.tooLittle.includes(rival.variant)) return true;
   // The answer then names all that did their job.
   if (!asksForRank(card)) return card.fitness.isBeyondChance && card.fitness.fit.length <= FEW;
   const { low = null, high = null } = cell.difference?.relative ?? {};
