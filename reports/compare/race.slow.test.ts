@@ -95,6 +95,12 @@ it('stops many variants that miss the objective at the first look', () => {
   expect(sentence).toMatch(/place 1 of 10.*better than 4; 5 missed an objective and stopped early/);
 });
 
+it('stops them too if the baseline is one of them', () => {
+  const means = [200, 20, 30, 40, 50, 60, 300, 400, 500, 600, 700, 800, 900, 210];
+  const { ran } = race(Object.fromEntries(means.map((mean) => [`v${mean}`, around(mean)])), { slo });
+  expect([ran['v200'], ran['v20'], ran['v210'], ran['v900']]).toEqual([4, 4, 2, 2]);
+});
+
 it.each([
   [2, {}],
   [4, { slo }],

@@ -61,13 +61,13 @@ function isOut(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, car
   const [low, high] = row.better === 'lower' ? [rival.most, cell.least] : [cell.most, rival.least];
   const isFarBehind = low !== null && high !== null && low < high;
   const mayWinByFitness = isFit(cell, card) && !isFit(rival, card);
-  return isDisqualified(cell, rival, card) || (isFarBehind && beats(rival, cell, row) && !mayWinByFitness);
+  return isDisqualified(cell, card) || (isFarBehind && beats(rival, cell, row) && !mayWinByFitness);
 }
 
 /** Whether more seeds would not change what the answer says of this variant. */
 function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
   const isSame = card.alike.some((group) => group.includes(cell.variant) && group.includes(rival.variant));
-  if (cell === rival || isSame || isDisqualified(cell, rival, card)) return true;
+  if (cell === rival || isSame || isDisqualified(cell, card)) return true;
   if (beats(rival, cell, row) || beats(cell, rival, row)) return true;
   // A variant that did less than is needed on one seed is never compared.
   if (row.tooLittle.includes(cell.variant) || row.tooLittle.includes(rival.variant)) return true;
@@ -77,8 +77,8 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
   return row.unit !== 'fraction' && low !== null && high !== null && Math.max(-low, high) <= NEGLIGIBLE;
 }
 
-function isDisqualified(cell: ScorecardCell, rival: ScorecardCell, card: Scorecard): boolean {
-  return card.fitness.isBeyondChance && isFit(rival, card) && !isFit(cell, card);
+function isDisqualified(cell: ScorecardCell, card: Scorecard): boolean {
+  return card.fitness.isBeyondChance && !isFit(cell, card);
 }
 
 function isFit({ variant }: ScorecardCell, { fitness }: Scorecard): boolean {
