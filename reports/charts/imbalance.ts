@@ -121,7 +121,7 @@ export const imbalance: Chart = {
     if (metric === 'peakToMean') references.push({ kind: 'hotspot', y: page.hotspotFactor });
     references.push(...objectivesOn(page, NAMES[metric].figures).rows.map(({ y }) => ({ kind: 'objective', y })));
     const caption = (variant: VariantData) =>
-      `${stripName(page, variant, 32)}  ·  mean ${formatValue(variant.meanImbalance[metric], 'ratio')}`;
+      `${stripName(page, variant, 32)}${variant.meanImbalance[metric] === null ? '' : `  ·  mean ${formatValue(variant.meanImbalance[metric], 'ratio')}`}`;
     return { ...stripData(page, choice, [...points, ...spikes(page, metric, top)], caption), references };
   },
 };

@@ -21,7 +21,7 @@ export const latencyByPercentile: Chart = {
   absent: 'No request was answered, so there are no percentiles to show.',
   title: (_page, choice) => `How long is the tail? (${choice.operation})`,
   look: (page) =>
-    `Each step to the right is a tenth as many requests. A steep end means that a few of them wait very long.${page.seeds > 1 ? ` Lines are means of ${page.seeds} seeds, shades their range.` : ''}`,
+    `Each step to the right is a tenth as many requests. A steep end means that a few of them wait very long.${page.seeds > 1 ? ` Lines are means of ${page.sharedSeeds < page.seeds ? 'up to ' : ''}${page.seeds} seeds, shades their range.` : ''}`,
   legend: (page, choice) => timeoutLegend(timeouts(page, choice.operation)),
   switches: operationSwitch,
   drawable: (page) => page.variants.some((variant) => Object.values(variant.quantiles).some((list) => list.length > 0)),

@@ -41,6 +41,8 @@ export function pageData(trials: Trials, card: Scorecard) {
     scenario: first.scenario.name,
     seed,
     seeds: trials.seeds.length,
+    /** The seeds that `seed` was chosen from. They are fewer if a variant stopped early. */
+    sharedSeeds: sharedSeeds(trials).length,
     time,
     /** An index of `variants`. */
     baseline: trials.variants.indexOf(trials.baseline),
@@ -108,8 +110,7 @@ export function drawnRecords(trials: Trials, seed: number): RunRecord[] {
  */
 export function medianSeed(trials: Trials, card: Scorecard): number {
   const key = answeringRow(card)?.figure ?? card.rows[0]?.figure ?? '';
-  const complete = trials.seeds.filter((seed) => trials.variants.every((variant) => trials.at(variant, seed) !== null));
-  const candidates = complete.length > 0 ? complete : trials.seeds;
+  const candidates = sharedSeeds(trials);
   const distance = (seed: number): number =>
     trials.variants.reduce((sum, variant) => {
       const values = candidates.flatMap((s) => trials.at(variant, s)?.figures[key]?.value ?? []);
@@ -122,6 +123,12 @@ export function medianSeed(trials: Trials, card: Scorecard): number {
     .map((seed) => ({ seed, distance: distance(seed) }))
     .sort((a, b) => a.distance - b.distance || a.seed - b.seed);
   return ranked[0]?.seed ?? 0;
+}
+
+/** The seeds that every variant ran, or all if there are none. */
+function sharedSeeds({ seeds, variants, at }: Trials): readonly number[] {
+  const shared = seeds.filter((seed) => variants.every((variant) => at(variant, seed) !== null));
+  return shared.length > 0 ? shared : seeds;
 }
 
 /** The axis that all time charts share. Its times are in `unit`s. */
@@ -187,10 +194,12 @@ function quantiles(records: readonly RunRecord[]) {
   });
 }
 
+/** Null if most buckets have too few requests for a sample: the mean of the few others would not be that of the run. */
 function meanImbalance({ imbalance, scenario, buckets }: RunRecord) {
-  return recordOf(IMBALANCE_METRICS, (metric) =>
-    meanOf(imbalance[metric].filter((_, i) => i * buckets.widthMs >= scenario.warmupMs)),
-  );
+  return recordOf(IMBALANCE_METRICS, (metric) => {
+    const values = imbalance[metric].filter((_, i) => i * buckets.widthMs >= scenario.warmupMs);
+    return 2 * values.filter((value) => value === null).length > values.length ? null : meanOf(values);
+  });
 }
 
 function short(value: number): number {

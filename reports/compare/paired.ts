@@ -1,3 +1,4 @@
+import { meanOf } from '../../sim/collections.ts';
 import { studentTails, t975 } from '../statistics/student.ts';
 
 /** Equal differences count as certain from this many on: below it, the sign test (two-sided, 2 · 2⁻ⁿ) doesn't reach 5 %. */
@@ -71,6 +72,24 @@ export function pairedDifference(
     equal: differences.filter((d) => d === 0).length,
     probability: ratio?.probability ?? probabilityOf(differences),
   };
+}
+
+/**
+ * The mean that a variant with values on only some seeds would have over all. Seeds differ in how hard they are, so its mean is scaled
+ * as that of the median other variant is: a ratio estimator (Cochran, "Sampling Techniques", 1977, chapter 6).
+ */
+export function meanOverAllSeeds(
+  values: readonly (number | null)[],
+  others: readonly (readonly (number | null)[])[],
+): number | null {
+  const mean = meanOf(values);
+  const references = others
+    .map((other) => ({ all: meanOf(other) ?? 0, shared: meanOf(other.filter((_, i) => values[i] !== null)) ?? 0 }))
+    .filter(({ all, shared }) => all > 0 && shared > 0)
+    .sort((a, b) => a.all / a.shared - b.all / b.shared);
+  const median = references[references.length >> 1];
+  // In this order, a variant that equals the other on its seeds gets exactly the other's mean.
+  return mean === null || median === undefined ? mean : median.all * (mean / median.shared);
 }
 
 /** Mean of independent values with its 95 % interval; none for a single one, nor for few that are all the same but not 0. */

@@ -6,7 +6,7 @@ import { type CheckOutcome, checkOutcomes, type SloOutcome, sloOutcomes } from '
 import { FITNESS_ERROR, type Fitness, fitnessOf } from './fitness.ts';
 import { headlineFigures } from './headline.ts';
 import { describeLoad } from './load.ts';
-import { meanWithInterval, type PairedDifference, pairedDifference } from './paired.ts';
+import { meanOverAllSeeds, meanWithInterval, type PairedDifference, pairedDifference } from './paired.ts';
 import { describeFirstDivergence } from './revisions.ts';
 import { type StateOutcome, stateOutcomes } from './run-states.ts';
 import { arrangeTrials, type Trials } from './trials.ts';
@@ -24,6 +24,8 @@ export interface ScorecardCell {
   readonly samples: number;
   readonly trials: number;
   readonly mean: number | null;
+  /** What places are given by: the mean, or for a variant that stopped early an estimate of its mean over all seeds. */
+  readonly rankedBy: number | null;
   /** On some seed the run was over before what the figure times: the mean is a lower bound. */
   readonly atLeast: boolean;
   /** The 95 % interval of the mean; null with too few seeds. */
@@ -223,6 +225,7 @@ function compareFigure(
 ): ScorecardRow {
   const leastNeeded = LEAST_NEEDED[key] ?? Number.NEGATIVE_INFINITY;
   const didLess = (variant: string) => valuesOf(variant).some((value) => value !== null && value < leastNeeded);
+  const complete = trials.variants.filter((variant) => !trials.dropped.includes(variant)).map(valuesOf);
   const cells = trials.variants.map((variant): ScorecardCell => {
     const samples = valuesOf(variant).filter((value) => value !== null);
     const { low, high } = meanWithInterval(samples);
@@ -235,6 +238,7 @@ function compareFigure(
       trials: trials.ran(variant).length,
       atLeast: trials.of(variant).some((record) => record?.figures[key]?.atLeast === true),
       mean: meanOf(samples),
+      rankedBy: trials.dropped.includes(variant) ? meanOverAllSeeds(valuesOf(variant), complete) : meanOf(samples),
       interval: low === null || high === null ? null : { low, high },
       least: samples.length === 0 ? null : Math.min(...samples),
       most: samples.length === 0 ? null : Math.max(...samples),

@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Figure } from '../../sim/record/schema.ts';
+import { comparing } from '../testdata/comparing.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
 import { scorecard } from './scorecard.ts';
-import { standings } from './standings.ts';
+import { placeOf, remarkOn, standings } from './standings.ts';
 import { verdict } from './verdict.ts';
 
 const p99 = { label: 'Get, p99', unit: 'ms', better: 'lower' } as const;
@@ -53,6 +54,39 @@ describe('standings', () => {
       'v13',
     ]);
     expect(ranks?.closer).toEqual(['mine', 'v1', 'v6', 'v7', 'v13']);
+  });
+
+  it('also show the variants that the answer recommends', () => {
+    expect(standings(fourteen(4, amidst), ['v2', 'v3'])?.closer).toEqual(['mine', 'v1', 'v2', 'v3', 'v6', 'v7', 'v13']);
+  });
+
+  it('place a variant that stopped early by the seeds that it shares with the others', () => {
+    const [mine, double] = [
+      [10, 11, 30, 31],
+      [20, 22, 60, 62],
+    ];
+    const { comparison, records } = comparing(
+      { getP99Ms: { mine, double, equal: mine, worse: [15, 16.5, 45, 46.5], odd: [9, 10, 900, 900] } },
+      { own: ['mine'], slo: [{ figure: 'getP99Ms', max: 100 }] },
+    );
+    const ran = records.filter(({ variant, seed }) => seed <= 2 || !['equal', 'worse'].includes(variant.name));
+    const card = scorecard({ ...comparison, sequential: true }, ran);
+    const [row] = card.rows;
+    expect(row?.cells.map(({ mean }) => mean)).toEqual([20.5, 41, 10.5, 15.75, 454.75]);
+    expect(row?.cells.map((cell) => placeOf(cell, row))).toEqual([1, 4, 1, 3, 5]);
+    expect(card.variants.map((name) => remarkOn(name, card))).toEqual([
+      '',
+      '',
+      '2 seeds',
+      '2 seeds',
+      'missed an objective',
+    ]);
+  });
+
+  it('let no variant lead that missed an objective', () => {
+    const getP99Ms = { mine: [60, 61, 62, 63], good: [50, 51, 52, 53], risky: [1, 1, 1, 101] };
+    const { comparison, records } = comparing({ getP99Ms }, { own: ['mine'], slo: [{ figure: 'getP99Ms', max: 100 }] });
+    expect(verdict(scorecard(comparison, records))[0]).toMatch(/place 3 of 3.*of those that did their job, good leads/);
   });
 
   it('rank by the first figure that separates most of them', () => {

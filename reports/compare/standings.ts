@@ -7,12 +7,12 @@ export interface Standings {
   readonly figures: readonly ScorecardRow[];
   /** All variants, the best first, those without a sample last. */
   readonly order: readonly string[];
-  /** The variants to draw: the baseline, its neighbours, the leader of each figure, and the last. */
+  /** The variants to draw: the baseline, its neighbours, the recommended ones, the first in each figure, and the last. */
   readonly closer: readonly string[];
 }
 
 /** Ranks the variants of a comparison; null where they are few enough to be read side by side. */
-export function standings(card: Scorecard): Standings | null {
+export function standings(card: Scorecard, recommended: readonly string[] = []): Standings | null {
   if (card.variants.length <= MOST_SIDE_BY_SIDE) return null;
   const headlines = card.rows.filter((row) => row.headline !== null);
   const first = rankingRow(headlines);
@@ -22,6 +22,7 @@ export function standings(card: Scorecard): Standings | null {
   const at = order.indexOf(card.baseline);
   const closer = [
     card.baseline,
+    ...recommended,
     ...figures.map((row) => ranked(row)[0]),
     ...order.slice(Math.max(0, at - 1), at + 2),
     order.at(-1),
@@ -56,8 +57,7 @@ function placeIn(row: ScorecardRow, { baseline, seeds, dropped, fitness }: Score
   const sampled = row.cells.filter(({ mean }) => mean !== null);
   if (!own || own.mean === null) return `${name} has no sample on ${what}`;
   const show = (cell: ScorecardCell) => formatValue(cell.mean, row.unit, cell.atLeast);
-  const leader = cellOf(row, ranked(row)[0]) ?? own;
-  const equals = sampled.filter(({ mean }) => mean === own.mean).length - 1;
+  const equals = sampled.filter(({ rankedBy }) => rankedBy === own.rankedBy).length - 1;
   const place = `place ${placeOf(own, row)} of ${sampled.length}`;
   const stands = `On ${what}, ${name} ${equals > 0 ? `shares ${place} with ${counted(equals, 'other')}` : `takes ${place}`}, ${show(own)}`;
   // Few seeds rarely make a difference significant, so say what is known of these variants.
@@ -75,20 +75,37 @@ function placeIn(row: ScorecardRow, { baseline, seeds, dropped, fitness }: Score
     ...(out.length === 0 ? [] : [`${fewOrCount(out.map((variant) => shorten(variant)))} ${whys} and stopped early`]),
   ];
   const judged = seeds.length > 1 && equals < sampled.length - 1 ? `: ${sure.join('; ')}` : '';
-  return `${stands}${judged}${leader.mean === own.mean ? '' : `; ${shorten(leader.variant)} leads with ${show(leader)}`}`;
+  return `${stands}${judged}${describeLeader(row, own, fitness.fit)}`;
+}
+
+/** The first variant that did its job, if it is ahead of `own`. */
+function describeLeader(row: ScorecardRow, own: ScorecardCell, fit: readonly string[]): string {
+  const leader = cellOf(
+    row,
+    ranked(row).find((variant) => fit.length === 0 || fit.includes(variant)),
+  );
+  const place = leader === undefined ? null : placeOf(leader, row);
+  if (leader === undefined || place === null || place >= (placeOf(own, row) ?? 0)) return '';
+  const among = place > 1 ? 'of those that did their job, ' : '';
+  return `; ${among}${shorten(leader.variant)} leads with ${formatValue(leader.mean, row.unit, leader.atLeast)}`;
 }
 
 function fewOrCount(names: readonly string[]): string {
   return names.length <= 3 ? formatList(names) : String(names.length);
 }
 
+/** What a reader of the ranking must know of a variant: `missed an objective, 2 seeds`. */
+export function remarkOn(variant: string, { fitness, dropped, rows }: Scorecard): string {
+  const why = fitness.unfit.find((unfit) => unfit.variant === variant)?.why;
+  const seeds = rows[0] && dropped.includes(variant) ? cellOf(rows[0], variant)?.trials : undefined;
+  return [why, seeds === undefined ? '' : counted(seeds, 'seed')].filter(Boolean).join(', ');
+}
+
 /** Equal means share a place. */
-export function placeOf({ mean }: ScorecardCell, { cells, better }: ScorecardRow): number | null {
-  if (mean === null) return null;
-  return (
-    1 +
-    cells.filter((other) => other.mean !== null && (better === 'lower' ? other.mean < mean : other.mean > mean)).length
-  );
+export function placeOf({ rankedBy: own }: ScorecardCell, { cells, better }: ScorecardRow): number | null {
+  if (own === null) return null;
+  const others = cells.flatMap(({ rankedBy }) => rankedBy ?? []);
+  return 1 + others.filter((other) => (better === 'lower' ? other < own : other > own)).length;
 }
 
 function ranked(row: ScorecardRow): readonly string[] {

@@ -327,8 +327,9 @@ function won(difference: PairedDifference, { better, unit, cells }: ScorecardRow
 }
 
 /** A variant's difference to the baseline, for a table: `−41 % [−45, −37]`. */
-export function formatDifference({ difference }: ScorecardCell, row: ScorecardRow): string {
-  if (difference === null) return '';
+export function formatDifference({ difference, judgement }: ScorecardCell, row: ScorecardRow): string {
+  // A variant that stopped early has a judgement, but no difference that fits its mean.
+  if (difference === null) return judgement === 'unsure' ? '' : judgement;
   const { relative, absolute } = difference;
   const estimate = relative ?? absolute;
   const print = (value: number): string => {

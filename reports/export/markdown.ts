@@ -1,13 +1,14 @@
 import { answerOf } from '../compare/answer.ts';
 import { describeUndecided } from '../compare/race.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
+import { remarkOn } from '../compare/standings.ts';
 import { failures, formatMean, verdict } from '../compare/verdict.ts';
 
 /** A comparison as Markdown, for a pull request or a job's summary. */
 export function comparisonMarkdown(card: Scorecard, report: string): string {
   const figures = card.rows.filter(({ headline }) => headline !== null);
   const rows = card.variants.map((variant) => [
-    variant,
+    [variant, remarkOn(variant, card)].filter(Boolean).join(': '),
     ...figures.flatMap(({ cells, unit }) =>
       cells.filter((cell) => cell.variant === variant).map((cell) => formatMean(cell, unit)),
     ),

@@ -15,13 +15,19 @@ const MOST_BESIDE = 3;
 export function firstScreen(whole: Scorecard): Html | null {
   const row = answeringRow(whole);
   if (row === undefined) return null;
-  const ranks = standings(whole);
+  const { best } = answerOf(whole);
+  const ranks = standings(whole, best);
   const card = ranks === null ? whole : withColumns(whole, ranks.closer);
   const shown = card.rows.find(({ figure }) => figure === row.figure) ?? row;
   const order = ranking(shown, card);
-  return html`<div class="first">${bars(shown, order, answerOf(whole).best, card)}${
+  return html`<div class="first">${bars(shown, order, best, card)}${
     card.slos.length > 0 ? objectives(shown, order, card) : otherFigures(shown, order, card)
-  }</div>`;
+  }</div>${ranks === null ? null : selection(card, whole)}`;
+}
+
+function selection(shown: Scorecard, { variants, fitness }: Scorecard): Html {
+  const fit = fitness.unfit.length === 0 ? '' : ` Of all ${variants.length}, ${fitness.fit.length} did their job.`;
+  return html`<p class="look">These are ${shown.variants.length} of the ${variants.length} variants.${fit} <a href="#standings">Standings of all</a></p>`;
 }
 
 /** The best first; after them those that did not do the job. */

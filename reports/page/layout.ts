@@ -6,7 +6,7 @@ import type { PageData } from '../charts/model.ts';
 import { drawnRecords } from '../charts/page-data.ts';
 import { thinningNotes } from '../charts/thinning-notes.ts';
 import { grayNodes, standstill, switchedOff } from '../compare/explanations.ts';
-import { formatMs, formatNumber, formatSome, formatValue, shorten } from '../compare/format.ts';
+import { counted, formatMs, formatNumber, formatSome, formatValue, shorten } from '../compare/format.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
 import type { Standings } from '../compare/standings.ts';
 import { onlyOf, type Trials } from '../compare/trials.ts';
@@ -147,7 +147,7 @@ function decisions(shown: readonly RunRecord[]): Html | null {
 <p class="look">Decisions of failure detector, repair and rebalancer, with the options that they rejected.</p>
 ${eachVariant(
   shown,
-  (record) => `${formatNumber(record.decisions.entries.length + record.decisions.omitted, 9)} decisions`,
+  (record) => counted(record.decisions.entries.length + record.decisions.omitted, 'decision'),
   (record, variant) => decisionTable(record, variant, mostMoves(shown)),
 )}`;
 }
@@ -166,7 +166,7 @@ function limitations(
   const calm = shown.every((record) => record.hotspots.length === 0);
   const hot =
     first &&
-    `No node, partition or key stayed above ${formatNumber(first.scenario.hotspot.factor)} × its fair share for ${formatMs(first.scenario.hotspot.forMs)}.`;
+    `No node, partition or key stayed above ${formatNumber(first.scenario.hotspot.factor)} × its fair share for ${formatMs(first.scenario.hotspot.forMs)} in the runs that the charts show.`;
   const notes = [
     ...thinningNotes(page, trials),
     ...new Set(shown.flatMap((record) => record.notes)),
@@ -199,7 +199,7 @@ function eachVariant(
   const groups = groupBy(lists, ({ about, content }) => `${about} ${content.text}`);
   return html`${Array.from(groups.values(), (group) => {
     const names = group.map(({ record }) => shorten(record.variant.name));
-    const who = names.length === shown.length && names.length > 1 ? 'every variant' : formatSome(names);
+    const who = names.length === shown.length && names.length > 1 ? `all ${names.length} variants` : formatSome(names);
     const text = [who, group[0]?.about].filter(Boolean).join(' · ');
     return html`<details${group.some(({ i }) => i === open) && ' open'}><summary>${text}</summary>${group[0]?.content}</details>`;
   })}`;

@@ -48,6 +48,27 @@ describe('report file', () => {
     expect(page.split('aria-label="Verdict"')[1]?.split('</ul>')[0]).toMatch(/mine (takes|shares) place \d+ of 14/);
   });
 
+  it('claims nothing of variants, seeds or buckets that it has not looked at', async () => {
+    const variants = Array.from({ length: 14 }, (_, i) => `v${i}`);
+    const { comparison, records } = syntheticComparison({ variants, seeds: 4, dataNodes: 3, buckets: 6, calm: true });
+    const figure = (label: string, value: number) => ({ label, value, unit: 'ms', better: 'lower' }) as const;
+    const changed = records
+      .filter(({ variant, seed }) => variant.name !== 'v13' || seed <= 2)
+      .map((record) => ({
+        ...record,
+        imbalance: { ...record.imbalance, peakToMean: [null, null, null, null, null, 7.77] },
+        figures: {
+          getP99Ms: figure('Get, p99', 10 + variants.indexOf(record.variant.name)),
+          hidden: figure('Differs in an undrawn variant', record.variant.name === 'v7' ? 5 : 0),
+          same: figure('Never differs', 3),
+        },
+      }));
+    const page = await renderReport({ comparison: { ...comparison, sequential: true }, records: changed });
+    expect(page).toContain('The same under every variant: never differs 3 ms.');
+    expect(page).toContain('the median of the 2 that all these variants ran');
+    expect(page).not.toContain('mean 7.77');
+  });
+
   it('is listed with its verdict in the index, which skips other files', async () => {
     await writeFile(join(folder, 'deep', 'stray.html'), '<p>not a report');
     const { path, reports } = await writeIndex(join(folder, 'deep'));

@@ -41,7 +41,7 @@ export async function writeReport(input: ReportInput, outFile: string): Promise<
 export async function renderReport({ comparison, records }: ReportInput): Promise<string> {
   const trials = arrangeTrials(comparison, records);
   const card = scorecard(comparison, records);
-  const ranks = standings(card);
+  const ranks = standings(card, answerOf(card).best);
   const drawn = ranks === null ? card : withColumns(card, ranks.closer);
   const page = pageData(onlyOf(trials, drawn.variants), drawn);
   // Vega numbers clip paths per process. The reset makes a page's bytes independent of earlier pages.

@@ -1,6 +1,6 @@
 import { groupBy } from '../../sim/collections.ts';
 import { answeringRow } from '../compare/answer.ts';
-import { formatList, formatNumber, formatValue, inSentence, shorten } from '../compare/format.ts';
+import { counted, formatList, formatNumber, formatValue, inSentence, shorten } from '../compare/format.ts';
 import { describeUndecided } from '../compare/race.ts';
 import { describeStates } from '../compare/run-states.ts';
 import { isBest, type Scorecard, type ScorecardCell, type ScorecardRow } from '../compare/scorecard.ts';
@@ -15,17 +15,18 @@ const OPEN_FIGURES = 5;
 export function scorecardSection(whole: Scorecard, columns: readonly string[], chart: Html | null): Html {
   const card = withColumns(whole, columns);
   const answering = answeringRow(whole)?.figure;
-  const rows = [...card.rows]
-    .sort((a, b) => Number(b.figure === answering) - Number(a.figure === answering))
-    .filter(isInformative);
+  const informative = whole.rows.filter(isInformative).map(({ figure }) => figure);
+  const rows = card.rows
+    .filter(({ figure }) => informative.includes(figure))
+    .sort((a, b) => Number(b.figure === answering) - Number(a.figure === answering));
   const folded = rows.slice(OPEN_FIGURES);
   return html`<h2>Scorecard</h2>
 ${card.variants.length === 1 ? null : html`<ul class="verdict" aria-label="Verdict">${[...verdict(whole), ...describeUndecided(whole)].map((text) => html`<li>${text}.</li>`)}</ul>`}
 ${figureTable('Scorecard', html`${stateRow(card)}${rows.slice(0, OPEN_FIGURES).map((row) => figureRow(row, card))}`, card)}
 ${
   folded.length === 0
-    ? omittedFigures(card)
-    : html`<details><summary>${folded.length} more figures</summary>${figureTable('More figures', html`${folded.map((row) => figureRow(row, card))}`, card)}${omittedFigures(card)}</details>`
+    ? omittedFigures(whole)
+    : html`<details><summary>${folded.length} more figures</summary>${figureTable('More figures', html`${folded.map((row) => figureRow(row, card))}`, card)}${omittedFigures(whole)}</details>`
 }
 <details><summary>How to read it</summary><p class="look">${explain(card)}</p></details>
 ${chart}
@@ -44,7 +45,7 @@ function explain(card: Scorecard): string {
     return n > 1 ? `Mean over ${n} seeds; below it the range.` : 'One variant, one seed: values without an interval.';
   if (n === 1)
     return 'One seed: differences to the baseline have no interval, so none is marked and nothing is said to be best.';
-  return `Mean over ${n} seeds; below it the difference to ${shorten(card.baseline)} with its 95 % interval (Student’s t on the pairs of a seed), and on how many seeds it was better. Significant differences are coloured. A grey one may be chance even if its interval excludes 0, given the number of comparisons. A star marks a variant that did its job and beats every other.`;
+  return `Mean over ${card.dropped.length > 0 ? 'up to ' : ''}${n} seeds; below it the difference to ${shorten(card.baseline)} with its 95 % interval (Student’s t on the pairs of a seed), and on how many seeds it was better. Significant differences are coloured. A grey one may be chance even if its interval excludes 0, given the number of comparisons. A star marks a variant that did its job and beats every other.`;
 }
 
 /** Whether a row of its own says more than a line of text: some variant has a value that another has not. */
@@ -91,14 +92,15 @@ function figureCell(cell: ScorecardCell, row: ScorecardRow, card: Scorecard): Ht
     .join(' ');
   const partial =
     cell.samples > 0 && cell.samples < card.seeds.length
-      ? html`<span class="delta">${cell.samples} of ${card.seeds.length} seeds</span>`
+      ? html`<span class="delta">${cell.samples < cell.trials ? `a sample on ${cell.samples} of ${cell.trials} seeds` : `ran ${counted(cell.trials, 'seed')}`}</span>`
       : null;
+  const difference = formatDifference(cell, row);
   const range =
     card.variants.length === 1 && cell.samples > 1
       ? html`<span class="delta">${formatValue(cell.least, row.unit)} to ${formatValue(cell.most, row.unit)}</span>`
       : null;
   return html`<td class="${classes}" data-of="${shorten(cell.variant, 28)}"><span class="value">${formatMean(cell, row.unit)}${isBest(row, cell.variant, card) ? ' ★' : ''}</span>${
-    cell.difference ? html`<span class="delta">${formatDifference(cell, row)}</span>${tally(cell, row)}` : null
+    difference === '' ? null : html`<span class="delta">${difference}</span>${tally(cell, row)}`
   }${range}${partial}</td>`;
 }
 

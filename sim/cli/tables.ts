@@ -166,9 +166,9 @@ function standstillsIn(result: SessionResult): string[] {
 const TILDE = '~ may be chance, given the number of comparisons; [ ] is the 95 % interval of one comparison alone.';
 
 function difference(cell: ScorecardCell, row: ScorecardRow): string {
-  if (cell.difference === null) return '';
-  const mayBeChance = cell.judgement === 'unsure' && cell.difference.equal < cell.difference.pairs;
-  return `\n${mayBeChance ? '~' : ''}${formatDifference(cell, row)}`;
+  const text = formatDifference(cell, row);
+  const mayBeChance = cell.judgement === 'unsure' && cell.difference?.equal !== cell.difference?.pairs;
+  return text === '' ? '' : `\n${mayBeChance ? '~' : ''}${text}`;
 }
 
 function firstSeed({ records }: SessionResult) {
