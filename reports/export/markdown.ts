@@ -7,8 +7,10 @@ import { failures, formatMean, verdict } from '../compare/verdict.ts';
 /** A comparison as Markdown, for a pull request or a job's summary. */
 export function comparisonMarkdown(card: Scorecard, report: string): string {
   const figures = card.rows.filter(({ headline }) => headline !== null);
+  const hasRemarks = card.dropped.length > 0;
   const rows = card.variants.map((variant) => [
-    [variant, remarkOn(variant, card)].filter(Boolean).join(': '),
+    variant,
+    ...(hasRemarks ? [remarkOn(variant, card)] : []),
     ...figures.flatMap(({ cells, unit }) =>
       cells.filter((cell) => cell.variant === variant).map((cell) => formatMean(cell, unit)),
     ),
@@ -17,7 +19,7 @@ export function comparisonMarkdown(card: Scorecard, report: string): string {
     `## ${escaped(card.scenario)}`,
     `**${escaped(answerOf(card).sentence)}**`,
     card.load === null ? '' : escaped(`This holds ${card.load.holds} (${card.load.replayed}).`),
-    table(['variant', ...figures.map(({ label }) => label)], rows),
+    table(['variant', ...(hasRemarks ? ['remark'] : []), ...figures.map(({ label }) => label)], rows),
     list([...verdict(card), ...describeUndecided(card), ...failures(card), `report: \`${report}\``]),
   ]);
 }
