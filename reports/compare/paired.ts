@@ -76,7 +76,7 @@ export function pairedDifference(
 
 /**
  * The mean that a variant with values on only some seeds would have over all. Seeds differ in how hard they are, so its mean is scaled
- * as that of the median other variant is: a ratio estimator (Cochran, "Sampling Techniques", 1977, chapter 6).
+ * as that of the median other variant is: a ratio estimator.
  */
 export function meanOverAllSeeds(
   values: readonly (number | null)[],
