@@ -43,6 +43,15 @@ it('spends further seeds on the close pair only, and prints no difference that d
   expect(card.rows[0]?.cells[2]).toMatchObject({ difference: null, judgement: 'worse' });
 });
 
+it('stops a variant that is a tenth behind on every seed, even if seeds differ by more, but not one that is 2 % behind', () => {
+  const hardness = around(20, 'seeds', 0.2);
+  const behind = (factor: number) => around(factor, `${factor}`, 0.002).map((each, i) => each * hardness[i]);
+  const equal = hardness.map((each, i) => each * (i % 2 === 0 ? 0.85 : 1.15));
+  const { ran } = race({ own: hardness, equal, close: behind(1.02), tenth: behind(1.1) }, { own: ['own'] });
+  expect(ran).toMatchObject({ own: ran['equal'], close: ran['equal'], tenth: 4 });
+  expect(ran['equal']).toBeGreaterThan(4);
+});
+
 it('says which question the limit of seeds left open, and nothing if it was decided or the seeds were given', () => {
   const { card } = race({ a: around(20, 'a'), b: around(20, 'b'), far: around(80) });
   expect(describeUndecided(card)).toEqual([

@@ -56,12 +56,20 @@ function stateOfRace(row: ScorecardRow, card: Scorecard) {
   return { rival, running, open: running.filter((cell) => !isSettled(cell, rival, row, card)) };
 }
 
-/** A close loser runs on: its mean over fewer seeds could take a wrong place in the ranking. */
 function isOut(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
-  const [low, high] = row.better === 'lower' ? [rival.most, cell.least] : [cell.most, rival.least];
-  const isFarBehind = low !== null && high !== null && low < high;
   const mayWinByFitness = isFit(cell, card) && !isFit(rival, card);
-  return isDisqualified(cell, card) || (isFarBehind && beats(rival, cell, row) && !mayWinByFitness);
+  return isDisqualified(cell, card) || (beats(rival, cell, row) && isFarBehind(cell, rival, row) && !mayWinByFitness);
+}
+
+/**
+ * A close loser runs on: its mean over fewer seeds could take a wrong place in the ranking. The ranges of the two decide for figures
+ * such as availability, where a small gap is a large one.
+ */
+function isFarBehind(cell: ScorecardCell, rival: ScorecardCell, { better }: ScorecardRow): boolean {
+  const [low, high] = better === 'lower' ? [rival, cell] : [cell, rival];
+  const isBelow = (one: number | null, other: number | null, gap: number) =>
+    one !== null && other !== null && one + gap * Math.abs(one) < other;
+  return isBelow(low.most, high.least, 0) || isBelow(low.rankedBy, high.rankedBy, NEGLIGIBLE);
 }
 
 /** Whether more seeds would not change what the answer says of this variant. */

@@ -60,7 +60,8 @@ export class KeySpace {
 
   #spell(id: number): string {
     const folder = (id & 255).toString(16).padStart(2, '0');
-    return `${this.#prefix}${folder}/${id}`;
+    // A template would make a rope, which V8 must follow at every later use of the key.
+    return [this.#prefix, folder, '/', id].join('');
   }
 }
 

@@ -21,7 +21,7 @@ export class TimeoutQueues {
 
   /** Adds a record that has its time and sequence. If too many delays are in use, it goes to the event queue. */
   push(record: EventRecord, delayMs: number): void {
-    const list = this.lists.find((each) => each.delayMs === delayMs) ?? this.open(delayMs);
+    const list = this.listOf(delayMs);
     if (list === undefined) {
       this.queue.push(record);
       return;
@@ -72,7 +72,12 @@ export class TimeoutQueues {
     this.queue.push(proxy);
   }
 
-  /** Opens a list for a new delay, or turns an idle one over to it. */
+  /** For a new delay it opens a list, or turns an idle one over to it. */
+  private listOf(delayMs: number): TimeoutList | undefined {
+    for (const list of this.lists) if (list.delayMs === delayMs) return list;
+    return this.open(delayMs);
+  }
+
   private open(delayMs: number): TimeoutList | undefined {
     const lists = this.lists;
     if (lists.length < MOST_DELAYS) lists.push(new TimeoutList(lists.length));

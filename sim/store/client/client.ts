@@ -230,7 +230,8 @@ export class StoreClient implements MapListener, Service {
   /** An idempotency token or a block's id, never used twice by any client. */
   nextId(): string {
     this.#lastId += 1;
-    return this.#idPrefix + this.#lastId;
+    // `+` would make a rope, which V8 must follow at every later use of the id.
+    return [this.#idPrefix, this.#lastId].join('');
   }
 
   noticeEpoch(epoch: number): void {

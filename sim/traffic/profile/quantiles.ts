@@ -1,9 +1,17 @@
+import { LRUCache } from 'lru-cache';
+
 /** The probabilities at which a distribution is kept: dense at both ends, where caches and tails are decided. */
 export const probabilities: readonly number[] = [
   0, 0.02, 0.05, 0.1, 0.15, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.85, 0.9, 0.95, 0.98, 1,
 ];
 
 const steps = 2048;
+
+/** Every trial of a comparison needs the same tables. */
+const tables = new LRUCache<string, Float64Array, readonly number[]>({
+  max: 256,
+  memoMethod: (_key, _stale, { context }) => tableOf(context),
+});
 
 /**
  * Summarizes positive numbers by their quantiles at `probabilities`, to three digits; a single number if all are the same. Empty for
@@ -23,11 +31,7 @@ export class Quantiles {
 
   /** Quantiles as `summarise` gives them, ascending. */
   constructor(quantiles: readonly number[]) {
-    this.#table = new Float64Array(steps + 1).fill(quantiles[0] ?? 0);
-    if (quantiles.length < 2) return;
-    // One more than the value, so that 0 has a logarithm.
-    const logs = quantiles.map(Math.log1p);
-    for (let step = 0; step <= steps; step++) this.#table[step] = Math.expm1(interpolate(logs, step / steps));
+    this.#table = tables.memo(quantiles.join(), { context: quantiles });
   }
 
   /** The value below which a share `p` of the distribution lies; `p` in [0, 1]. */
@@ -37,6 +41,14 @@ export class Quantiles {
     const low = this.#table[index] ?? 0;
     return low + ((this.#table[index + 1] ?? low) - low) * (place - index);
   }
+}
+
+function tableOf(quantiles: readonly number[]): Float64Array {
+  const table = new Float64Array(steps + 1).fill(quantiles[0] ?? 0);
+  if (quantiles.length < 2) return table;
+  // One more than the value, so that 0 has a logarithm.
+  const logs = quantiles.map(Math.log1p);
+  return table.map((_, step) => Math.expm1(interpolate(logs, step / steps)));
 }
 
 function interpolate(values: readonly number[], p: number): number {
