@@ -2,9 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { recordSchema } from '../../sim/record/schema.ts';
 import { scorecard } from '../compare/scorecard.ts';
 import { arrangeTrials } from '../compare/trials.ts';
+import { comparing } from '../testdata/comparing.ts';
 import { type SyntheticOptions, syntheticComparison } from '../testdata/synthetic.ts';
 import { CHARTS } from './all.ts';
 import { cluster } from './cluster.ts';
+import { differences } from './differences.ts';
 import { heatmap } from './heatmap.ts';
 import { latencyOverTime } from './latency-over-time.ts';
 import { defaultChoice, type PageData } from './model.ts';
@@ -110,6 +112,18 @@ describe('charts', () => {
       'benefit',
       'transfers',
     ]);
+  });
+
+  it('name the variants that stopped early instead of drawing them, and draw no figure in which the others are equal', () => {
+    const { comparison, records } = comparing({
+      getP99Ms: { a: [20, 21, 22, 23], b: [22, 24, 23, 26], far: [90, 95, 99, 91] },
+      putP99Ms: { a: [5, 6, 7, 8], b: [5, 6, 7, 8], far: [5, 6, 7, 8] },
+    });
+    const raced = { ...comparison, sequential: true as const };
+    const ran = records.filter(({ variant, seed }) => variant.name !== 'far' || seed <= 2);
+    const data = pageData(arrangeTrials(raced, ran), scorecard(raced, ran));
+    expect(data.differences).toMatchObject([{ figure: 'Get, p99', variant: 'b' }]);
+    expect(differences.look(data, defaultChoice(data, 900))).toContain('far stopped early and is not drawn');
   });
 
   it('leave a dead node blank in the heatmap and hatch it', () => {

@@ -1,4 +1,4 @@
-import { shorten } from '../compare/format.ts';
+import { formatSome, shorten } from '../compare/format.ts';
 import type { Chart } from './chart.ts';
 import { config, nominal, quantity, RIGHT_PX } from './frame.ts';
 import type { PageData } from './model.ts';
@@ -15,15 +15,20 @@ function ratioTicks({ differences: rows }: PageData): number[] {
   return span > 1.5 ? [0.3, 0.5, 0.7, 1, 1.4, 2, 3] : [0.7, 0.8, 0.9, 1, 1.1, 1.2, 1.4];
 }
 
+function leftOut({ stoppedEarly }: PageData): string {
+  if (stoppedEarly.length === 0) return '';
+  return ` ${formatSome(stoppedEarly.map((name) => shorten(name)))} stopped early and ${stoppedEarly.length === 1 ? 'is' : 'are'} not drawn.`;
+}
+
 /** Headline figures as ratios to the baseline, with their intervals: what is real and what may be chance. */
 export const differences: Chart = {
   id: 'differences',
   timed: false,
   marginPx: NAMES_PX + RIGHT_PX + 2,
-  absent: 'There is nothing to compare: one variant ran, or one seed.',
+  absent: 'There is nothing to compare: it needs two variants that differ, on the same two or more seeds.',
   title: () => 'Which differences are real?',
   look: (page) =>
-    `Each dot is a variant’s figure divided by that of ${shorten(page.variants[page.baseline]?.name ?? 'the baseline')}, with its 95 % interval over ${page.seeds} seeds. Among many comparisons, some intervals miss 1 by chance.`,
+    `Each dot is a variant’s figure divided by that of ${shorten(page.variants[page.baseline]?.name ?? 'the baseline')}, with its 95 % interval over ${page.seeds} seeds. Among many comparisons, some intervals miss 1 by chance.${leftOut(page)}`,
   legend: () => [
     ['line', 'good', 'significantly better'],
     ['line', 'bad', 'significantly worse'],

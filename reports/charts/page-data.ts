@@ -3,7 +3,7 @@ import { mapValues, meanOf, recordOf } from '../../sim/collections.ts';
 import type { RunRecord } from '../../sim/record/schema.ts';
 import { answeringRow } from '../compare/answer.ts';
 import { rebalancing } from '../compare/rebalancing.ts';
-import type { Scorecard } from '../compare/scorecard.ts';
+import { differsFromBaseline, type Scorecard } from '../compare/scorecard.ts';
 import type { Trials } from '../compare/trials.ts';
 import { clusterStates } from './cluster-states.ts';
 import { eventsOf } from './events.ts';
@@ -54,6 +54,7 @@ export function pageData(trials: Trials, card: Scorecard) {
     hotspotFactor: first.scenario.hotspot.factor,
     objectives: objectivesOf(card),
     differences: differenceRows(card),
+    stoppedEarly: card.variants.filter((variant) => card.dropped.includes(variant)),
     variants: shown.map((record) => ({
       name: record.variant.name,
       timeouts: record.variant.timeouts,
@@ -209,7 +210,7 @@ function short(value: number): number {
 /** Ratios to the baseline, for the headline figures that are not the same under all variants. */
 function differenceRows({ rows }: Scorecard) {
   return rows
-    .filter(({ headline, cells }) => headline !== null && new Set(cells.map(({ mean }) => mean)).size > 1)
+    .filter(({ headline, cells }) => headline !== null && cells.some(differsFromBaseline))
     .flatMap(({ label, cells }) =>
       cells.flatMap(({ variant, difference, judgement }) => {
         const { value = 0, low = null, high = null } = difference?.relative ?? {};

@@ -1,5 +1,6 @@
 import seedrandom from 'seedrandom';
 import { expect, it } from 'vitest';
+import { comparisonJunit } from '../export/junit.ts';
 import { comparing } from '../testdata/comparing.ts';
 import { answeringRow, answerOf } from './answer.ts';
 import { LOOKS } from './certainty.ts';
@@ -45,7 +46,7 @@ it('spends further seeds on the close pair only, and prints no difference that d
 
 it('stops a variant that is a tenth behind on every seed, even if seeds differ by more, but not one that is 2 % behind', () => {
   const hardness = around(20, 'seeds', 0.2);
-  const behind = (factor: number) => around(factor, `${factor}`, 0.002).map((each, i) => each * hardness[i]);
+  const behind = (factor: number) => around(factor, `${factor}`, 0.002).map((each, i) => each * (hardness[i] ?? 0));
   const equal = hardness.map((each, i) => each * (i % 2 === 0 ? 0.85 : 1.15));
   const { ran } = race({ own: hardness, equal, close: behind(1.02), tenth: behind(1.1) }, { own: ['own'] });
   expect(ran).toMatchObject({ own: ran['equal'], close: ran['equal'], tenth: 4 });
@@ -57,6 +58,7 @@ it('says which question the limit of seeds left open, and nothing if it was deci
   expect(describeUndecided(card)).toEqual([
     expect.stringMatching(/^The limit of 10 seeds was reached before (a .* from b|b .* from a) in .*p99/i),
   ]);
+  expect(comparisonJunit([card])).toContain(describeUndecided(card)[0]);
   expect(describeUndecided({ ...card, isSequential: false })).toEqual([]);
   const late = race({ slow: [21, 24, 20, 23, 21, 24, 22, 22, 23, 22], fast: Array(10).fill(20) });
   expect([late.ran, describeUndecided(late.card)]).toEqual([{ slow: 10, fast: 10 }, []]);

@@ -338,6 +338,11 @@ function judge(difference: PairedDifference | null, better: Figure['better']): J
   return value < 0 === (better === 'lower') ? 'better' : 'worse';
 }
 
+/** Whether it had another value than the baseline on any seed. False for a variant that stopped early, which has no difference. */
+export function differsFromBaseline({ difference }: ScorecardCell): boolean {
+  return difference !== null && difference.equal < difference.pairs;
+}
+
 export function cellOf({ cells }: ScorecardRow, name: string | undefined): ScorecardCell | undefined {
   return cells.find(({ variant }) => variant === name);
 }

@@ -2,6 +2,7 @@ import junit, { type Builder, type TestCase, type TestSuite } from 'junit-report
 import { answerOf } from '../compare/answer.ts';
 import { describeUnmet } from '../compare/expectations.ts';
 import { formatSeeds, formatValue } from '../compare/format.ts';
+import { describeUndecided } from '../compare/race.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
 
 /** Comparisons as JUnit XML: a suite for each scenario, and a case for each check and objective of each variant. */
@@ -10,7 +11,9 @@ export function comparisonJunit(cards: readonly Scorecard[]): string {
   for (const card of cards) {
     const suite = report.testSuite().name(card.scenario);
     const caseOf = (variant: string, name: string) => testCase(suite, `${card.scenario}.${variant}`, name);
-    testCase(suite, card.scenario, 'answer').standardOutput(answerOf(card).sentence);
+    testCase(suite, card.scenario, 'answer').standardOutput(
+      [answerOf(card).sentence, ...describeUndecided(card)].join('\n'),
+    );
     for (const { variant, failure } of card.broken) caseOf(variant, 'runs').error(failure, 'failed', failure);
     for (const unmet of card.expectations.unmet)
       fail(caseOf(unmet.variant, 'expectation'), describeUnmet(unmet), 'expectation');

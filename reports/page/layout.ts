@@ -134,7 +134,7 @@ ${eachVariant(
 }
 
 function phases(shown: readonly RunRecord[], page: PageData): Html | null {
-  if (shown.every((record) => record.phases.length === 0)) return null;
+  if (shown.every(({ phases, faults }) => phases.length === 0 || faults.length === 0)) return null;
   return html`<h2>Before, during and after each fault</h2>
 <p class="look">The p99 of all operations on seed ${page.seed}. A variant that is slow in one phase only does not cope with that fault.</p>
 ${phaseMatrix(shown, page)}

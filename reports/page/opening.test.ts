@@ -41,3 +41,18 @@ it('shows lint warnings above the picture', () => {
   expect(warned.indexOf(message)).toBeGreaterThan(0);
   expect(warned.indexOf(message)).toBeLessThan(warned.indexOf('class="first"'));
 });
+
+it('says that checks held on every seed only if they were judged on every seed', () => {
+  const { comparison, records } = syntheticComparison({ variants: ['random', 'p2c'], seeds: 2, buckets: 20 });
+  const page = (second: 'held' | 'not-judged') => {
+    const judged = records.map((record) => ({
+      ...record,
+      checks: record.checks.slice(0, 1).map((check) => ({ ...check, verdict: record.seed === 1 ? 'held' : second })),
+    }));
+    const [record] = judged;
+    if (record === undefined) throw new Error('no record');
+    return opening(scorecard(comparison, judged), record).text;
+  };
+  expect(page('held')).toContain('1 check held on every seed.');
+  expect(page('not-judged')).toContain('1 check held in every trial that had');
+});

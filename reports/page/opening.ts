@@ -81,8 +81,10 @@ function held(card: Scorecard): string {
   const shown = new Set(card.checks.filter((check) => check.expectedSeeds.length > 0).map((check) => check.id));
   const checks = new Set(card.checks.filter(({ id, held }) => held > 0 && !shown.has(id)).map((check) => check.id));
   const idle = new Set(card.checks.filter(({ id }) => !checks.has(id) && !shown.has(id)).map((check) => check.id));
+  const isPartly = card.checks.some(({ id, unjudgedSeeds }) => checks.has(id) && unjudgedSeeds.length > 0);
+  const where = isPartly ? 'in every trial that had something to judge' : 'on every seed';
   const parts = [
-    checks.size > 0 ? `${counted(checks.size, 'check')} held on every seed` : 'No check was judged',
+    checks.size > 0 ? `${counted(checks.size, 'check')} held ${where}` : 'No check was judged',
     ...(idle.size > 0 ? [`${idle.size} had nothing to judge`] : []),
   ];
   return `${parts.join('; ')}.`;

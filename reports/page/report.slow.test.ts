@@ -67,6 +67,8 @@ describe('report file', () => {
     expect(page).toContain('The same under every variant: never differs 3 ms.');
     expect(page).toContain('the median of the 2 that all these variants ran');
     expect(page).not.toContain('mean 7.77');
+    expect(page).not.toContain('after each fault');
+    expect(await readFile(written.path, 'utf8')).toContain('after each fault');
   });
 
   it('is listed with its verdict in the index, which skips other files', async () => {

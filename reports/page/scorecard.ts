@@ -3,7 +3,13 @@ import { answeringRow } from '../compare/answer.ts';
 import { counted, formatList, formatNumber, formatValue, inSentence, shorten } from '../compare/format.ts';
 import { describeUndecided } from '../compare/race.ts';
 import { describeStates } from '../compare/run-states.ts';
-import { isBest, type Scorecard, type ScorecardCell, type ScorecardRow } from '../compare/scorecard.ts';
+import {
+  differsFromBaseline,
+  isBest,
+  type Scorecard,
+  type ScorecardCell,
+  type ScorecardRow,
+} from '../compare/scorecard.ts';
 import { withColumns } from '../compare/standings.ts';
 import { formatDifference, formatMean, verdict } from '../compare/verdict.ts';
 import { type Html, html } from './html.ts';
@@ -52,12 +58,7 @@ function explain(card: Scorecard): string {
 function isInformative(row: ScorecardRow): boolean {
   const means = row.cells.map((cell) => cell.mean);
   if (means.every((mean) => mean === null)) return false;
-  return (
-    means.length === 1 ||
-    row.headline !== null ||
-    new Set(means).size > 1 ||
-    row.cells.some((cell) => cell.difference !== null && cell.difference.equal < cell.difference.pairs)
-  );
+  return means.length === 1 || row.headline !== null || new Set(means).size > 1 || row.cells.some(differsFromBaseline);
 }
 
 function omittedFigures(card: Scorecard): Html | null {

@@ -61,6 +61,7 @@ it('chooses the same seeds with any number of workers, and a fixed plan for a sh
   const result = await printed('--jobs', '1');
   expect(JSON.parse(result)).toMatchObject({
     answer: { best: ['fast'] },
+    undecided: null,
     comparison: { seeds: [1, 2, 3, 4], sequential: true },
   });
   expect(await printed('--jobs', '2')).toBe(result);

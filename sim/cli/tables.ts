@@ -69,6 +69,7 @@ export function plainResult(root: string, result: SessionResult) {
   const card = scorecard(result.comparison, result.records);
   return {
     answer: answerOf(card),
+    undecided: describeUndecided(card)[0] ?? null,
     comparison: result.comparison,
     complete: result.complete,
     folder: placeOf(root, result.folder),
@@ -91,7 +92,7 @@ function print(root: string, result: SessionResult, card: Scorecard, show: Show)
   for (const sentence of resemblance(result.comparison)) process.stdout.write(`${sentence}\n`);
   const ranks = standings(card);
   const table = ranks === null ? sideBySide(card, show) : rankingTable(card, ranks, show);
-  process.stdout.write(`${table}\n${table.includes('~') ? `${pc.dim(TILDE)}\n` : ''}`);
+  process.stdout.write(`${table}\n${table.includes('~') ? `${pc.dim(legend(ranks === null))}\n` : ''}`);
   const warning = closedLoopWarning(result.records);
   if (warning !== undefined) process.stdout.write(`${wrapped(warning)}\n`);
   for (const sentence of switchedOff(result.records)) process.stdout.write(`${sentence}\n`);
@@ -163,7 +164,9 @@ function standstillsIn(result: SessionResult): string[] {
   });
 }
 
-const TILDE = '~ may be chance, given the number of comparisons; [ ] is the 95 % interval of one comparison alone.';
+function legend(hasIntervals: boolean): string {
+  return `~ may be chance, given the number of comparisons${hasIntervals ? '; [ ] is the 95 % interval of one comparison alone' : ''}.`;
+}
 
 function difference(cell: ScorecardCell, row: ScorecardRow): string {
   const text = formatDifference(cell, row);
