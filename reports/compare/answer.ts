@@ -54,7 +54,7 @@ function decisive(rows: readonly ScorecardRow[], { fitness }: Scorecard): Scorec
   const missedBy = ({ figure }: ScorecardRow) => fitness.unfit.filter(({ missed }) => missed.includes(figure)).length;
   // Too few seeds for what is asked must not hand the decision to a cost, in which doing nothing wins.
   const isOpen = ({ figure, cells, unit }: ScorecardRow) => {
-    const means = cells.flatMap(({ mean }) => mean ?? []);
+    const means = cells.flatMap(({ rankedBy }) => rankedBy ?? []);
     const least = Math.min(...means);
     const margin = unit === 'fraction' ? SHARE_WITHIN : least * TIE_WITHIN;
     return fitness.asked.includes(figure) && Math.max(...means) > least + margin;
@@ -76,7 +76,7 @@ function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sc
   // A variant whose mean is nearer to a beaten one than to the leader is unbeaten only because its seeds scatter more.
   const beaten = candidates.find(isBeaten);
   const gap = (one?: string, other?: string) =>
-    Math.abs((cellOf(row, one)?.mean ?? 0) - (cellOf(row, other)?.mean ?? 0));
+    Math.abs((cellOf(row, one)?.rankedBy ?? 0) - (cellOf(row, other)?.rankedBy ?? 0));
   const best =
     beaten === undefined ? candidates : candidates.filter((variant) => gap(variant, leader) <= gap(variant, beaten));
   const bySplit = isSplit ? splitClaims(row, best, card) : [];

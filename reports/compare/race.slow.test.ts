@@ -1,7 +1,7 @@
 import seedrandom from 'seedrandom';
 import { expect, it } from 'vitest';
 import { comparisonJunit } from '../export/junit.ts';
-import { comparing } from '../testdata/comparing.ts';
+import { comparing, type Values } from '../testdata/comparing.ts';
 import { answeringRow, answerOf } from './answer.ts';
 import { LOOKS } from './certainty.ts';
 import { describeUndecided, nextRound, type Round } from './race.ts';
@@ -9,8 +9,12 @@ import { scorecard } from './scorecard.ts';
 import { verdict } from './verdict.ts';
 
 /** Races variants whose p99 on each seed is given. */
-function race(getP99Ms: Readonly<Record<string, readonly number[]>>, more: Parameters<typeof comparing>[1] = {}) {
-  const { comparison, records } = comparing({ getP99Ms }, more);
+function race(getP99Ms: Values, more: Parameters<typeof comparing>[1] = {}) {
+  return raceIn({ getP99Ms }, more);
+}
+
+function raceIn(...measured: Parameters<typeof comparing>) {
+  const { comparison, records } = comparing(...measured);
   const ran: Record<string, number> = {};
   for (let round: Round = { variants: comparison.variants, seeds: LOOKS[0].seeds }; ; ) {
     for (const variant of round.variants) ran[variant] = round.seeds;
@@ -44,13 +48,34 @@ it('spends further seeds on the close pair only, and prints no difference that d
   expect(card.rows[0]?.cells[2]).toMatchObject({ difference: null, judgement: 'worse' });
 });
 
-it('stops a variant that is a tenth behind on every seed, even if seeds differ by more, but not one that is 2 % behind', () => {
-  const hardness = around(20, 'seeds', 0.2);
-  const behind = (factor: number) => around(factor, `${factor}`, 0.002).map((each, i) => each * (hardness[i] ?? 0));
-  const equal = hardness.map((each, i) => each * (i % 2 === 0 ? 0.85 : 1.15));
-  const { ran } = race({ own: hardness, equal, close: behind(1.02), tenth: behind(1.1) }, { own: ['own'] });
-  expect(ran).toMatchObject({ own: ran['equal'], close: ran['equal'], tenth: 4 });
-  expect(ran['equal']).toBeGreaterThan(4);
+/** Values that follow seeds of which the first four are easy. */
+function times(factor: number, noise = 0.002): number[] {
+  return [40, 50, 42, 48, 70, 65, 60, 75, 62, 68].map((ms, i) => ms * factor * (1 + (i % 2 ? noise : -noise)));
+}
+
+it('runs a close loser on, whose mean over the easy seeds would look best', () => {
+  const { ran, best } = race({ a: times(1, 0), b: times(1, 0.01), close: times(1.1) });
+  expect(ran).toEqual({ a: 10, b: 10, close: 10 });
+  expect([...best].sort()).toEqual(['a', 'b']);
+});
+
+it('lets a stopped variant meet no objective that a better one missed on a later seed', () => {
+  const [a, b] = [around(20, 'a'), around(20, 'b').with(5, 120)];
+  const { card } = race({ a, b, far: around(80).with(5, 400) }, { slo });
+  expect(card.fitness.fit).toEqual(['a']);
+});
+
+it('runs a variant on that wins another figure, and names it', () => {
+  const getP99Ms = { a: around(20, 'a'), b: around(20, 'b'), far: around(80) };
+  const { card } = raceIn({ getP99Ms, putP99Ms: { a: times(1), b: times(1, 0.01), far: times(0.5, 0.005) } });
+  expect(verdict(card)).toContainEqual(expect.stringMatching(/^far beats a on put p99 by 50 %/));
+});
+
+it('takes the mean over fewer seeds for no difference in a figure that is the same on every seed', () => {
+  const getP99Ms = { a: around(20, 'a'), b: around(20, 'b'), far: around(80) };
+  const putP99Ms = { a: times(1), b: times(1), far: times(1) };
+  const { ran, card } = raceIn({ getP99Ms, putP99Ms }, { answeredBy: ['putP99Ms', 'getP99Ms'] });
+  expect([ran['far'], answeringRow(card)?.figure]).toEqual([4, 'getP99Ms']);
 });
 
 it('says which question the limit of seeds left open, and nothing if it was decided or the seeds were given', () => {

@@ -56,20 +56,27 @@ function stateOfRace(row: ScorecardRow, card: Scorecard) {
   return { rival, running, open: running.filter((cell) => !isSettled(cell, rival, row, card)) };
 }
 
+/** A close loser runs on: seeds differ in how hard they are, so its mean over fewer seeds could look better than its rival's. */
 function isOut(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
-  const mayWinByFitness = isFit(cell, card) && !isFit(rival, card);
-  return isDisqualified(cell, card) || (beats(rival, cell, row) && isFarBehind(cell, rival, row) && !mayWinByFitness);
+  const [low, high] = row.better === 'lower' ? [rival.most, cell.least] : [cell.most, rival.least];
+  const isFarBehind = low !== null && high !== null && low < high;
+  const staysIn =
+    isFit(cell, card) && (!isFit(rival, card) || skippedHardSeed(cell, card) || winsOtherFigure(cell, rival, card));
+  return isDisqualified(cell, card) || (isFarBehind && beats(rival, cell, row) && !staysIn);
 }
 
-/**
- * A close loser runs on: its mean over fewer seeds could take a wrong place in the ranking. The ranges of the two decide for figures
- * such as availability, where a small gap is a large one.
- */
-function isFarBehind(cell: ScorecardCell, rival: ScorecardCell, { better }: ScorecardRow): boolean {
-  const [low, high] = better === 'lower' ? [rival, cell] : [cell, rival];
-  const isBelow = (one: number | null, other: number | null, gap: number) =>
-    one !== null && other !== null && one + gap * Math.abs(one) < other;
-  return isBelow(low.most, high.least, 0) || isBelow(low.rankedBy, high.rankedBy, NEGLIGIBLE);
+/** Whether another variant first missed an objective on a seed that this one has not run. It may have met the objective by luck. */
+function skippedHardSeed({ trials }: ScorecardCell, { slos, seeds }: Scorecard): boolean {
+  return slos.some(({ failedSeeds: [first] }) => first !== undefined && seeds.indexOf(first) >= trials);
+}
+
+/** A variant that stopped early cannot be named as the winner of any figure. */
+function winsOtherFigure({ variant }: ScorecardCell, rival: ScorecardCell, { rows }: Scorecard): boolean {
+  return rows.some(
+    ({ headline, apart, leaders }) =>
+      headline !== null &&
+      apart.some(({ better, worse }) => better === variant && (worse === rival.variant || worse === leaders[0])),
+  );
 }
 
 /** Whether more seeds would not change what the answer says of this variant. */

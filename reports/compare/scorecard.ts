@@ -323,11 +323,11 @@ function partlySampled(variants: readonly string[], valuesOf: Measured['valuesOf
     .map(({ variant }) => variant);
 }
 
-/** The variants that have a sample, the best mean first. */
+/** The variants that have a sample, the best first. */
 export function rank(cells: readonly ScorecardCell[], better: Figure['better']): string[] {
   return cells
-    .flatMap(({ variant, mean }) => (mean === null ? [] : [{ variant, mean }]))
-    .sort((a, b) => (better === 'lower' ? a.mean - b.mean : b.mean - a.mean))
+    .flatMap(({ variant, rankedBy }) => (rankedBy === null ? [] : [{ variant, rankedBy }]))
+    .sort((a, b) => (better === 'lower' ? a.rankedBy - b.rankedBy : b.rankedBy - a.rankedBy))
     .map(({ variant }) => variant);
 }
 

@@ -87,7 +87,8 @@ function describeLeader(row: ScorecardRow, own: ScorecardCell, fit: readonly str
   const place = leader === undefined ? null : placeOf(leader, row);
   if (leader === undefined || place === null || place >= (placeOf(own, row) ?? 0)) return '';
   const among = place > 1 ? 'of those that did their job, ' : '';
-  return `; ${among}${shorten(leader.variant)} leads with ${formatValue(leader.mean, row.unit, leader.atLeast)}`;
+  const over = leader.trials < own.trials ? ` over its ${counted(leader.trials, 'seed')}` : '';
+  return `; ${among}${shorten(leader.variant)} leads with ${formatValue(leader.mean, row.unit, leader.atLeast)}${over}`;
 }
 
 function fewOrCount(names: readonly string[]): string {

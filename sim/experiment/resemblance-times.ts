@@ -7,8 +7,8 @@ type Latency = OperationRecord['latency'];
 export type ComparedTime = Resemblance['times'][number];
 
 /**
- * Simulated and logged times that differ by more than this factor do not describe the same cluster. Measured on web-day: disks twice
- * as slow (2.5 ms for an access, not 1.25) moved the lead of least-outstanding over random in p99 from 2.5 × to 15 ×.
+ * Simulated and logged times that differ by more than this factor do not describe the same cluster. Disks twice as slow can
+ * multiply the lead of a balancer: see `reports/README.md`.
  */
 export const FACTOR = 2;
 
