@@ -68,8 +68,8 @@ function decisive(rows: readonly ScorecardRow[], { fitness }: Scorecard): Scorec
 }
 
 function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Scorecard): Answer {
-  const { fit, unfit, isBeyondChance } = card.fitness;
-  const candidates = ranked(row, fit.length > 0 ? fit : card.variants);
+  const { fit, unfit, contenders, isBeyondChance } = card.fitness;
+  const candidates = ranked(row, contenders);
   const [leader] = candidates;
   const isBeaten = (variant: string) => row.apart.some(({ better, worse }) => better === leader && worse === variant);
   const isSplit = isBeyondChance && fit.length > 0 && unfit.length > 0;
@@ -189,7 +189,7 @@ function values(row: ScorecardRow, variants: readonly string[]): string {
   const shown = ranked(row, variants)
     .flatMap((name) => cellOf(row, name) ?? [])
     .slice(0, FEW);
-  const worst = shown.map((cell) => formatValue(worstOf(cell, row), row.unit));
+  const worst = shown.map((cell) => formatValue(worstOf(cell, row), row.unit, cell.atLeast));
   return `${inSentence(row.label)} ${formatList(shown.map((cell) => formatMean(cell, row.unit)))} (worst seed${shown.length === 1 ? '' : 's'} ${formatList(worst)})`;
 }
 

@@ -17,6 +17,16 @@ export function comparesRebalancers(records: readonly RunRecord[]): boolean {
   return records.some(({ variant }) => Object.keys(variant.settings).some((path) => path.includes('rebalancer')));
 }
 
+/** Whether a join or drain outlasted the traffic: it ended later, or not at all. */
+export function isStillMigrating({ figures, ledger, scenario }: RunRecord): boolean {
+  return (
+    figures['bytesMoved']?.atLeast === true ||
+    ledger.entries.some(
+      ({ cause, endMs }) => (cause === 'join' || cause === 'drain') && (endMs === null || endMs > scenario.durationMs),
+    )
+  );
+}
+
 /** Policies that were chosen and did nothing, by their own rule: a sentence for each variant and reason. */
 export function switchedOff(records: readonly RunRecord[]): readonly string[] {
   const sentences = records.flatMap(({ variant, switchedOff: found = [] }) =>

@@ -80,6 +80,8 @@ export function sloOutcomes(trials: Trials) {
         failedSeeds: failed.map(({ seed }) => seed),
         /** Seeds without a sample or without a record, which neither meet nor miss it. */
         unjudgedSeeds: samples.filter(({ value }) => value === null).map(({ seed }) => seed),
+        /** Whether the end of a run cut the figure short, so that the worst value is a lower bound. */
+        atLeast: max !== null && records.some((record) => record.figures[slo.figure]?.atLeast === true),
         worst: values.length === 0 ? null : max !== null ? Math.max(...values) : Math.min(...values),
       };
     });

@@ -20,6 +20,8 @@ export interface Fitness {
     /** The share of its seeds on which it failed. */
     readonly failedShare: number;
   }[];
+  /** The variants that may lead: the fit ones. If there are none, those that at least began to move data. */
+  readonly contenders: readonly string[];
   /** Whether the split into fit and unfit is significant. That shows that some variants differ, not that each unfit one does. */
   readonly isBeyondChance: boolean;
 }
@@ -38,10 +40,11 @@ export function fitnessOf(trials: Trials, slos: readonly SloOutcome[]): Fitness 
       if (record.checks.some(isViolated)) return 'violated a check';
       if (record.checks.some(({ verdict }) => verdict === 'violated')) return 'violated a check as expected';
       if ((record.figures['lostPartitions']?.value ?? 0) > 0) return 'lost data';
+      if (movedNothing(trials, variant, i)) return 'moved nothing';
       const open = asked.find(
         (figure) => record.figures[figure]?.atLeast === true || isMissing(trials, figure, variant, i),
       );
-      return open === undefined ? '' : 'never finished';
+      return open === undefined ? '' : 'did not finish';
     });
     const missed = own.filter(({ failedSeeds }) => failedSeeds.length > 0).map(({ figure }) => figure);
     return { variant, missed, reasons, failedShare: reasons.filter(Boolean).length / records.filter(Boolean).length };
@@ -52,14 +55,23 @@ export function fitnessOf(trials: Trials, slos: readonly SloOutcome[]): Fitness 
   const absent = (variants: readonly string[], seed: number) =>
     variants.filter((name) => !trials.at(name, seed)).length;
   const absentOn = trials.seeds.map((seed) => ({ all: absent(trials.variants, seed), spared: absent(fit, seed) }));
+  const began = trials.variants.filter((variant) => !trials.seeds.some((_, i) => movedNothing(trials, variant, i)));
   return {
     asked,
     fit,
+    contenders: [fit, began].find(({ length }) => length > 0) ?? trials.variants,
     unfit: failures
       .filter((each) => !isFit(each))
       .map(({ reasons, ...each }) => ({ ...each, why: reasons.find((reason) => reason !== '') ?? '' })),
     isBeyondChance: chanceOfSparing(trials.variants.length, fit.length, failedOn, absentOn) <= FITNESS_ERROR,
   };
+}
+
+/** Unless the scenario names other figures, a change of members is part of the job: doing nothing would win by latency and cost. */
+function movedNothing(trials: Trials, variant: string, seed: number): boolean {
+  const record = trials.of(variant)[seed];
+  if (record?.ledger.leastBytes == null || record.scenario.answeredBy !== undefined) return false;
+  return isMissing(trials, 'bytesMovedOverLeast', variant, seed);
 }
 
 /** A figure that only others have: nothing moved, so nothing ended. */

@@ -2,6 +2,7 @@ import { groupBy, meanOf } from '../../sim/collections.ts';
 import type { Comparison, Figure, RunRecord } from '../../sim/record/schema.ts';
 import { type AreApart, apartBeyondChance, ERROR, type Measured } from './certainty.ts';
 import { type Expectations, expectationsOf } from './expectations.ts';
+import { isStillMigrating } from './explanations.ts';
 import { type CheckOutcome, checkOutcomes, type SloOutcome, sloOutcomes } from './failures.ts';
 import { FITNESS_ERROR, type Fitness, fitnessOf } from './fitness.ts';
 import { headlineFigures } from './headline.ts';
@@ -32,7 +33,7 @@ export interface ScorecardCell {
   readonly interval: { readonly low: number; readonly high: number } | null;
   readonly least: number | null;
   readonly most: number | null;
-  /** To the baseline variant, paired by seed; null for the baseline itself and where no seed has a sample of both. */
+  /** To the baseline variant, paired by seed; null for the baseline itself, where no seed has a sample of both, and where it is not known. */
   readonly difference: PairedDifference | null;
   readonly judgement: Judgement;
   /** Seeds on which this variant was better (worse) than the baseline. */
@@ -82,6 +83,8 @@ export interface Scorecard {
   readonly isSequential: boolean;
   /** Variants that `seeds: 'auto'` stopped early. Their means are over fewer seeds. */
   readonly dropped: readonly string[];
+  /** Variants under which a join or drain outlasted the traffic, on any seed. */
+  readonly stillMigrating: readonly string[];
   readonly rows: readonly ScorecardRow[];
   readonly fitness: Fitness;
   /** Groups of variants whose runs are identical on every seed, event by event. */
@@ -108,9 +111,9 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
   const asksForOwn = comparison.own.includes(trials.baseline);
   const isExpectedToFail = (variant: string) => expectations.shown.some((wrong) => wrong.variant === variant);
   const alike = identicalGroups(trials);
-  const eligible = (
-    fitness.fit.length > 0 ? fitness.fit : trials.variants.filter((variant) => !isExpectedToFail(variant))
-  ).filter((variant) => !isCopy(variant, alike, trials.baseline));
+  const eligible = fitness.contenders
+    .filter((variant) => fitness.fit.length > 0 || !isExpectedToFail(variant))
+    .filter((variant) => !isCopy(variant, alike, trials.baseline));
   const error = slos.length + fitness.unfit.length > 0 ? ERROR - FITNESS_ERROR : ERROR;
   return {
     scenario: comparison.scenario,
@@ -120,6 +123,7 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
     seeds: trials.seeds,
     isSequential: trials.isSequential,
     dropped: trials.dropped,
+    stillMigrating: trials.variants.filter((variant) => trials.ran(variant).some(isStillMigrating)),
     rows: compareFigures(trials, eligible, pairsOf(trials, asksForOwn), error, fitness),
     fitness,
     alike,
@@ -225,6 +229,9 @@ function compareFigure(
 ): ScorecardRow {
   const leastNeeded = LEAST_NEEDED[key] ?? Number.NEGATIVE_INFINITY;
   const didLess = (variant: string) => valuesOf(variant).some((value) => value !== null && value < leastNeeded);
+  // A lower bound that is below another value does not show that the true value is.
+  const isKnown = (one: string, other: string) =>
+    !isCutShort(trials, key, one, other) && !isCutShort(trials, key, other, one);
   const complete = trials.variants.filter((variant) => !trials.dropped.includes(variant)).map(valuesOf);
   const cells = trials.variants.map((variant): ScorecardCell => {
     const samples = valuesOf(variant).filter((value) => value !== null);
@@ -243,9 +250,12 @@ function compareFigure(
       least: samples.length === 0 ? null : Math.min(...samples),
       most: samples.length === 0 ? null : Math.max(...samples),
       // A difference over fewer seeds would not fit the two means that are printed beside it.
-      difference: trials.dropped.includes(variant) ? null : difference,
+      difference: trials.dropped.includes(variant) || !isKnown(trials.baseline, variant) ? null : difference,
       judgement:
-        areApart(key, trials.baseline, variant) && !didLess(variant) && !didLess(trials.baseline)
+        areApart(key, trials.baseline, variant) &&
+        isKnown(trials.baseline, variant) &&
+        !didLess(variant) &&
+        !didLess(trials.baseline)
           ? judge(difference, figure.better)
           : 'unsure',
       wins: { lower, higher, neither: 0 }[figure.better],
@@ -254,7 +264,7 @@ function compareFigure(
   });
 
   const apart = pairs.flatMap(([one, other]) => {
-    if (didLess(one) || didLess(other)) return [];
+    if (didLess(one) || didLess(other) || !isKnown(one, other)) return [];
     const judgement = areApart(key, one, other)
       ? judge(pairedDifference(valuesOf(one), valuesOf(other)), figure.better)
       : 'unsure';
@@ -297,6 +307,14 @@ function compareFigure(
         ? null
         : { variant: first, over: second, difference: lead },
   };
+}
+
+/** Whether on some seed one variant has the lower value only as a lower bound. */
+function isCutShort({ seeds, at }: Trials, figure: string, one: string, other: string): boolean {
+  return seeds.some((seed) => {
+    const [ours, theirs] = [at(one, seed)?.figures[figure], at(other, seed)?.figures[figure]];
+    return ours?.atLeast === true && ours.value !== null && ours.value < (theirs?.value ?? ours.value);
+  });
 }
 
 function identicalGroups({ variants, of }: Trials): (readonly string[])[] {

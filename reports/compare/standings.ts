@@ -75,18 +75,17 @@ function placeIn(row: ScorecardRow, { baseline, seeds, dropped, fitness }: Score
     ...(out.length === 0 ? [] : [`${fewOrCount(out.map((variant) => shorten(variant)))} ${whys} and stopped early`]),
   ];
   const judged = seeds.length > 1 && equals < sampled.length - 1 ? `: ${sure.join('; ')}` : '';
-  return `${stands}${judged}${describeLeader(row, own, fitness.fit)}`;
+  return `${stands}${judged}${describeLeader(row, own, fitness)}`;
 }
 
-/** The first variant that did its job, if it is ahead of `own`. */
-function describeLeader(row: ScorecardRow, own: ScorecardCell, fit: readonly string[]): string {
-  const leader = cellOf(
-    row,
-    ranked(row).find((variant) => fit.length === 0 || fit.includes(variant)),
-  );
+/** The first variant that did its job and lacks no sample, if it is ahead of `own`. */
+function describeLeader(row: ScorecardRow, own: ScorecardCell, { fit, contenders }: Scorecard['fitness']): string {
+  const leader = ranked(row)
+    .map((variant) => cellOf(row, variant))
+    .find((cell) => cell && cell.samples === cell.trials && contenders.includes(cell.variant));
   const place = leader === undefined ? null : placeOf(leader, row);
   if (leader === undefined || place === null || place >= (placeOf(own, row) ?? 0)) return '';
-  const among = place > 1 ? 'of those that did their job, ' : '';
+  const among = place === 1 ? '' : `of those that ${fit.length > 0 ? 'did their job' : 'can be compared'}, `;
   const over = leader.trials < own.trials ? ` over its ${counted(leader.trials, 'seed')}` : '';
   return `; ${among}${shorten(leader.variant)} leads with ${formatValue(leader.mean, row.unit, leader.atLeast)}${over}`;
 }

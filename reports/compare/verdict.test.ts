@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
+import { answerOf } from './answer.ts';
 import { isBest, scorecard } from './scorecard.ts';
 import { failures, formatDifference, verdict } from './verdict.ts';
 
@@ -269,5 +270,56 @@ describe('scorecard', () => {
     const { comparison, records } = comparing({ ring: [1] });
     expect(() => scorecard({ ...comparison, scenario: 'other' }, records)).toThrow('found scenario "web-day"');
     expect(() => scorecard(comparison, [])).toThrow('at least one');
+  });
+});
+
+describe('moves for a change of members', () => {
+  /** Each variant's get p99 and the bytes that it moved, of 100 that a join needs; a lower bound if it is in `unfinished`. */
+  function joining(variants: Record<string, [p99: number, moved: number]>, unfinished: string[] = []) {
+    const p99s = Object.entries(variants).map(([name, [ms]], i) => [
+      name,
+      [1, 2, 3, 4, 5, 6].map((s) => ms + s / (9 + i)),
+    ]);
+    const { comparison, records } = comparing(Object.fromEntries(p99s));
+    const changed = records.map((record): RunRecord => {
+      const { name } = record.variant;
+      const moved = (variants[name]?.[1] ?? 0) * (1 + record.seed / 1_000);
+      const bound = { better: 'lower', ...(unfinished.includes(name) ? ({ atLeast: true } as const) : {}) } as const;
+      return {
+        ...record,
+        ledger: { ...record.ledger, leastBytes: 100 },
+        figures: {
+          ...record.figures,
+          bytesMoved: { label: 'Bytes copied', unit: 'bytes', value: moved, ...bound },
+          bytesMovedOverLeast: { label: 'Over the least', unit: 'ratio', value: moved / 100 || null, ...bound },
+        },
+      };
+    });
+    return scorecard(comparison, changed);
+  }
+
+  it('let no variant win that moved nothing', () => {
+    const card = joining({ slow: [30, 100], gentle: [20, 100], idle: [10, 0] });
+    expect(card.fitness.unfit).toMatchObject([{ variant: 'idle', why: 'moved nothing' }]);
+    expect(answerOf(card).best).toEqual(['gentle']);
+  });
+
+  it('let no lower bound beat another value, and name the variant that did not finish', () => {
+    const variants = { done: [20, 120], cut: [20, 105] } satisfies Parameters<typeof joining>[0];
+    const bytes = (unfinished: string[]) =>
+      joining(variants, unfinished).rows.find(({ figure }) => figure === 'bytesMoved');
+    expect(bytes([])?.best).toBe('cut');
+    expect(bytes(['done'])?.best).toBe('cut');
+    expect(bytes(['cut'])).toMatchObject({ best: null, cells: [{}, { difference: null, judgement: 'unsure' }] });
+    expect(verdict(joining(variants, ['cut']))).toContainEqual(
+      expect.stringContaining('outlasted the traffic under cut,'),
+    );
+  });
+
+  it('give a missed objective as a lower bound where it is one', () => {
+    const { comparison, records } = comparing({ a: [60, 61, 62, 63], b: [90, 92, 91, 94] }, { max: 50 });
+    for (const { figures } of records) Object.assign(figures['getP99Ms'] ?? {}, { atLeast: true });
+    const card = scorecard(comparison, records);
+    expect(failures(card)[0]).toMatch(/a \(≥\s63\sms at worst/);
   });
 });

@@ -31,7 +31,7 @@ export function verdict(card: Scorecard): string[] {
   if (card.variants.length === 1) return [...wrong, ...rows.map((row) => alone(row, card))];
   // If all variants are identical, the answer says so already.
   if (card.alike.some(({ length }) => length === card.variants.length)) return wrong;
-  const notes = [...card.alike.map(describeIdentical), ...describeDropped(card)];
+  const notes = [...card.alike.map(describeIdentical), ...describeUnfinished(card), ...describeDropped(card)];
   if (asksForRank(card)) return [...wrong, ...standingOfBaseline(card, standings(card)?.figures ?? rows), ...notes];
   // A single sound variant among deliberately broken ones has no rival.
   const sound = rows.filter(({ lead }) => shown.length === 0 || lead !== null);
@@ -41,6 +41,13 @@ export function verdict(card: Scorecard): string[] {
     row.cells.some(({ variant, judgement }) => variant === row.leaders[0] && judgement === 'better');
   const ordered = [...sound.filter(decided), ...sound.filter((row) => !decided(row))];
   return [...wrong, ...ordered.map((row) => sentence(row, card)), ...notes];
+}
+
+/** The slowest mover would otherwise seem the gentlest. */
+function describeUnfinished({ stillMigrating }: Scorecard): string[] {
+  if (stillMigrating.length === 0) return [];
+  const names = formatSome(stillMigrating.map((variant) => shorten(variant)));
+  return [`A join or drain outlasted the traffic under ${names}, so latencies show only a part of its cost`];
 }
 
 /** One sentence for each number of seeds after which variants were stopped. */
@@ -131,7 +138,7 @@ function misses(card: Scorecard): string[] {
       .filter((slo) => slo.failedSeeds.length > 0)
       .map(
         (slo) =>
-          `${shorten(slo.variant)} (${formatValue(slo.worst, slo.unit)} at worst, on ${slo.failedSeeds.length} of ${slo.failedSeeds.length + slo.metSeeds} seeds${slo.unjudgedSeeds.length > 0 ? `, ${noSample(slo)}` : ''})`,
+          `${shorten(slo.variant)} (${formatValue(slo.worst, slo.unit, slo.atLeast)} at worst, on ${slo.failedSeeds.length} of ${slo.failedSeeds.length + slo.metSeeds} seeds${slo.unjudgedSeeds.length > 0 ? `, ${noSample(slo)}` : ''})`,
       );
     const met = same.filter(metThroughout).map((slo) => shorten(slo.variant));
     const open = same
@@ -182,16 +189,18 @@ function sentence(row: ScorecardRow, card: Scorecard): string {
   return [standing(row, card), passedOver(row, card), withoutSample(row, card)].filter(Boolean).join('; ');
 }
 
-/** Variants that the table shows ahead of the runner-up, but that did not do their job. */
-function passedOver(row: ScorecardRow, { fitness }: Scorecard): string {
-  const second = cellOf(row, row.lead?.over)?.mean;
-  if (second == null || fitness.fit.length === 0) return '';
-  const ahead = fitness.unfit.filter(({ variant }) => {
-    const mean = cellOf(row, variant)?.mean;
-    return mean != null && (row.better === 'lower' ? mean < second : mean > second);
-  });
+/** Variants that are ahead of the runner-up, but that did not do their job or stopped early. */
+function passedOver(row: ScorecardRow, { fitness, dropped }: Scorecard): string {
+  const second = cellOf(row, row.lead?.over)?.rankedBy;
+  if (second == null) return '';
+  const unfit = fitness.unfit.filter(({ variant }) => !fitness.contenders.includes(variant));
   return formatSome(
-    ahead.map(({ variant, why }) => `${shorten(variant)} (${formatMean(cellOf(row, variant), row.unit)}) ${why}`),
+    row.cells.flatMap((cell) => {
+      const { variant, rankedBy } = cell;
+      const why = unfit.find((each) => each.variant === variant)?.why ?? (dropped.includes(variant) && 'stopped early');
+      const isAhead = rankedBy !== null && (row.better === 'lower' ? rankedBy < second : rankedBy > second);
+      return why && isAhead ? `${shorten(variant)} (${formatMean(cell, row.unit)}) ${why}` : [];
+    }),
   );
 }
 
@@ -217,6 +226,8 @@ function standing(row: ScorecardRow, card: Scorecard): string {
   const name = (variant: string): string => shorten(variant);
   const mean = (variant: string): string => formatMean(cellOf(row, variant), row.unit);
   if (row.cells.every(({ atLeast }) => atLeast)) return `${row.label}: no variant finished on every seed`;
+  if (row.best === null && cellOf(row, leader)?.atLeast)
+    return `No winner is named on ${what}: ${name(leader)} (${mean(leader)}) did not finish on every seed`;
   const { lead } = row;
   if (lead === null) {
     const unranked = card.fitness.unfit
@@ -262,6 +273,8 @@ function standing(row: ScorecardRow, card: Scorecard): string {
   const seeds = `over ${difference.pairs} seeds`;
   if (row.cells.every((cell) => cell.mean === row.cells[0]?.mean))
     return `${row.label} is a tie: ${mean(leader)} under every variant`;
+  if (row.cells.every((cell) => cell.rankedBy === row.cells[0]?.rankedBy))
+    return `${row.label} is a tie: every variant has the same on the seeds that it ran`;
   if (difference.equal === difference.pairs && row.leaders.every((variant) => mean(variant) === mean(leader))) {
     // Those that did not do their job don't lead, but may have the same value.
     const equals = row.cells.filter(({ variant }) => mean(variant) === mean(leader));

@@ -22,12 +22,12 @@ export function comparisonJunit(cards: readonly Scorecard[]): string {
       if (violatedSeeds.length > 0) fail(test, `violated on ${formatSeeds(violatedSeeds)}: ${detail} ${witness}`, kind);
       else if (held + expectedSeeds.length === 0) test.skipped();
     }
-    for (const { variant, label, unit, min, max, worst, failedSeeds, metSeeds } of card.slos) {
+    for (const { variant, label, unit, min, max, worst, atLeast, failedSeeds, metSeeds } of card.slos) {
       const limit = (words: string, value: number | null) =>
         value === null ? '' : ` ${words} ${formatValue(value, unit)}`;
       const test = caseOf(variant, `${label}${limit('at least', min)}${limit('at most', max)}`);
       if (failedSeeds.length > 0)
-        fail(test, `missed on ${formatSeeds(failedSeeds)}: at worst ${formatValue(worst, unit)}`, 'objective');
+        fail(test, `missed on ${formatSeeds(failedSeeds)}: at worst ${formatValue(worst, unit, atLeast)}`, 'objective');
       else if (metSeeds === 0) test.skipped();
     }
   }

@@ -126,7 +126,7 @@ function objectives(shown: ScorecardRow, order: readonly ScorecardCell[], card: 
     const missed = found.failedSeeds.length;
     const isPartly = missed > 0 && judged > 1;
     const open = found.unjudgedSeeds.length > 0 ? noSample(found) : '';
-    return html`<td class="${missed > 0 ? 'bad' : metThroughout(found) ? 'good' : ''}">${missed > 0 ? 'missed' : 'met'} ${formatValue(found.worst, found.unit)}${isPartly ? html` <small>${shareMissed(found)}</small>` : null}${open === '' ? null : html`<br><small>${open}</small>`}</td>`;
+    return html`<td class="${missed > 0 ? 'bad' : metThroughout(found) ? 'good' : ''}">${missed > 0 ? 'missed' : 'met'} ${formatValue(found.worst, found.unit, found.atLeast)}${isPartly ? html` <small>${shareMissed(found)}</small>` : null}${open === '' ? null : html`<br><small>${open}</small>`}</td>`;
   };
   return html`<div class="scroll" tabindex="0" role="region" aria-label="Objectives"><table class="objectives"><thead><tr><th class="text">Objective</th>${columns.map((slo) => html`<th>${shorten(slo.label, 60)}<small>${formatLimits(slo.max, slo.min, slo.unit)}</small></th>`)}</tr></thead><tbody>
 ${order.map(({ variant }) => html`<tr><th class="text" scope="row">${shorten(variant, 28)}</th>${columns.map((column) => outcome(column, variant))}</tr>`)}</tbody></table>

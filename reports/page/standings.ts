@@ -22,6 +22,7 @@ function remark(variant: string, card: Scorecard): Html | null {
 function standing(row: ScorecardRow, variant: string): Html {
   const cell = cellOf(row, variant);
   if (cell === undefined) return html`<td></td>`;
-  const place = placeOf(cell, row);
-  return html`<td class="${cell.judgement}"><span class="value">${place === null ? null : html`<span class="place">${place}. </span>`}${formatMean(cell, row.unit)}</span><span class="delta">${formatDifference(cell, row)}</span></td>`;
+  const isPartial = cell.samples > 0 && cell.samples < cell.trials;
+  const place = isPartial ? null : placeOf(cell, row);
+  return html`<td class="${cell.judgement}"><span class="value">${place === null ? null : html`<span class="place">${place}. </span>`}${formatMean(cell, row.unit)}</span><span class="delta">${isPartial ? `a sample on ${cell.samples} of ${cell.trials} seeds` : formatDifference(cell, row)}</span></td>`;
 }

@@ -22,6 +22,9 @@ export interface Measured extends Pick<RunRecord, 'operations' | 'phases' | 'imb
   readonly hasThinBuckets: boolean;
   /** Evenness of the data that the cluster map assigns to the nodes when the traffic ends. */
   readonly ownedPeakToMean: number | null;
+  /** Whether a join or a drain was unfinished when the traffic ended, and when the run did. */
+  readonly migratesAtEnd: boolean;
+  readonly migratesAtClose: boolean;
   /** Sum over nodes of the measured time in which each was hot. */
   readonly hotNodeMs: number;
   readonly redundancy: ReducedTimes;
@@ -85,7 +88,7 @@ export const FIGURES: readonly FigureRule[] = [
     ratio(lookups.cached, lookups.reads),
   ),
   rule('bytesMoved', 'Bytes copied between nodes, until whole again', 'bytes', 'lower', (run) =>
-    run.movedBytes(MOVE_CAUSES),
+    soFar(run, run.movedBytes(MOVE_CAUSES)),
   ),
   rule('bytesMovedOverLeast', 'Bytes moved, over the least needed', 'ratio', 'lower', movedOverLeast),
   rule('timeToBalanceMs', 'Longest time to balance', 'ms', 'lower', timeToBalanceMs),
@@ -143,9 +146,14 @@ function rule(
 }
 
 /** Null if nothing moved; otherwise a variant that never rebalances would win. */
-function movedOverLeast(run: Measured): number | null {
+function movedOverLeast(run: Measured): number | AtLeast | null {
   const moved = run.movedBytes(MEMBERSHIP_CAUSES);
-  return moved === 0 ? null : ratio(moved, run.ledger.leastBytes ?? 0);
+  return soFar(run, moved === 0 ? null : ratio(moved, run.ledger.leastBytes ?? 0));
+}
+
+/** A run ends once the cluster is whole, which it also is between two waves of moves. */
+function soFar({ migratesAtClose }: Measured, moved: number | null): number | AtLeast | null {
+  return migratesAtClose && moved !== null ? { atLeast: moved } : moved;
 }
 
 function total(run: Measured): RunRecord['operations'][number] | undefined {

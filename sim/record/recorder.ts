@@ -73,6 +73,7 @@ export class Recorder {
   readonly #history: ClusterHistory;
   readonly #gauges: GaugeSource;
   #ownedPeakToMean: number | null = null;
+  #migratesAtEnd = false;
   #bucket = 0;
   #nextMs = Number.POSITIVE_INFINITY;
   readonly #warmupMs: number;
@@ -180,6 +181,8 @@ export class Recorder {
       wholeRun: wholeRun(this.#nodeSeries.map((series) => series.total(this.#endMs - measuredFromMs))),
       hasThinBuckets: this.#hasThinBuckets,
       ownedPeakToMean: this.#ownedPeakToMean,
+      migratesAtEnd: this.#migratesAtEnd,
+      migratesAtClose: this.#history.isMigrating,
       hotNodeMs: this.#hotspots.hotNodeMs,
       attempts: this.#attempts,
       attempted: this.#attempted,
@@ -253,8 +256,10 @@ export class Recorder {
     const isMeasured = this.buckets.startMs(this.#bucket) >= this.#warmupMs;
     for (const series of this.#nodeSeries) series.closeBucket(this.#bucket, atMs, isMeasured);
     this.#bucket++;
-    if (this.#bucket === this.buckets.count)
+    if (this.#bucket === this.buckets.count) {
       this.#ownedPeakToMean = ownedPeakToMean(this.#table.data, this.#gauges, this.#history.partitions);
+      this.#migratesAtEnd = this.#history.isMigrating;
+    }
     this.#history.startBucket(this.#bucket);
   }
 

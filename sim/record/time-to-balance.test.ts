@@ -28,6 +28,7 @@ function waited(
     },
     buckets: new Buckets(10_000, 1_000),
     durationMs: 10_000,
+    migratesAtEnd: false,
   } satisfies BalanceInput);
 }
 

@@ -8,11 +8,14 @@ const BAND = 0.1;
 /** Share of the added imbalance that must be removed: a rebalancer that merely stops has not balanced anything. */
 const EVENED = 0.5;
 
-export type BalanceInput = Pick<Measured, 'imbalance' | 'ledger' | 'faults' | 'buckets' | 'durationMs'>;
+export type BalanceInput = Pick<
+  Measured,
+  'imbalance' | 'ledger' | 'faults' | 'buckets' | 'durationMs' | 'migratesAtEnd'
+>;
 
 /**
  * Longest time in ms from a join, a drain or another fault until the last bytes that moved after it have arrived; a fault during these moves
- * extends the time. A lower bound if bytes still move at the end of the run, or if stored bytes are still as uneven as the faults left them.
+ * extends the time. A lower bound if a move, join or drain is unfinished at the end of the run, or if stored bytes are still as uneven as the faults left them.
  * 0 if nothing had to move; null without faults, or if nothing was stored before.
  */
 export function timeToBalanceMs(run: BalanceInput): number | AtLeast | null {
@@ -38,7 +41,7 @@ export function timeToBalanceMs(run: BalanceInput): number | AtLeast | null {
     if (last >= 0) longestMs = Math.max(longestMs, buckets.startMs(from + last + 1) - sinceMs);
     if (to > from) moving = last >= 0 && from + last + 1 === to;
   }
-  if (isMovingAt(run, durationMs)) return { atLeast: Math.max(longestMs, durationMs - sinceMs) };
+  if (run.migratesAtEnd || isMovingAt(run, durationMs)) return { atLeast: Math.max(longestMs, durationMs - sinceMs) };
   const levels = imbalance.storedPeakToMean.map((level) => level ?? usual);
   const most = levels.slice(firstBucket).reduce((a, b) => Math.max(a, b), usual);
   const limit = Math.max(usual * (1 + BAND), most - EVENED * (most - usual));

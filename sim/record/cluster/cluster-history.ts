@@ -1,4 +1,4 @@
-import type { Membership, PartitionEntry } from '../../algorithms/cluster-map.ts';
+import type { ClusterMap, Membership, PartitionEntry } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
@@ -30,6 +30,7 @@ export class ClusterHistory {
   readonly #losses = new ReportedLosses();
   #elections = 0;
   #epoch = -1;
+  #map: ClusterMap | undefined;
 
   constructor(
     table: NodeTable,
@@ -48,12 +49,22 @@ export class ClusterHistory {
     return this.#truth.partitions;
   }
 
+  /** Whether a running node has yet to get its share, or to be emptied. Moves come in waves, so none may be open just now. */
+  get isMigrating(): boolean {
+    const holds = (id: NodeId) => this.partitions.some(({ replicas }) => replicas.includes(id));
+    return (this.#map?.nodes ?? []).some(
+      ({ id, membership, liveness }) =>
+        liveness === 'up' && (membership === 'joining' || (membership === 'draining' && holds(id))),
+    );
+  }
+
   onEvent(id: NodeId, event: ClusterEvent, nowMs: number): void {
     switch (event.kind) {
       case 'epoch':
         // Each epoch counts once, however many nodes install it.
         if (event.map.epoch > this.#epoch) {
           this.#epoch = event.map.epoch;
+          this.#map = event.map;
           this.#epochs.add({ atMs: roundTime(nowMs), epoch: this.#epoch, why: event.why });
         }
         this.#truth.setMap(event.map);

@@ -10,7 +10,9 @@ const options = z.strictObject({
     .min(0)
     .max(20)
     .default(12)
-    .describe('The ring has 2^partPower rows, ideally the store’s partitions; partition p has row p modulo that.'),
+    .describe(
+      'The ring has 2^partPower rows, ideally the store’s partitions; partition p has row p modulo that. With many more rows than partitions, a change of members may move none of those in use.',
+    ),
   replicas: z
     .int()
     .min(1)
