@@ -22,9 +22,11 @@ export interface Measured extends Pick<RunRecord, 'operations' | 'phases' | 'imb
   readonly hasThinBuckets: boolean;
   /** Evenness of the data that the cluster map assigns to the nodes when the traffic ends. */
   readonly ownedPeakToMean: number | null;
-  /** Whether a join or a drain was unfinished when the traffic ended, and when the run did. */
-  readonly migratesAtEnd: boolean;
-  readonly migratesAtClose: boolean;
+  /** By bucket: whether a join or drain was unfinished at its end. Moves come in waves, so none may have been open then. */
+  readonly migrating: readonly boolean[];
+  /** Whether the moves for a change of members or weights were unfinished when the run ended. */
+  readonly hasMovesLeft: boolean;
+  readonly isReweighted: boolean;
   /** Sum over nodes of the measured time in which each was hot. */
   readonly hotNodeMs: number;
   readonly redundancy: ReducedTimes;
@@ -88,31 +90,18 @@ export const FIGURES: readonly FigureRule[] = [
     ratio(lookups.cached, lookups.reads),
   ),
   rule('bytesMoved', 'Bytes copied between nodes, until whole again', 'bytes', 'lower', (run) =>
-    soFar(run, run.movedBytes(MOVE_CAUSES)),
+    soFar(run.movedBytes(MOVE_CAUSES), run.hasMovesLeft),
   ),
   rule('bytesMovedOverLeast', 'Bytes moved, over the least needed', 'ratio', 'lower', movedOverLeast),
   rule('timeToBalanceMs', 'Longest time to balance', 'ms', 'lower', timeToBalanceMs),
-  rule(
-    'timeToFullRedundancyMs',
-    'Loss of redundancy to full again, longest',
-    'ms',
-    'lower',
-    ({ redundancy: { longestUnderReplicatedMs: longestMs, stillUnderReplicated } }) =>
-      stillUnderReplicated && longestMs !== null ? { atLeast: longestMs } : longestMs,
+  rule('timeToFullRedundancyMs', 'Loss of redundancy to full again, longest', 'ms', 'lower', ({ redundancy }) =>
+    soFar(redundancy.longestUnderReplicatedMs, redundancy.stillUnderReplicated),
   ),
-  rule(
-    'underReplicatedSeconds',
-    'Time under-replicated',
-    's',
-    'lower',
-    (run) => run.redundancy.underReplicatedMs / 1000,
+  rule('underReplicatedSeconds', 'Time under-replicated', 's', 'lower', ({ redundancy }) =>
+    soFar(redundancy.underReplicatedMs / 1000, redundancy.endedUnderReplicated),
   ),
-  rule(
-    'unavailableSeconds',
-    'Time with a partition unavailable',
-    's',
-    'lower',
-    (run) => run.redundancy.unavailableMs / 1000,
+  rule('unavailableSeconds', 'Time with a partition unavailable', 's', 'lower', ({ redundancy }) =>
+    soFar(redundancy.unavailableMs / 1000, redundancy.endedUnavailable),
   ),
   rule('lostPartitions', 'Partitions with lost data', 'count', 'lower', (run) => run.redundancy.lostPartitions),
   rule('elections', 'Metadata leader elections', 'count', 'lower', (run) => run.elections),
@@ -147,13 +136,13 @@ function rule(
 
 /** Null if nothing moved; otherwise a variant that never rebalances would win. */
 function movedOverLeast(run: Measured): number | AtLeast | null {
-  const moved = run.movedBytes(MEMBERSHIP_CAUSES);
-  return soFar(run, moved === 0 ? null : ratio(moved, run.ledger.leastBytes ?? 0));
+  // Moves for new weights have the cause `load`.
+  const moved = run.movedBytes(run.isReweighted ? [...MEMBERSHIP_CAUSES, 'load'] : MEMBERSHIP_CAUSES);
+  return soFar(moved === 0 ? null : ratio(moved, run.ledger.leastBytes ?? 0), run.hasMovesLeft);
 }
 
-/** A run ends once the cluster is whole, which it also is between two waves of moves. */
-function soFar({ migratesAtClose }: Measured, moved: number | null): number | AtLeast | null {
-  return migratesAtClose && moved !== null ? { atLeast: moved } : moved;
+function soFar(value: number | null, isCutShort: boolean): number | AtLeast | null {
+  return isCutShort && value !== null ? { atLeast: value } : value;
 }
 
 function total(run: Measured): RunRecord['operations'][number] | undefined {

@@ -51,6 +51,8 @@ export interface RecorderEnd {
   readonly switchedOff?: RunRecord['switchedOff'];
   /** Least bytes that the changes of membership had to move; null where there were none. */
   readonly leastBytes: number | null;
+  /** Whether the leader still planned moves for such a change, or for new weights. */
+  readonly hasMovesLeft?: boolean;
 }
 
 /**
@@ -73,7 +75,7 @@ export class Recorder {
   readonly #history: ClusterHistory;
   readonly #gauges: GaugeSource;
   #ownedPeakToMean: number | null = null;
-  #migratesAtEnd = false;
+  readonly #migrating: boolean[] = [];
   #bucket = 0;
   #nextMs = Number.POSITIVE_INFINITY;
   readonly #warmupMs: number;
@@ -181,8 +183,9 @@ export class Recorder {
       wholeRun: wholeRun(this.#nodeSeries.map((series) => series.total(this.#endMs - measuredFromMs))),
       hasThinBuckets: this.#hasThinBuckets,
       ownedPeakToMean: this.#ownedPeakToMean,
-      migratesAtEnd: this.#migratesAtEnd,
-      migratesAtClose: this.#history.isMigrating,
+      migrating: this.#migrating,
+      hasMovesLeft: end.hasMovesLeft === true || this.#history.isHalfway,
+      isReweighted: this.#history.isReweighted,
       hotNodeMs: this.#hotspots.hotNodeMs,
       attempts: this.#attempts,
       attempted: this.#attempted,
@@ -256,10 +259,9 @@ export class Recorder {
     const isMeasured = this.buckets.startMs(this.#bucket) >= this.#warmupMs;
     for (const series of this.#nodeSeries) series.closeBucket(this.#bucket, atMs, isMeasured);
     this.#bucket++;
-    if (this.#bucket === this.buckets.count) {
+    this.#migrating.push(this.#history.isJoining || this.#history.isHalfway);
+    if (this.#bucket === this.buckets.count)
       this.#ownedPeakToMean = ownedPeakToMean(this.#table.data, this.#gauges, this.#history.partitions);
-      this.#migratesAtEnd = this.#history.isMigrating;
-    }
     this.#history.startBucket(this.#bucket);
   }
 

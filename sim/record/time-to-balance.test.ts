@@ -10,10 +10,10 @@ function waited(
   faultsAtMs: number[],
   arrived: number[],
   storedPeakToMean: (number | null)[],
-  { openFromMs, cause = 'join' }: { openFromMs?: number; cause?: MoveCause } = {},
+  { move, cause = 'join', ...more }: { move?: Partial<LedgerEntry>; cause?: MoveCause } & Partial<BalanceInput> = {},
 ) {
   const open = { cause: 'join', partition: 1, from: 'a', to: 'b', bytes: 0, blocks: 1, endMs: null, outcome: 'open' };
-  const entries = openFromMs === undefined ? [] : [{ ...open, startMs: openFromMs, why: '', helped: null }];
+  const entries = move === undefined ? [] : [{ ...open, why: '', helped: null, ...move }];
   return timeToBalanceMs({
     faults: faultsAtMs.map((startMs) => ({ kind: 'crash', line: '', targets: [], startMs, endMs: null, effects: 1 })),
     imbalance: { peakToMean: none, cov: none, jain: none, gini: none, random: none, storedPeakToMean },
@@ -28,7 +28,10 @@ function waited(
     },
     buckets: new Buckets(10_000, 1_000),
     durationMs: 10_000,
-    migratesAtEnd: false,
+    migrating: [],
+    hasMovesLeft: false,
+    isReweighted: false,
+    ...more,
   } satisfies BalanceInput);
 }
 
@@ -73,8 +76,24 @@ it.each(['drain', 'leave', 'repair'] as const)('ends with the moves of a %s that
   expect(waited([2_000, 6_000], arrived, joined, { cause })).toEqual({ atLeast: 4_000 });
 });
 
-it('goes on while a move is open', () => {
-  expect(waited([2_000], [0, 0, 0, 5, 5, 0, 0, 0, 0, 0], filled, { openFromMs: 4_500 })).toEqual({ atLeast: 8_000 });
+const late = { startMs: 11_000, endMs: 12_000, bytes: 5, outcome: 'done' } as const;
+const idle = { ...late, startMs: 9_000, cause: 'repair', bytes: 0 } as const;
+
+it.each([
+  ['goes on while a move is open', { move: { startMs: 4_500 } }, { atLeast: 8_000 }],
+  ['goes on if a wave of moves follows the traffic', { move: late }, { atLeast: 8_000 }],
+  ['goes on if the plan has moves left', { hasMovesLeft: true }, { atLeast: 8_000 }],
+  ['ends though the node is not yet known to have its share', { migrating: Array(10).fill(true) }, 3_000],
+  ['ends though a repair that copies nothing is under way', { move: idle }, 3_000],
+  ['goes on if that repair fails', { move: { ...idle, outcome: 'failed' } }, { atLeast: 8_000 }],
+  ['ends though a repair starts after the traffic', { move: { ...late, cause: 'repair' } }, 3_000],
+] as const)('%s', (_, more, expected) => {
+  expect(waited([2_000], [0, 0, 0, 5, 5, 0, 0, 0, 0, 0], filled, more)).toEqual(expected);
+});
+
+it('counts on through a fault that strikes between two waves of moves', () => {
+  const waves = [0, 5, 5, 0, 0, 0, 5, 5, 0, 0];
+  expect(waited([1_000, 5_000], waves, even, { migrating: waves.map((_, i) => i >= 1 && i <= 7) })).toBe(7_000);
 });
 
 it('is null without a fault, or without a level before it', () => {

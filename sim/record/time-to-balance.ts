@@ -1,6 +1,7 @@
 import type { Buckets } from './buckets.ts';
 import type { Measured } from './figures.ts';
 import type { AtLeast } from './recovery.ts';
+import type { MoveCause } from './schema.ts';
 
 /** Imbalance counts as undisturbed up to this share above its level before the first fault; the HDFS balancer, too, leaves 10 %. */
 const BAND = 0.1;
@@ -10,7 +11,7 @@ const EVENED = 0.5;
 
 export type BalanceInput = Pick<
   Measured,
-  'imbalance' | 'ledger' | 'faults' | 'buckets' | 'durationMs' | 'migratesAtEnd'
+  'imbalance' | 'ledger' | 'faults' | 'buckets' | 'durationMs' | 'migrating' | 'hasMovesLeft' | 'isReweighted'
 >;
 
 /**
@@ -39,9 +40,9 @@ export function timeToBalanceMs(run: BalanceInput): number | AtLeast | null {
     const to = next === undefined ? buckets.count : buckets.at(next);
     const last = arrived.slice(from, to).lastIndexOf(true);
     if (last >= 0) longestMs = Math.max(longestMs, buckets.startMs(from + last + 1) - sinceMs);
-    if (to > from) moving = last >= 0 && from + last + 1 === to;
+    if (to > from) moving = last >= 0 && (from + last + 1 === to || run.migrating[to - 1] === true);
   }
-  if (run.migratesAtEnd || isMovingAt(run, durationMs)) return { atLeast: Math.max(longestMs, durationMs - sinceMs) };
+  if (outlastsTraffic(run)) return { atLeast: Math.max(longestMs, durationMs - sinceMs) };
   const levels = imbalance.storedPeakToMean.map((level) => level ?? usual);
   const most = levels.slice(firstBucket).reduce((a, b) => Math.max(a, b), usual);
   const limit = Math.max(usual * (1 + BAND), most - EVENED * (most - usual));
@@ -69,6 +70,15 @@ function arrivals(series: readonly (readonly number[] | undefined)[], buckets: B
   return Array.from({ length: buckets.count }, (_, i) => series.some((bytes) => (bytes?.[i] ?? 0) > 0));
 }
 
-function isMovingAt({ ledger }: BalanceInput, atMs: number): boolean {
-  return ledger.entries.some(({ startMs, endMs }) => startMs < atMs && (endMs === null || endMs > atMs));
+/** Whether a move was under way when the traffic ended, or a further wave of moves was still to come. */
+function outlastsTraffic({ ledger, durationMs, migrating, hasMovesLeft, isReweighted }: BalanceInput): boolean {
+  // A full list lacks the last moves.
+  if (hasMovesLeft || (ledger.omitted > 0 && migrating.at(-1) === true)) return true;
+  const comesInWaves = (cause: MoveCause) =>
+    cause === 'join' || cause === 'drain' || (cause === 'load' && isReweighted);
+  return ledger.entries.some(({ cause, bytes, outcome, startMs, endMs }) => {
+    // A repair that finds every block in place has moved nothing.
+    if (outcome === 'done' && bytes === 0) return false;
+    return (endMs === null || endMs > durationMs) && (startMs < durationMs || comesInWaves(cause));
+  });
 }

@@ -32,6 +32,11 @@ export function lacksBlocks(cluster: Cluster, node: NodeId): boolean {
   return false;
 }
 
+/** False without a leader. */
+export function hasMovesLeft(cluster: Cluster): boolean {
+  return leaderOf(cluster)?.view.hasMovesLeft() ?? false;
+}
+
 /** The network's own counters, and those of the nodes. */
 function messageBalances(world: World): Balance[] {
   const { sent, delivered, inFlight, dropped } = world.messages();

@@ -20,7 +20,7 @@ import type { LoadedObject } from '../workload/bulk-fill.ts';
 import type { OpenWrite } from '../workload/driver.ts';
 import type { ReadBack } from '../workload/stock.ts';
 import { describeTrial } from './describe-trial.ts';
-import { type EndState, endStateOf, lacksBlocks, switchedOffIn } from './end-state.ts';
+import { type EndState, endStateOf, hasMovesLeft, lacksBlocks, switchedOffIn } from './end-state.ts';
 import { WorldGauges } from './gauges.ts';
 import { LeaderReports } from './leader-reports.ts';
 import { MembershipBytes } from './membership.ts';
@@ -74,6 +74,7 @@ export class Observation implements KernelObserver {
   /** Requests that clients waited for when the run was over. */
   #stillOpen = 0;
   #isBulkFilled = false;
+  #hasMovesLeft = false;
   #originMs = 0;
   #endMs = Number.POSITIVE_INFINITY;
   /** Events after this time are ignored. */
@@ -188,6 +189,7 @@ export class Observation implements KernelObserver {
     this.#stillOpen = this.#openRequests();
     this.#closedMs = this.#kernel.nowMs;
     this.#endState = endStateOf(this.#kernel, this.#cluster);
+    this.#hasMovesLeft = hasMovesLeft(this.#cluster);
     this.#stage = 'closed';
   }
 
@@ -204,6 +206,7 @@ export class Observation implements KernelObserver {
       events: this.#kernel.eventCount,
       switchedOff: this.#switchedOff,
       leastBytes: this.#membership.least(),
+      hasMovesLeft: this.#hasMovesLeft,
       notes: this.#notes(end),
       unanswered: this.#unanswered(end, openWrites),
       openByLoad: end.openByLoad,

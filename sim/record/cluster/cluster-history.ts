@@ -31,6 +31,9 @@ export class ClusterHistory {
   #elections = 0;
   #epoch = -1;
   #map: ClusterMap | undefined;
+  readonly #weights = new Map<NodeId, number>();
+  /** Whether any node's weight has changed. */
+  isReweighted = false;
 
   constructor(
     table: NodeTable,
@@ -49,12 +52,17 @@ export class ClusterHistory {
     return this.#truth.partitions;
   }
 
-  /** Whether a running node has yet to get its share, or to be emptied. Moves come in waves, so none may be open just now. */
-  get isMigrating(): boolean {
-    const holds = (id: NodeId) => this.partitions.some(({ replicas }) => replicas.includes(id));
+  /** Whether a running node has not been found to have its share yet. That takes a round of planning after its last move. */
+  get isJoining(): boolean {
+    return this.#map?.nodes.some(({ membership, liveness }) => membership === 'joining' && liveness === 'up') ?? false;
+  }
+
+  /** Whether a draining node still has replicas, or a node has stopped halfway through its join. A plan need not show either. */
+  get isHalfway(): boolean {
     return (this.#map?.nodes ?? []).some(
       ({ id, membership, liveness }) =>
-        liveness === 'up' && (membership === 'joining' || (membership === 'draining' && holds(id))),
+        (membership === 'draining' || (membership === 'joining' && liveness !== 'up')) &&
+        this.partitions.some(({ replicas }) => replicas.includes(id)),
     );
   }
 
@@ -64,6 +72,8 @@ export class ClusterHistory {
         // Each epoch counts once, however many nodes install it.
         if (event.map.epoch > this.#epoch) {
           this.#epoch = event.map.epoch;
+          this.isReweighted ||= event.map.nodes.some(({ id, weight }) => weight !== (this.#weights.get(id) ?? weight));
+          for (const { id, weight } of event.map.nodes) this.#weights.set(id, weight);
           this.#map = event.map;
           this.#epochs.add({ atMs: roundTime(nowMs), epoch: this.#epoch, why: event.why });
         }

@@ -43,6 +43,35 @@ describe('redundancy', () => {
     expect(epochs.map(({ epoch }) => epoch)).toEqual([1, 2]);
   });
 
+  it('sees no break where one partition recovers in the instant in which another falls behind', () => {
+    const { at, finish } = stage();
+    const replica = (atMs: number, partition: number, complete: boolean) =>
+      at(atMs, 'metadata-0', { kind: 'replica', partition, node: 'data-0', complete });
+    const both = ['data-0', 'data-1'];
+    at(0, 'metadata-0', map(1, [both, both]));
+    replica(2_000, 0, false);
+    replica(4_000, 0, true);
+    replica(4_000, 1, false);
+    replica(7_000, 1, true);
+    const { durability, figures } = finish();
+    expect(durability.spans).toMatchObject([{ startMs: 2_000, endMs: 7_000 }]);
+    expect(figures).toMatchObject({ timeToFullRedundancyMs: { value: 5_000 }, underReplicatedSeconds: { value: 5 } });
+    expect(figures['underReplicatedSeconds']?.atLeast).toBeUndefined();
+  });
+
+  it('gives the times as lower bounds if the traffic ends first', () => {
+    const { recorder, at, tickTo, finish } = stage();
+    at(0, 'metadata-0', map(1, [['data-0', 'data-1']]));
+    recorder.nodeState('data-0', 'down', 4_000);
+    recorder.nodeState('data-1', 'down', 7_000);
+    tickTo(10_000);
+    recorder.nodeState('data-1', 'up', 11_000);
+    expect(finish().figures).toMatchObject({
+      underReplicatedSeconds: { value: 6, atLeast: true },
+      unavailableSeconds: { value: 3, atLeast: true },
+    });
+  });
+
   it('counts a partition as lost when its last disk goes, or the cluster says so', () => {
     const { recorder, at, finish } = stage();
     at(

@@ -16,6 +16,11 @@ interface LevelTrack {
   readonly series: number[];
   open: Span | null;
   openSinceMs: number;
+  /** The span that was closed last, and when. */
+  closed: Span | null;
+  closedMs: number;
+  /** Whether a span went on when the traffic ended. */
+  outlastsTraffic: boolean;
   reducedMs: number;
   longestMs: number | null;
 }
@@ -39,6 +44,9 @@ export class Durability {
       series: buckets.zeros(),
       open: null,
       openSinceMs: 0,
+      closed: null,
+      closedMs: 0,
+      outlastsTraffic: false,
       reducedMs: 0,
       longestMs: null,
     }));
@@ -59,6 +67,7 @@ export class Durability {
         one.open.peakPartitions = Math.max(one.open.peakPartitions, partitions);
       } else if (one.open !== null) {
         one.open.endMs = roundTime(nowMs);
+        one.closed = one.open;
         one.open = null;
         this.#closeSpan(one, nowMs);
       }
@@ -83,6 +92,9 @@ export class Durability {
       redundancy: {
         underReplicatedMs: underReplicated.reducedMs,
         unavailableMs: unavailable.reducedMs,
+        /** The two times above stop with the traffic. */
+        endedUnderReplicated: underReplicated.outlastsTraffic,
+        endedUnavailable: unavailable.outlastsTraffic,
         /** Until full redundancy, even after the end of the run; a lower bound if `stillUnderReplicated`. */
         longestUnderReplicatedMs: underReplicated.longestMs,
         stillUnderReplicated: underReplicated.open !== null,
@@ -92,6 +104,11 @@ export class Durability {
   }
 
   #openSpan(one: LevelTrack, level: Span['level'], nowMs: number): Span {
+    // One partition recovered in the instant in which another fell behind: that is no break.
+    if (one.closed !== null && one.closedMs === nowMs) {
+      one.closed.endMs = null;
+      return one.closed;
+    }
     one.openSinceMs = nowMs;
     const span: Span = { level, startMs: roundTime(nowMs), endMs: null, peakPartitions: 0 };
     this.spans.add(span);
@@ -100,7 +117,9 @@ export class Durability {
 
   #closeSpan(one: LevelTrack, endMs: number): void {
     const startMs = Math.max(this.#measuredFromMs, one.openSinceMs);
-    one.reducedMs += Math.max(0, Math.min(this.#durationMs, endMs) - startMs);
+    one.reducedMs += Math.max(0, Math.min(this.#durationMs, endMs) - Math.max(startMs, one.closedMs));
+    one.closedMs = endMs;
+    one.outlastsTraffic ||= one.openSinceMs < this.#durationMs && endMs >= this.#durationMs;
     if (endMs > this.#measuredFromMs) one.longestMs = Math.max(one.longestMs ?? 0, endMs - startMs);
   }
 }

@@ -122,6 +122,10 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
     return backlogOf(this.#leader, this.#planner.control.transfers);
   }
 
+  hasMovesLeft(): boolean {
+    return this.#planner?.hasMovesLeft() ?? false;
+  }
+
   onLeadership(leads: boolean, term: number): void {
     this.#planner?.stop();
     this.#leader = undefined;

@@ -117,6 +117,11 @@ export class Planner implements TimerHandler, ReadHandler, ProposalHandler<Comma
     return this.#rebalancing.planNow(new Reservations(this.#leader.state, this.control.transfers));
   }
 
+  hasMovesLeft(): boolean {
+    const { state } = this.#leader;
+    return state.created && this.#rebalancing.hasMovesLeft(new Reservations(state, this.control.transfers));
+  }
+
   onApplied(_tag: number, result: CommandResult): void {
     this.#changing = false;
     if (result.kind !== 'moves') return;

@@ -26,6 +26,8 @@ export interface MetadataView {
   condemned(): Iterable<string>;
   /** The leader's open work; undefined on other members. */
   backlog(): Backlog | undefined;
+  /** Whether the leader's plan has moves left for a change of members or weights. It asks the rebalancer. */
+  hasMovesLeft(): boolean;
 }
 
 /** The state of one copy of a block, according to metadata. */

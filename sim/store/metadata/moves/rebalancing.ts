@@ -155,6 +155,19 @@ export class Rebalancing {
     this.#leader.decide({ by: 'rebalance', subject, chose: `${kind} ${node}`, why });
   }
 
+  /**
+   * Whether a joining node is still to get a replica, or a rebalancer that follows placement has not reached it. Others may find
+   * something to move at any time.
+   */
+  hasMovesLeft(reservations: Reservations): boolean {
+    const { nodes } = this.#leader.state;
+    const isJoining = (id: NodeId) => nodes.get(id)?.membership === 'joining';
+    const isOffTarget = this.#rebalancer().restsAtTarget === true && !this.#targets.areReached();
+    if (!isOffTarget && !nodes.all().some(({ description }) => isJoining(description.id))) return false;
+    const { plan } = this.#plan(viewOf(this.#leader, this.#targets), reservations);
+    return plan.some(({ to }) => isOffTarget || isJoining(to));
+  }
+
   /** A dry run: the moves that would start now, and their benefit. */
   planNow(reservations: Reservations): CheckedPlan {
     const { state } = this.#leader;
