@@ -1,4 +1,4 @@
-import { formatBytes, formatMs, formatNumber } from '../compare/format.ts';
+import { formatBytes, formatMs, formatNumber, formatValue } from '../compare/format.ts';
 import type { Change } from '../compare/rebalancing.ts';
 import { causeLegend, causesOf } from './causes.ts';
 import { type Chart, type Row, variantSwitch } from './chart.ts';
@@ -104,7 +104,7 @@ function panel(page: PageData, name: string, layers: readonly Layer[]) {
 
 /** The caption of each panel; the short form in a narrow picture. */
 function captions({ rebalancing }: VariantData, widthPx: number): Row[] {
-  const { movedBytes, leastBytes, movedBackBytes, p99Ms, stored, requests } = rebalancing;
+  const { movedBytes, isUnfinished, leastBytes, movedBackBytes, p99Ms, stored, requests } = rebalancing;
   const ms = (value: number | null): string => (value === null ? 'no sample' : formatMs(value));
   const change = (what: string, value: Change | null): readonly [string, string] => {
     if (value === null) return [`${what}, peak to mean`, what];
@@ -112,9 +112,10 @@ function captions({ rebalancing }: VariantData, widthPx: number): Row[] {
     return [`${what}, peak to mean: ${before} before, ${after} after`, `${what}: ${before} → ${after}`];
   };
   const needed = leastBytes === null ? '' : `, ${formatBytes(leastBytes)} needed`;
+  const moved = `${formatValue(movedBytes, 'bytes', isUnfinished)} moved${needed}`;
   const back = movedBackBytes === 0 ? '' : `, ${formatBytes(movedBackBytes)} moved back`;
   const texts: Readonly<Record<string, readonly [long: string, short: string]>> = {
-    moved: [`${formatBytes(movedBytes)} moved${needed}${back}`, `${formatBytes(movedBytes)} moved${needed}`],
+    moved: [`${moved}${back}`, moved],
     p99: [
       `Clients’ p99: ${ms(p99Ms.moving)} while data moved, ${ms(p99Ms.still)} otherwise`,
       `p99: ${ms(p99Ms.moving)}, else ${ms(p99Ms.still)}`,

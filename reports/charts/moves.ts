@@ -1,6 +1,6 @@
 import type { Field } from 'vega-lite/types_unstable/channeldef.js';
 import type { UnitSpec } from 'vega-lite/types_unstable/spec/index.js';
-import { formatBytes, shorten } from '../compare/format.ts';
+import { formatBytes, formatValue, shorten } from '../compare/format.ts';
 import { causeColour, causeLegend, causesOf } from './causes.ts';
 import type { Chart, Row } from './chart.ts';
 import { MARGIN_PX, nominal, ofKind, quantity, timeX, Y_AXIS } from './frame.ts';
@@ -77,11 +77,11 @@ export function moveColumns(page: PageData, variant: VariantData): Row[] {
 }
 
 function total(variant: VariantData): string {
-  const { movedBytes, leastBytes } = variant.rebalancing;
+  const { movedBytes, isUnfinished, leastBytes } = variant.rebalancing;
   const drawn = Object.values(variant.moved).reduce((sum, series) => sum + series.reduce((s, v) => s + v, 0), 0);
   const later = movedBytes - drawn;
   return [
-    `${shorten(variant.name, 32)}  ·  ${formatBytes(movedBytes)} moved`,
+    `${shorten(variant.name, 32)}  ·  ${formatValue(movedBytes, 'bytes', isUnfinished)} moved`,
     ...(later >= 1 ? [`${formatBytes(later)} of it after the end`] : []),
     ...(leastBytes === null ? [] : [`${formatBytes(leastBytes)} needed`]),
   ].join(', ');

@@ -47,6 +47,34 @@ describe('the answer', () => {
     );
   });
 
+  it('does not recommend the variant that is fast because it fails its slow requests', () => {
+    const getP99Ms = { patient: [800, 820, 790, 840], hasty: [20, 21, 22, 20] };
+    const losing = (share: number) => ({ patient: [1, 1, 1, 1], hasty: [1, 1.1, 0.9, 1].map((by) => 1 - by * share) });
+    expect(answer({ getP99Ms, availability: losing(0.05) }).best).toEqual(['patient']);
+    expect(answer({ getP99Ms, availability: losing(0.0001) }).best).toEqual(['hasty']);
+    const answeredBy = ['getP99Ms', 'availability'];
+    expect(answer({ getP99Ms, availability: losing(0.05) }, { answeredBy }).best).toEqual(['hasty']);
+  });
+
+  it('judges repairs by the time to full redundancy before the bytes that they copied', () => {
+    const { comparison, records } = comparing({
+      bytesMoved: { slow: [90, 91, 92, 90], fast: [100, 101, 103, 100] },
+      timeToFullRedundancyMs: { slow: [900, 910, 920, 905], fast: [100, 101, 103, 100] },
+    });
+    const best = (movedBytes: RunRecord['ledger']['movedBytes']) => {
+      const moved = records.map((record) => ({ ...record, ledger: { ...record.ledger, movedBytes } }));
+      return answerOf(scorecard(comparison, moved)).best;
+    };
+    expect([best({ repair: [1, 1] }), best({ repair: [1, 1], join: [1, 1] })]).toEqual([['fast'], ['slow']]);
+  });
+
+  it('says that a variant failed on every seed, though that names no winner', () => {
+    const slo = [{ figure: 'getP99Ms', max: 100 }];
+    expect(answer({ getP99Ms: { a: [20, 99, 30], b: [400, 101, 102] } }, { slo }).sentence).toMatch(
+      /^No clear winner .*; b missed an objective on every seed$/,
+    );
+  });
+
   it('recommends no variant that did not do the job', () => {
     const measured = {
       timeToBalanceMs: {
@@ -208,7 +236,7 @@ describe('the answer', () => {
       return verdict(scorecard(comparison, cut)).join();
     };
     expect(unfinished('a')).toMatch(/5.1 ms against ≥\s40 ms/);
-    expect(unfinished('a', 'b')).toBe('Time to balance: no variant finished on every seed');
+    expect(unfinished('a', 'b')).toBe('Time to balance: the end of the run cut it short under every variant');
   });
 
   it('names no winner from one seed, nor where there is none', () => {

@@ -50,7 +50,8 @@ export function answerOf(card: Scorecard): Answer {
 }
 
 /** The figure that separates the variants: the objective that most of them miss, or else the first in which any differ beyond chance. */
-function decisive(rows: readonly ScorecardRow[], { fitness }: Scorecard): ScorecardRow | undefined {
+function decisive(rows: readonly ScorecardRow[], card: Scorecard): ScorecardRow | undefined {
+  const { fitness } = card;
   const missedBy = ({ figure }: ScorecardRow) => fitness.unfit.filter(({ missed }) => missed.includes(figure)).length;
   // Too few seeds for what is asked must not hand the decision to a cost, in which doing nothing wins.
   const isOpen = ({ figure, cells, unit }: ScorecardRow) => {
@@ -60,10 +61,22 @@ function decisive(rows: readonly ScorecardRow[], { fitness }: Scorecard): Scorec
     return fitness.asked.includes(figure) && Math.max(...means) > least + margin;
   };
   const most = Math.max(0, ...rows.map(missedBy));
+  const separates = (row: ScorecardRow) => (row.apart.length > 0 || isOpen(row)) && !isBoughtByFailures(row, card);
   return (
-    (most > 0 ? rows.find((row) => missedBy(row) === most) : rows.find((row) => row.apart.length > 0 || isOpen(row))) ??
+    rows.find(most > 0 ? (row) => missedBy(row) === most : separates) ??
     rows.find(({ cells }) => new Set(cells.map(({ mean }) => mean)).size > 1) ??
     rows[0]
+  );
+}
+
+/** Latencies are those of successful operations, so a variant can lead in them by failing its slowest requests. */
+function isBoughtByFailures({ figure, leaders: [leader] }: ScorecardRow, { rows, fitness }: Scorecard): boolean {
+  const availability = rows.find((row) => row.figure === 'availability' && row.headline !== null);
+  if (availability === undefined || !/P\d+Ms$/.test(figure) || fitness.asked.includes(figure)) return false;
+  const shareOf = (variant: string) => cellOf(availability, variant)?.rankedBy ?? 0;
+  return availability.apart.some(
+    ({ better, worse }) =>
+      worse === leader && fitness.contenders.includes(better) && shareOf(better) - shareOf(worse) > SHARE_WITHIN,
   );
 }
 
@@ -107,7 +120,7 @@ function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sc
       ? `No variant ${job(1, card)}; nearest ${best.length === 1 ? 'comes' : 'come'} ${namesOf(best, 'and')}: `
       : `Use ${namesOf(best, 'or')}${areSame ? ', the same event by event' : ''}: `;
   return {
-    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${formatMean(against, row.unit)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${alsoFit}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}${mayBeChance(unlucky)}`,
+    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${formatMean(against, row.unit)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${alsoFit}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}${describeUnfit(unlucky)}`,
     best: fit.length === 0 ? [] : best,
     claims: [...known.values()],
   };
@@ -149,12 +162,15 @@ function verdictClaims(rows: readonly ScorecardRow[], { baseline }: Scorecard): 
 
 function undecided(row: ScorecardRow, card: Scorecard): string {
   const { unfit, fit } = card.fitness;
-  return `No clear winner over ${card.seeds.length} seeds: ${range(row, card.variants)}${fit.length === 0 ? '' : mayBeChance(unfit)}`;
+  return `No clear winner over ${card.seeds.length} seeds: ${range(row, card.variants)}${fit.length === 0 ? '' : describeUnfit(unfit)}`;
 }
 
-function mayBeChance(unfit: Scorecard['fitness']['unfit']): string {
-  if (unfit.length === 0) return '';
-  return `; ${formatSome(unfit.map(({ variant, why }) => `${shorten(variant)} ${why}`))}, which may be chance`;
+function describeUnfit(unfit: Scorecard['fitness']['unfit']): string {
+  const say = (those: typeof unfit, ending: string) =>
+    those.length === 0 ? '' : `; ${formatSome(those.map(({ variant, why }) => `${shorten(variant)} ${why}`))}${ending}`;
+  const always = unfit.filter(({ failedShare }) => failedShare === 1);
+  const sometimes = unfit.filter(({ failedShare }) => failedShare < 1);
+  return `${say(always, ' on every seed')}${say(sometimes, ', which may be chance')}`;
 }
 
 function alone(rows: readonly ScorecardRow[], card: Scorecard): string {

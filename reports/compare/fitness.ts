@@ -35,14 +35,16 @@ export function fitnessOf(trials: Trials, slos: readonly SloOutcome[]): Fitness 
     const reasons = records.map((record, i) => {
       if (record === null) return '';
       const seed = trials.seeds[i] ?? 0;
-      const missed = own.filter(({ failedSeeds, unjudgedSeeds }) => [...failedSeeds, ...unjudgedSeeds].includes(seed));
-      if (missed.length > 0) return 'missed an objective';
+      const isCutShort = (figure: string) => record.figures[figure]?.atLeast === true;
+      const unjudged = own.filter(({ unjudgedSeeds }) => unjudgedSeeds.includes(seed)).map(({ figure }) => figure);
+      if (own.some(({ failedSeeds }) => failedSeeds.includes(seed)) || !unjudged.every(isCutShort))
+        return 'missed an objective';
       if (record.checks.some(isViolated)) return 'violated a check';
       if (record.checks.some(({ verdict }) => verdict === 'violated')) return 'violated a check as expected';
       if ((record.figures['lostPartitions']?.value ?? 0) > 0) return 'lost data';
       if (movedNothing(trials, variant, i)) return 'moved nothing';
-      const open = asked.find(
-        (figure) => record.figures[figure]?.atLeast === true || isMissing(trials, figure, variant, i),
+      const open = [...unjudged, ...asked].find(
+        (figure) => isCutShort(figure) || isMissing(trials, figure, variant, i),
       );
       return open === undefined ? '' : 'did not finish';
     });
@@ -67,11 +69,15 @@ export function fitnessOf(trials: Trials, slos: readonly SloOutcome[]): Fitness 
   };
 }
 
+/** A variant that moved this share of the least needed shows that the change of members could be carried out. */
+const BEGUN = 0.1;
+
 /** Unless the scenario names other figures, a change of members is part of the job: doing nothing would win by latency and cost. */
 function movedNothing(trials: Trials, variant: string, seed: number): boolean {
   const record = trials.of(variant)[seed];
   if (record?.ledger.leastBytes == null || record.scenario.answeredBy !== undefined) return false;
-  return isMissing(trials, 'bytesMovedOverLeast', variant, seed);
+  const hasBegun = (name: string) => (trials.of(name)[seed]?.figures['bytesMovedOverLeast']?.value ?? 0) >= BEGUN;
+  return record.figures['bytesMoved']?.value === 0 && trials.variants.some(hasBegun);
 }
 
 /** A figure that only others have: nothing moved, so nothing ended. */

@@ -2,14 +2,20 @@ import type { RunRecord } from '../../sim/record/schema.ts';
 import { comparesRebalancers } from './explanations.ts';
 
 /** What a storage engineer asks first, in this order: tail latency, failures, balance, cost of moving, redundancy, throughput. */
-const ASKED_FIRST = [
-  /p99\b|p99(?!\d)/i,
-  /fail|error|unknown|availab/i,
-  /peak|imbalance|hotspot/i,
-  /moved|churn|move/i,
-  /redundan|under|repair/i,
-  /goodput|throughput/i,
-];
+function askedFirst(records: readonly RunRecord[]): readonly RegExp[] {
+  const costAndRedundancy = [/moved|churn|move/i, /redundan|under|repair/i];
+  // A repair is judged by its result first: the slowest one copies the least.
+  const onlyRepairs = records.every(({ ledger }) =>
+    Object.keys(ledger.movedBytes).every((cause) => cause === 'repair'),
+  );
+  return [
+    /p99\b|p99(?!\d)/i,
+    /fail|error|unknown|availab/i,
+    /peak|imbalance|hotspot/i,
+    ...(onlyRepairs ? costAndRedundancy.toReversed() : costAndRedundancy),
+    /goodput|throughput/i,
+  ];
+}
 
 /**
  * The figures in which a variant must finish to have done its job: those that the scenario names. If it names none and compares rebalancers
@@ -62,7 +68,7 @@ export function headlineFigures(records: readonly RunRecord[], limit = 4): strin
     [...first.scenario.slo, ...expected].map(({ figure }) => figure).filter((key) => informative.has(key)),
   );
   for (const key of askedFigures(records)) if (informative.has(key)) chosen.add(key);
-  for (const pattern of ASKED_FIRST) {
+  for (const pattern of askedFirst(records)) {
     const match = directed.find(
       ([key, figure]) => informative.has(key) && (pattern.test(key) || pattern.test(figure.label)),
     );

@@ -1,7 +1,7 @@
 import { answeringRow, FEW } from './answer.ts';
 import { LOOKS } from './certainty.ts';
 import { formatSome, inSentence, shorten } from './format.ts';
-import { cellOf, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
+import { cellOf, rank, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
 import { asksForRank } from './standings.ts';
 
 /**
@@ -71,10 +71,11 @@ function skippedHardSeed({ trials }: ScorecardCell, { slos, seeds }: Scorecard):
 }
 
 /** A variant that stopped early cannot be named as the winner of any figure. */
-function winsOtherFigure({ variant }: ScorecardCell, rival: ScorecardCell, { rows }: Scorecard): boolean {
-  return rows.some(
-    ({ headline, apart, leaders }) =>
+function winsOtherFigure({ variant }: ScorecardCell, rival: ScorecardCell, card: Scorecard): boolean {
+  return card.rows.some(
+    ({ headline, apart, leaders, cells, better: direction }) =>
       headline !== null &&
+      rank(cells, direction).find((name) => card.fitness.fit.includes(name)) === variant &&
       apart.some(({ better, worse }) => better === variant && (worse === rival.variant || worse === leaders[0])),
   );
 }
@@ -86,6 +87,8 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
   if (beats(rival, cell, row) || beats(cell, rival, row)) return true;
   // A variant that did less than is needed on one seed is never compared.
   if (row.tooLittle.includes(cell.variant) || row.tooLittle.includes(rival.variant)) return true;
+  // A lower bound never wins.
+  if (cell.atLeast && rival.atLeast) return true;
   // The answer then names all that did their job.
   if (!asksForRank(card)) return card.fitness.isBeyondChance && card.fitness.fit.length <= FEW;
   const { low = null, high = null } = cell.difference?.relative ?? {};

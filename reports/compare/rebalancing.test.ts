@@ -26,6 +26,7 @@ it('reports cost and benefit from the first moved byte to the last', () => {
   });
   expect(summary).toEqual({
     movedBytes: 130,
+    isUnfinished: false,
     leastBytes: 90,
     movedBackBytes: 7,
     leastForResultBytes: 121,

@@ -26,6 +26,8 @@ export function rebalancing(record: RunRecord) {
   const movedBytes = record.figures['bytesMoved']?.value ?? arrived.reduce((sum, bytes) => sum + bytes, 0);
   return {
     movedBytes,
+    /** Whether the run ended before the moves did, so that `movedBytes` is a lower bound. */
+    isUnfinished: record.figures['bytesMoved']?.atLeast === true,
     leastBytes: ledger.leastBytes,
     movedBackBytes: ledger.movedBackBytes,
     /** The net change of what the nodes store. No plan with the same result moves less. */

@@ -83,7 +83,7 @@ export interface Scorecard {
   readonly isSequential: boolean;
   /** Variants that `seeds: 'auto'` stopped early. Their means are over fewer seeds. */
   readonly dropped: readonly string[];
-  /** Variants under which a join or drain outlasted the traffic, on any seed. */
+  /** Variants under which the moves for a change of members or weights outlasted the traffic, on any seed. */
   readonly stillMigrating: readonly string[];
   readonly rows: readonly ScorecardRow[];
   readonly fitness: Fitness;
@@ -229,9 +229,15 @@ function compareFigure(
 ): ScorecardRow {
   const leastNeeded = LEAST_NEEDED[key] ?? Number.NEGATIVE_INFINITY;
   const didLess = (variant: string) => valuesOf(variant).some((value) => value !== null && value < leastNeeded);
-  // A lower bound that is below another value does not show that the true value is.
+  const isBound = (variant: string) => trials.of(variant).some((record) => record?.figures[key]?.atLeast === true);
   const isKnown = (one: string, other: string) =>
     !isCutShort(trials, key, one, other) && !isCutShort(trials, key, other, one);
+  const judgeAgainst = (base: string, head: string): Judgement => {
+    if (didLess(base) || didLess(head) || !areApart(key, base, head)) return 'unsure';
+    const judgement = judge(pairedDifference(valuesOf(base), valuesOf(head)), figure.better);
+    // A lower bound can lose, but not win.
+    return isBound(judgement === 'better' ? head : base) ? 'unsure' : judgement;
+  };
   const complete = trials.variants.filter((variant) => !trials.dropped.includes(variant)).map(valuesOf);
   const cells = trials.variants.map((variant): ScorecardCell => {
     const samples = valuesOf(variant).filter((value) => value !== null);
@@ -243,7 +249,7 @@ function compareFigure(
       variant,
       samples: samples.length,
       trials: trials.ran(variant).length,
-      atLeast: trials.of(variant).some((record) => record?.figures[key]?.atLeast === true),
+      atLeast: isBound(variant),
       mean: meanOf(samples),
       rankedBy: trials.dropped.includes(variant) ? meanOverAllSeeds(valuesOf(variant), complete) : meanOf(samples),
       interval: low === null || high === null ? null : { low, high },
@@ -251,23 +257,14 @@ function compareFigure(
       most: samples.length === 0 ? null : Math.max(...samples),
       // A difference over fewer seeds would not fit the two means that are printed beside it.
       difference: trials.dropped.includes(variant) || !isKnown(trials.baseline, variant) ? null : difference,
-      judgement:
-        areApart(key, trials.baseline, variant) &&
-        isKnown(trials.baseline, variant) &&
-        !didLess(variant) &&
-        !didLess(trials.baseline)
-          ? judge(difference, figure.better)
-          : 'unsure',
+      judgement: variant === trials.baseline ? 'unsure' : judgeAgainst(trials.baseline, variant),
       wins: { lower, higher, neither: 0 }[figure.better],
       losses: { lower: higher, higher: lower, neither: 0 }[figure.better],
     };
   });
 
   const apart = pairs.flatMap(([one, other]) => {
-    if (didLess(one) || didLess(other) || !isKnown(one, other)) return [];
-    const judgement = areApart(key, one, other)
-      ? judge(pairedDifference(valuesOf(one), valuesOf(other)), figure.better)
-      : 'unsure';
+    const judgement = judgeAgainst(one, other);
     if (judgement === 'better') return [{ better: other, worse: one }];
     return judgement === 'worse' ? [{ better: one, worse: other }] : [];
   });

@@ -78,16 +78,19 @@ function placeIn(row: ScorecardRow, { baseline, seeds, dropped, fitness }: Score
   return `${stands}${judged}${describeLeader(row, own, fitness)}`;
 }
 
-/** The first variant that did its job and lacks no sample, if it is ahead of `own`. */
+/** The first variant that did its job and whose every sample is known, if it is ahead of `own`. */
 function describeLeader(row: ScorecardRow, own: ScorecardCell, { fit, contenders }: Scorecard['fitness']): string {
   const leader = ranked(row)
     .map((variant) => cellOf(row, variant))
-    .find((cell) => cell && cell.samples === cell.trials && contenders.includes(cell.variant));
+    .find((cell) => cell && cell.samples === cell.trials && !cell.atLeast && contenders.includes(cell.variant));
   const place = leader === undefined ? null : placeOf(leader, row);
   if (leader === undefined || place === null || place >= (placeOf(own, row) ?? 0)) return '';
-  const among = place === 1 ? '' : `of those that ${fit.length > 0 ? 'did their job' : 'can be compared'}, `;
+  const ahead = row.cells.filter((cell) => (placeOf(cell, row) ?? place) < place);
+  const those =
+    fit.length > 0 && !ahead.some(({ variant }) => fit.includes(variant)) ? 'did their job' : 'can be compared';
+  const among = place === 1 ? '' : `of those that ${those}, `;
   const over = leader.trials < own.trials ? ` over its ${counted(leader.trials, 'seed')}` : '';
-  return `; ${among}${shorten(leader.variant)} leads with ${formatValue(leader.mean, row.unit, leader.atLeast)}${over}`;
+  return `; ${among}${shorten(leader.variant)} leads with ${formatValue(leader.mean, row.unit)}${over}`;
 }
 
 function fewOrCount(names: readonly string[]): string {

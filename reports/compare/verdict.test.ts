@@ -316,6 +316,23 @@ describe('moves for a change of members', () => {
     );
   });
 
+  it('count a variant as idle only if another one made a real start', () => {
+    expect(joining({ token: [20, 1], idle: [10, 0] }).fitness.unfit).toEqual([]);
+  });
+
+  it('let a lower bound lose, but not win or tie', () => {
+    const said = (cut: number) => verdict(joining({ done: [20, 120], cut: [20, cut] }, ['cut'])).join('\n');
+    expect(said(200)).toContain('done, the baseline, is best on bytes copied');
+    expect(said(120)).toContain('No winner is named on bytes copied: the end of the run cut it short under cut');
+  });
+
+  it('say that a variant did not finish if a lower bound leaves its objective open', () => {
+    const { comparison, records } = comparing({ a: [20, 21, 22, 23], b: [30, 32, 31, 34] }, { max: 50 });
+    for (const { figures, variant } of records)
+      if (variant.name === 'a') Object.assign(figures['getP99Ms'] ?? {}, { atLeast: true });
+    expect(scorecard(comparison, records).fitness.unfit).toMatchObject([{ variant: 'a', why: 'did not finish' }]);
+  });
+
   it('give a missed objective as a lower bound where it is one', () => {
     const { comparison, records } = comparing({ a: [60, 61, 62, 63], b: [90, 92, 91, 94] }, { max: 50 });
     for (const { figures } of records) Object.assign(figures['getP99Ms'] ?? {}, { atLeast: true });

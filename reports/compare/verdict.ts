@@ -47,7 +47,7 @@ export function verdict(card: Scorecard): string[] {
 function describeUnfinished({ stillMigrating }: Scorecard): string[] {
   if (stillMigrating.length === 0) return [];
   const names = formatSome(stillMigrating.map((variant) => shorten(variant)));
-  return [`A join or drain outlasted the traffic under ${names}, so latencies show only a part of its cost`];
+  return [`Rebalancing outlasted the traffic under ${names}, so latencies show only a part of its cost`];
 }
 
 /** One sentence for each number of seeds after which variants were stopped. */
@@ -225,9 +225,13 @@ function standing(row: ScorecardRow, card: Scorecard): string {
   if (leader === undefined) return `No winner is named on ${what}`;
   const name = (variant: string): string => shorten(variant);
   const mean = (variant: string): string => formatMean(cellOf(row, variant), row.unit);
-  if (row.cells.every(({ atLeast }) => atLeast)) return `${row.label}: no variant finished on every seed`;
-  if (row.best === null && cellOf(row, leader)?.atLeast)
-    return `No winner is named on ${what}: ${name(leader)} (${mean(leader)}) did not finish on every seed`;
+  if (row.cells.every(({ atLeast }) => atLeast))
+    return `${row.label}: the end of the run cut it short under every variant`;
+  const bounds = row.leaders.filter((variant) => cellOf(row, variant)?.atLeast);
+  if (bounds.length > 0 && cellOf(row, leader)?.judgement !== 'better') {
+    const names = formatSome(bounds.map((variant) => `${name(variant)} (${mean(variant)})`));
+    return `No winner is named on ${what}: the end of the run cut it short under ${names}`;
+  }
   const { lead } = row;
   if (lead === null) {
     const unranked = card.fitness.unfit
@@ -307,6 +311,7 @@ function isTie({ difference }: NonNullable<ScorecardRow['lead']>, { unit, leader
   const means = cells.flatMap(({ variant, mean }) => (mean !== null && leaders.includes(variant) ? [mean] : []));
   const spread = Math.max(...means) - Math.min(...means);
   return (
+    !cells.some(({ variant, atLeast }) => atLeast && leaders.includes(variant)) &&
     low !== null &&
     high !== null &&
     Math.max(-low, high) <= margin &&
