@@ -1,7 +1,7 @@
 import seedrandom from 'seedrandom';
 import { expect, it } from 'vitest';
 import { comparisonJunit } from '../export/junit.ts';
-import { comparing, type Values } from '../testdata/comparing.ts';
+import { comparing, cutShort, type Values } from '../testdata/comparing.ts';
 import { answeringRow, answerOf } from './answer.ts';
 import { LOOKS } from './certainty.ts';
 import { describeUndecided, nextRound, type Round } from './race.ts';
@@ -69,6 +69,20 @@ it('runs a variant on that wins another figure, and names it', () => {
   const getP99Ms = { a: around(20, 'a'), b: around(20, 'b'), far: around(80) };
   const { card } = raceIn({ getP99Ms, putP99Ms: { a: times(1), b: times(1, 0.01), far: times(0.5, 0.005) } });
   expect(verdict(card)).toContainEqual(expect.stringMatching(/^far beats a on put p99 by 50 %/));
+});
+
+it('stops a variant that beats the leader in another figure, if a third wins that figure', () => {
+  const getP99Ms = { a: around(20, 'a'), b: around(20, 'b'), far: around(80), farther: around(90) };
+  const putP99Ms = { a: times(1), b: times(1, 0.01), far: times(0.5, 0.005), farther: times(0.7, 0.005) };
+  expect(raceIn({ getP99Ms, putP99Ms }).ran).toEqual({ a: 10, b: 10, far: 10, farther: 4 });
+});
+
+it('spends no further seeds on two lower bounds', () => {
+  const { comparison, records } = comparing({ timeToBalanceMs: { a: around(20, 'a'), b: around(20, 'b') } });
+  const four = { ...comparison, sequential: true as const, seeds: [1, 2, 3, 4] };
+  const ran = records.filter(({ seed }) => seed <= 4);
+  expect(nextRound(scorecard(four, ran))).toMatchObject({ variants: ['a', 'b'] });
+  expect(nextRound(scorecard(four, cutShort(ran, 'a', 'b')))).toBeUndefined();
 });
 
 it('takes the mean over fewer seeds for no difference in a figure that is the same on every seed', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Figure } from '../../sim/record/schema.ts';
-import { comparing } from '../testdata/comparing.ts';
+import { comparing, cutShort } from '../testdata/comparing.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
 import { scorecard } from './scorecard.ts';
 import { placeOf, remarkOn, standings } from './standings.ts';
@@ -87,6 +87,12 @@ describe('standings', () => {
     const getP99Ms = { mine: [60, 61, 62, 63], good: [50, 51, 52, 53], risky: [1, 1, 1, 101] };
     const { comparison, records } = comparing({ getP99Ms }, { own: ['mine'], slo: [{ figure: 'getP99Ms', max: 100 }] });
     expect(verdict(scorecard(comparison, records))[0]).toMatch(/place 3 of 3.*of those that did their job, good leads/);
+  });
+
+  it('let no variant lead with a lower bound', () => {
+    const getP99Ms = { mine: [60, 61, 62, 63], good: [50, 51, 52, 53], open: [1, 2, 1, 2] };
+    const { comparison, records } = comparing({ getP99Ms }, { own: ['mine'] });
+    expect(verdict(scorecard(comparison, cutShort(records, 'open')))[0]).toMatch(/can be compared, good leads/);
   });
 
   it('rank by the first figure that separates most of them', () => {

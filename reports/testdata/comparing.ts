@@ -50,3 +50,12 @@ export function comparing(
   };
 }
 
+
+/** The same trials, in which every figure of these variants is a lower bound. */
+export function cutShort(records: readonly RunRecord[], ...variants: string[]): RunRecord[] {
+  return records.map((record) => {
+    if (!variants.includes(record.variant.name)) return record;
+    const bounds = Object.entries(record.figures).map(([name, figure]) => [name, { ...figure, atLeast: true }]);
+    return { ...record, figures: Object.fromEntries(bounds) };
+  });
+}
