@@ -16,6 +16,7 @@ function complaints(expected: Expected): readonly string[] {
     figures: {
       attempts: { label: 'Attempts', unit: 'ratio', better: 'lower', value: 2.5 },
       recovery: { label: 'Time to recover', unit: 'ms', better: 'lower', value: 12_000, atLeast: true },
+      unavailableSeconds: { label: 'Unavailable', unit: 's', better: 'lower', value: 2, atLeast: true },
       none: { label: 'Put, p99', unit: 'ms', better: 'lower', value: null },
     },
     checks: [{ ...check, id: 'I5', verdict: 'violated' }],
@@ -28,6 +29,7 @@ describe('what a scenario expects of a variant', () => {
     const figures = [
       { figure: 'attempts', min: 2, max: 3 },
       { figure: 'recovery', min: 10_000 },
+      { figure: 'unavailableSeconds', max: 3 },
     ];
     expect(complaints({ runState: 'metastable', violates: ['I5', 'I4'], figures })).toEqual([]);
   });

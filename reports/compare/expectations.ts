@@ -1,4 +1,4 @@
-import type { CheckResult, Figure, RunRecord } from '../../sim/record/schema.ts';
+import { type CheckResult, canKeepMaximum, type Figure, type RunRecord } from '../../sim/record/schema.ts';
 import { formatLimits, formatList, formatValue, inSentence, shorten } from './format.ts';
 import type { Trials } from './trials.ts';
 
@@ -88,7 +88,7 @@ export function unmetBy(record: RunRecord): readonly string[] {
   if (expected === undefined) return [];
   const unmet = expected.figures.flatMap(({ figure, max, min }) => {
     const found = figures[figure];
-    if (found !== undefined && isWithin(found, max, min)) return [];
+    if (found !== undefined && isWithin(figure, found, max, min)) return [];
     const unit = found?.unit ?? 'count';
     const value = formatValue(found?.value ?? null, unit, found?.atLeast);
     return [
@@ -104,9 +104,15 @@ export function unmetBy(record: RunRecord): readonly string[] {
 }
 
 /** A figure that the end of the run cut short is only a lower bound, so it can't meet a maximum. */
-function isWithin({ value, atLeast }: Figure, max = Number.POSITIVE_INFINITY, min = Number.NEGATIVE_INFINITY): boolean {
+function isWithin(
+  name: string,
+  figure: Figure,
+  max = Number.POSITIVE_INFINITY,
+  min = Number.NEGATIVE_INFINITY,
+): boolean {
+  const { value } = figure;
   if (value === null || value < min || value > max) return false;
-  return atLeast === undefined || max === Number.POSITIVE_INFINITY;
+  return canKeepMaximum(name, figure) || max === Number.POSITIVE_INFINITY;
 }
 
 /** What the scenario expected, and whether it came true. */

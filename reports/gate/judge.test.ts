@@ -117,13 +117,14 @@ describe('the gate', () => {
 });
 
 it.each([
-  [{ value: 900 }, 'same'],
-  [{ value: 900, atLeast: true }, 'cannot-judge'],
-  [{ value: 1_100, atLeast: true }, 'regressed'],
-] as const)('judges a repair of %j under a budget of 1 s as %s', (time, judgement) => {
-  const budget: Policies = { repair: { kind: 'budget', max: 1_000 } };
+  ['repair', { value: 900 }, 'same'],
+  ['repair', { value: 900, atLeast: true }, 'cannot-judge'],
+  ['repair', { value: 1_100, atLeast: true }, 'regressed'],
+  ['underReplicatedSeconds', { value: 900, atLeast: true }, 'same'],
+] as const)('judges %s of %j under a budget of 1 s as %s', (name, time, judgement) => {
+  const budget: Policies = { [name]: { kind: 'budget', max: 1_000 } };
   const repair = { label: 'repair', unit: 'ms', better: 'lower', ...time } as const;
   const trial = { scenario: { name: 's', digest: 'd' }, variant: { name: 'v' }, seed: 1, fingerprint: 'f', checks: [] };
-  const head = measure([{ ...trial, figures: { repair } }], ['repair'], budget);
+  const head = measure([{ ...trial, figures: { [name]: repair } }], [name], budget);
   expect(judge([{ baseline: head, head, policies: budget }])).toMatchObject([{ judgement }]);
 });

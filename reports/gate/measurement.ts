@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { checkSchema, figureSchema } from '../../sim/record/schema.ts';
+import { canKeepMaximum, checkSchema, figureSchema } from '../../sim/record/schema.ts';
 import type { Policies, Policy } from './policy.ts';
 import { shapeSchema } from './shape.ts';
 
@@ -95,9 +95,9 @@ function figureOver(trials: readonly MeasuredTrial[], figure: string, policy?: P
   const { label, unit, better } = known;
   const max = (policy?.kind === 'budget' ? policy.max : undefined) ?? Number.NEGATIVE_INFINITY;
   const values = trials.map((trial) => {
-    const { value = null, atLeast } = trial.figures[figure] ?? {};
+    const { value = null } = trial.figures[figure] ?? {};
     // A time that the end of the run cut short can break a budget, but cannot show that it is kept.
-    return atLeast && value !== null && value <= max ? null : value;
+    return !canKeepMaximum(figure, trial.figures[figure]) && value !== null && value <= max ? null : value;
   });
   return [[figure, { label, unit, better, values }]];
 }

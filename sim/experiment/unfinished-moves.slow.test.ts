@@ -26,3 +26,34 @@ it.each(changes)('gives time and bytes of $kind as lower bounds if the run ends 
     expect(cut.figures[name]?.value, name).toBeLessThan(whole.figures[name]?.value ?? 0);
   }
 });
+
+function trialWith(faults: typeof changes, duration: string, cluster: object) {
+  const scenario = smallScenario({
+    duration,
+    cluster: { data: { count: 6, standby: 2 }, partitions: 32, ...cluster },
+    traffic: { ...smallScenario().traffic, rate: 20, mix: { get: 1 } },
+    faults,
+  });
+  return runTrial(trialOf(variantOf(scenario, 'only'), 1));
+}
+
+it("gives an unfinished join as a lower bound if the run ends with the leader's crash", async () => {
+  const faults: typeof changes = [...changes.slice(0, 1), { kind: 'crash', target: 'leader', at: '11.8s' }];
+  const { figures } = await trialWith(faults, '12s', { placement: 'ring', metadata: { count: 3 } });
+  expect([figures['timeToBalanceMs']?.atLeast, figures['bytesMovedOverLeast']?.atLeast]).toEqual([true, true]);
+});
+
+it('gives the bytes for a new weight as a lower bound while any rebalancer has moves left', async () => {
+  const { figures } = await trialWith(changes.slice(1), '10s', { placement: 'ring', rebalancer: 'greedy-exceptions' });
+  expect(figures['bytesMoved']?.atLeast).toBe(true);
+});
+
+it('judges stored bytes by the new weight', async () => {
+  const lighter: typeof changes = [{ kind: 'set-weight', target: 'data-1', weight: 0.3, at: '2s' }];
+  const [idle, moved] = [await trialWith(lighter, '10s', { rebalancer: 'none' }), await trialWith(lighter, '10s', {})];
+  expect(moved.figures['ownedPeakToMean']?.value).toBeLessThan(idle.figures['ownedPeakToMean']?.value ?? 0);
+  expect([idle.figures['timeToBalanceMs']?.atLeast, moved.figures['timeToBalanceMs']?.atLeast]).toEqual([
+    true,
+    undefined,
+  ]);
+});

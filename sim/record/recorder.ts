@@ -51,8 +51,8 @@ export interface RecorderEnd {
   readonly switchedOff?: RunRecord['switchedOff'];
   /** Least bytes that the changes of membership had to move; null where there were none. */
   readonly leastBytes: number | null;
-  /** Whether the leader still planned moves for such a change, or for new weights. */
-  readonly hasMovesLeft?: boolean;
+  /** Whether the leader still planned moves for such a change, or for new weights; undefined if no leader could tell. */
+  readonly hasMovesLeft?: boolean | undefined;
 }
 
 /**
@@ -114,6 +114,11 @@ export class Recorder {
   /** When the next tick is due; infinite when the run's time is over. */
   get nextTickMs(): number {
     return this.#bucket < this.buckets.count ? this.#bucketEndMs() : Number.POSITIVE_INFINITY;
+  }
+
+  /** Whether any node's weight has changed. */
+  get isReweighted(): boolean {
+    return this.#history.isReweighted;
   }
 
   /** An event of a node. The three frequent kinds allocate nothing. */
@@ -184,8 +189,8 @@ export class Recorder {
       hasThinBuckets: this.#hasThinBuckets,
       ownedPeakToMean: this.#ownedPeakToMean,
       migrating: this.#migrating,
-      hasMovesLeft: end.hasMovesLeft === true || this.#history.isHalfway,
-      isReweighted: this.#history.isReweighted,
+      hasMovesLeft: (end.hasMovesLeft ?? this.#history.isJoining) || this.#history.isHalfway,
+      isReweighted: this.isReweighted,
       hotNodeMs: this.#hotspots.hotNodeMs,
       attempts: this.#attempts,
       attempted: this.#attempted,

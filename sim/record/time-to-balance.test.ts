@@ -31,6 +31,7 @@ function waited(
     migrating: [],
     hasMovesLeft: false,
     isReweighted: false,
+    ownedPeakToMean: null,
     ...more,
   } satisfies BalanceInput);
 }
@@ -89,6 +90,12 @@ it.each([
   ['ends though a repair starts after the traffic', { move: { ...late, cause: 'repair' } }, 3_000],
 ] as const)('%s', (_, more, expected) => {
   expect(waited([2_000], [0, 0, 0, 5, 5, 0, 0, 0, 0, 0], filled, more)).toEqual(expected);
+});
+
+it('ends after a change of weights when the map is even, though the disks are not cleaned yet', () => {
+  const after = (ownedPeakToMean: number) =>
+    waited([2_000], [0, 0, 0, 5, 5, 0, 0, 0, 0, 0], empty, { cause: 'load', isReweighted: true, ownedPeakToMean });
+  expect([after(1.05), after(1.4)]).toEqual([3_000, { atLeast: 8_000 }]);
 });
 
 it('counts on through a fault that strikes between two waves of moves', () => {

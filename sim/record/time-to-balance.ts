@@ -11,7 +11,15 @@ const EVENED = 0.5;
 
 export type BalanceInput = Pick<
   Measured,
-  'imbalance' | 'ledger' | 'faults' | 'buckets' | 'durationMs' | 'migrating' | 'hasMovesLeft' | 'isReweighted'
+  | 'imbalance'
+  | 'ledger'
+  | 'faults'
+  | 'buckets'
+  | 'durationMs'
+  | 'migrating'
+  | 'hasMovesLeft'
+  | 'isReweighted'
+  | 'ownedPeakToMean'
 >;
 
 /**
@@ -50,6 +58,8 @@ export function timeToBalanceMs(run: BalanceInput): number | AtLeast | null {
   const restBucket = Math.max(arrived.lastIndexOf(true), buckets.at(starts.at(-1) ?? 0) + 1);
   const rest = levels.slice(Math.min(restBucket, buckets.count - 1));
   if (rest.some((level) => level <= limit)) return longestMs;
+  // A node with less weight keeps its old copies for a while.
+  if (run.isReweighted && (run.ownedPeakToMean ?? most) <= limit) return longestMs;
   const disturbed = levels.findLastIndex((level) => level <= usual * (1 + BAND)) + 1;
   const causeMs = starts.findLast((startMs) => buckets.at(startMs) <= disturbed) ?? firstMs;
   // A drain or a repair fills the remaining nodes of a zone. That imbalance is the result of the moves, not work that is left.

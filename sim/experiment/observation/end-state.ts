@@ -32,9 +32,9 @@ export function lacksBlocks(cluster: Cluster, node: NodeId): boolean {
   return false;
 }
 
-/** False without a leader. */
-export function hasMovesLeft(cluster: Cluster): boolean {
-  return leaderOf(cluster)?.view.hasMovesLeft() ?? false;
+/** Undefined without a leader that can tell. */
+export function hasMovesLeft(cluster: Cluster, isReweighted: boolean): boolean | undefined {
+  return leaderOf(cluster)?.view.hasMovesLeft(isReweighted);
 }
 
 /** The network's own counters, and those of the nodes. */

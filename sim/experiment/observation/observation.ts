@@ -74,7 +74,7 @@ export class Observation implements KernelObserver {
   /** Requests that clients waited for when the run was over. */
   #stillOpen = 0;
   #isBulkFilled = false;
-  #hasMovesLeft = false;
+  #hasMovesLeft: boolean | undefined;
   #originMs = 0;
   #endMs = Number.POSITIVE_INFINITY;
   /** Events after this time are ignored. */
@@ -189,7 +189,7 @@ export class Observation implements KernelObserver {
     this.#stillOpen = this.#openRequests();
     this.#closedMs = this.#kernel.nowMs;
     this.#endState = endStateOf(this.#kernel, this.#cluster);
-    this.#hasMovesLeft = hasMovesLeft(this.#cluster);
+    this.#hasMovesLeft = hasMovesLeft(this.#cluster, this.#recorder?.isReweighted === true);
     this.#stage = 'closed';
   }
 

@@ -31,7 +31,6 @@ export class ClusterHistory {
   #elections = 0;
   #epoch = -1;
   #map: ClusterMap | undefined;
-  readonly #weights = new Map<NodeId, number>();
   /** Whether any node's weight has changed. */
   isReweighted = false;
 
@@ -72,8 +71,7 @@ export class ClusterHistory {
         // Each epoch counts once, however many nodes install it.
         if (event.map.epoch > this.#epoch) {
           this.#epoch = event.map.epoch;
-          this.isReweighted ||= event.map.nodes.some(({ id, weight }) => weight !== (this.#weights.get(id) ?? weight));
-          for (const { id, weight } of event.map.nodes) this.#weights.set(id, weight);
+          for (const { id, weight } of event.map.nodes) this.#setWeight(id, weight);
           this.#map = event.map;
           this.#epochs.add({ atMs: roundTime(nowMs), epoch: this.#epoch, why: event.why });
         }
@@ -167,6 +165,13 @@ export class ClusterHistory {
   ): void {
     const copies = rejected.map((each) => ({ ...each }));
     this.#decisions.add({ atMs: roundTime(nowMs), by, subject, chose, why, rejected: copies }, by === OPERATOR);
+  }
+
+  #setWeight(id: NodeId, weight: number): void {
+    if (!this.#table.has(id)) return;
+    const node = this.#table.get(id);
+    this.isReweighted ||= weight !== node.dataWeight;
+    node.dataWeight = weight;
   }
 
   #setMembership(id: NodeId, membership: Membership, nowMs: number): void {

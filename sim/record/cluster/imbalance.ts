@@ -16,7 +16,7 @@ export function storedPeakToMean(
 ): number | null {
   const loads = nodes
     .filter((node) => node.live)
-    .map((node) => ({ load: gauges.storedBytes(node.info.id), weight: node.info.weight }));
+    .map((node) => ({ load: gauges.storedBytes(node.info.id), weight: node.dataWeight }));
   return evenness(loads)?.peakToMean ?? null;
 }
 

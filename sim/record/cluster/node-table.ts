@@ -22,6 +22,8 @@ export class TrackedNode {
   /** Requests that it answered or ended, since the start. */
   requests = 0;
   errors = 0;
+  /** Its share of the stored data, by the cluster map. `info.weight` stays its share of the load: a new weight is no new hardware. */
+  dataWeight: number;
   #process: ProcessState;
   #membership: 'active' | 'draining' | 'left' = 'active';
   #liveMs = 0;
@@ -32,6 +34,7 @@ export class TrackedNode {
   constructor(info: NodeInfo, index: number, process: ProcessState) {
     this.info = info;
     this.index = index;
+    this.dataWeight = info.weight;
     this.#process = process;
     this.#presentSinceMs = process === 'absent' ? Number.POSITIVE_INFINITY : 0;
     this.#worst = NODE_STATES.indexOf(this.state);

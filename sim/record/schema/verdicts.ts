@@ -10,6 +10,14 @@ export const figureSchema = z.strictObject({
   atLeast: z.literal(true).optional().describe('the run ended first: the value is a lower bound'),
 });
 
+/** These count only while the traffic runs. For that span they are exact, even if the outage went on. */
+const WITHIN_TRAFFIC = ['underReplicatedSeconds', 'unavailableSeconds'];
+
+/** Whether a value below the maximum of a budget or an expectation shows that it is kept. */
+export function canKeepMaximum(name: string, figure: { readonly atLeast?: true | undefined } | undefined): boolean {
+  return figure?.atLeast !== true || WITHIN_TRAFFIC.includes(name);
+}
+
 /** Limits of a figure, both included. */
 export const limitsSchema = z.strictObject({
   figure: z.string(),

@@ -122,8 +122,8 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
     return backlogOf(this.#leader, this.#planner.control.transfers);
   }
 
-  hasMovesLeft(): boolean {
-    return this.#planner?.hasMovesLeft() ?? false;
+  hasMovesLeft(isReweighted: boolean): boolean | undefined {
+    return this.#leader?.safeMode.active ? undefined : this.#planner?.hasMovesLeft(isReweighted);
   }
 
   onLeadership(leads: boolean, term: number): void {

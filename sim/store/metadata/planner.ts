@@ -117,9 +117,11 @@ export class Planner implements TimerHandler, ReadHandler, ProposalHandler<Comma
     return this.#rebalancing.planNow(new Reservations(this.#leader.state, this.control.transfers));
   }
 
-  hasMovesLeft(): boolean {
+  hasMovesLeft(isReweighted: boolean): boolean {
     const { state } = this.#leader;
-    return state.created && this.#rebalancing.hasMovesLeft(new Reservations(state, this.control.transfers));
+    return (
+      state.created && this.#rebalancing.hasMovesLeft(new Reservations(state, this.control.transfers), isReweighted)
+    );
   }
 
   onApplied(_tag: number, result: CommandResult): void {

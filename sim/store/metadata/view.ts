@@ -26,8 +26,11 @@ export interface MetadataView {
   condemned(): Iterable<string>;
   /** The leader's open work; undefined on other members. */
   backlog(): Backlog | undefined;
-  /** Whether the leader's plan has moves left for a change of members or weights. It asks the rebalancer. */
-  hasMovesLeft(): boolean;
+  /**
+   * Whether the leader's plan has moves left for a change of members or weights. It asks the rebalancer. Undefined on other members, and
+   * in safe mode, when too few nodes have reported for a plan.
+   */
+  hasMovesLeft(isReweighted: boolean): boolean | undefined;
 }
 
 /** The state of one copy of a block, according to metadata. */

@@ -157,12 +157,12 @@ export class Rebalancing {
 
   /**
    * Whether a joining node is still to get a replica, or a rebalancer that follows placement has not reached it. Others may find
-   * something to move at any time.
+   * something to move at any time, so their plan counts only after a change of weights.
    */
-  hasMovesLeft(reservations: Reservations): boolean {
+  hasMovesLeft(reservations: Reservations, isReweighted: boolean): boolean {
     const { nodes } = this.#leader.state;
     const isJoining = (id: NodeId) => nodes.get(id)?.membership === 'joining';
-    const isOffTarget = this.#rebalancer().restsAtTarget === true && !this.#targets.areReached();
+    const isOffTarget = this.#rebalancer().restsAtTarget === true ? !this.#targets.areReached() : isReweighted;
     if (!isOffTarget && !nodes.all().some(({ description }) => isJoining(description.id))) return false;
     const { plan } = this.#plan(viewOf(this.#leader, this.#targets), reservations);
     return plan.some(({ to }) => isOffTarget || isJoining(to));
