@@ -53,7 +53,31 @@ describe('the answer', () => {
     expect(answer({ getP99Ms, availability: losing(0.05) }).best).toEqual(['patient']);
     expect(answer({ getP99Ms, availability: losing(0.0001) }).best).toEqual(['hasty']);
     const answeredBy = ['getP99Ms', 'availability'];
-    expect(answer({ getP99Ms, availability: losing(0.05) }, { answeredBy }).best).toEqual(['hasty']);
+    expect(answer({ getP99Ms, availability: losing(0.05) }, { answeredBy }).sentence).toMatch(
+      /^Use hasty.*but hasty fails more requests.*95\s% against 100\s% for patient$/,
+    );
+  });
+
+  it.each([{}, { slo: [{ figure: 'getP99Ms', max: 100 }] }])('ranks the others by latency then: %j', (more) => {
+    const getP99Ms = { slow: [800, 820, 790, 840], good: [25, 26, 27, 25], hasty: [20, 21, 22, 20] };
+    const availability = { slow: [1, 1, 1, 1], good: [1, 1, 1, 1], hasty: [0.95, 0.945, 0.955, 0.95] };
+    expect(answer({ getP99Ms, availability }, more).sentence).toMatch(/^Use good:.*; more requests fail under hasty/);
+  });
+
+  it('judges variants that differ in the pace of repairs by redundancy, not by a little latency', () => {
+    const { comparison, records } = comparing({
+      getP99Ms: { slow: [90, 91, 92, 90], fast: [100, 101, 103, 100] },
+      timeToFullRedundancyMs: { slow: [900, 910, 920, 905], fast: [100, 101, 103, 100] },
+    });
+    const best = (path: string) => {
+      const repaired = records.map((record) => ({
+        ...record,
+        variant: { ...record.variant, settings: { [path]: '1' } },
+        ledger: { ...record.ledger, movedBytes: { repair: [1, 1] } },
+      }));
+      return answerOf(scorecard(comparison, repaired)).best;
+    };
+    expect([best('cluster.settings.metadata.transfers.perNode'), best('balancer')]).toEqual([['fast'], ['slow']]);
   });
 
   it('judges repairs by the time to full redundancy before the bytes that they copied', () => {

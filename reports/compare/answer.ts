@@ -61,7 +61,10 @@ function decisive(rows: readonly ScorecardRow[], card: Scorecard): ScorecardRow 
     return fitness.asked.includes(figure) && Math.max(...means) > least + margin;
   };
   const most = Math.max(0, ...rows.map(missedBy));
-  const separates = (row: ScorecardRow) => (row.apart.length > 0 || isOpen(row)) && !isBoughtByFailures(row, card);
+  const separates = (row: ScorecardRow) => {
+    const failing = failingMore(row, card);
+    return row.apart.some(({ better }) => !failing.includes(better)) || isOpen(row);
+  };
   return (
     rows.find(most > 0 ? (row) => missedBy(row) === most : separates) ??
     rows.find(({ cells }) => new Set(cells.map(({ mean }) => mean)).size > 1) ??
@@ -69,20 +72,40 @@ function decisive(rows: readonly ScorecardRow[], card: Scorecard): ScorecardRow 
   );
 }
 
-/** Latencies are those of successful operations, so a variant can lead in them by failing its slowest requests. */
-function isBoughtByFailures({ figure, leaders: [leader] }: ScorecardRow, { rows, fitness }: Scorecard): boolean {
-  const availability = rows.find((row) => row.figure === 'availability' && row.headline !== null);
-  if (availability === undefined || !/P\d+Ms$/.test(figure) || fitness.asked.includes(figure)) return false;
+/**
+ * Latencies are those of successful operations, so a variant can lead in them by failing its slowest requests. These contenders fail
+ * significantly more than another. None if the scenario asks for this latency, or says how many failures it accepts.
+ */
+function failingMore({ figure }: ScorecardRow, card: Scorecard): readonly string[] {
+  const { asked, contenders } = card.fitness;
+  const availability = unlimitedAvailability(card);
+  if (availability?.headline == null || !/P\d+Ms$/.test(figure) || asked.includes(figure)) return [];
   const shareOf = (variant: string) => cellOf(availability, variant)?.rankedBy ?? 0;
-  return availability.apart.some(
-    ({ better, worse }) =>
-      worse === leader && fitness.contenders.includes(better) && shareOf(better) - shareOf(worse) > SHARE_WITHIN,
-  );
+  return availability.apart
+    .filter(({ better, worse }) => contenders.includes(better) && shareOf(better) - shareOf(worse) > SHARE_WITHIN)
+    .map(({ worse }) => worse);
+}
+
+/** The row of availability, unless an objective says how much is enough. */
+function unlimitedAvailability({ rows, slos }: Scorecard): ScorecardRow | undefined {
+  const isAvailability = ({ figure }: { figure: string }) => figure === 'availability';
+  return slos.some(isAvailability) ? undefined : rows.find(isAvailability);
+}
+
+/** A warning where a variant that is recommended for its latency answers fewer requests than another. */
+function failureWarning(row: ScorecardRow, best: readonly string[], card: Scorecard): string {
+  const availability = unlimitedAvailability(card);
+  if (availability === undefined || !/P\d+Ms$/.test(row.figure)) return '';
+  const ours = cellOf(availability, ranked(availability, best).at(-1));
+  const theirs = cellOf(availability, ranked(availability, card.variants)[0]);
+  if (ours?.rankedBy == null || theirs?.rankedBy == null || theirs.rankedBy - ours.rankedBy <= SHARE_WITHIN) return '';
+  return `; but ${shorten(ours.variant)} fails more requests, which latencies leave out: availability ${formatMean(ours, availability.unit)} against ${formatMean(theirs, availability.unit)} for ${shorten(theirs.variant)}`;
 }
 
 function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Scorecard): Answer {
   const { fit, unfit, contenders, isBeyondChance } = card.fitness;
-  const candidates = ranked(row, contenders);
+  const failing = failingMore(row, card);
+  const candidates = ranked(row, contenders).filter((variant) => !failing.includes(variant));
   const [leader] = candidates;
   const isBeaten = (variant: string) => row.apart.some(({ better, worse }) => better === leader && worse === variant);
   const isSplit = isBeyondChance && fit.length > 0 && unfit.length > 0;
@@ -112,6 +135,8 @@ function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sc
       ? `only ${best.length === 1 ? 'it' : 'they'} ${job(best.length, card)}; `
       : '';
   const open = candidates.filter((variant) => !best.includes(variant) && !isBeaten(variant));
+  const passedOver = contenders.filter((variant) => failing.includes(variant) && !isBeaten(variant));
+  const alsoFast = passedOver.length === 0 ? '' : `; more requests fail under ${namesOf(passedOver, 'and')}`;
   const others = isSplit && fit.length <= FEW ? candidates.filter(isBeaten) : [];
   const alsoFit = others.length === 0 ? '' : `; ${namesOf(others, 'and')} also ${job(others.length, card)}`;
   const areSame = best.length > 1 && card.alike.some((group) => best.every((variant) => group.includes(variant)));
@@ -120,7 +145,7 @@ function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sc
       ? `No variant ${job(1, card)}; nearest ${best.length === 1 ? 'comes' : 'come'} ${namesOf(best, 'and')}: `
       : `Use ${namesOf(best, 'or')}${areSame ? ', the same event by event' : ''}: `;
   return {
-    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${formatMean(against, row.unit)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${alsoFit}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}${describeUnfit(unlucky)}`,
+    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${formatMean(against, row.unit)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${failureWarning(row, best, card)}${alsoFit}${alsoFast}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}${describeUnfit(unlucky)}`,
     best: fit.length === 0 ? [] : best,
     claims: [...known.values()],
   };

@@ -1,33 +1,46 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { comparesRebalancers } from './explanations.ts';
 
 /** What a storage engineer asks first, in this order: tail latency, failures, balance, cost of moving, redundancy, throughput. */
 function askedFirst(records: readonly RunRecord[]): readonly RegExp[] {
   const costAndRedundancy = [/moved|churn|move/i, /redundan|under|repair/i];
   // A repair is judged by its result first: the slowest one copies the least.
-  const onlyRepairs = records.every(({ ledger }) =>
-    Object.keys(ledger.movedBytes).every((cause) => cause === 'repair'),
-  );
   return [
     /p99\b|p99(?!\d)/i,
     /fail|error|unknown|availab/i,
     /peak|imbalance|hotspot/i,
-    ...(onlyRepairs ? costAndRedundancy.toReversed() : costAndRedundancy),
+    ...(onlyRepairs(records) ? costAndRedundancy.toReversed() : costAndRedundancy),
     /goodput|throughput/i,
   ];
 }
 
 /**
- * The figures in which a variant must finish to have done its job: those that the scenario names. If it names none and compares rebalancers
- * that even out stored data, the job is to balance; otherwise a rebalancer that moves nothing would win by its latency.
+ * The figures in which a variant must finish to have done its job: those that the scenario names. If it names none and compares how data
+ * is moved, the job is to balance or to repair; otherwise the variant that moves least would win by its latency.
  */
 export function askedFigures(records: readonly RunRecord[]): readonly string[] {
   const named = records[0]?.scenario.answeredBy;
   if (named !== undefined) return named;
-  if (!comparesRebalancers(records)) return [];
+  if (!comparesMoves(records)) return [];
+  if (onlyRepairs(records) && records.some(hasRepaired)) return ['timeToFullRedundancyMs'];
   if (records.some(({ figures }) => figures['bytesMovedOverLeast']?.value != null))
     return ['ownedPeakToMean', 'timeToBalanceMs'];
   return evensOutData(records) ? ['ownedPeakToMean'] : [];
+}
+
+/** Whether the variants differ in what is moved, when, or how fast. */
+function comparesMoves(records: readonly RunRecord[]): boolean {
+  const paths = records.flatMap(({ variant }) => Object.keys(variant.settings));
+  return paths.some((path) => /rebalancer|metadata\.(transfers|settleMs)/.test(path));
+}
+
+function onlyRepairs(records: readonly RunRecord[]): boolean {
+  return records.every(({ ledger }) => Object.keys(ledger.movedBytes).every((cause) => cause === 'repair'));
+}
+
+/** Whether repairs at a pace that the variant sets brought redundancy back. */
+function hasRepaired({ variant, ledger, figures }: RunRecord): boolean {
+  const setsPace = Object.keys(variant.settings).some((path) => path.includes('metadata.transfers'));
+  return setsPace && ledger.movedBytes['repair'] !== undefined && figures['timeToFullRedundancyMs']?.atLeast !== true;
 }
 
 /** False if data moved for another goal, such as cooling a hot node or relieving a disk that other data fills. */

@@ -331,6 +331,7 @@ describe('moves for a change of members', () => {
     for (const { figures, variant } of records)
       if (variant.name === 'a') Object.assign(figures['getP99Ms'] ?? {}, { atLeast: true });
     expect(scorecard(comparison, records).fitness.unfit).toMatchObject([{ variant: 'a', why: 'did not finish' }]);
+    expect(verdict(scorecard(comparison, records)).at(-1)).toMatch(/was decided under a; try a longer duration$/);
   });
 
   it('give a missed objective as a lower bound where it is one', () => {

@@ -31,7 +31,12 @@ export function verdict(card: Scorecard): string[] {
   if (card.variants.length === 1) return [...wrong, ...rows.map((row) => alone(row, card))];
   // If all variants are identical, the answer says so already.
   if (card.alike.some(({ length }) => length === card.variants.length)) return wrong;
-  const notes = [...card.alike.map(describeIdentical), ...describeUnfinished(card), ...describeDropped(card)];
+  const notes = [
+    ...card.alike.map(describeIdentical),
+    ...describeUnfinished(card),
+    ...describeOpenObjectives(card),
+    ...describeDropped(card),
+  ];
   if (asksForRank(card)) return [...wrong, ...standingOfBaseline(card, standings(card)?.figures ?? rows), ...notes];
   // A single sound variant among deliberately broken ones has no rival.
   const sound = rows.filter(({ lead }) => shown.length === 0 || lead !== null);
@@ -48,6 +53,17 @@ function describeUnfinished({ stillMigrating }: Scorecard): string[] {
   if (stillMigrating.length === 0) return [];
   const names = formatSome(stillMigrating.map((variant) => shorten(variant)));
   return [`Rebalancing outlasted the traffic under ${names}, so latencies show only a part of its cost`];
+}
+
+/** Objectives that a lower bound neither meets nor misses. */
+function describeOpenObjectives({ slos }: Scorecard): string[] {
+  const open = slos.filter(
+    ({ atLeast, unjudgedSeeds, failedSeeds }) => atLeast && unjudgedSeeds.length > 0 && failedSeeds.length === 0,
+  );
+  return [...groupBy(open, ({ label }) => label)].map(
+    ([label, under]) =>
+      `The run ended before the objective on ${inSentence(label)} was decided under ${formatSome(under.map(({ variant }) => shorten(variant)))}; try a longer duration`,
+  );
 }
 
 /** One sentence for each number of seeds after which variants were stopped. */
