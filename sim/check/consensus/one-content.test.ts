@@ -14,7 +14,8 @@ describe('I6 one content', () => {
   it('does not count a failed condition as a write', () => {
     const { put, finish } = stage();
     put(100, 7, 11);
-    put(200, 7, 0);
+    put(200, 0, 0);
+    put(300, 0, 0, { key: 'other' });
     expect(finish().get('I6')?.verdict).toBe('held');
     expect(finish().get('I1')?.verdict).toBe('not-judged');
   });

@@ -20,8 +20,7 @@ export class OneContentCheck extends Check {
   readonly #blockChecksums = new Float64Array(REMEMBERED);
 
   onPut({ key, generation, checksum }: OperationEvent, node: NodeId, nowMs: number): void {
-    // Without a checksum its condition may have failed: the generation is then that of another write.
-    if (generation === 0 || checksum === 0) return;
+    if (generation === 0) return;
     const slot = generation % REMEMBERED;
     const otherKey = this.#keys[slot] ?? '';
     const otherChecksum = this.#checksums[slot] ?? 0;

@@ -25,6 +25,13 @@ describe('I1 durability', () => {
     }
   });
 
+  it('catches the loss of an empty object', () => {
+    const { checker, put, verdict } = stage();
+    put(100, 4, 0, { sizeBytes: 0 });
+    checker.verifyReadBack('k', { generation: 0, checksum: 0 });
+    expect(verdict('I1')).toBe('violated: k is missing; last acknowledged: generation 4');
+  });
+
   it('accepts what a write of unknown outcome may have done, and catches a deleted key that came back', () => {
     const { checker, put, remove, verdict } = stage();
     put(100, 1, 11, { key: 'a' });

@@ -67,9 +67,6 @@ export class KeyModel {
       else history.doubtPut(checksum);
     }
     if (status !== 'ok' || generation === 0) return;
-    // A put without a checksum had a condition that failed, or an empty body: there is nothing to compare with.
-    // A put of a range is like a copy: its content is known from its first read on.
-    if (op === 'put' && checksum === 0 && event.from === undefined) return;
     const content = deleted ? 0 : checksum;
     history.learn({ generation, checksum: content, deleted, sinceMs: nowMs, acknowledged: true });
   }
