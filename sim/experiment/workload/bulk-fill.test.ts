@@ -30,7 +30,9 @@ const readBack = ({ checks }: RunRecord) => checks.find(({ id }) => id === 'I1')
 
 describe('a bulk fill', () => {
   it.each([
-    ['more keys than one batch', { traffic: keysOf(1_100) }],
+    ['more keys than one batch', { traffic: keysOf(400) }],
+    ['more keys than one entry of the log', { traffic: keysOf(1_100), cluster: { ...cluster, data: { count: 18 } } }],
+    ['empty objects', { traffic: { ...keysOf(100), sizes: { kind: 'fixed', bytes: 0 } } }],
     ['objects of several blocks', { cluster: { ...cluster, settings: { client: { blockBytes: 3_000 } } } }],
     ['replicated metadata', { cluster: { ...cluster, metadata: { count: 3 } } }],
   ])('stores the same blocks on the same nodes as the clients do: %s', async (_, changes) => {
@@ -50,6 +52,19 @@ describe('a bulk fill', () => {
     expect(readBack(record)).toBe('100 keys read back');
     expect(violations(record)).toEqual([]);
   });
+
+  it.each([0, 4_096])(
+    'of %i-byte objects gives versions that listings, conditional writes and copies can build on',
+    async (bytes) => {
+      const mix = { get: 2, list: 1, putIfMatch: 1, putIfAbsent: 1, deleteIfMatch: 1, copy: 1 };
+      const { record } = await run({
+        fill: 'bulk',
+        traffic: { ...keysOf(100), rate: 200, sizes: { kind: 'fixed', bytes }, mix },
+      });
+      expect(record.figures['availability']?.value).toBe(1);
+      expect(violations(record)).toEqual([]);
+    },
+  );
 
   it('commits with a write quorum where one disk is full', async () => {
     const data = { count: 6, overrides: { 'data-1': { disk: { capacity: '200kb' } } } };
@@ -99,7 +114,7 @@ describe('a bulk fill', () => {
     const scenario = smallScenario({ traffic: keysOf(count), cluster: { ...cluster, settings } });
     const stopAtFirstWrites = (_node: string, event: { kind: string; index?: number }) => {
       if (event.kind === 'served') throw new Error('requests');
-      if (event.kind === 'raft-applied' && event.index === 100) throw new Error('blocks');
+      if (event.kind === 'raft-applied' && event.index === 20) throw new Error('blocks');
     };
     await expect(runTrial(trialOf(variantOf(scenario, 'only'), 1), { onEvent: stopAtFirstWrites })).rejects.toThrow(
       expected,

@@ -1,58 +1,67 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import { blockName, crc32c, partitionOf } from '../../algorithms/hashes/hash.ts';
-import type { Exchange, Message, NodeId } from '../../host.ts';
+import type { Body, NodeId } from '../../host.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import { checkBody, checkKey } from '../../store/client/validate.ts';
 import type { LoadHandler } from '../../store/datanode/bulk-load.ts';
 import { part } from '../../store/messages/byte-range.ts';
-import type { MetadataRequest } from '../../store/messages/metadata.ts';
-import type { BlockRef, Condition } from '../../store/model.ts';
+import type { BlockRow, ObjectRow } from '../../store/metadata/state/commands.ts';
+import type { MetadataView } from '../../store/metadata/view.ts';
+import type { BlockRef } from '../../store/model.ts';
 import type { StoredObject } from '../../traffic/request.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { modelBody } from './body.ts';
 
-const BATCH_OBJECTS = 1_024;
+/** Per data node. Much larger batches outlive V8's young generation, and are slower. */
+const BATCH_OBJECTS = 64;
 /** Per data node. A batch must be committed before its blocks are taken for orphans. */
 const BATCH_BYTES = 2 * 1024 * 1024;
-const UNCONDITIONAL: Condition = { kind: 'none' };
+/** Objects in one entry of the metadata log. Entries go one at a time, so that they delay no heartbeat for long. */
+const ENTRY_OBJECTS = 1_024;
 
 export interface LoadedObject extends StoredObject {
   readonly generation: number;
   readonly checksum: number;
 }
 
+/** Lets virtual time pass until the condition holds. */
+type RunUntil = (condition: () => boolean) => void;
+
 /**
  * Fills the store without clients, gateways and network: the data nodes append the blocks to their logs, and the metadata leader
- * commits each object as it does a put.
+ * commits many objects at a time.
  *
- * @param runUntil - Lets virtual time pass until the condition holds.
  * @returns The objects that are left to the clients. They retry, and report why an object cannot be stored.
  */
 export function fillInBulk(
   cluster: Cluster,
   objects: Iterable<StoredObject>,
-  runUntil: (condition: () => boolean) => void,
+  runUntil: RunUntil,
   onLoaded: (object: LoadedObject) => void,
 ): StoredObject[] {
-  const { clients, world, dataNodes } = cluster;
+  const { clients, dataNodes } = cluster;
   const left: StoredObject[] = [];
   let count = 0;
-  for (const batch of batchesOf(objects, BATCH_BYTES * dataNodes.size)) {
-    const [leader, view] = [...cluster.metadataViews].find(([, { leads }]) => leads) ?? [];
-    const service = leader === undefined ? undefined : world.node(leader).service;
-    if (view === undefined || service === undefined || left.length > 0) {
-      left.push(...batch);
+  for (const batch of batchesOf(objects, dataNodes.size)) {
+    const leader = [...cluster.metadataViews.values()].find(({ leads }) => leads);
+    if (leader === undefined || left.length > 0) {
+      for (const object of batch) left.push(object);
       continue;
     }
-    const pending = { count: 0 };
+    const appends = { open: 0 };
     const loads = batch.map((object) => {
       const client = clients[count++ % clients.length];
       if (client === undefined) throw new RangeError('bulk fill: no clients');
-      return new ObjectLoad(object, -count, client, view.map, cluster, pending);
+      return new ObjectLoad(object, -count, client, leader.map, appends);
     });
-    runUntil(() => pending.count === 0);
-    for (const load of loads) service.onRequest(load.commit(), load);
-    runUntil(() => pending.count === 0);
+    // One node after the other, so that its index stays in the processor's cache.
+    for (const [id, blocks] of blocksByNode(loads)) {
+      const node = dataNodes.get(id);
+      for (const block of blocks) node?.load(block, block.bytes, block);
+    }
+    runUntil(() => appends.open === 0);
+    for (let first = 0; first < loads.length; first += ENTRY_OBJECTS)
+      commit(loads.slice(first, first + ENTRY_OBJECTS), leader, runUntil);
     for (const load of loads) {
       if (load.generation > 0) onLoaded(load);
       else left.push(load);
@@ -61,13 +70,13 @@ export function fillInBulk(
   return left;
 }
 
-function* batchesOf(objects: Iterable<StoredObject>, mostBytes: number): Generator<StoredObject[], void> {
+function* batchesOf(objects: Iterable<StoredObject>, nodes: number): Generator<StoredObject[], void> {
   let batch: StoredObject[] = [];
   let bytes = 0;
   for (const object of objects) {
     batch.push(object);
     bytes += object.sizeBytes;
-    if (batch.length < BATCH_OBJECTS && bytes < mostBytes) continue;
+    if (batch.length < BATCH_OBJECTS * nodes && bytes < BATCH_BYTES * nodes) continue;
     yield batch;
     batch = [];
     bytes = 0;
@@ -75,86 +84,103 @@ function* batchesOf(objects: Iterable<StoredObject>, mostBytes: number): Generat
   yield batch;
 }
 
+function blocksByNode(loads: readonly ObjectLoad[]): ReadonlyMap<NodeId, readonly BlockLoad[]> {
+  const byNode = new Map<NodeId, BlockLoad[]>();
+  for (const { blocks } of loads) {
+    for (const block of blocks) {
+      for (const node of block.nodes) {
+        const known = byNode.get(node);
+        if (known === undefined) byNode.set(node, [block]);
+        else known.push(block);
+      }
+    }
+  }
+  return byNode;
+}
+
+/** Sets the generation of each object that metadata accepts. */
+function commit(loads: readonly ObjectLoad[], leader: MetadataView, runUntil: RunUntil): void {
+  let hasEnded = false;
+  leader.load(loads.map(rowOf), {
+    onApplied(_tag, result) {
+      hasEnded = true;
+      if (result.kind !== 'loaded') return;
+      for (const load of loads) if (!result.refusedKeys.includes(load.key)) load.generation = result.generation;
+    },
+    onProposalFailed() {
+      hasEnded = true;
+    },
+  });
+  runUntil(() => hasEnded);
+}
+
+function rowOf({ key, blocks }: ObjectLoad): ObjectRow {
+  return [
+    key,
+    blocks.map((block): BlockRow => [block.id, block.partition, block.sizeBytes, block.checksum, block.nodes]),
+  ];
+}
+
+/** The appends of a batch that have not ended. */
+interface Appends {
+  open: number;
+}
+
 /** One object on its way into the store. */
-class ObjectLoad implements LoadedObject, LoadHandler, Exchange {
+class ObjectLoad implements LoadedObject {
   readonly key: string;
   readonly sizeBytes: number;
   readonly checksum: number;
+  readonly blocks: BlockLoad[];
   /** 0 until it is committed. */
   generation = 0;
-  readonly from: NodeId;
-  readonly deadlineMs = Number.POSITIVE_INFINITY;
-  readonly aborted = false;
-  readonly #blocks: BlockRef[];
-  readonly #acked: (readonly NodeId[])[];
-  readonly #token: string;
-  readonly #pending: { count: number };
 
-  constructor(
-    { key, sizeBytes }: StoredObject,
-    stamp: number,
-    client: StoreClient,
-    { partitions }: ClusterMap,
-    { dataNodes }: Cluster,
-    pending: { count: number },
-  ) {
+  constructor({ key, sizeBytes }: StoredObject, stamp: number, client: StoreClient, map: ClusterMap, appends: Appends) {
     const body = modelBody(sizeBytes, stamp);
     checkKey(key);
     checkBody(body);
     this.key = key;
     this.sizeBytes = body.sizeBytes;
     this.checksum = crc32c(body.bytes);
-    this.from = client.host.id;
-    this.#pending = pending;
     const { blockBytes } = client.config;
     const count = Math.ceil(sizeBytes / blockBytes);
-    this.#blocks = new Array(count);
-    this.#acked = new Array(count);
+    this.blocks = new Array(count);
     for (let i = 0; i < count; i++) {
       const piece = count === 1 ? body : part(body, { startBytes: i * blockBytes, lengthBytes: blockBytes });
-      const partition = partitionOf(blockName(key, i), partitions.length);
-      const block = { id: client.nextId(), partition, sizeBytes: piece.sizeBytes, checksum: crc32c(piece.bytes) };
-      const { replicas = [], joining = [], readers = [] } = partitions[partition] ?? {};
-      const targets = joining.length + readers.length === 0 ? replicas : [...replicas, ...joining, ...readers];
-      this.#blocks[i] = block;
-      this.#acked[i] = targets;
-      pending.count += targets.length;
-      for (const node of targets) dataNodes.get(node)?.load(block, piece.bytes, this);
+      this.blocks[i] = new BlockLoad(client.nextId(), blockName(key, i), piece, map, appends);
     }
-    this.#token = client.nextId();
+  }
+}
+
+/** One block on its way to all nodes that a put would write to. */
+class BlockLoad implements BlockRef, LoadHandler {
+  readonly id: string;
+  readonly partition: number;
+  readonly sizeBytes: number;
+  readonly checksum: number;
+  readonly bytes: Uint8Array;
+  /** Without those that have refused it. Metadata refuses the object if fewer than the write quorum are left. */
+  nodes: readonly NodeId[];
+  readonly #appends: Appends;
+
+  constructor(id: string, name: string, { sizeBytes, bytes }: Body, { partitions }: ClusterMap, appends: Appends) {
+    this.id = id;
+    this.partition = partitionOf(name, partitions.length);
+    this.sizeBytes = sizeBytes;
+    this.checksum = crc32c(bytes);
+    this.bytes = bytes;
+    const { replicas = [], joining = [], readers = [] } = partitions[this.partition] ?? {};
+    this.nodes = joining.length + readers.length === 0 ? replicas : [...replicas, ...joining, ...readers];
+    this.#appends = appends;
+    appends.open += this.nodes.length;
   }
 
   onLoaded(): void {
-    this.#pending.count -= 1;
+    this.#appends.open -= 1;
   }
 
-  /** Metadata refuses the commit if fewer than the write quorum are left. */
-  onRefused(node: NodeId, id: string): void {
-    this.#pending.count -= 1;
-    const position = this.#blocks.findIndex((block) => block.id === id);
-    this.#acked[position] = this.#acked[position]?.filter((other) => other !== node) ?? [];
+  onRefused(node: NodeId): void {
+    this.#appends.open -= 1;
+    this.nodes = this.nodes.filter((other) => other !== node);
   }
-
-  commit(): MetadataRequest {
-    this.#pending.count += 1;
-    return {
-      kind: 'object.commit',
-      key: this.key,
-      sizeBytes: this.sizeBytes,
-      blocks: this.#blocks,
-      acked: this.#acked,
-      condition: UNCONDITIONAL,
-      token: this.#token,
-      attributes: undefined,
-      replaces: undefined,
-      controlBytes: 0,
-    };
-  }
-
-  reply(answer: Message): void {
-    this.#pending.count -= 1;
-    if (answer.kind === 'object.committed' && 'generation' in answer) this.generation = Number(answer.generation);
-  }
-
-  onAbort(): void {}
 }

@@ -8,12 +8,12 @@ import { LogWrite } from './disk/log-write.ts';
 export interface LoadHandler {
   /** The block is durable. */
   onLoaded(): void;
-  onRefused(node: NodeId, id: string): void;
+  onRefused(node: NodeId): void;
 }
 
 /** Appends a block with a new id to the log. It is no request, so it does not count as traffic. */
 export function loadBlock(log: BlockLog, block: BlockRef, bytes: Uint8Array, handler: LoadHandler): void {
-  if (!log.admits(block, bytes)) return handler.onRefused(log.host.id, block.id);
+  if (!log.admits(block, bytes)) return handler.onRefused(log.host.id);
   const write = new LoadWrite(log, handler);
   write.entry = log.put(block, 1, bytes, write);
 }
@@ -34,7 +34,7 @@ class LoadWrite extends LogWrite {
   }
 
   protected override onNoSpace(): void {
-    if (this.entry !== undefined) this.#handler.onRefused(this.#log.host.id, this.entry.id);
+    this.#handler.onRefused(this.#log.host.id);
   }
 
   protected override undo(): void {

@@ -60,7 +60,7 @@ export class DataNode {
 
   /** Stores a block of the initial fill. */
   load(block: BlockRef, bytes: Uint8Array, handler: LoadHandler): void {
-    if (this.#log === undefined) handler.onRefused(this.#host.id, block.id);
+    if (this.#log === undefined) handler.onRefused(this.#host.id);
     else loadBlock(this.#log, block, bytes, handler);
   }
 

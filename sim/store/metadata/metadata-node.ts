@@ -5,7 +5,7 @@ import type { Boot, Host, NodeId } from '../../host.ts';
 import { changeSettings, differences } from '../change-settings.ts';
 import { RaftLog } from '../raft/raft-log.ts';
 import { defaultRaftLogConfig } from '../raft/raft-log-config.ts';
-import type { LogObserver, ReplicatedLog } from '../raft/replicated-log.ts';
+import type { LogObserver, ProposalHandler, ReplicatedLog } from '../raft/replicated-log.ts';
 import { SingleNodeLog } from '../raft/single-node-log.ts';
 import { Announcer } from './announcer.ts';
 import { type MetadataConfig, type MetadataSettings, parseMetadataConfig, READ_AT_START } from './config.ts';
@@ -17,14 +17,14 @@ import { MembershipHandler } from './membership-handler.ts';
 import { Planner } from './planner.ts';
 import { MetadataService } from './service.ts';
 import { MetadataMachine } from './state/apply.ts';
-import type { BlockAt, Command, CommandResult } from './state/commands.ts';
+import type { BlockAt, Command, CommandResult, ObjectRow } from './state/commands.ts';
 import { accountsFor, type Backlog, backlogOf, type KnownCopy, knownCopies, type MetadataView } from './view.ts';
 
 /**
  * A member of the metadata service. It keeps the log and the state, and answers reads from it. While it leads, it also accepts
  * changes, judges nodes and plans moves. A lone member refuses calls until its log is read back.
  *
- * @param onStart - Gets a read-only view of the member at each of its starts.
+ * @param onStart - Gets a view of the member at each of its starts.
  * @throws RangeError, AlgorithmError naming the setting, what was found and what is accepted.
  */
 export function metadataNode(config: MetadataConfig, onStart?: (view: MetadataView) => void): Boot {
@@ -86,6 +86,14 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
     const keepsLease = leaseMs === current.leaseMs && heartbeatMs === current.heartbeatMs;
     const dependent = keepsLease ? [] : ['suspectAfterMs', 'downAfterMs', 'replaceAfterMs'];
     return changeSettings(current, settings, [...READ_AT_START, ...dependent]);
+  }
+
+  load(objects: readonly ObjectRow[], handler: ProposalHandler<CommandResult>): void {
+    const leader = this.#leader;
+    if (leader === undefined) return handler.onProposalFailed(0, 'not-leader');
+    for (const [, blocks] of objects)
+      for (const [, , sizeBytes, , acked] of blocks) for (const node of acked) leader.usage.written(node, sizeBytes);
+    leader.propose({ kind: 'objects.load', atMs: leader.clock.nowMs(), objects }, handler);
   }
 
   get leads(): boolean {

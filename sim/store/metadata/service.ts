@@ -118,7 +118,8 @@ export class MetadataService implements ProposalHandler<CommandResult>, ReadHand
     if (request.kind === 'node.register') return this.#intake.registered(request.node);
     if (request.kind === 'node.heartbeat') return this.#intake.answer(request);
     if (request.kind === 'object.commit' && result.kind === 'object.committed') this.#intake.onCommitted(request);
-    const silent = result.kind === 'done' || result.kind === 'moves' || result.kind === 'condemned';
+    const { kind } = result;
+    const silent = kind === 'done' || kind === 'moves' || kind === 'condemned' || kind === 'loaded';
     return silent ? { kind: 'blocks.noted' } : result;
   }
 

@@ -1,10 +1,11 @@
 import type { ClusterMap, MoveCause } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
+import type { ProposalHandler } from '../raft/replicated-log.ts';
 import type { MetadataSettings } from './config.ts';
 import type { Leader } from './leader/leader.ts';
 import { repairTasks } from './moves/repair-queue.ts';
 import type { TransferTable } from './moves/transfer-table.ts';
-import type { BlockAt } from './state/commands.ts';
+import type { BlockAt, CommandResult, ObjectRow } from './state/commands.ts';
 import type { Partition } from './state/partition.ts';
 import type { MetadataState } from './state/state.ts';
 
@@ -12,6 +13,8 @@ import type { MetadataState } from './state/state.ts';
 export interface MetadataView {
   /** Changes the settings of the running member. Returns those that it reads only when it starts. */
   reconfigure(settings: MetadataSettings): readonly string[];
+  /** Commits objects of the initial fill in one entry of the log. A member that does not lead fails at once. */
+  load(objects: readonly ObjectRow[], handler: ProposalHandler<CommandResult>): void;
   readonly leads: boolean;
   /** The last revision that is applied here. */
   readonly revision: number;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Condition } from '../../model.ts';
 import { MetadataMachine } from './apply.ts';
-import type { Command, CommandResult } from './commands.ts';
+import type { Command, CommandResult, ObjectRow } from './commands.ts';
 import type { StateOptions } from './state.ts';
 
 const options: StateOptions = {
@@ -47,6 +47,10 @@ class Store {
     const blocks = [{ id, partition: 0, sizeBytes: 3, checksum: 1 }];
     const rest = { atMs: this.atMs, sizeBytes: 3, blocks, acked: [['n1', 'n2']], condition: always };
     return this.apply({ kind: 'object.commit', key, token, ...rest });
+  }
+
+  load(...objects: ObjectRow[]): CommandResult {
+    return this.apply({ kind: 'objects.load', atMs: this.atMs, objects });
   }
 
   copy(from: string, key: string, condition = always, token = `copy.1.${this.#revision}`): CommandResult {
@@ -251,5 +255,39 @@ describe('a composition', () => {
     expect(objects().list({ prefix: '', delimiter: '', after: '', limit: 9, revision }).entries).toMatchObject([
       { attributes },
     ]);
+  });
+});
+
+describe('a bulk load', () => {
+  const row = (key: string, id: string, acked = ['n1', 'n2']): ObjectRow => [key, [[id, 0, 3, 1, acked]]];
+
+  it('leaves the state that a commit leaves, but no token', () => {
+    const [committed, loaded] = [new Store(), new Store()];
+    committed.put('a', 'w.1.1');
+    loaded.load(row('a', 'w.1.1'));
+    const withoutTokens = [...committed.machine.snapshot()].filter((text) => JSON.parse(text).kind !== 'tokens');
+    expect([...loaded.machine.snapshot()]).toEqual(withoutTokens);
+    const digest = ({ machine }: Store) => machine.state.partition(0)?.expectedDigest('n1');
+    expect(digest(loaded)).toBe(digest(committed));
+  });
+
+  it.each([
+    ['its key exists', row('old', 'w.1.3')],
+    ['its block was committed before', row('b', 'w.1.1')],
+    ['its block was given up as an orphan', row('b', 'w.1.2')],
+    ['too few holders have its block', row('b', 'w.1.3', ['n1', 'n3'])],
+  ])('refuses an object if %s, and commits the others', (_, bad) => {
+    const store = new Store();
+    store.put('old', 'w.1.1');
+    store.condemn('w.1.2');
+    const result = store.load(row('a', 'w.1.4'), bad, row('c', 'w.1.5'));
+    expect(result).toEqual({ kind: 'loaded', generation: 7, refusedKeys: [bad[0]] });
+    const { objects, partitions } = store.machine.state;
+    expect([...objects.versions()].map(({ key, generation }) => `${key}@${generation}`)).toEqual([
+      'a@7',
+      'c@7',
+      'old@5',
+    ]);
+    expect(partitions[0]?.sortedIds()).toEqual(['w.1.1', 'w.1.4', 'w.1.5']);
   });
 });

@@ -10,9 +10,12 @@ import type { CommandOf, CommandResult } from './commands.ts';
 import { refused } from './commands.ts';
 import type { MetadataState } from './state.ts';
 
+/** New blocks, and the nodes that have each of them durably. */
+type Upload = Pick<CommandOf<'object.commit'>, 'blocks' | 'acked'>;
+
 /** Makes a new version visible, unless the condition fails or a block is not where the writer says. */
 export function applyCommit(state: MetadataState, command: CommandOf<'object.commit'>): CommandResult {
-  const { key, blocks, acked, condition, token } = command;
+  const { key, condition, token } = command;
   const earlier = earlierAnswer(state, token);
   if (earlier !== undefined) return earlier;
   const previous = state.objects.get(key);
@@ -22,12 +25,32 @@ export function applyCommit(state: MetadataState, command: CommandOf<'object.com
   if (fault !== undefined) return fault;
   const version = nextVersion(state, command, previous);
   if (previous !== undefined) release(state, previous, '');
+  addBlocks(state, command);
+  state.objects.set(version, state.timeMs);
+  return answer(state, token, { kind: 'object.committed', generation: state.revision });
+}
+
+/** Commits each object whose key is new and whose blocks a commit would accept. */
+export function applyLoad(state: MetadataState, { objects }: CommandOf<'objects.load'>): CommandResult {
+  const generation = state.revision;
+  const refusedKeys: string[] = [];
+  for (const [key, rows] of objects) {
+    const blocks = rows.map(([id, partition, sizeBytes, checksum]) => ({ id, partition, sizeBytes, checksum }));
+    const upload = { blocks, acked: rows.map((row) => row[4]) };
+    const obstacle = state.objects.get(key) ?? conflictInBlocks(state, upload) ?? faultInBlocks(state, upload);
+    if (obstacle === undefined) {
+      addBlocks(state, upload);
+      state.objects.set({ key, generation, sizeBytes: bytesIn(blocks), blocks, attributes: undefined }, state.timeMs);
+    } else refusedKeys.push(key);
+  }
+  return { kind: 'loaded', generation, refusedKeys };
+}
+
+function addBlocks(state: MetadataState, { blocks, acked }: Upload): void {
   const dueMs = state.timeMs + state.options.stragglerGraceMs;
   blocks.forEach((block, position) => {
     state.partition(block.partition)?.add(block, acked[position] ?? [], dueMs);
   });
-  state.objects.set(version, state.timeMs);
-  return answer(state, token, { kind: 'object.committed', generation: state.revision });
 }
 
 /** The version that a commit makes. Counts its references to the blocks that it keeps of the previous one. */
@@ -140,9 +163,9 @@ function preconditionFailure(condition: Condition, generation: number): CommandR
 }
 
 /** A block was given up as an orphan: nodes have orders to delete it, or will get them. */
-function conflictInBlocks(state: MetadataState, command: CommandOf<'object.commit'>): CommandResult | undefined {
+function conflictInBlocks(state: MetadataState, upload: Upload): CommandResult | undefined {
   const { graceMs } = state.options.orphans;
-  for (const [position, { id }] of command.blocks.entries()) {
+  for (const [position, { id }] of upload.blocks.entries()) {
     if (!state.condemned.has(id)) continue;
     const detail = `blocks[${position}].id: found ${id}, whose upload took longer than the grace of ${graceMs} ms, accepted: blocks of a new upload`;
     return { kind: 'object.conflict', detail };
@@ -150,9 +173,9 @@ function conflictInBlocks(state: MetadataState, command: CommandOf<'object.commi
   return undefined;
 }
 
-function faultInBlocks(state: MetadataState, command: CommandOf<'object.commit'>): CommandResult | undefined {
+function faultInBlocks(state: MetadataState, upload: Upload): CommandResult | undefined {
   const { writeQuorum } = state.options;
-  for (const [position, block] of command.blocks.entries()) {
+  for (const [position, block] of upload.blocks.entries()) {
     const partition = state.partition(block.partition);
     if (partition === undefined)
       return refused(
@@ -163,7 +186,7 @@ function faultInBlocks(state: MetadataState, command: CommandOf<'object.commit'>
         `blocks[${position}].id: found ${block.id}, which was committed before, accepted: an id that was never used`,
       );
     }
-    const acked = command.acked[position] ?? [];
+    const acked = upload.acked[position] ?? [];
     let durable = 0;
     for (const node of acked) if (partition.isHolder(node)) durable += 1;
     if (durable < writeQuorum) {

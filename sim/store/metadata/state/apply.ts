@@ -7,7 +7,7 @@ import {
   applyReplace,
   applyWeight,
 } from './apply-nodes.ts';
-import { applyCommit, applyCompose, applyCopy, applyDelete } from './apply-objects.ts';
+import { applyCommit, applyCompose, applyCopy, applyDelete, applyLoad } from './apply-objects.ts';
 import { applyConfirm, applyCreateMap, applyLost, applyMoves, applyReport } from './apply-partitions.ts';
 import type { BlockAt, Command, CommandOf, CommandResult } from './commands.ts';
 import { done, refused } from './commands.ts';
@@ -58,6 +58,8 @@ export class MetadataMachine implements StateMachine<Command, CommandResult> {
         return applyCompose(this.state, command);
       case 'object.delete':
         return applyDelete(this.state, command);
+      case 'objects.load':
+        return applyLoad(this.state, command);
       case 'blocks.confirm':
         return applyConfirm(this.state, command);
       case 'node.report':

@@ -44,6 +44,16 @@ export interface PlacementOrigin {
   readonly before?: PlacementTable | undefined;
 }
 
+/** An object of a bulk load. Rows take a third of the log that commits would. */
+export type ObjectRow = readonly [key: string, blocks: readonly BlockRow[]];
+export type BlockRow = readonly [
+  id: string,
+  partition: number,
+  sizeBytes: number,
+  checksum: number,
+  acked: readonly NodeId[],
+];
+
 interface At {
   /** Cluster time of the leader when it proposed: see `ClusterClock`. */
   readonly atMs: number;
@@ -77,6 +87,8 @@ export type Command = At &
         readonly token: string;
       } & Composition)
     | { readonly kind: 'object.delete'; readonly key: string; readonly condition: Condition; readonly token: string }
+    /** Commits new keys, which all get the same generation. It needs no tokens, since it overwrites nothing. */
+    | { readonly kind: 'objects.load'; readonly objects: readonly ObjectRow[] }
     /** Late acknowledgements of writes. */
     | { readonly kind: 'blocks.confirm'; readonly confirmed: readonly (BlockAt & { readonly node: NodeId })[] }
     /** A node's report on its blocks: verified copies, corrupt ones, dropped partitions. */
@@ -170,6 +182,7 @@ export type CommandResult =
   | { readonly kind: 'object.missing'; readonly key: string }
   | { readonly kind: 'object.conflict'; readonly detail: string }
   | { readonly kind: 'done' }
+  | { readonly kind: 'loaded'; readonly generation: number; readonly refusedKeys: readonly string[] }
   /** The blocks among those of the command that are condemned now; the others were committed meanwhile. */
   | { readonly kind: 'condemned'; readonly blocks: readonly BlockAt[] }
   /** The moves among those of the command that began and ended; the others no longer fitted. */
