@@ -10,6 +10,11 @@ export function groupBy<T, Key>(items: Iterable<T>, keyOf: (item: T) => Key): Ma
   return groups;
 }
 
+/** `items.at(-1)`, which calls into V8's runtime on trial threads. */
+export function lastOf<T>(items: readonly T[]): T | undefined {
+  return items.length === 0 ? undefined : items[items.length - 1];
+}
+
 export function recordOf<Key extends string, T>(keys: readonly Key[], make: (key: Key) => T): Record<Key, T> {
   return Object.fromEntries(keys.map((key) => [key, make(key)])) as Record<Key, T>;
 }

@@ -1,3 +1,5 @@
+import { lastOf } from '../collections.ts';
+
 const FIRST_CHUNK_BYTES = 1024;
 const LARGEST_CHUNK_BYTES = 256 * 1024;
 
@@ -45,7 +47,7 @@ export class SimulatedFile {
   }
 
   append(bytes: Uint8Array, chargedBytes: number): void {
-    let chunk = this.#chunks.at(-1);
+    let chunk = lastOf(this.#chunks);
     if (chunk === undefined || chunk.bytes.length - chunk.usedBytes < bytes.length) {
       const doubled = chunk === undefined ? FIRST_CHUNK_BYTES : Math.min(2 * chunk.bytes.length, LARGEST_CHUNK_BYTES);
       chunk = {
@@ -157,7 +159,7 @@ export class SimulatedFile {
     const ends = this.#ends;
     const charges = this.#charges;
     const last = ends.length - 1;
-    const total = (charges[last] ?? 0) + chargedBytes;
+    const total = (last < 0 ? 0 : (charges[last] ?? 0)) + chargedBytes;
     // Bytes charged at their real size after others like them need no mark of their own.
     if (last >= 0 && lengthBytes === chargedBytes && this.#slopeIsOne(last)) {
       ends[last] = this.lengthBytes;

@@ -185,7 +185,7 @@ export class Frontier<State, Op> {
       const next = this.#step(config, doubt.op);
       // An operation without effect never helps.
       if (next === undefined || next.stateKey === stateKey) continue;
-      yield { config: { ...next, taken, spent: spent | doubt.bit }, byDoubt: true };
+      yield { config: { state: next.state, stateKey: next.stateKey, taken, spent: spent | doubt.bit }, byDoubt: true };
     }
   }
 

@@ -1,10 +1,11 @@
+import { lastOf } from '../../collections.ts';
 import { SAME_INSTANT_MS } from '../check.ts';
 import type { KeyWatch } from './key-watch.ts';
 
 /** A version that surely existed: acknowledged, or returned by a read. */
 export interface KnownVersion {
   readonly generation: number;
-  /** 0: unknown (a copy that was not read yet), or deleted. */
+  /** 0: unknown (a copy or a put of a range that was not read yet), empty, or deleted. */
   readonly checksum: number;
   readonly deleted: boolean;
   /** Reads that start later must see it or a newer one. */
@@ -139,7 +140,7 @@ export class KeyHistory {
       this.#versions.shift();
       this.#forgotten = true;
     }
-    this.#newest = this.#versions.at(-1);
+    this.#newest = lastOf(this.#versions);
   }
 
   /** A write ended with unknown outcome. Checksum 0: its content is unknown, too. */

@@ -84,7 +84,8 @@ export class SeededStream implements RandomStream {
       position < (NORMAL_TABLES.accept[layer] ?? 0)
         ? (position + 0.5) * (NORMAL_TABLES.width[layer] ?? 0)
         : this.normalEdge(layer, position);
-    const value = (word & 256) === 0 ? size : -size;
+    // A branch on the sign would be mispredicted in every second draw.
+    const value = size * (1 - ((word & 256) >> 7));
     if (this.log !== undefined) this.log.record(this.name, 'normal', value);
     return value;
   }

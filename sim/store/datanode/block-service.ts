@@ -14,7 +14,7 @@ import { ReadOperation } from './read-operation.ts';
 import { TrafficMeter } from './traffic-meter.ts';
 import { type AddRequest, WriteOperation } from './write-operation.ts';
 
-/** Answers requests for blocks. Each runs as an operation object; those of reads and writes are pooled. */
+/** Answers requests for blocks. Each runs as an operation object. */
 export class BlockService implements Service {
   readonly config: DataNodeConfig;
   readonly events: EventSink;
@@ -27,8 +27,6 @@ export class BlockService implements Service {
   /** Requests that were not answered yet. */
   inFlight = 0;
   #copiesOut = 0;
-  readonly #reads = new Pool(() => new ReadOperation(this));
-  readonly #writes = new Pool(() => new WriteOperation(this));
 
   constructor(log: BlockLog, health: DiskHealth) {
     const { clock, trace } = log.host;
@@ -70,20 +68,18 @@ export class BlockService implements Service {
     this.inFlight += 1;
     switch (request.kind) {
       case 'block.read':
-        this.#reads
-          .take()
-          .start(exchange, request.id, request.partition, request.key, request.range, request.wantsLoad === true);
+        new ReadOperation(this, exchange, request).start();
         return;
       case 'block.copy':
         this.#copiesOut += 1;
-        this.#reads.take().start(exchange, request.id, request.partition, undefined, undefined, false);
+        new ReadOperation(this, exchange, request).start();
         return;
       case 'block.add':
-        this.#writes.take().start(exchange, request);
+        new WriteOperation(this, exchange, request).start();
         return;
       case 'block.update':
         if ('base' in request) new PatchOperation(this, exchange, request).start();
-        else this.#writes.take().start(exchange, request);
+        else new WriteOperation(this, exchange, request).start();
         return;
       case 'block.delete':
         new DeleteOperation(this).start(exchange, request);
@@ -96,16 +92,13 @@ export class BlockService implements Service {
 
   /** Stores the block that a patch has made. The add answers the request and ends it. */
   addPatched(exchange: Exchange, request: AddRequest): void {
-    this.#writes.take().start(exchange, request, true);
+    new WriteOperation(this, exchange, request, true).start();
   }
 
   /** Each operation calls this once, when it has answered or was aborted. */
   ended(operation: ReadOperation | WriteOperation | PatchOperation | DeleteOperation): void {
     this.inFlight -= 1;
-    if (operation instanceof ReadOperation) {
-      if (operation.isCopy) this.#copiesOut -= 1;
-      this.#reads.release(operation);
-    } else if (operation instanceof WriteOperation) this.#writes.release(operation);
+    if (operation instanceof ReadOperation && operation.isCopy) this.#copiesOut -= 1;
   }
 
   /** A refusal, with the newest epoch known here. */
@@ -124,23 +117,5 @@ export class BlockService implements Service {
       this.served('write', request.key, request.block.partition, request.block.sizeBytes, false);
     }
     exchange.reply(refusal);
-  }
-}
-
-/** Reuses objects, to spare the garbage collector. */
-class Pool<T> {
-  readonly #make: () => T;
-  readonly #free: T[] = [];
-
-  constructor(make: () => T) {
-    this.#make = make;
-  }
-
-  take(): T {
-    return this.#free.pop() ?? this.#make();
-  }
-
-  release(object: T): void {
-    this.#free.push(object);
   }
 }

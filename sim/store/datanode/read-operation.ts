@@ -1,6 +1,6 @@
 import { crc32c } from '../../algorithms/hashes/hash.ts';
 import type { Body, DiskHandler, DiskResult, Exchange } from '../../host.ts';
-import type { ByteRange, DataRefusal, DataReply } from '../messages/block.ts';
+import type { ByteRange, DataRefusal, DataReply, DataRequest } from '../messages/block.ts';
 import { sliceOf } from '../messages/byte-range.ts';
 import type { BlockService } from './block-service.ts';
 import type { BlockEntry } from './disk/block-index.ts';
@@ -13,40 +13,38 @@ import { verifiedBody } from './disk/record-format.ts';
  */
 export class ReadOperation implements DiskHandler, CommitWaiter {
   readonly #service: BlockService;
-  #exchange: Exchange | undefined;
-  #id = '';
-  #partition = 0;
-  #key: string | undefined;
-  #range: ByteRange | undefined;
+  readonly #exchange: Exchange;
+  readonly #id: string;
+  readonly #partition: number;
+  readonly #key: string | undefined;
+  readonly #range: ByteRange | undefined;
   #entry: BlockEntry | undefined;
   /** When the read began, if its answer must report the load; −1 if not. */
-  #startedMs = -1;
+  readonly #startedMs: number = -1;
   /** Excludes this read. */
-  #inFlightAtStart = 0;
+  readonly #inFlightAtStart: number;
 
-  constructor(service: BlockService) {
+  constructor(
+    service: BlockService,
+    exchange: Exchange,
+    request: Extract<DataRequest, { kind: 'block.read' | 'block.copy' }>,
+  ) {
     this.#service = service;
+    this.#exchange = exchange;
+    this.#id = request.id;
+    this.#partition = request.partition;
+    this.#inFlightAtStart = service.inFlight - 1;
+    if (request.kind === 'block.copy') return;
+    this.#key = request.key;
+    this.#range = request.range;
+    if (request.wantsLoad === true) this.#startedMs = service.meter.nowMs();
   }
 
   get isCopy(): boolean {
     return this.#key === undefined;
   }
 
-  start(
-    exchange: Exchange,
-    id: string,
-    partition: number,
-    key: string | undefined,
-    range: ByteRange | undefined,
-    wantsLoad: boolean,
-  ): void {
-    this.#exchange = exchange;
-    this.#id = id;
-    this.#partition = partition;
-    this.#key = key;
-    this.#range = range;
-    this.#startedMs = wantsLoad ? this.#service.meter.nowMs() : -1;
-    this.#inFlightAtStart = this.#service.inFlight - 1;
+  start(): void {
     this.#lookUp();
   }
 
@@ -59,7 +57,7 @@ export class ReadOperation implements DiskHandler, CommitWaiter {
     const entry = this.#entry;
     if (entry === undefined) return;
     // The caller has given up, so neither verify nor send the block.
-    if (this.#exchange?.aborted) return this.#end();
+    if (this.#exchange.aborted) return this.#end();
     const { health, log } = this.#service;
     const found = this.isCopy ? 'copy' : 'read';
     if (!result.ok) {
@@ -79,7 +77,7 @@ export class ReadOperation implements DiskHandler, CommitWaiter {
 
   #lookUp(): void {
     const { log } = this.#service;
-    if (this.#exchange?.aborted) return this.#end();
+    if (this.#exchange.aborted) return this.#end();
     const entry = log.index.get(this.#partition, this.#id);
     if (entry === undefined) {
       this.#refuse('absent', '');
@@ -114,7 +112,7 @@ export class ReadOperation implements DiskHandler, CommitWaiter {
       this.#service.traffic.onRead(key, this.#partition, body.sizeBytes);
       this.#service.served('read', key, this.#partition, body.sizeBytes, true);
     }
-    this.#exchange?.reply(this.#reply(body, checksum, generation));
+    this.#exchange.reply(this.#reply(body, checksum, generation));
     this.#end();
   }
 
@@ -128,13 +126,11 @@ export class ReadOperation implements DiskHandler, CommitWaiter {
   #refuse(refusal: DataRefusal, detail: string): void {
     const key = this.#key;
     if (key !== undefined) this.#service.served('read', key, this.#partition, 0, false);
-    this.#exchange?.reply(this.#service.refusal(refusal, detail));
+    this.#exchange.reply(this.#service.refusal(refusal, detail));
     this.#end();
   }
 
   #end(): void {
-    this.#exchange = undefined;
-    this.#entry = undefined;
     this.#service.ended(this);
   }
 }

@@ -83,6 +83,8 @@ export class TrafficMeter {
   readonly #clock: Clock;
   readonly #config: Pick<DataNodeConfig, 'trafficWindowMs'>;
   readonly #partitions = new Map<number, PartitionCounters>();
+  /** The same in the order of the last report, which leaves little to sort for the next. */
+  #byRate: PartitionCounters[] = [];
   /** Reads that are not counted yet: key, partition and size of each. */
   readonly #keys = new Array<string>(BUFFERED_READS).fill('');
   readonly #numbers = new Int32Array(BUFFERED_READS);
@@ -117,9 +119,7 @@ export class TrafficMeter {
     if (nowMs > this.#reportedMs) this.#updateRates(nowMs - this.#reportedMs);
     this.#reportedMs = nowMs;
     if (nowMs - this.#windowStartMs >= this.#config.trafficWindowMs) this.#nextWindow(nowMs);
-    const byRate = [...this.#partitions.values()].sort(
-      (a, b) => b.requestsPerS - a.requestsPerS || a.partition - b.partition,
-    );
+    const byRate = this.#byRate.sort((a, b) => b.requestsPerS - a.requestsPerS || a.partition - b.partition);
     return byRate.slice(0, MAX_REPORTED).map(({ partition, requestsPerS, bytesPerS, writtenBytesPerS, topKeyPerS }) => {
       return { partition, requestsPerS, bytesPerS, writtenBytesPerS, topKeyPerS };
     });
@@ -136,6 +136,7 @@ export class TrafficMeter {
     if (traffic === undefined) {
       traffic = new PartitionCounters(partition);
       this.#partitions.set(partition, traffic);
+      this.#byRate.push(traffic);
     }
     traffic.requests += 1;
     traffic.bytes += sizeBytes;
@@ -146,7 +147,7 @@ export class TrafficMeter {
   #updateRates(elapsedMs: number): void {
     const weight = elapsedMs / (elapsedMs + this.#config.trafficWindowMs);
     const perS = 1_000 / elapsedMs;
-    for (const traffic of this.#partitions.values()) {
+    for (const traffic of this.#byRate) {
       traffic.requestsPerS += weight * (traffic.requests * perS - traffic.requestsPerS);
       traffic.bytesPerS += weight * (traffic.bytes * perS - traffic.bytesPerS);
       traffic.writtenBytesPerS += weight * (traffic.writtenBytes * perS - traffic.writtenBytesPerS);
@@ -155,11 +156,13 @@ export class TrafficMeter {
       traffic.writtenBytes = 0;
       if (traffic.requestsPerS < MIN_REQUESTS_PER_S) this.#partitions.delete(traffic.partition);
     }
+    if (this.#partitions.size < this.#byRate.length)
+      this.#byRate = this.#byRate.filter(({ partition }) => this.#partitions.has(partition));
   }
 
   #nextWindow(nowMs: number): void {
     const perS = 1_000 / (nowMs - this.#windowStartMs);
     this.#windowStartMs = nowMs;
-    for (const traffic of this.#partitions.values()) traffic.topKeyPerS = traffic.keys.next() * perS;
+    for (const traffic of this.#byRate) traffic.topKeyPerS = traffic.keys.next() * perS;
   }
 }

@@ -13,40 +13,40 @@ type WriteRequest = AddRequest | Extract<DataRequest, { ifGeneration: number }>;
  */
 export class WriteOperation extends LogWrite {
   readonly #service: BlockService;
-  #state: 'idle' | 'awaiting-duplicate' | 'writing' = 'idle';
-  #exchange: Exchange | undefined;
-  #request: WriteRequest | undefined;
+  readonly #exchange: Exchange;
+  readonly #request: WriteRequest;
+  /** This node made the block from a patch, so the writer has yet to learn its checksum. */
+  readonly #isPatched: boolean;
+  /** Undefined until this operation has appended the block. */
   #entry: BlockEntry | undefined;
   #previous: BlockEntry | undefined;
-  /** This node made the block from a patch, so the writer has yet to learn its checksum. */
-  #isPatched = false;
 
-  constructor(service: BlockService) {
+  constructor(service: BlockService, exchange: Exchange, request: WriteRequest, isPatched = false) {
     super();
     this.#service = service;
-  }
-
-  start(exchange: Exchange, request: WriteRequest, isPatched = false): void {
-    this.#isPatched = isPatched;
     this.#exchange = exchange;
     this.#request = request;
-    const mismatch = isPatched ? undefined : checksumMismatch(request.block, request.body);
+    this.#isPatched = isPatched;
+  }
+
+  start(): void {
+    const request = this.#request;
+    const mismatch = this.#isPatched ? undefined : checksumMismatch(request.block, request.body);
     if (mismatch === undefined) this.#begin(request);
     else this.#refuse('bad-request', mismatch);
   }
 
   override onDurable(): void {
-    const request = this.#request;
-    if (this.#state === 'writing') super.onDurable();
+    if (this.#entry !== undefined) super.onDurable();
     // The earlier write of this block may have found no space, so check again.
-    else if (request !== undefined) this.#begin(request);
+    else this.#begin(this.#request);
   }
 
   #begin(request: WriteRequest): void {
     const service = this.#service;
     const fenced = fencedOff(service, request.block.partition, request.epoch);
     if (fenced !== undefined) this.#end(fenced);
-    else if (this.#exchange?.aborted) this.#refuse('overloaded', 'the caller has given up');
+    else if (this.#exchange.aborted) this.#refuse('overloaded', 'the caller has given up');
     else this.#write(request);
   }
 
@@ -57,13 +57,11 @@ export class WriteOperation extends LogWrite {
     const generation = request.kind === 'block.add' ? (existing?.generation ?? 1) : request.ifGeneration + 1;
     if (existing?.generation === generation && !existing.quarantined && hasContent(existing, block, body)) {
       if (log.isDurable(existing)) return this.#succeed(generation, true);
-      this.#state = 'awaiting-duplicate';
       return log.whenDurable(existing, this);
     }
     const refusal = this.#failedPrecondition(request, existing);
     if (refusal !== undefined) return this.#end(refusal);
     if (!log.admits(block, body.bytes)) return this.#refuse('no-space', 'read-only: the disk is full');
-    this.#state = 'writing';
     this.#previous = existing;
     this.#entry = log.put(block, generation, body.bytes, this);
   }
@@ -83,7 +81,7 @@ export class WriteOperation extends LogWrite {
   protected override onStored(): void {
     const request = this.#request;
     const entry = this.#entry;
-    if (request === undefined || entry === undefined) return;
+    if (entry === undefined) return;
     reportAccepted(this.#service, entry, request.epoch);
     const fenced = fencedMeanwhile(this.#service, entry, request.epoch);
     if (fenced === undefined) this.#succeed(entry.generation, false);
@@ -99,7 +97,7 @@ export class WriteOperation extends LogWrite {
   }
 
   #succeed(generation: number, existed: boolean): void {
-    const checksum = this.#isPatched ? this.#request?.block.checksum : undefined;
+    const checksum = this.#isPatched ? this.#request.block.checksum : undefined;
     this.#end({ kind: 'block.stored', generation, existed, checksum });
   }
 
@@ -109,20 +107,13 @@ export class WriteOperation extends LogWrite {
 
   #end(reply: DataReply): void {
     const request = this.#request;
-    const exchange = this.#exchange;
-    this.#state = 'idle';
-    this.#request = undefined;
-    this.#exchange = undefined;
-    this.#entry = undefined;
-    this.#previous = undefined;
-    if (request === undefined || exchange === undefined) return;
     if (request.kind === 'block.add') {
       const { partition, sizeBytes } = request.block;
       const ok = reply.kind === 'block.stored';
       if (ok) this.#service.traffic.onWrite(partition, sizeBytes);
       this.#service.served('write', request.key, partition, sizeBytes, ok);
     }
-    exchange.reply(reply);
+    this.#exchange.reply(reply);
     this.#service.ended(this);
   }
 }

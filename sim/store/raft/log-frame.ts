@@ -36,9 +36,15 @@ export type FrameRead =
 
 /** Appends frames to a reused buffer. */
 export class FrameWriter {
-  #bytes = new Uint8Array(4_096);
-  #view = new DataView(this.#bytes.buffer);
+  #bytes: Uint8Array;
+  #view: DataView;
   #length = 0;
+
+  /** The buffer grows beyond `expectedBytes` if it must. */
+  constructor(expectedBytes = 4_096) {
+    this.#bytes = new Uint8Array(expectedBytes);
+    this.#view = new DataView(this.#bytes.buffer);
+  }
 
   /** @returns the CRC-32C of the text. */
   add(revision: number, text: string): number {
@@ -93,7 +99,7 @@ export function decodeFrame(bytes: Uint8Array, offset: number): FrameRead {
 
 /** Encodes the texts of a snapshot, with an end marker that shows it is complete. */
 export function snapshotFrames(revision: number, texts: readonly string[]): Uint8Array {
-  const frames = new FrameWriter();
+  const frames = new FrameWriter(2 * texts.reduce((sum, { length }) => sum + headerBytes + length, 0));
   for (const text of texts) frames.add(revision, text);
   frames.add(revision, `{"end":${texts.length}}`);
   return frames.take();

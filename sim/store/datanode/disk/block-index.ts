@@ -77,8 +77,12 @@ export class BlockIndex {
 
   /** Makes `entry` the block of its id, in place of any other. */
   put(entry: BlockEntry): void {
+    this.replace(this.get(entry.partition, entry.id), entry);
+  }
+
+  /** {@link put}, for a caller that has just looked the id up. */
+  replace(previous: BlockEntry | undefined, entry: BlockEntry): void {
     const inventory = this.partition(entry.partition);
-    const previous = inventory.entries.get(entry.id);
     if (previous !== undefined) this.#uncount(inventory, previous);
     inventory.entries.set(entry.id, entry);
     if (entry.quarantined) this.quarantined += 1;

@@ -1,3 +1,4 @@
+import { lastOf } from '../../../collections.ts';
 import type { DiskHandler, DiskResult, Host } from '../../../host.ts';
 import type { Segment } from './segment.ts';
 
@@ -77,7 +78,7 @@ export class CommitQueue implements DiskHandler {
   }
 
   #openGroup(segment: Segment): CommitGroup {
-    const last = this.#groups.at(-1);
+    const last = lastOf(this.#groups);
     const beingSynced = this.#syncing && this.#groups.length === 1;
     if (last !== undefined && !beingSynced && last.segment === segment) return last;
     this.#sequence += 1;

@@ -1,3 +1,4 @@
+import { lastOf } from '../../../collections.ts';
 import type { DiskHandler, Host } from '../../../host.ts';
 import type { BlockRef } from '../../model.ts';
 import type { DataNodeConfig } from '../config.ts';
@@ -79,7 +80,7 @@ export class BlockLog {
     entry.headerChecksum = headerChecksumOf(record, record.length - body.length);
     entry.offset = this.#append(segment, record, charge, write, this.#syncs);
     segment.liveBytes += charge;
-    this.index.put(entry);
+    this.index.replace(previous, entry);
     entry.commit = this.#commit(segment, write);
     // Last, so that a compaction which begins now waits for this record too.
     if (previous !== undefined) this.#shrink(previous.segment, chargedBytes(previous));
@@ -248,7 +249,7 @@ export class BlockLog {
   }
 
   #activeSegment(): Segment {
-    const last = this.segments.at(-1);
+    const last = lastOf(this.segments);
     if (last !== undefined && last.state === 'active') {
       // A third segment begins only when the first is durable as a whole: the start-up scan relies on it.
       if (last.chargedBytes < this.config.segmentBytes || !this.commits.awaitsOnly(last)) return last;

@@ -63,9 +63,9 @@ export type BlockFields = Pick<
   'id' | 'partition' | 'generation' | 'sizeBytes' | 'lengthBytes' | 'checksum'
 >;
 
-/** The header's checksum of an encoded record whose body begins at `bodyAt`. */
+/** The header's checksum of an encoded record whose body begins at `bodyAt`. Signed, so that V8 need not box it in the index. */
 export function headerChecksumOf(record: Uint8Array, bodyAt: number): number {
-  return getU32(record, bodyAt - CHECKSUM_BYTES);
+  return getU32(record, bodyAt - CHECKSUM_BYTES) | 0;
 }
 
 function chunkEntries(lengthBytes: number): number {
@@ -169,13 +169,13 @@ export function decodeHeader(bytes: Uint8Array, at: number, salt: number): Recor
   const length = headerBytes(idLength, lengthBytes);
   if (available < length) return 'incomplete';
   const checksumAt = at + length - CHECKSUM_BYTES;
-  const headerChecksum = getU32(bytes, checksumAt);
-  if (headerChecksum !== crc32c(bytes, salt, at, checksumAt)) return 'invalid';
-  let id = '';
-  for (let i = 0; i < idLength; i++) id += String.fromCharCode(bytes[at + FIXED_HEADER_BYTES + i] ?? 0);
+  const headerChecksum = headerChecksumOf(bytes, at + length);
+  if (headerChecksum >>> 0 !== crc32c(bytes, salt, at, checksumAt)) return 'invalid';
+  const codes = new Array<number>(idLength);
+  for (let i = 0; i < idLength; i++) codes[i] = bytes[at + FIXED_HEADER_BYTES + i] ?? 0;
   return {
     type,
-    id,
+    id: String.fromCharCode(...codes),
     partition: getU32(bytes, at + 8),
     generation: getU32(bytes, at + 12),
     sizeBytes: getU64(bytes, at + 16),
