@@ -25,11 +25,15 @@ describe('I1 durability', () => {
     }
   });
 
-  it('catches the loss of an empty object', () => {
+  it.each([
+    [{ generation: 4, checksum: 0 }, /^held/],
+    [{ generation: 0, checksum: 0 }, /^violated: k is missing/],
+    [{ generation: 4, checksum: 99 }, /^violated: .* content that was never written/],
+  ])('judges an empty object that is read back as %j', (found, expected) => {
     const { checker, put, verdict } = stage();
     put(100, 4, 0, { sizeBytes: 0 });
-    checker.verifyReadBack('k', { generation: 0, checksum: 0 });
-    expect(verdict('I1')).toBe('violated: k is missing; last acknowledged: generation 4');
+    checker.verifyReadBack('k', found);
+    expect(verdict('I1')).toMatch(expected);
   });
 
   it('accepts what a write of unknown outcome may have done, and catches a deleted key that came back', () => {

@@ -1,6 +1,6 @@
 import type { OperationEvent } from '../../record/operations.ts';
 import { Check, type Violation } from '../check.ts';
-import type { KeyHistory } from './key-history.ts';
+import { EMPTY, type KeyHistory } from './key-history.ts';
 import { type ExplainingWrite, PendingReads } from './pending-reads.ts';
 
 /** I11: no client ever gets bytes that no client wrote. */
@@ -30,7 +30,7 @@ export class IntegrityCheck extends Check {
       if (known.checksum === checksum) return this.tally.pass();
       return this.tally.failAt(
         { timeMs: nowMs, node, key, event: 'get' },
-        `a read of ${key}, generation ${generation}, gave bytes with checksum ${checksum}; written was ${known.checksum}`,
+        `a read of ${key}, generation ${generation}, gave bytes with checksum ${checksum}; written was ${known.checksum === EMPTY ? 'an empty body' : known.checksum}`,
       );
     }
     if (history.mayHold(checksum) || (generation === 0 && history.held(checksum))) return this.tally.pass();

@@ -2,10 +2,13 @@ import { lastOf } from '../../collections.ts';
 import { SAME_INSTANT_MS } from '../check.ts';
 import type { KeyWatch } from './key-watch.ts';
 
+/** Stands for the checksum of an empty object, which is 0 and would mean unknown. */
+export const EMPTY = -1;
+
 /** A version that surely existed: acknowledged, or returned by a read. */
 export interface KnownVersion {
   readonly generation: number;
-  /** 0: unknown (a copy or a put of a range that was not read yet), empty, or deleted. */
+  /** 0: unknown (a copy or a put of a range that was not read yet), or deleted. */
   readonly checksum: number;
   readonly deleted: boolean;
   /** Reads that start later must see it or a newer one. */

@@ -1,5 +1,5 @@
 import type { OperationEvent } from '../../record/operations.ts';
-import { KeyHistory } from './key-history.ts';
+import { EMPTY, KeyHistory } from './key-history.ts';
 
 export interface KeyListener {
   onKey(key: string): void;
@@ -53,7 +53,13 @@ export class KeyModel {
     if (history === undefined) return;
     history.mostBytes = sizeBytes;
     const sinceMs = Number.NEGATIVE_INFINITY;
-    history.learn({ generation, checksum, deleted: false, sinceMs, acknowledged: true });
+    history.learn({
+      generation,
+      checksum: contentOf(checksum, sizeBytes),
+      deleted: false,
+      sinceMs,
+      acknowledged: true,
+    });
   }
 
   /** Updates the history of a key after a write. */
@@ -67,7 +73,7 @@ export class KeyModel {
       else history.doubtPut(checksum);
     }
     if (status !== 'ok' || generation === 0) return;
-    const content = deleted ? 0 : checksum;
+    const content = op === 'put' ? contentOf(checksum, sizeBytes) : deleted ? 0 : checksum;
     history.learn({ generation, checksum: content, deleted, sinceMs: nowMs, acknowledged: true });
   }
 
@@ -107,6 +113,10 @@ export class KeyModel {
       this.listener?.onDropped(key);
     }
   }
+}
+
+function contentOf(checksum: number, sizeBytes: number): number {
+  return checksum === 0 && sizeBytes === 0 ? EMPTY : checksum;
 }
 
 /** FNV-1a with a final mix, 32 bits. */
