@@ -31,7 +31,6 @@ const readBack = ({ checks }: RunRecord) => checks.find(({ id }) => id === 'I1')
 describe('a bulk fill', () => {
   it.each([
     ['more keys than one batch', { traffic: keysOf(400) }],
-    ['more keys than one entry of the log', { traffic: keysOf(1_100), cluster: { ...cluster, data: { count: 18 } } }],
     ['empty objects', { traffic: { ...keysOf(100), sizes: { kind: 'fixed', bytes: 0 } } }],
     ['objects of several blocks', { cluster: { ...cluster, settings: { client: { blockBytes: 3_000 } } } }],
     ['replicated metadata', { cluster: { ...cluster, metadata: { count: 3 } } }],
@@ -65,6 +64,26 @@ describe('a bulk fill', () => {
       expect(violations(record)).toEqual([]);
     },
   );
+
+  it('keeps the metadata leader with long keys on slow links', async () => {
+    const { puts, record } = await run({
+      fill: 'bulk',
+      cluster: { ...cluster, data: { count: 18 }, metadata: { count: 5 }, network: { bandwidthPerS: '1mb' } },
+      traffic: { ...keysOf(0), keys: { count: 1_100, prefix: 'x'.repeat(900) }, sizes: { kind: 'fixed', bytes: 100 } },
+    });
+    expect([puts, violations(record)]).toEqual([0, []]);
+  });
+
+  it('commits before blocks become orphans where one disk of many is very slow', async () => {
+    const data = { count: 60, overrides: { 'data-1': { disk: { bandwidthPerS: '200kb' } } } };
+    const settings = { metadata: { orphans: { graceMs: 15_000, mismatchMs: 1_000, everyMs: 1_000 } } };
+    const { puts } = await run({
+      fill: 'bulk',
+      cluster: { ...cluster, data, partitions: 256, settings },
+      traffic: { ...keysOf(3_800), sizes: { kind: 'fixed', bytes: '32kb' } },
+    });
+    expect(puts).toBe(0);
+  });
 
   it('commits with a write quorum where one disk is full', async () => {
     const data = { count: 6, overrides: { 'data-1': { disk: { capacity: '200kb' } } } };

@@ -14,10 +14,15 @@ import { modelBody } from './body.ts';
 
 /** Per data node. Much larger batches outlive V8's young generation, and are slower. */
 const BATCH_OBJECTS = 64;
-/** Per data node. A batch must be committed before its blocks are taken for orphans. */
+/** Per data node. A batch must be committed before its blocks are taken for orphans, or their partitions have moved. */
 const BATCH_BYTES = 2 * 1024 * 1024;
-/** Objects in one entry of the metadata log. Entries go one at a time, so that they delay no heartbeat for long. */
-const ENTRY_OBJECTS = 1_024;
+/** For the same reason batches start at this size, and double only while the slowest disk takes less than {@link QUICK_MS}. */
+const SMALL_BATCH_OBJECTS = 1_024;
+const QUICK_MS = 250;
+/** Of one entry of the metadata log. Entries go one at a time, so that they delay no heartbeat for long. */
+const ENTRY_BYTES = 32 * 1024;
+/** About what a block takes of an entry. */
+const BLOCK_ROW_BYTES = 70;
 
 export interface LoadedObject extends StoredObject {
   readonly generation: number;
@@ -39,10 +44,13 @@ export function fillInBulk(
   runUntil: RunUntil,
   onLoaded: (object: LoadedObject) => void,
 ): StoredObject[] {
-  const { clients, dataNodes } = cluster;
+  const { clients, dataNodes, world } = cluster;
   const left: StoredObject[] = [];
   let count = 0;
-  for (const batch of batchesOf(objects, dataNodes.size)) {
+  let mostObjects = SMALL_BATCH_OBJECTS;
+  const isFull = (bytes: number, length: number) =>
+    bytes >= BATCH_BYTES * dataNodes.size || length >= Math.min(mostObjects, BATCH_OBJECTS * dataNodes.size);
+  for (const batch of batchesOf(objects, ({ sizeBytes }) => sizeBytes, isFull)) {
     const leader = [...cluster.metadataViews.values()].find(({ leads }) => leads);
     if (leader === undefined || left.length > 0) {
       for (const object of batch) left.push(object);
@@ -59,9 +67,11 @@ export function fillInBulk(
       const node = dataNodes.get(id);
       for (const block of blocks) node?.load(block, block.bytes, block);
     }
+    const startMs = world.kernel.nowMs;
     runUntil(() => appends.open === 0);
-    for (let first = 0; first < loads.length; first += ENTRY_OBJECTS)
-      commit(loads.slice(first, first + ENTRY_OBJECTS), leader, runUntil);
+    const isQuick = world.kernel.nowMs - startMs < QUICK_MS;
+    mostObjects = Math.max(SMALL_BATCH_OBJECTS, batch.length * (isQuick ? 2 : 0.5));
+    for (const entry of batchesOf(loads, rowBytes, (bytes) => bytes >= ENTRY_BYTES)) commit(entry, leader, runUntil);
     for (const load of loads) {
       if (load.generation > 0) onLoaded(load);
       else left.push(load);
@@ -70,18 +80,22 @@ export function fillInBulk(
   return left;
 }
 
-function* batchesOf(objects: Iterable<StoredObject>, nodes: number): Generator<StoredObject[], void> {
-  let batch: StoredObject[] = [];
+function* batchesOf<Item>(
+  items: Iterable<Item>,
+  bytesOf: (item: Item) => number,
+  isFull: (bytes: number, count: number) => boolean,
+): Generator<Item[], void> {
+  let batch: Item[] = [];
   let bytes = 0;
-  for (const object of objects) {
-    batch.push(object);
-    bytes += object.sizeBytes;
-    if (batch.length < BATCH_OBJECTS * nodes && bytes < BATCH_BYTES * nodes) continue;
+  for (const item of items) {
+    batch.push(item);
+    bytes += bytesOf(item);
+    if (!isFull(bytes, batch.length)) continue;
     yield batch;
     batch = [];
     bytes = 0;
   }
-  yield batch;
+  if (batch.length > 0) yield batch;
 }
 
 function blocksByNode(loads: readonly ObjectLoad[]): ReadonlyMap<NodeId, readonly BlockLoad[]> {
@@ -112,6 +126,10 @@ function commit(loads: readonly ObjectLoad[], leader: MetadataView, runUntil: Ru
     },
   });
   runUntil(() => hasEnded);
+}
+
+function rowBytes({ key, blocks }: ObjectLoad): number {
+  return key.length + BLOCK_ROW_BYTES * blocks.length;
 }
 
 function rowOf({ key, blocks }: ObjectLoad): ObjectRow {
