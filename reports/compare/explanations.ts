@@ -17,7 +17,7 @@ export function comparesRebalancers(records: readonly RunRecord[]): boolean {
   return records.some(({ variant }) => Object.keys(variant.settings).some((path) => path.includes('rebalancer')));
 }
 
-/** Whether the moves for a change of members or weights outlasted the traffic: they ended later, or not at all. */
+/** Whether the moves for a change of members or weights outlasted the traffic: they ended later, or not at all. A repair counts if it never ended. */
 export function isStillMigrating({ figures, ledger, scenario }: RunRecord): boolean {
   return (
     figures['bytesMoved']?.atLeast === true ||

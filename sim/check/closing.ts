@@ -34,7 +34,7 @@ export function closeChecks(checks: CheckSet, input: CheckerInput, facts: RunFac
       ? undefined
       : (whyNotReplaced(map, (id) => reach.has(id), input.restraint?.zoneGuard) ?? whyNoRoom(checks, input, map));
   const dataNodes = (map?.nodes ?? []).filter(({ id, membership }) => membership !== 'left' && reach.has(id));
-  checks.convergence.close(faults, facts.trafficEndedMs, dataNodes.length, reach, nowMs, excuse);
+  checks.convergence.close(faults, facts.trafficEndedMs, dataNodes.length, reach, observedUntilMs, excuse);
   closeZones(checks, input, observedUntilMs, reach, map);
   checks.disruption.close(facts.services.metadata, faults);
   closeLeftovers(checks, facts, observations, reach, excuse);

@@ -112,7 +112,9 @@ describe('a sweep', { timeout: TIMEOUT_MS }, () => {
     await writeFile(join(earlier, 'comparison.json'), 'of an earlier sweep');
     await expect(sweepTwo({ out: 'failing', sets: ['cluster.data.disk.capacity=1kb'] })).rejects.toMatchObject({
       name: 'UserError',
-      message: expect.stringMatching(/^filling the store: .* could not be stored \(no-space\)$/),
+      message: expect.stringMatching(
+        /^filling the store: .* could not be stored \(no-space\); accepted: .*disk\.capacity$/,
+      ),
     });
     expect(await filesIn(earlier)).toEqual({ 'comparison.json': 'of an earlier sweep' });
     expect(await readdir(join(folder, 'failing'))).toEqual(['two-variants']);

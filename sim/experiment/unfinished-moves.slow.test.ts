@@ -57,3 +57,20 @@ it('judges stored bytes by the new weight', async () => {
     undefined,
   ]);
 });
+
+it('gives the bytes of an unfinished repair as a lower bound', async () => {
+  const { cluster, traffic } = smallScenario();
+  const copiedWithin = async (convergeWithin: string) => {
+    const scenario = smallScenario({
+      convergeWithin,
+      fill: 'bulk',
+      cluster: { ...cluster, data: { count: 6, disk: { bandwidthPerS: '1mb' } } },
+      traffic: { ...traffic, rate: 2, keys: { count: 2_000 }, sizes: { kind: 'fixed', bytes: '128kb' } },
+      faults: [{ kind: 'crash', target: 'data-1', at: '1s' }],
+    });
+    return (await runTrial(trialOf(variantOf(scenario, 'only'), 1))).figures['bytesMoved'];
+  };
+  const [cut, whole] = [await copiedWithin('1s'), await copiedWithin('900s')];
+  expect([cut?.atLeast, whole?.atLeast]).toEqual([true, undefined]);
+  expect(cut?.value).toBeLessThan(whole?.value ?? 0);
+});

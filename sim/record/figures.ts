@@ -90,7 +90,7 @@ export const FIGURES: readonly FigureRule[] = [
     ratio(lookups.cached, lookups.reads),
   ),
   rule('bytesMoved', 'Bytes copied between nodes, until whole again', 'bytes', 'lower', (run) =>
-    soFar(run.movedBytes(MOVE_CAUSES), run.hasMovesLeft),
+    soFar(run.movedBytes(MOVE_CAUSES), run.hasMovesLeft || isStillRepairing(run)),
   ),
   rule('bytesMovedOverLeast', 'Bytes moved, over the least needed', 'ratio', 'lower', movedOverLeast),
   rule('timeToBalanceMs', 'Longest time to balance', 'ms', 'lower', timeToBalanceMs),
@@ -139,6 +139,13 @@ function movedOverLeast(run: Measured): number | AtLeast | null {
   // Moves for new weights have the cause `load`.
   const moved = run.movedBytes(run.isReweighted ? [...MEMBERSHIP_CAUSES, 'load'] : MEMBERSHIP_CAUSES);
   return soFar(moved === 0 ? null : ratio(moved, run.ledger.leastBytes ?? 0), run.hasMovesLeft);
+}
+
+/** The ledger lists only its first moves, so an open repair may be among the others. */
+function isStillRepairing({ redundancy, ledger }: Measured): boolean {
+  const mayBeOpen =
+    ledger.omitted > 0 || ledger.entries.some(({ cause, endMs }) => cause === 'repair' && endMs === null);
+  return redundancy.stillUnderReplicated && mayBeOpen;
 }
 
 function soFar(value: number | null, isCutShort: boolean): number | AtLeast | null {

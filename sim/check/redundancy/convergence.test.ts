@@ -25,6 +25,11 @@ describe('I8 convergence', () => {
     ).toBe('held: whole 20 s after the last fault and the end of traffic');
   });
 
+  it('does not count the read-back, during which it sees no repair', () => {
+    expect(run(() => {}, { observedUntilMs: 100_000 })).toMatch('violated: 2 partitions lack replicas 70 s after');
+    expect(run(() => {}, { observedUntilMs: 80_000 })).toMatch('not-judged: the run ended 50 s after');
+  });
+
   it('catches a store that does not heal, or too late', () => {
     expect(run(({ map }) => map(50_000, 2, [['a', 'c', 'd'], ABC]))).toBe(
       'violated: 1 partitions lack replicas 170 s after the last fault and the end of traffic (1 …); 60 s are accepted',

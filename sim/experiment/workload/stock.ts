@@ -24,8 +24,12 @@ export function fillStore(
       client.put(key, bodyOf(sizeBytes, stamp), handler, tag);
     },
     ({ key }, outcome) => {
-      if (outcome.status !== 'ok')
-        throw new UserError(`filling the store: '${key}' could not be stored (${outcome.error})`);
+      if (outcome.status === 'ok') return;
+      const remedy =
+        outcome.error === 'no-space'
+          ? '; accepted: fewer or smaller objects, or more space: cluster.data.count or cluster.data.disk.capacity'
+          : '';
+      throw new UserError(`filling the store: '${key}' could not be stored (${outcome.error})${remedy}`);
     },
   );
 }
