@@ -15,10 +15,14 @@ const YOUNG_GENERATION_MB = 64;
 const INITIAL_HEAP = ['--min-semi-space-size=32', '--initial-old-space-size=160'];
 
 /**
- * Node 20 spends a quarter of a short comparison on compiling. Without these two optimizations it compiles less, and trials run as
- * fast. Later versions have other compilers.
+ * Node 20 spends a quarter of a short comparison on compiling. With less inlining and no loop peeling it compiles less, and trials
+ * run as fast. Later versions have other compilers.
  */
-const CHEAPER_COMPILER = ['--no-turbo-inline-array-builtins', '--no-turbo-loop-peeling'];
+const CHEAPER_COMPILER = [
+  '--no-turbo-inline-array-builtins',
+  '--no-turbo-loop-peeling',
+  '--max-inlined-bytecode-size=150',
+];
 
 const V8_FLAGS = process.versions.node.startsWith('20.') ? [...INITIAL_HEAP, ...CHEAPER_COMPILER] : [];
 
