@@ -68,14 +68,13 @@ export class CheckSet {
   readonly operations: OperationChecks;
 
   constructor(input: CheckerInput) {
-    const { writeQuorum, garbageMs } = input;
+    const { writeQuorum } = input;
     const layout = new BlockLayout(input.partitionOf, input.blockBytes);
     this.model = new KeyModel(input.mostKeys ?? MAX_KEYS);
     this.stored = new PartitionBytes(layout);
     this.lease = new LeaseCheck(input.trueMs);
     this.needlessCopies = new NeedlessCopiesCheck(
       this.stored,
-      garbageMs,
       input.placementDisruption,
       input.followsPlacement,
     );

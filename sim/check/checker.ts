@@ -35,6 +35,11 @@ export class Checker {
     return this.#checks.stored;
   }
 
+  /** Call it before the traffic begins. `startMs` is infinite without faults. */
+  expectFirstFault(startMs: number): void {
+    this.stored.countTurnoverFrom(startMs, this.#input.garbageMs);
+  }
+
   /** Frequent kinds come first, and allocate nothing. */
   onEvent(nodeId: NodeId, event: StoreEvent, nowMs: number): void {
     const checks = this.#checks;

@@ -22,6 +22,7 @@ const GARBAGE_MS = 5_000;
 function stock(): PartitionBytes {
   const stored = new PartitionBytes(new BlockLayout((key) => Number(key)));
   for (let key = 0; key < 100; key++) put(stored, key, 10, 0);
+  stored.countTurnoverFrom(join.startMs, GARBAGE_MS);
   return stored;
 }
 
@@ -46,7 +47,7 @@ function verdict(
     followsPlacement?: boolean;
   } = {},
 ): string {
-  const check = new NeedlessCopiesCheck(stored, GARBAGE_MS, disruption, followsPlacement);
+  const check = new NeedlessCopiesCheck(stored, disruption, followsPlacement);
   for (const [transferId, [cause, sizeBytes]] of copied.entries()) {
     check.onCopied({ kind: 'copied', transferId, cause, partition: transferId, from: 'a', sizeBytes });
     check.onEnded({ kind: 'move-ended', transferId, outcome, bytes: sizeBytes, blocks: 1, why: '' });

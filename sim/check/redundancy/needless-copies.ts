@@ -25,7 +25,6 @@ export class NeedlessCopiesCheck extends Check {
   readonly statement =
     'Nodes that join, are drained or change their weight move hardly more bytes than that demands, or than placement promises.';
   readonly #stored: PartitionBytes;
-  readonly #garbageMs: number;
   readonly #disruption: Disruption;
   readonly #followsPlacement: boolean;
   /** Bytes of the transfers that have not ended. */
@@ -37,14 +36,13 @@ export class NeedlessCopiesCheck extends Check {
   #notJudged = 'the run has not ended';
 
   /**
-   * @param garbageMs - Longest time that the blocks of a replaced or deleted version stay on disk.
+   * @param stored - Must count turnover from the first fault on.
    * @param disruption - How much more than the minimum the placement moves by design.
    * @param followsPlacement - Whether replicas move only to the nodes that placement chooses; if not, moves for balance are not counted.
    */
-  constructor(stored: PartitionBytes, garbageMs = 0, disruption: Disruption = {}, followsPlacement = true) {
+  constructor(stored: PartitionBytes, disruption: Disruption = {}, followsPlacement = true) {
     super();
     this.#stored = stored;
-    this.#garbageMs = garbageMs;
     this.#disruption = disruption;
     this.#followsPlacement = followsPlacement;
   }
@@ -87,7 +85,7 @@ export class NeedlessCopiesCheck extends Check {
     const replicas = leastBytes / Math.max(1, this.#stored.spreadBytes);
     // Replicas move whole, so a minimum of less than one counts as one.
     const accepted = (this.#factor(faults) + DEVIATIONS / Math.sqrt(Math.max(1, replicas))) / Math.min(1, replicas);
-    const unseenBytes = this.#unseenBytes(faults, (accepted * leastBytes) / this.#stored.meanBytes);
+    const unseenBytes = this.#unseenBytes((accepted * leastBytes) / this.#stored.meanBytes);
     const ratio = this.#movedBytes / leastBytes;
     this.#detail = `${ratio.toFixed(2)} times the least of ${leastBytes} bytes`;
     if (this.#movedBytes <= accepted * leastBytes + unseenBytes) return this.tally.pass();
@@ -105,12 +103,10 @@ export class NeedlessCopiesCheck extends Check {
    * more transfers than are accepted, or needless ones would earn their own allowance. It is unknown which transfers were
    * needless, so the largest ones are allowed.
    */
-  #unseenBytes(faults: readonly FaultRecord[], acceptedTransfers: number): number {
-    const sinceMs = Math.min(...faults.map(({ startMs }) => startMs));
+  #unseenBytes(acceptedTransfers: number): number {
     const unseen: number[] = [];
     for (const [partition, transfers] of this.#done) {
-      const replaced = this.#stored.replacedSince(sinceMs - this.#garbageMs, partition);
-      const bytes = replaced + this.#stored.addedSince(sinceMs, partition);
+      const bytes = this.#stored.turnover(partition);
       for (let transfer = 0; transfer < transfers; transfer++) unseen.push(bytes);
     }
     unseen.sort((a, b) => b - a);

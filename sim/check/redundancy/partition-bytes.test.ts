@@ -21,8 +21,9 @@ describe('PartitionBytes', () => {
     const stored = new PartitionBytes(new BlockLayout((name) => Number(name.at(-1)), 100));
     stored.onWrite(operation({ op: 'put', key: 'k0', sizeBytes: 250, generation: 1 }));
     expect([0, 1, 2, 3].map((partition) => stored.bytes(partition))).toEqual([100, 100, 50, 0]);
+    stored.countTurnoverFrom(0);
     stored.onWrite(operation({ op: 'put', key: 'k0', sizeBytes: 120, generation: 2 }));
     expect([0, 1, 2, 3].map((partition) => stored.bytes(partition))).toEqual([100, 20, 0, 0]);
-    expect([stored.total, stored.replacedSince(0, 1)]).toEqual([120, 100]);
+    expect([stored.total, stored.turnover(1)]).toEqual([120, 100 + 20]);
   });
 });

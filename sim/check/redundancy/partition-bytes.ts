@@ -6,9 +6,10 @@ export class PartitionBytes {
   readonly #layout: BlockLayout;
   readonly #sizes = new Map<string, number>();
   readonly #bytes: number[] = [];
-  /** Bytes of replaced or deleted versions, and of added ones, by partition and second. */
-  readonly #replaced: number[][] = [];
-  readonly #added: number[][] = [];
+  /** Bytes of all versions that were replaced or deleted. */
+  readonly #everReplaced = new SumsSince(0);
+  #replaced = new SumsSince(Number.POSITIVE_INFINITY);
+  #added = new SumsSince(Number.POSITIVE_INFINITY);
   /** A copy refers to the blocks of its source, which stay in the source's partition and outlive the source. */
   #hasCopies = false;
   #total = 0;
@@ -42,15 +43,21 @@ export class PartitionBytes {
   }
 
   /**
-   * Bytes of one replica of what was replaced or deleted since then, in one partition or in all: metadata counts it until it is
-   * collected. After the first copy the whole history counts, since a block is kept while a copy refers to it.
+   * Sets the time from which {@link turnover} counts. It is set in advance, since a history of all writes would grow with the run.
+   *
+   * @param garbageMs - Longest time that the blocks of a replaced or deleted version stay on disk.
    */
-  replacedSince(sinceMs: number, partition?: number): number {
-    return sumSince(this.#replaced, this.#hasCopies ? 0 : sinceMs, partition);
+  countTurnoverFrom(startMs: number, garbageMs = 0): void {
+    this.#replaced = new SumsSince(startMs - garbageMs);
+    this.#added = new SumsSince(startMs);
   }
 
-  addedSince(sinceMs: number, partition?: number): number {
-    return sumSince(this.#added, sinceMs, partition);
+  /**
+   * Bytes of one replica that were added, and that were replaced or deleted but may have been on disk still. After the first copy
+   * all replaced versions count, since a block is kept while a copy refers to it.
+   */
+  turnover(partition: number): number {
+    return (this.#hasCopies ? this.#everReplaced : this.#replaced).of(partition) + this.#added.of(partition);
   }
 
   /** A write was acknowledged that made a generation. */
@@ -59,37 +66,40 @@ export class PartitionBytes {
     const before = this.#sizes.get(key);
     if (op === 'copy') this.#hasCopies = true;
     if (before !== undefined)
-      this.#layout.forEach(key, before, (partition, bytes) => this.#count(this.#replaced, partition, nowMs, bytes, -1));
+      this.#layout.forEach(key, before, (partition, bytes) => {
+        this.#everReplaced.add(partition, bytes, nowMs);
+        this.#replaced.add(partition, bytes, nowMs);
+        this.#count(partition, -bytes);
+      });
     if (stored !== undefined)
-      this.#layout.forEach(key, stored, (partition, bytes) => this.#count(this.#added, partition, nowMs, bytes, 1));
+      this.#layout.forEach(key, stored, (partition, bytes) => {
+        this.#added.add(partition, bytes, nowMs);
+        this.#count(partition, bytes);
+      });
     if (stored === undefined) this.#sizes.delete(key);
     else this.#sizes.set(key, stored);
   }
 
-  #count(changes: number[][], partition: number, nowMs: number, bytes: number, sign: 1 | -1): void {
-    add(changes, partition, nowMs, bytes);
-    this.#total += sign * bytes;
-    this.#bytes[partition] = this.bytes(partition) + sign * bytes;
+  #count(partition: number, bytes: number): void {
+    this.#total += bytes;
+    this.#bytes[partition] = this.bytes(partition) + bytes;
   }
 }
 
-function secondOf(ms: number): number {
-  return Math.max(0, Math.floor(ms / 1_000));
-}
+/** Bytes by partition, from the start of the second that `sinceMs` is in. */
+class SumsSince {
+  readonly #sinceMs: number;
+  readonly #bytes: number[] = [];
 
-function add(byPartition: number[][], partition: number, nowMs: number, bytes: number): void {
-  if (bytes === 0) return;
-  byPartition[partition] ??= [];
-  const bySecond = byPartition[partition];
-  const second = secondOf(nowMs);
-  bySecond[second] = (bySecond[second] ?? 0) + bytes;
-}
+  constructor(sinceMs: number) {
+    this.#sinceMs = 1_000 * Math.floor(sinceMs / 1_000);
+  }
 
-function sumSince(byPartition: readonly (readonly number[])[], sinceMs: number, partition: number | undefined): number {
-  if (partition === undefined)
-    return byPartition.reduce((sum, _, each) => sum + sumSince(byPartition, sinceMs, each), 0);
-  const bySecond = byPartition[partition] ?? [];
-  let sum = 0;
-  for (let second = secondOf(sinceMs); second < bySecond.length; second++) sum += bySecond[second] ?? 0;
-  return sum;
+  add(partition: number, bytes: number, nowMs: number): void {
+    if (nowMs >= this.#sinceMs) this.#bytes[partition] = this.of(partition) + bytes;
+  }
+
+  of(partition: number): number {
+    return this.#bytes[partition] ?? 0;
+  }
 }

@@ -141,13 +141,15 @@ export class Observation implements KernelObserver {
     this.#faults = faults;
     this.#stage = 'recording';
     this.#membership.begin();
+    const faultsPlanned = faults.planned();
+    this.#checker.expectFirstFault(originMs + Math.min(...faultsPlanned.map(({ startMs }) => startMs)));
     this.#recorder = new Recorder(
       {
         ...describeTrial(this.#trial, this.#plan),
         nodes: this.#cluster.nodes.map(({ standby, ...node }) =>
           standby ? { ...node, fromMs: Number.POSITIVE_INFINITY } : node,
         ),
-        faultsPlanned: faults.planned(),
+        faultsPlanned,
         bucketWidthMs: this.everyMs,
         expectedRequests: this.#plan.expectedRequests,
         loads: this.#plan.names,
