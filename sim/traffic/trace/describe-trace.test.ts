@@ -39,6 +39,13 @@ describe('the description of a trace', () => {
     }
   });
 
+  it('does not take the prefix of a listing for an object', async ({ onTestFinished }) => {
+    const folder = mkdtempSync(join(tmpdir(), 'evenkeel-describe-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, 't'), 'time,op,key,size\n1,get,a/x,10\n2,list,a/,90000\n3,list,b/,\n4,put,a/y,30\n');
+    expect(describeTrace(await readTrace(join(folder, 't')), 2).objectBytes).toMatchObject({ max: 30, sum: 40 });
+  });
+
   // Estimated independently, by maximum likelihood, when the data was collected.
   for (const [file, zipf] of [
     ['nasa-http-1995-08-01/nasa_19950801_pseudonymised.clf.log.gz', 1.075],

@@ -1,3 +1,4 @@
+import { operations } from '../request.ts';
 import { tallyKeys, tallyOperations, tallyTimes } from './tally.ts';
 import type { Trace } from './trace.ts';
 
@@ -12,7 +13,8 @@ export function describeTrace(trace: Trace, bins: number) {
   const sorted = byRank.map((key) => counts[key] ?? 0);
   const zipf = zipfExponent(sorted);
   const binMs = Math.max(1, Math.ceil(trace.durationMs / bins / 1_000)) * 1_000;
-  const sizes = trace.keySizeBytes.toSorted();
+  const isObject = objectKeys(trace);
+  const sizes = trace.keySizeBytes.filter((_, key) => isObject[key]).sort();
   const quantile = (share: number) => sizes[Math.ceil(share * sizes.length) - 1] ?? 0;
   return {
     origin: trace.origin,
@@ -35,10 +37,20 @@ export function describeTrace(trace: Trace, bins: number) {
     hottest: Array.from(byRank.subarray(0, HOTTEST), (key) => ({
       key: trace.keys.at(key) ?? '',
       requests: counts[key] ?? 0,
-      sizeBytes: trace.keySizeBytes[key] ?? 0,
+      sizeBytes: isObject[key] ? (trace.keySizeBytes[key] ?? 0) : 0,
     })),
     rate: { binMs, requests: tallyTimes(trace.timeMs, binMs, trace.durationMs) },
   };
+}
+
+/** By key: 1 unless it is only the prefix of listings. */
+function objectKeys({ keys, key, op }: Trace): Uint8Array {
+  const isObject = new Uint8Array(keys.length);
+  const list = operations.indexOf('list');
+  key.forEach((index, request) => {
+    if (op[request] !== list) isObject[index] = 1;
+  });
+  return isObject;
 }
 
 const LARGEST = 16;
