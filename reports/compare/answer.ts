@@ -254,7 +254,14 @@ function range(row: ScorecardRow, variants: readonly string[]): string {
   const [first, last] = [cellOf(row, order[0]), cellOf(row, order.at(-1))];
   const what = inSentence(row.label);
   if (first === undefined || last === undefined) return `no sample of ${what}`;
-  if (first.mean === last.mean) return `${what} is ${formatMean(first, row.unit)} under every variant`;
+  if (first.mean === last.mean) {
+    const unsampled = variants.filter((variant) => !order.includes(variant));
+    const under =
+      unsampled.length === 0
+        ? 'every variant'
+        : `${namesOf(order, 'and')}; no sample under ${namesOf(unsampled, 'and')}`;
+    return `${what} is ${formatMean(first, row.unit)} under ${under}`;
+  }
   return `${what} from ${formatMean(first, row.unit)} (${shorten(first.variant)}) to ${formatMean(last, row.unit)} (${shorten(last.variant)})`;
 }
 

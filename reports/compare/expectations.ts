@@ -1,4 +1,5 @@
 import { type CheckResult, canKeepMaximum, type Figure, type RunRecord } from '../../sim/record/schema.ts';
+import { comparableValues } from './evenness.ts';
 import { formatLimits, formatList, formatValue, inSentence, shorten } from './format.ts';
 import type { Trials } from './trials.ts';
 
@@ -136,11 +137,12 @@ function judgePrediction({ figure, best, worst }: Prediction, trials: Trials): O
   const others = trials.variants.filter((variant) => !named.includes(variant));
   const about = trials.ran().find((record) => record.figures[figure])?.figures[figure];
   if (about === undefined || about.better === 'neither') return null;
+  const valueIn = comparableValues(trials, figure);
   const judged = trials.seeds.flatMap((seed) => {
     // A variant that stopped early might have refuted the prediction on this seed.
     if (trials.dropped.some((variant) => trials.at(variant, seed) === null)) return [];
     const valuesOf = (variants: readonly string[]) =>
-      variants.flatMap((variant) => trials.at(variant, seed)?.figures[figure]?.value ?? []);
+      variants.flatMap((variant) => valueIn(trials.at(variant, seed)) ?? []);
     const [ahead, behind] =
       best === undefined ? [valuesOf(others), valuesOf(named)] : [valuesOf(named), valuesOf(others)];
     return ahead.length === 0 || behind.length === 0 ? [] : [isAhead(ahead, behind, about.better)];

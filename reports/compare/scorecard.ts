@@ -1,6 +1,7 @@
 import { groupBy, meanOf } from '../../sim/collections.ts';
 import type { Comparison, Figure, RunRecord } from '../../sim/record/schema.ts';
 import { type AreApart, apartBeyondChance, ERROR, type Measured } from './certainty.ts';
+import { comparableValues, type WholeRunEvenness, wholeRunEvenness } from './evenness.ts';
 import { type Expectations, expectationsOf } from './expectations.ts';
 import { isStillMigrating } from './explanations.ts';
 import { type CheckOutcome, checkOutcomes, type SloOutcome, sloOutcomes } from './failures.ts';
@@ -85,6 +86,7 @@ export interface Scorecard {
   readonly dropped: readonly string[];
   /** Variants under which the moves for a change of members or weights outlasted the traffic, on any seed. */
   readonly stillMigrating: readonly string[];
+  readonly wholeRunEvenness: WholeRunEvenness;
   readonly rows: readonly ScorecardRow[];
   readonly fitness: Fitness;
   /** Groups of variants whose runs are identical on every seed, event by event. */
@@ -124,6 +126,7 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
     isSequential: trials.isSequential,
     dropped: trials.dropped,
     stillMigrating: trials.variants.filter((variant) => trials.ran(variant).some(isStillMigrating)),
+    wholeRunEvenness: wholeRunEvenness(trials),
     rows: compareFigures(trials, eligible, pairsOf(trials, asksForOwn), error, fitness),
     fitness,
     alike,
@@ -151,7 +154,8 @@ function compareFigures(
   const keys = new Set([...headlines, ...records.flatMap((record) => Object.keys(record.figures))]);
   const figures = [...keys].flatMap((key): (Measured & { readonly about: Figure })[] => {
     const about = records.find((record) => record.figures[key])?.figures[key];
-    const valuesOf = (variant: string) => trials.of(variant).map((record) => record?.figures[key]?.value ?? null);
+    const valueIn = comparableValues(trials, key);
+    const valuesOf = (variant: string) => trials.of(variant).map(valueIn);
     return about === undefined ? [] : [{ figure: key, about, valuesOf }];
   });
   return [true, false].flatMap((isHeadline) => {

@@ -1,6 +1,7 @@
 import { groupBy } from '../../sim/collections.ts';
 import type { Figure } from '../../sim/record/schema.ts';
 import { ERROR } from './certainty.ts';
+import { describeWholeRunEvenness } from './evenness.ts';
 import { describeUnmet } from './expectations.ts';
 import { metThroughout, type SloOutcome, sloKey } from './failures.ts';
 import {
@@ -28,12 +29,14 @@ export function verdict(card: Scorecard): string[] {
       `${shorten(variant)} violates ${check} on ${formatSeeds(found)}, as expected: ${shorten(detail.split('; ')[0] ?? '', 200)}`,
   );
   const rows = card.rows.filter((row) => row.headline !== null);
-  if (card.variants.length === 1) return [...wrong, ...rows.map((row) => alone(row, card))];
+  if (card.variants.length === 1)
+    return [...wrong, ...rows.map((row) => alone(row, card)), ...describeWholeRunEvenness(card)];
   // If all variants are identical, the answer says so already.
   if (card.alike.some(({ length }) => length === card.variants.length)) return wrong;
   const notes = [
     ...card.alike.map(describeIdentical),
     ...describeUnfinished(card),
+    ...describeWholeRunEvenness(card),
     ...describeOpenObjectives(card),
     ...describeDropped(card),
   ];
@@ -139,7 +142,7 @@ function violations(card: Scorecard, kind: 'correctness' | 'liveness'): Failure[
   return [...groupBy(violated, ({ id }) => id)].map(([id, under]) => {
     const detail = under.find((check) => check.detail !== '')?.detail;
     const where = under.map((check) => `${shorten(check.variant)} on ${formatSeeds(check.violatedSeeds)}`);
-    const sentence = `${shorten(id)} is violated, ${under[0]?.statement ?? ''}: under ${formatSome(where)}${detail ? ` (${shorten(detail, 200)})` : ''}`;
+    const sentence = `${shorten(id)} is violated, ${under[0]?.statement.replace(/\.$/, '') ?? ''}: under ${formatSome(where)}${detail ? ` (${shorten(detail, 200)})` : ''}`;
     return { sentence, witness: under.find((check) => check.witness !== '')?.witness ?? '' };
   });
 }

@@ -1,5 +1,6 @@
 import pc from 'picocolors';
 import { answerOf } from '../../reports/compare/answer.ts';
+import { describeWholeRunEvenness } from '../../reports/compare/evenness.ts';
 import {
   closedLoopWarning,
   comparesRebalancers,
@@ -30,6 +31,7 @@ import type { SessionResult, SessionTrials } from './session.ts';
 export function printFigures(root: string, result: SessionResult): void {
   const card = scorecard(result.comparison, result.records);
   process.stdout.write(`${pc.bold(wrapped(answerOf(card).sentence))}\n`);
+  for (const sentence of describeWholeRunEvenness(card)) process.stdout.write(`${wrapped(`- ${sentence}`)}\n`);
   print(root, result, card, (cell, row) => formatMean(cell, row.unit));
 }
 
