@@ -73,11 +73,7 @@ export class CheckSet {
     this.model = new KeyModel(input.mostKeys ?? MAX_KEYS);
     this.stored = new PartitionBytes(layout);
     this.lease = new LeaseCheck(input.trueMs);
-    this.needlessCopies = new NeedlessCopiesCheck(
-      this.stored,
-      input.placementDisruption,
-      input.followsPlacement,
-    );
+    this.needlessCopies = new NeedlessCopiesCheck(this.stored, input.placementDisruption, input.followsPlacement);
     this.restraint = new RestraintCheck(input.restraint);
     this.gateway = new GatewayCheck(input.limits ?? {});
     this.revival = new RevivalCheck(input.blocksOn ?? (() => []));

@@ -58,7 +58,7 @@ it('judges stored bytes by the new weight', async () => {
   ]);
 });
 
-it('gives the bytes of an unfinished repair as a lower bound', async () => {
+it('gives bytes and time of an unfinished repair as lower bounds', async () => {
   const { cluster, traffic } = smallScenario();
   const copiedWithin = async (convergeWithin: string) => {
     const scenario = smallScenario({
@@ -68,9 +68,13 @@ it('gives the bytes of an unfinished repair as a lower bound', async () => {
       traffic: { ...traffic, rate: 2, keys: { count: 2_000 }, sizes: { kind: 'fixed', bytes: '128kb' } },
       faults: [{ kind: 'crash', target: 'data-1', at: '1s' }],
     });
-    return (await runTrial(trialOf(variantOf(scenario, 'only'), 1))).figures['bytesMoved'];
+    return (await runTrial(trialOf(variantOf(scenario, 'only'), 1))).figures;
   };
   const [cut, whole] = [await copiedWithin('1s'), await copiedWithin('900s')];
-  expect([cut?.atLeast, whole?.atLeast]).toEqual([true, undefined]);
-  expect(cut?.value).toBeLessThan(whole?.value ?? 0);
+  for (const figure of ['bytesMoved', 'timeToFullRedundancyMs']) {
+    expect([cut[figure]?.atLeast, whole[figure]?.atLeast]).toEqual([true, undefined]);
+    expect(cut[figure]?.value).toBeLessThan(whole[figure]?.value ?? 0);
+  }
+  // The traffic ends 2 s after the crash. The trial then waits for the replacement, and for `convergeWithin`.
+  expect(cut['timeToFullRedundancyMs']?.value).toBeGreaterThan(3_000);
 });

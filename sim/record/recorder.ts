@@ -53,6 +53,8 @@ export interface RecorderEnd {
   readonly leastBytes: number | null;
   /** Whether the leader still planned moves for such a change, or for new weights; undefined if no leader could tell. */
   readonly hasMovesLeft?: boolean | undefined;
+  /** Until when events were passed on; by default the end of traffic. */
+  readonly observedUntilMs?: number;
 }
 
 /**
@@ -170,7 +172,9 @@ export class Recorder {
     const operations = this.#operations.finish();
     const phases = this.#phases.finish();
     const imbalance = this.#imbalance.finish();
-    const { durability, redundancy, elections, decisions, epochs } = this.#history.finish();
+    const { durability, redundancy, elections, decisions, epochs } = this.#history.finish(
+      end.observedUntilMs ?? scenario.durationMs,
+    );
     const ledger = this.#ledger.finish(end.leastBytes);
     const context = {
       faults: end.faults,

@@ -32,7 +32,7 @@ describe('I8 convergence', () => {
 
   it('catches a store that does not heal, or too late', () => {
     expect(run(({ map }) => map(50_000, 2, [['a', 'c', 'd'], ABC]))).toBe(
-      'violated: 1 partitions lack replicas 170 s after the last fault and the end of traffic (1 …); 60 s are accepted',
+      'violated: 1 partitions lack replicas 170 s after the last fault and the end of traffic (1 …); 60 s are accepted (convergeWithin)',
     );
     expect(
       run(({ map }) =>
@@ -41,7 +41,7 @@ describe('I8 convergence', () => {
           ['a', 'c', 'd'],
         ]),
       ),
-    ).toBe('violated: whole only 65 s after the last fault and the end of traffic; 60 s are accepted');
+    ).toBe('violated: whole only 65 s after the last fault and the end of traffic; 60 s are accepted (convergeWithin)');
     expect(
       run(({ checker }) => {
         checker.nodeState('b', 'up', 30_000);

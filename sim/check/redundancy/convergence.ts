@@ -77,13 +77,13 @@ export class ConvergenceCheck extends Check {
       this.#notJudged = `the run ended ${seconds(nowMs - lastMs)} after the last fault and the end of traffic; it has ${seconds(this.#graceMs)}`;
     } else if (this.#whole) {
       this.tally.fail(
-        `whole only ${seconds(this.#wholeSinceMs - lastMs)} after the last fault and the end of traffic; ${seconds(this.#graceMs)} are accepted`,
+        `whole only ${seconds(this.#wholeSinceMs - lastMs)} after the last fault and the end of traffic; ${seconds(this.#graceMs)} are accepted (convergeWithin)`,
         { timeMs: this.#wholeSinceMs, event: 'replica' },
       );
     } else {
       const some = this.#truth.notWhole(5).join(', ');
       this.tally.fail(
-        `${this.#truth.underReplicated} partitions lack replicas ${seconds(nowMs - lastMs)} after the last fault and the end of traffic (${some} …); ${seconds(this.#graceMs)} are accepted`,
+        `${this.#truth.underReplicated} partitions lack replicas ${seconds(nowMs - lastMs)} after the last fault and the end of traffic (${some} …); ${seconds(this.#graceMs)} are accepted (convergeWithin)`,
         { timeMs: dueMs, key: `partition ${this.#truth.notWhole(1).join()}`, event: 'replica' },
       );
     }

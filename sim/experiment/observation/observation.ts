@@ -209,6 +209,7 @@ export class Observation implements KernelObserver {
       switchedOff: this.#switchedOff,
       leastBytes: this.#membership.least(),
       hasMovesLeft: this.#hasMovesLeft,
+      observedUntilMs: this.#closedMs - this.#originMs,
       notes: this.#notes(end),
       unanswered: this.#unanswered(end, openWrites),
       openByLoad: end.openByLoad,

@@ -131,9 +131,14 @@ export class ClusterHistory {
     this.#durability.startBucket(index);
   }
 
-  finish() {
+  finish(observedUntilMs: number) {
     const decisions = { ...this.#decisions };
-    return { ...this.#durability.finish(), elections: this.#elections, decisions, epochs: this.#epochs.entries };
+    return {
+      ...this.#durability.finish(observedUntilMs),
+      elections: this.#elections,
+      decisions,
+      epochs: this.#epochs.entries,
+    };
   }
 
   notes(): string[] {

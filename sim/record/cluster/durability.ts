@@ -83,9 +83,9 @@ export class Durability {
     }
   }
 
-  /** Open spans count to the end of the run. Call it once. */
-  finish() {
-    for (const one of Object.values(this.#levels)) if (one.open !== null) this.#closeSpan(one, this.#durationMs);
+  /** Open spans count for as long as the cluster was observed. Call it once. */
+  finish(observedUntilMs: number) {
+    for (const one of Object.values(this.#levels)) if (one.open !== null) this.#closeSpan(one, observedUntilMs);
     const { underReplicated, unavailable } = this.#levels;
     return {
       durability: { ...recordOf(LEVELS, (level) => this.#levels[level].series), spans: this.spans.entries },
@@ -95,7 +95,7 @@ export class Durability {
         /** The two times above stop with the traffic. */
         endedUnderReplicated: underReplicated.outlastsTraffic,
         endedUnavailable: unavailable.outlastsTraffic,
-        /** Until full redundancy, even after the end of the run; a lower bound if `stillUnderReplicated`. */
+        /** Until full redundancy, even after the end of traffic; a lower bound if `stillUnderReplicated`. */
         longestUnderReplicatedMs: underReplicated.longestMs,
         stillUnderReplicated: underReplicated.open !== null,
         lostPartitions: this.#truth.withLostData,
