@@ -57,6 +57,14 @@ describe('the linter', () => {
     expect(await warningsOf({ variants, fill: 'fastest' })).toEqual([expect.stringMatching(/^fill: .* for cached/)]);
   });
 
+  it('warns if a large cluster is left with the default number of partitions', async () => {
+    const withNodes = (count: number, more = {}) =>
+      warningsOf({ cluster: { data: { count }, ...more }, ...traffic(3_000) });
+    expect(await withNodes(200)).toEqual([expect.stringMatching(/^cluster.partitions: 200 .* 3.8 replicas .*=2048$/)]);
+    expect(await withNodes(200, { partitions: 256 })).toEqual([]);
+    expect(await withNodes(76)).toEqual([]);
+  });
+
   it('warns if a rebalancer would take the fill for load', async () => {
     const variants = { plain: {}, split: { rebalancer: 'heat-split' } };
     const withKeys = (count: number) => ({ variants, ...traffic(300, { keys: { count } }) });

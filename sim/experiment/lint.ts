@@ -16,7 +16,14 @@ import {
 } from './load-rules.ts';
 import { tooFewSamples, unreachable } from './objective-rules.ts';
 import type { Scenario, TrialScenario } from './scenario.ts';
-import { equalVariants, faultInWarmup, oneSeed, subSecondDuration, unusedStandby } from './script-rules.ts';
+import {
+  equalVariants,
+  faultInWarmup,
+  fewPartitions,
+  oneSeed,
+  subSecondDuration,
+  unusedStandby,
+} from './script-rules.ts';
 import { trafficOf } from './trial.ts';
 import { withErrorPrefix } from './user-error.ts';
 import type { Warning } from './warning.ts';
@@ -52,6 +59,7 @@ const RULES: readonly Rule[] = [
   fillAsHeat,
   faultInWarmup,
   unusedStandby,
+  fewPartitions,
   unreachable,
   tooFewSamples,
   equalVariants,

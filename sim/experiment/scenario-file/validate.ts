@@ -16,7 +16,7 @@ import { MUTANTS } from '../../mutants/mutants.ts';
 import { didYouMean } from '../../names.ts';
 import { figureNames } from '../../record/loads.ts';
 import { clientConfigSchema } from '../../store/client/config.ts';
-import { metadataConfigSchema } from '../../store/metadata/config.ts';
+import { MAX_PARTITIONS, metadataConfigSchema } from '../../store/metadata/config.ts';
 import type { CustomCheck, CustomFigure } from '../custom-parts.ts';
 import { faultSpecs } from '../faults/faults.ts';
 import { dataNodeIds, type Scenario } from '../scenario.ts';
@@ -49,8 +49,8 @@ function clusterMistakes({ cluster, ...rest }: Scenario): string[] {
     mistakes.push(`cluster.replication: found ${replication}; accepted: at most cluster.data.count, ${data.count}`);
   if (writeQuorum > replication)
     mistakes.push(`cluster.writeQuorum: found ${writeQuorum}; accepted: at most cluster.replication, ${replication}`);
-  if (!Number.isInteger(Math.log2(partitions)) || partitions > 65_536)
-    mistakes.push(`cluster.partitions: found ${partitions}; accepted: a power of two up to 65536`);
+  if (!Number.isInteger(Math.log2(partitions)) || partitions > MAX_PARTITIONS)
+    mistakes.push(`cluster.partitions: found ${partitions}; accepted: a power of two up to ${MAX_PARTITIONS}`);
   if (new Set(zones).size !== zones.length)
     mistakes.push(`cluster.zones: found a name twice in ${zones.join(', ')}; accepted: distinct names`);
   const nodes = dataNodeIds({ cluster, ...rest });

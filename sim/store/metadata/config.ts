@@ -3,6 +3,8 @@ import { type AlgorithmInfo, foundAndAccepted } from '../../algorithms/algorithm
 import type { PlacementDefinition } from '../../algorithms/placements/placement.ts';
 import type { RebalancerDefinition } from '../../algorithms/rebalancers/rebalancer.ts';
 
+export const MAX_PARTITIONS = 65_536;
+
 const ms = (fallback: number) => z.number().positive().default(fallback);
 const ratio = (fallback: number) => z.number().gt(0).max(1).default(fallback);
 /** The name of a shipped algorithm, or a custom definition. */
@@ -19,7 +21,7 @@ function isNamed(value: unknown): boolean {
 export const metadataConfigSchema = z
   .strictObject({
     members: z.array(z.string().min(1)).min(1).describe('metadata nodes: 1, or 3 or 5 that replicate the log'),
-    partitions: z.int().min(1).max(65_536).default(256).describe('fixed number of partitions, a power of two'),
+    partitions: z.int().min(1).max(MAX_PARTITIONS).default(256).describe('fixed number of partitions, a power of two'),
     replication: z.int().min(1).default(3).describe('N: replicas of each partition'),
     writeQuorum: z.int().min(1).default(2).describe('W: replicas on which a block must be durable before its commit'),
     placement: algorithm<PlacementDefinition<unknown>>('weighted-rendezvous').describe(
