@@ -1,10 +1,12 @@
 import { Presets, SingleBar } from 'cli-progress';
+import { counted } from '../../reports/compare/format.ts';
+import type { TrialProgress } from '../experiment/sweep/trial-progress.ts';
 import type { TrialReport } from '../experiment/sweep/trial-report.ts';
 import type { SweepProgress } from '../experiment/sweep.ts';
 import type { SearchProgress } from '../search/search.ts';
 import { type ReadShare, readings } from '../traffic/trace/reading.ts';
 
-/** Shows a sweep as it runs: a bar on a terminal, a line every tenth of the way elsewhere, nothing if quiet. To stderr, so that stdout is the result alone. */
+/** Shows a sweep as it runs: a bar on a terminal, lines elsewhere, nothing if quiet. To stderr, so that stdout is the result alone. */
 export function progressOf(label: string, quiet: boolean): SweepProgress {
   if (quiet) return { onStart: () => {}, onTrial: () => {} };
   return process.stderr.isTTY ? sweepBar(label) : sweepLines(label);
@@ -22,25 +24,41 @@ function sweepBar(label: string): SweepProgress {
   return {
     onStart: (trials) => (bar.isActive ? bar.setTotal(trials) : bar.start(trials, 0, { last: 'starting' })),
     onTrial: (report, finished) => bar.update(finished, { last: describe(report) }),
+    onProgress: (trial) => bar.update({ last: describeRunning(trial) }),
     onNote: (text) => process.stderr.write(`${text}\n`),
     onEnd: () => bar.stop(),
   };
 }
 
+const LONGEST_SILENCE_MS = 10_000;
+
+/** Writes a line every tenth of the way, and between them if trials take long. */
 function sweepLines(label: string): SweepProgress {
-  const say = progressLines(label);
-  let total = 0;
+  const write = progressLines(label);
+  let [total, done, saidMs] = [0, 0, 0];
+  const say = (text: string) => {
+    write(text);
+    saidMs = performance.now();
+  };
   return {
     onStart: (trials) => {
-      say(`${trials - total}${total === 0 ? '' : ' more'} trials`);
+      say(total === 0 ? counted(trials, 'trial') : `not decided yet: ${counted(trials - total, 'more trial')}`);
       total = trials;
     },
     onTrial: (report, finished) => {
+      done = finished;
       const step = Math.max(1, Math.floor(total / 10));
-      if (finished % step === 0 || finished === total) say(`${finished}/${total} ${describe(report)}`);
+      if (done % step === 0 || done === total) say(`${done}/${total} ${describe(report)}`);
+    },
+    onProgress: (trial) => {
+      if (performance.now() - saidMs >= LONGEST_SILENCE_MS) say(`${done}/${total} ${describeRunning(trial)}`);
     },
     onNote: say,
   };
+}
+
+function describeRunning({ variant, seed, activity, percent }: TrialProgress): string {
+  return `${variant} seed ${seed} is ${activity}${percent === 0 ? '' : `, ${percent} %`}`;
 }
 
 function describe({ variant, seed, requests, violated }: TrialReport): string {
@@ -94,7 +112,7 @@ function fuzzLines(): SearchProgress {
   return {
     onStart: (trials) => {
       total = trials;
-      say(`${trials} trials`);
+      say(counted(trials, 'trial'));
     },
     onTrial: (seed, { failures }, done) => {
       for (const { check, detail } of failures) say(`seed ${seed} VIOLATED ${check}: ${detail}`);

@@ -81,6 +81,18 @@ describe('a sweep', { timeout: TIMEOUT_MS }, () => {
     expect(one.comparison.trials[2]).toEqual({ variant: 'chance', seed: 2, file: 'chance-seed-2.json', fingerprint });
   });
 
+  it('reports the progress of a trial while its thread is busy', async () => {
+    const interrupt = new AbortController();
+    const onProgress: SweepProgress['onProgress'] = (trial) => {
+      if (trial.activity === 'playing the traffic' && trial.percent > 0) interrupt.abort(trial);
+    };
+    const sets = ['duration=3000s'];
+    await expect(
+      sweepTwo({ out: 'long', jobs: 1, sets, progress: { onProgress }, interrupt: interrupt.signal }),
+    ).rejects.toThrow();
+    expect(interrupt.signal.reason).toMatchObject({ variant: 'chance', seed: 1 });
+  });
+
   it('keeps whole records of the finished trials, and nothing else, when it is interrupted', async () => {
     const interrupt = new AbortController();
     const {

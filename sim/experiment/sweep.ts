@@ -18,6 +18,7 @@ import { inputsDigest } from './sweep/inputs-digest.ts';
 import { describeFailure, runTasks } from './sweep/run-tasks.ts';
 import { StagedFolder } from './sweep/staged-folder.ts';
 import { nextSweep, plannedTrials, type Round, type SweepPlan, taskOf } from './sweep/sweep-plan.ts';
+import type { TrialProgress } from './sweep/trial-progress.ts';
 import { nothingMeasured, type TrialReport } from './sweep/trial-report.ts';
 import type { TrialFailure, TrialTask } from './sweep/worker.ts';
 import { UserError } from './user-error.ts';
@@ -27,6 +28,8 @@ export interface SweepProgress {
   /** Called again with the new total whenever a sequential sweep adds trials. */
   onStart(trials: number): void;
   onTrial(report: TrialReport, finished: number): void;
+  /** Called once a second, for the trial that has been running longest. */
+  onProgress?(progress: TrialProgress): void;
   /** A variant's custom code failed; its remaining trials are skipped. */
   onFailure?(failure: TrialFailure): void;
   /** Information that affects no result. */
@@ -115,7 +118,11 @@ export async function sweep(plan: SweepPlan, progress: SweepProgress, interrupt:
     }
   }
   try {
-    await runTasks(rounds(), plan, interrupt, { onReport, onFailure });
+    await runTasks(rounds(), plan, interrupt, {
+      onReport,
+      onFailure,
+      onProgress: (trial) => progress.onProgress?.(trial),
+    });
     if (failures.length === plan.variants.length) throw new UserError(failures.map(describeFailure).join('\n'));
     if (failures.length > 0 && shard !== undefined)
       throw new UserError(

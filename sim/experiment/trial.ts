@@ -107,6 +107,9 @@ export async function trafficOf(root: string, { scenario }: ResolvedVariant, see
   );
 }
 
+/** The fill reports its progress once for so many keys. */
+const PROGRESS_KEYS = 100;
+
 class TrialRun {
   readonly #trial: Trial;
   readonly #plan: TrafficPlan;
@@ -158,7 +161,8 @@ class TrialRun {
     this.boot();
     this.#await(() => this.#cluster.ready, START_LIMIT_MS, 'the cluster did not come up');
     const runUntil = (isDone: () => boolean) => this.#await(isDone, FILL_LIMIT_MS, 'the store could not be filled');
-    fill(this.#cluster, scenario, this.#plan, runUntil, (object) => this.#observation.preload(object));
+    const keys = { keySpace: this.#keySpaceWithProgress(), keyCount: this.#plan.keyCount };
+    fill(this.#cluster, scenario, keys, runUntil, (object) => this.#observation.preload(object));
 
     // From here on time counts, from a multiple of the record's bucket width, where the kernel's ticks fall.
     const { everyMs } = this.#observation;
@@ -176,15 +180,20 @@ class TrialRun {
     );
     driver.start();
     this.#faults.arm(originMs);
-    kernel.run(originMs + scenario.duration);
+    for (let percent = 0; percent < 100; percent++) {
+      this.#watcher.onProgress?.('playing the traffic', percent / 100);
+      kernel.run(originMs + scenario.duration * ((percent + 1) / 100));
+    }
     this.#observation.end();
     this.#pass('ended');
 
+    this.#watcher.onProgress?.('waiting for the cluster to settle');
     kernel.runUntil(() => driver.answered >= driver.sent, kernel.nowMs + LINGER_MS);
     const quietMs = originMs + this.#lastFaultEndMs();
     const isSettled = () => kernel.nowMs >= quietMs && this.#observation.whole;
     kernel.runUntil(isSettled, kernel.nowMs + convergenceMs(scenario));
     kernel.run(kernel.nowMs + scenario.checks.rest);
+    this.#watcher.onProgress?.('checking the data');
     this.#observation.close();
     this.#pass('settled');
     const reading = readBack(this.#cluster.livingClients, this.#observation.acknowledged());
@@ -202,6 +211,16 @@ class TrialRun {
       fingerprint: kernel.fingerprint(),
       requests: this.#sampler?.finish(originMs, scenario.duration),
     });
+  }
+
+  *#keySpaceWithProgress(): TrafficPlan['keySpace'] {
+    const { keySpace, keyCount } = this.#plan;
+    let taken = 0;
+    for (const object of keySpace) {
+      if (taken % PROGRESS_KEYS === 0) this.#watcher.onProgress?.('filling the store', taken / keyCount);
+      taken += 1;
+      yield object;
+    }
   }
 
   /** The end of the last temporary fault, which may outlast the traffic. */

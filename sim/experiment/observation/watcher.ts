@@ -12,6 +12,16 @@ import type { ReadBack } from '../workload/stock.ts';
  */
 export type TrialStage = 'built' | 'filled' | 'ended' | 'settled' | 'read-back';
 
+/** What a trial does between its stages, in order. */
+export const TRIAL_ACTIVITIES = [
+  'starting',
+  'filling the store',
+  'playing the traffic',
+  'waiting for the cluster to settle',
+  'checking the data',
+] as const;
+export type TrialActivity = (typeof TRIAL_ACTIVITIES)[number];
+
 export interface TrialState {
   readonly kernel: Kernel;
   readonly cluster: Cluster;
@@ -24,6 +34,8 @@ export interface TrialWatcher {
   onStage?(stage: TrialStage, state: TrialState): void;
   /** The name of `onStage` that all revisions know: the gate runs one revision's watcher in another. */
   onStation?(stage: TrialStage, state: TrialState): void;
+  /** `share`: how much of the activity is done, if its length is known. */
+  onProgress?(activity: TrialActivity, share?: number): void;
   /** Everything that components and world report, from the first moment on; `nowMs` is the kernel's. */
   onEvent?(node: NodeId, event: TraceEvent, nowMs: number): void;
 }

@@ -6,6 +6,7 @@ import { CALL_LIMIT_MS, watchForHang } from '../custom/hang-watch.ts';
 import { messageOf, UserError } from '../user-error.ts';
 import { sourceFolder } from './packed-sources.ts';
 import type { TaskLimits } from './sweep-plan.ts';
+import { readProgress, type TrialProgress } from './trial-progress.ts';
 import type { TrialReport } from './trial-report.ts';
 import { acquireThreads, releaseThreads, type TrialThreads } from './trial-threads.ts';
 import type { TrialFailure, TrialTask } from './worker.ts';
@@ -14,6 +15,8 @@ import { WORKER } from './worker-pool.ts';
 export interface TrialListener {
   onReport(report: TrialReport): void;
   onFailure(failure: TrialFailure): void;
+  /** Called once a second, for the trial that has been running longest. */
+  onProgress?(progress: TrialProgress): void;
 }
 
 /**
@@ -61,7 +64,13 @@ export async function runRound(
     listener.onFailure(failure);
     stop.abort();
   };
+  const running = new Set<TrialTask>();
+  const progressTimer = setInterval(() => {
+    const [oldest] = running;
+    if (oldest) listener.onProgress?.({ variant: oldest.variant, seed: oldest.seed, ...readProgress(oldest.progress) });
+  }, 1_000);
   const runOne = async (task: TrialTask) => {
+    running.add(task);
     const stop = stops.get(task.variant)?.signal ?? interrupt;
     const unwatch = watchForHang(task.pulse, callLimitMs, (call) => {
       const failure = `custom code did not return from ${call} within ${callLimitMs / 1_000} s`;
@@ -83,6 +92,7 @@ export async function runRound(
       fail({ variant: task.variant, seed: task.seed, failure: `custom code aborted the trial: ${cause}` });
     } finally {
       unwatch();
+      running.delete(task);
     }
   };
   let isOver = false;
@@ -98,6 +108,7 @@ export async function runRound(
     );
   } finally {
     isOver = true;
+    clearInterval(progressTimer);
     for (const mutant of mutants.values()) await mutant.remove();
   }
 }

@@ -6,6 +6,7 @@ import { type LoadedScenario, resolveVariant } from '../load.ts';
 import type { Warning } from '../warning.ts';
 import { reproductionCommand } from './command.ts';
 import { resolvedDigest } from './resolved-digest.ts';
+import { createProgressCell } from './trial-progress.ts';
 import type { TrialTask } from './worker.ts';
 
 /** One scenario, with the variants and seeds to compare. */
@@ -97,5 +98,6 @@ export function taskOf(
     ...(variant.defect === undefined ? {} : { defect: variant.defect }),
     resolved: resolvedDigest(variant),
     pulse: createPulse(),
+    progress: createProgressCell(),
   };
 }

@@ -7,10 +7,12 @@ import { forbidNondeterminism, freezeBuiltIns } from '../custom/forbidden.ts';
 import { customParts, type PartOrigin } from '../custom/load-parts.ts';
 import { PartFailure } from '../custom/part-failure.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
+import type { TrialWatcher } from '../observation/watcher.ts';
 import type { TrialScenario } from '../scenario.ts';
 import { runTrial } from '../trial.ts';
 import { isUserError, UserError } from '../user-error.ts';
 import { resolvedDigest } from './resolved-digest.ts';
+import { type ProgressCell, writeProgress } from './trial-progress.ts';
 import { reportOf, type TrialReport } from './trial-report.ts';
 
 /** One trial for a worker thread. The worker loads the scenario itself: algorithms are code and can't be sent. */
@@ -34,6 +36,7 @@ export interface TrialTask {
   readonly resolved: string;
   /** Shared memory through which the watchdog sees calls of custom code. */
   readonly pulse: Int32Array<SharedArrayBuffer>;
+  readonly progress: ProgressCell;
 }
 
 /** A user error that shows only during the run. It is plain data, since errors lose their class between threads. */
@@ -76,9 +79,10 @@ async function run(task: TrialTask): Promise<TrialReport | TrialFailure> {
       `${loaded.file}: it, or an algorithm that it names, was changed while its trials ran; run them again`,
     );
   const trial = { root: task.root, variant, seed: task.seed, command: task.command };
-  const record = await runTrial(trial);
+  const watcher: TrialWatcher = { onProgress: (activity, share) => writeProgress(task.progress, activity, share) };
+  const record = await runTrial(trial, watcher);
   if (task.runTwice && task.runsCustomCode) {
-    const failure = differenceInRerun(variant.scenario, record, await runTrial(trial));
+    const failure = differenceInRerun(variant.scenario, record, await runTrial(trial, watcher));
     if (failure !== undefined) return { variant: task.variant, seed: task.seed, failure };
   }
   const file = await writeRecord(task.folder, record);

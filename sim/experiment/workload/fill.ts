@@ -21,7 +21,7 @@ const PROBE_ABOVE_BYTES = 8 * 1024 * 1024;
 export function fill(
   cluster: Cluster,
   scenario: TrialScenario,
-  { keySpace, keyCount }: TrafficPlan,
+  { keySpace, keyCount }: Pick<TrafficPlan, 'keySpace' | 'keyCount'>,
   runUntil: (condition: () => boolean) => void,
   onLoaded: (object: LoadedObject) => void = () => {},
 ): void {

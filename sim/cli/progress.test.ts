@@ -1,0 +1,22 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { progressOf } from './progress.ts';
+
+afterEach(() => vi.restoreAllMocks());
+
+it('writes how far a long trial is after ten seconds of silence', () => {
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  const progress = progressOf('large', false);
+  progress.onStart(1);
+  for (let second = 1; second <= 25; second++) {
+    now.mockReturnValue(1_000 * second);
+    progress.onProgress?.({ variant: 'ring', seed: 1, activity: 'playing the traffic', percent: 2 * second });
+  }
+  progress.onStart(3);
+  expect(write.mock.calls.flat()).toEqual([
+    'large: 1 trial\n',
+    'large: 0/1 ring seed 1 is playing the traffic, 20 %\n',
+    'large: 0/1 ring seed 1 is playing the traffic, 40 %\n',
+    'large: not decided yet: 2 more trials\n',
+  ]);
+});
