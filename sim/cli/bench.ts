@@ -68,9 +68,9 @@ const GROUPS: readonly BenchmarkGroup[] = [
   {
     name: 'memory',
     about: 'retained memory over a long run, 12 data nodes',
-    alone: false,
+    alone: true,
     nodeOptions: [...NURSERY, '--expose-gc'],
-    run: async () => memoryTable(await memory(SMALL, [200_000, 400_000, 800_000])),
+    run: async () => memoryTable(await memory(SMALL, [1, 2e6, 4e6, 6e6, 8e6])),
   },
   {
     name: 'writes',
@@ -252,13 +252,17 @@ function fullStackTable(rows: readonly FullStackFigures[]): string {
 }
 
 function memoryTable(rows: readonly MemoryFigure[]): string {
-  const table = tableOf(['requests', 'processor s', 'retained MB', 'MB per million more', 'times the first'], 0);
-  for (const { requests, seconds, retainedBytes, bytesPerMillion } of rows) {
+  const table = tableOf(
+    ['requests', 'processor s', 'retained MB', 'of it in buffers', 'MB per million more', 'times the first'],
+    0,
+  );
+  for (const { requests, seconds, retainedBytes, bufferBytes, bytesPerMillion } of rows) {
     const more = bytesPerMillion === null ? '' : (bytesPerMillion / 1e6).toFixed(1);
     table.push([
       requests,
       seconds.toFixed(0),
       (retainedBytes / 1e6).toFixed(1),
+      (bufferBytes / 1e6).toFixed(1),
       more,
       ratio(retainedBytes, rows[0]?.retainedBytes),
     ]);

@@ -205,6 +205,8 @@ export interface MemoryFigure {
   /** Processor time since the trial began, without the forced garbage collections. */
   readonly seconds: number;
   readonly retainedBytes: number;
+  /** The part of it that is in byte buffers, nearly all of them the content of simulated disks. */
+  readonly bufferBytes: number;
   /** Since the row before, per million requests; null in the first. */
   readonly bytesPerMillion: number | null;
 }
@@ -234,7 +236,7 @@ export async function memory(
     const before = figures.at(-1);
     const grown = before === undefined ? null : retainedBytes - before.retainedBytes;
     const bytesPerMillion = before === undefined || grown === null ? null : (grown * 1e6) / (ended - before.requests);
-    const figure = { requests: ended, seconds, retainedBytes, bytesPerMillion };
+    const figure = { requests: ended, seconds, retainedBytes, bufferBytes: external, bytesPerMillion };
     figures.push(figure);
     onFigure?.(figure);
     start = cpuSeconds() - seconds;
