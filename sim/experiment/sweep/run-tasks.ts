@@ -3,6 +3,7 @@ import { availableParallelism } from 'node:os';
 import type { Mutant } from '../../mutants/mutant.ts';
 import { type MutantProgram, mutantProgram } from '../../mutants/mutate.ts';
 import { CALL_LIMIT_MS, watchForHang } from '../custom/hang-watch.ts';
+import { describeOutOfMemory } from '../heap-limit.ts';
 import { messageOf, UserError } from '../user-error.ts';
 import { sourceFolder } from './packed-sources.ts';
 import type { TaskLimits } from './sweep-plan.ts';
@@ -85,10 +86,13 @@ export async function runRound(
       if ('failure' in report) fail(report);
       else listener.onReport(report);
     } catch (error) {
+      const outOfMemory = describeOutOfMemory(error);
+      if (outOfMemory !== undefined && !task.runsCustomCode)
+        throw new UserError(`variant ${task.variant}, seed ${task.seed}: ${outOfMemory}`);
       if (isOver || interrupt.aborted || !(stop.aborted || task.runsCustomCode) || error instanceof UserError)
         throw error;
       // Custom code crashed its thread, as by running out of memory, or crashed the store with its result.
-      const cause = messageOf(error);
+      const cause = outOfMemory ?? messageOf(error);
       fail({ variant: task.variant, seed: task.seed, failure: `custom code aborted the trial: ${cause}` });
     } finally {
       unwatch();
