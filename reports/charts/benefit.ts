@@ -117,7 +117,7 @@ function captions({ rebalancing }: VariantData, widthPx: number): Row[] {
   const texts: Readonly<Record<string, readonly [long: string, short: string]>> = {
     moved: [`${moved}${back}`, moved],
     p99: [
-      `Clients’ p99: ${ms(p99Ms.moving)} while data moved, ${ms(p99Ms.still)} otherwise`,
+      `Median bucket’s p99: ${ms(p99Ms.moving)} while data moved, ${ms(p99Ms.still)} otherwise`,
       `p99: ${ms(p99Ms.moving)}, else ${ms(p99Ms.still)}`,
     ],
     stored: change('Disk usage', stored),

@@ -1,3 +1,4 @@
+import { hasUnequalObjective } from './evenness.ts';
 import { metThroughout, sloKey } from './failures.ts';
 import { formatList, formatSome, formatValue, inSentence, shorten } from './format.ts';
 import { cellOf, rank, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
@@ -128,7 +129,7 @@ function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sc
     ...bySplit,
   ];
   const known = new Map(claims.map((claim) => [JSON.stringify(claim), claim]));
-  const hasWinner = isSplit || (best.length > 0 && outdone.length > 0);
+  const hasWinner = best.length > 0 && (isSplit || outdone.length > 0);
   if (!hasWinner) return { sentence: undecided(row, card), best: [], claims: [...known.values()] };
   const reason =
     isSplit && best.length === fit.length
@@ -211,13 +212,14 @@ function alone(rows: readonly ScorecardRow[], card: Scorecard): string {
 }
 
 /** `meet both objectives`, or what else the others failed to do. */
-function job(subjects: number, { slos, fitness }: Scorecard): string {
+function job(subjects: number, card: Scorecard): string {
+  const { slos, fitness } = card;
   const objectives = new Set(slos.map(sloKey)).size;
   // A variant that met every objective but violated a check must not be said to miss an objective.
   if (!fitness.unfit.every(({ missed }) => missed.length > 0)) return 'did what was asked';
   const what =
     objectives === 1 ? 'the objective' : objectives === 2 ? 'both objectives' : `all ${objectives} objectives`;
-  return `${subjects === 1 ? 'meets' : 'meet'} ${what}`;
+  return `${subjects === 1 ? 'meets' : 'meet'} ${hasUnequalObjective(card) ? 'every objective that is compared' : what}`;
 }
 
 /** The variant that the best are compared with: the baseline, or else the next best. */

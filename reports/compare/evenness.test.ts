@@ -1,19 +1,22 @@
 import { expect, it } from 'vitest';
 import { comparing, type Values } from '../testdata/comparing.ts';
 import { answerOf } from './answer.ts';
+import { labelIn } from './evenness.ts';
 import { predictionsOf } from './expectations.ts';
+import { headlineFigures } from './headline.ts';
 import { scorecard } from './scorecard.ts';
 import { arrangeTrials } from './trials.ts';
 import { verdict } from './verdict.ts';
 
-const peakToMean = { twelve: [2.2, 2.3, 2.2, 2.3], thirteen: [1.6, 1.7, 1.6, 1.6] };
-const BUCKETS = [4, 4, 4, 4];
-const WHOLE_RUN = [null, null, null, null];
+const tenSeeds = (...pair: (number | null)[]) => Array.from({ length: 5 }, () => pair).flat();
+const peakToMean = { twelve: tenSeeds(2.2, 2.3), thirteen: tenSeeds(1.6, 1.65) };
+const BUCKETS = tenSeeds(4, 4);
+const WHOLE_RUN = tenSeeds(null, null);
 
 function judged(worstPeakToMean: Values, scenario = {}) {
   const { comparison, records } = comparing(
-    { peakToMean, worstPeakToMean },
-    { predictions: [{ figure: 'peakToMean', best: ['thirteen'] }], ...scenario },
+    { peakToMean, worstPeakToMean, getP99Ms: { twelve: tenSeeds(9, 10), thirteen: tenSeeds(10, 9) } },
+    { answeredBy: ['peakToMean'], predictions: [{ figure: 'peakToMean', best: ['thirteen'] }], ...scenario },
   );
   const card = scorecard(comparison, records);
   return {
@@ -25,7 +28,7 @@ function judged(worstPeakToMean: Values, scenario = {}) {
 
 it('does not let a value over the whole run beat one over time buckets', () => {
   expect(judged({ twelve: BUCKETS, thirteen: WHOLE_RUN })).toEqual({
-    sentence: 'No clear winner over 4 seeds: load peak to mean is 2.25 under twelve; no sample under thirteen',
+    sentence: 'No clear winner over 10 seeds: load peak to mean is 2.25 under twelve; no sample under thirteen',
     best: [],
     claims: [],
     note: expect.stringContaining('not compared for thirteen'),
@@ -42,7 +45,24 @@ it('compares variants that were measured alike, and says if that was over the wh
   });
 });
 
-it('warns that an objective is easier to meet over the whole run', () => {
-  const slo = [{ figure: 'peakToMean', max: 2 }];
-  expect(judged({ twelve: BUCKETS, thirteen: WHOLE_RUN }, { slo }).note).toContain('easier to meet');
+it.each(['peakToMean', 'getP99Ms'])(
+  'lets no objective choose the variant for which it is easier (answered by %s)',
+  (figure) => {
+    const scenario = { slo: [{ figure: 'peakToMean', max: 2 }], answeredBy: [figure] };
+    expect(judged({ twelve: BUCKETS, thirteen: BUCKETS }, scenario).best).toEqual(['thirteen']);
+    expect(judged({ twelve: BUCKETS, thirteen: WHOLE_RUN }, scenario)).toMatchObject({
+      sentence: expect.stringMatching(/^No clear winner/),
+      note: expect.stringContaining('easier to meet'),
+    });
+  },
+);
+
+it('answers by busy time instead, and labels a value over the whole run', () => {
+  const worstPeakToMean = { twelve: BUCKETS, thirteen: WHOLE_RUN };
+  const { records } = comparing({ peakToMean, worstPeakToMean, cov: peakToMean, busyPeakToMean: peakToMean });
+  expect(headlineFigures(records)).toEqual(['busyPeakToMean']);
+  expect(records.filter(({ seed }) => seed === 1).map((record) => labelIn(record, 'cov'))).toEqual([
+    'cov',
+    'cov, over the whole run',
+  ]);
 });

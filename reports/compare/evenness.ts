@@ -3,10 +3,10 @@ import { formatSome, shorten } from './format.ts';
 import type { Trials } from './trials.ts';
 
 /**
- * These figures are means over time buckets. A run with too few requests per node measures them over its whole time instead. Chance evens
+ * These figures come from time buckets. A run with too few requests per node measures them over its whole time, or not at all. Chance evens
  * out there, so such a value would beat one from buckets without being better.
  */
-const FIGURES: readonly string[] = ['peakToMean', 'randomPeakToMean', 'cov'];
+const FIGURES: readonly string[] = ['peakToMean', 'worstPeakToMean', 'randomPeakToMean', 'cov'];
 
 /** The variants whose evenness of requests was measured over the whole run. */
 export interface WholeRunEvenness {
@@ -17,12 +17,23 @@ export interface WholeRunEvenness {
 
 export function wholeRunEvenness(trials: Trials): WholeRunEvenness {
   const variants = trials.variants.filter((variant) => trials.ran(variant).some(isOverWholeRun));
-  return { variants, isLeftOut: variants.length > 0 && trials.ran().some(isOverBuckets) };
+  return { variants, isLeftOut: !isComparable(trials.ran(), 'peakToMean') };
+}
+
+/** Whether these runs measured a figure in the same way. */
+export function isComparable(records: readonly RunRecord[], figure: string): boolean {
+  return !(FIGURES.includes(figure) && records.some(isOverWholeRun) && records.some(isOverBuckets));
+}
+
+/** The label of a figure that stands without the verdict. */
+export function labelIn(record: RunRecord, figure: string): string {
+  const { label = figure, value } = record.figures[figure] ?? {};
+  return value != null && FIGURES.includes(figure) && isOverWholeRun(record) ? `${label}, over the whole run` : label;
 }
 
 /** Reads a figure from a record; null if it cannot be compared with that of the other trials. */
 export function comparableValues(trials: Trials, figure: string): (record: RunRecord | null) => number | null {
-  const needsBuckets = FIGURES.includes(figure) && wholeRunEvenness(trials).isLeftOut;
+  const needsBuckets = !isComparable(trials.ran(), figure);
   return (record) =>
     record === null || (needsBuckets && isOverWholeRun(record)) ? null : (record.figures[figure]?.value ?? null);
 }
@@ -33,17 +44,23 @@ interface Shown {
   readonly slos: readonly { readonly figure: string }[];
 }
 
-export function describeWholeRunEvenness({ wholeRunEvenness: { variants, isLeftOut }, rows, slos }: Shown): string[] {
+/** Whether an objective is easier to meet for some variants than for others. Such an objective chooses no winner. */
+export function hasUnequalObjective({ wholeRunEvenness, slos }: Shown): boolean {
+  return wholeRunEvenness.isLeftOut && slos.some(({ figure }) => FIGURES.includes(figure));
+}
+
+export function describeWholeRunEvenness(card: Shown): string[] {
+  const { variants, isLeftOut } = card.wholeRunEvenness;
   if (isLeftOut) {
     const names = formatSome(variants.map((name) => shorten(name)));
-    const objective = slos.some(({ figure }) => FIGURES.includes(figure))
-      ? '; the objective is judged by that value, so it is easier to meet there'
+    const objective = hasUnequalObjective(card)
+      ? '. Its objective is judged over the whole run there, which is easier to meet, so it chooses no winner'
       : '';
     return [
-      `The evenness of requests is not compared for ${names}: time buckets have too few requests per node, and a value over the whole run is lower${objective}; try a higher rate`,
+      `The evenness of requests is not compared for ${names}, where time buckets have too few requests per node${objective}. Peak to mean of busy time is measured alike for all`,
     ];
   }
-  const isHeadline = rows.some(({ figure, headline }) => headline !== null && FIGURES.includes(figure));
+  const isHeadline = card.rows.some(({ figure, headline }) => headline !== null && FIGURES.includes(figure));
   return isHeadline && variants.length > 0
     ? ['The evenness of requests is measured over the whole run, since time buckets have too few requests per node']
     : [];

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Decision } from '../../sim/record/schema.ts';
 import { syntheticRecord } from '../testdata/synthetic.ts';
-import { grayNodes, standstill } from './explanations.ts';
+import { grayNodes, isRepairedLate, standstill } from './explanations.ts';
 
 const rest = {
   atMs: 9_000,
@@ -41,4 +41,13 @@ it('names a node that turned gray, unless a fault targeted it', () => {
   };
   expect(gray('data-99')).toContain('from data-99 under p2c (seed 1; data-99 at 9.5 s: it is slow)');
   expect(gray(record.faults[0]?.targets[0])).toBe('');
+});
+
+it('sees a repair of which more than a tenth ran after the traffic', () => {
+  const record = syntheticRecord('p2c', 1);
+  const flows = [{ cause: 'repair' as const, from: 'a', to: 'b', bytes: 100 }];
+  const isLate = (movedBytes = {}, faults = record.faults) =>
+    isRepairedLate({ ...record, faults, ledger: { ...record.ledger, flows, movedBytes } });
+  expect([{}, { repair: [40, 40] }, { repair: [50, 45] }].map((during) => isLate(during))).toEqual([true, true, false]);
+  expect(isLate({}, [])).toBe(false);
 });

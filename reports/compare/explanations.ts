@@ -1,3 +1,4 @@
+import { sum } from 'simple-statistics';
 import type { Decision, RunRecord } from '../../sim/record/schema.ts';
 import { formatMs, formatSome, shorten } from './format.ts';
 
@@ -25,6 +26,15 @@ export function isStillMigrating({ figures, ledger, scenario }: RunRecord): bool
       ({ cause, endMs }) => (cause === 'join' || cause === 'drain') && (endMs === null || endMs > scenario.durationMs),
     )
   );
+}
+
+/** A write near the end often leaves one replica to be repaired, which says nothing. */
+const LATE_SHARE = 0.1;
+
+/** Whether a good part of the repair after a fault ran without traffic, where it could slow no request. */
+export function isRepairedLate({ faults, ledger }: RunRecord): boolean {
+  const inAll = sum(ledger.flows.filter(({ cause }) => cause === 'repair').map(({ bytes }) => bytes));
+  return faults.length > 0 && inAll - sum(ledger.movedBytes['repair'] ?? []) > LATE_SHARE * inAll;
 }
 
 /** Policies that were chosen and did nothing, by their own rule: a sentence for each variant and reason. */

@@ -1,4 +1,5 @@
 import { isViolated } from '../../sim/record/schema.ts';
+import { isComparable } from './evenness.ts';
 import type { SloOutcome } from './failures.ts';
 import { askedFigures } from './headline.ts';
 import type { Trials } from './trials.ts';
@@ -31,7 +32,7 @@ export function fitnessOf(trials: Trials, slos: readonly SloOutcome[]): Fitness 
   const asked = askedFigures(trials.ran());
   const failures = trials.variants.map((variant) => {
     const records = trials.of(variant);
-    const own = slos.filter((slo) => slo.variant === variant);
+    const own = slos.filter((slo) => slo.variant === variant && isComparable(trials.ran(), slo.figure));
     const reasons = records.map((record, i) => {
       if (record === null) return '';
       const seed = trials.seeds[i] ?? 0;

@@ -1,4 +1,5 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
+import { isComparable } from './evenness.ts';
 
 /** What a storage engineer asks first, in this order: tail latency, failures, balance, cost of moving, redundancy, throughput. */
 function askedFirst(records: readonly RunRecord[]): readonly RegExp[] {
@@ -69,7 +70,9 @@ export function headlineFigures(records: readonly RunRecord[], limit = 4): strin
   if (first === undefined) return [];
   const { answeredBy } = first.scenario;
   if (answeredBy !== undefined) return answeredBy.filter((figure) => records.some((record) => record.figures[figure]));
-  const directed = Object.entries(first.figures).filter(([, figure]) => figure.better !== 'neither');
+  const directed = Object.entries(first.figures).filter(
+    ([key, figure]) => figure.better !== 'neither' && isComparable(records, key),
+  );
   // Between several runs, a figure that none of them moved (no failures anywhere) says nothing about a difference.
   const values = (key: string): Set<number | null> =>
     new Set(records.map((record) => record.figures[key]?.value ?? null));

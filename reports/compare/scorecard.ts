@@ -3,7 +3,7 @@ import type { Comparison, Figure, RunRecord } from '../../sim/record/schema.ts';
 import { type AreApart, apartBeyondChance, ERROR, type Measured } from './certainty.ts';
 import { comparableValues, type WholeRunEvenness, wholeRunEvenness } from './evenness.ts';
 import { type Expectations, expectationsOf } from './expectations.ts';
-import { isStillMigrating } from './explanations.ts';
+import { isRepairedLate, isStillMigrating } from './explanations.ts';
 import { type CheckOutcome, checkOutcomes, type SloOutcome, sloOutcomes } from './failures.ts';
 import { FITNESS_ERROR, type Fitness, fitnessOf } from './fitness.ts';
 import { headlineFigures } from './headline.ts';
@@ -80,12 +80,16 @@ export interface Scorecard {
   readonly asksForOwn: boolean;
   readonly variants: readonly string[];
   readonly seeds: readonly number[];
+  /** The different numbers of data nodes that the variants have, ascending. */
+  readonly dataNodes: readonly number[];
   /** Whether `seeds: 'auto'` chose the number of seeds. */
   readonly isSequential: boolean;
   /** Variants that `seeds: 'auto'` stopped early. Their means are over fewer seeds. */
   readonly dropped: readonly string[];
   /** Variants under which the moves for a change of members or weights outlasted the traffic, on any seed. */
   readonly stillMigrating: readonly string[];
+  /** The same for repairs. */
+  readonly repairedLate: readonly string[];
   readonly wholeRunEvenness: WholeRunEvenness;
   readonly rows: readonly ScorecardRow[];
   readonly fitness: Fitness;
@@ -116,6 +120,8 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
   const eligible = fitness.contenders
     .filter((variant) => fitness.fit.length > 0 || !isExpectedToFail(variant))
     .filter((variant) => !isCopy(variant, alike, trials.baseline));
+  const sizes = trials.ran().map(({ nodes }) => nodes.filter(({ role }) => role === 'data').length);
+  const dataNodes = [...new Set(sizes)].sort((a, b) => a - b);
   const error = slos.length + fitness.unfit.length > 0 ? ERROR - FITNESS_ERROR : ERROR;
   return {
     scenario: comparison.scenario,
@@ -126,6 +132,8 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
     isSequential: trials.isSequential,
     dropped: trials.dropped,
     stillMigrating: trials.variants.filter((variant) => trials.ran(variant).some(isStillMigrating)),
+    repairedLate: trials.variants.filter((variant) => trials.ran(variant).some(isRepairedLate)),
+    dataNodes,
     wholeRunEvenness: wholeRunEvenness(trials),
     rows: compareFigures(trials, eligible, pairsOf(trials, asksForOwn), error, fitness),
     fitness,
@@ -136,7 +144,10 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
     expectations,
     broken: comparison.failures,
     warnings: comparison.warnings,
-    load: comparison.replay === undefined ? null : describeLoad(comparison.replay),
+    load:
+      comparison.replay === undefined
+        ? null
+        : describeLoad(comparison.replay, dataNodes.length > 1 ? comparison.variants[0] : undefined),
     parting: describeFirstDivergence(comparison),
   };
 }

@@ -52,10 +52,20 @@ export function verdict(card: Scorecard): string[] {
 }
 
 /** The slowest mover would otherwise seem the gentlest. */
-function describeUnfinished({ stillMigrating }: Scorecard): string[] {
-  if (stillMigrating.length === 0) return [];
-  const names = formatSome(stillMigrating.map((variant) => shorten(variant)));
-  return [`Rebalancing outlasted the traffic under ${names}, so latencies show only a part of its cost`];
+function describeUnfinished({ stillMigrating, repairedLate }: Scorecard): string[] {
+  const say = (work: string, variants: readonly string[]) =>
+    variants.length === 0
+      ? []
+      : [
+          `${work} outlasted the traffic under ${formatSome(variants.map((variant) => shorten(variant)))}, so latencies do not show its whole cost`,
+        ];
+  return [
+    ...say('Rebalancing', stillMigrating),
+    ...say(
+      'Repair',
+      repairedLate.filter((variant) => !stillMigrating.includes(variant)),
+    ),
+  ];
 }
 
 /** Objectives that a lower bound neither meets nor misses. */

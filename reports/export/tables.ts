@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { writeWhole } from '../../sim/files.ts';
 import { NODE_STATES, type RunRecord } from '../../sim/record/schema.ts';
+import { labelIn } from '../compare/evenness.ts';
 import { csvOf } from './csv.ts';
 
 export type Cell = string | number | null;
@@ -29,9 +30,9 @@ export const TABLES: readonly ExportTable[] = [
     name: 'figures',
     row: 'a figure of the scorecard',
     columns: ['figure', 'label', 'unit', 'better', 'value', 'at_least'],
-    rows: ({ figures }) =>
-      Object.entries(figures).map(([name, { label, unit, better, value, atLeast }]) => [
-        ...[name, label, unit, better, value],
+    rows: (record) =>
+      Object.entries(record.figures).map(([name, { unit, better, value, atLeast }]) => [
+        ...[name, labelIn(record, name), unit, better, value],
         atLeast === true ? 1 : 0,
       ]),
   },

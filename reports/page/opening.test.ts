@@ -56,3 +56,26 @@ it('says that checks held on every seed only if they were judged on every seed',
   expect(page('held')).toContain('1 check held on every seed.');
   expect(page('not-judged')).toContain('1 check held in every trial that had');
 });
+
+it('gives the range of cluster sizes, and says which variant the busy time is of', () => {
+  const made = (dataNodes: number) =>
+    syntheticComparison({ variants: ['small', 'large'], seeds: 1, buckets: 2, dataNodes, calm: true });
+  const {
+    comparison,
+    records: [small],
+  } = made(3);
+  const replay = {
+    trace: 'a.log',
+    fromMs: 0,
+    lengthMs: 1,
+    playedMs: 1,
+    times: 1,
+    timeScale: 1,
+    requestsPerS: 1,
+    recordedPerS: 1,
+    busyShare: 0.2,
+  };
+  if (small === undefined) throw new Error('no record');
+  const { text } = opening(scorecard({ ...comparison, replay }, [small, ...made(6).records.slice(1)]), small);
+  expect(text).toMatch(/3 to 6 data nodes.*of the time under small/s);
+});

@@ -11,9 +11,9 @@ import { type Html, html } from './html.ts';
 /** The head of the page: question, answer, failures, the answer as a picture, and expectations. */
 export function opening(card: Scorecard, record: RunRecord, resemblance?: Resemblance, live?: LiveComparison): Html {
   const { scenario } = record;
-  const dataNodes = record.nodes.filter((node) => node.role === 'data').length;
+  const dataNodes = `${card.dataNodes.length > 1 ? `${card.dataNodes[0]} to ` : ''}${counted(Math.max(...card.dataNodes), 'data node')}`;
   const failed = [...brokenVariants(card).map((sentence) => ({ sentence, witness: '' })), ...malfunctions(card)];
-  const size = `${counted(card.variants.length, 'variant')} × ${card.dropped.length > 0 ? 'up to ' : ''}${counted(card.seeds.length, 'seed')}, ${counted(dataNodes, 'data node')}, ${formatMs(scenario.durationMs)} of virtual time`;
+  const size = `${counted(card.variants.length, 'variant')} × ${card.dropped.length > 0 ? 'up to ' : ''}${counted(card.seeds.length, 'seed')}, ${dataNodes}, ${formatMs(scenario.durationMs)} of virtual time`;
   return html`<header class="page">
 <p class="eyebrow"><b>${scenario.name}</b> · ${size}</p>
 <h1>${scenario.question}</h1>
