@@ -62,6 +62,7 @@ describe('the linter', () => {
       warningsOf({ cluster: { data: { count }, ...more }, ...traffic(3_000) });
     expect(await withNodes(200)).toEqual([expect.stringMatching(/^cluster.partitions: 200 .* 3.8 replicas .*=2048$/)]);
     expect(await withNodes(200, { partitions: 256 })).toEqual([]);
+    expect(await withNodes(200, { partitions: 64 })).toHaveLength(1);
     expect(await withNodes(76)).toEqual([]);
   });
 

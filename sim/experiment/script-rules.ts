@@ -47,23 +47,25 @@ export const unusedStandby: Rule = ({ cluster, faults }) =>
 
 /** With fewer replicas a node, a placement by hashing gives the fullest node about twice its share, and may leave some empty. */
 const FEW_REPLICAS = 10;
+/** A scenario may state few partitions on purpose. With fewer than this, it was probably written for a smaller cluster. */
+const FEW_CHOSEN_REPLICAS = 3;
 /** The warning suggests at least so many. */
 const ENOUGH_REPLICAS = 24;
 
-/** The default number of partitions does not grow with the cluster. */
+/** The number of partitions does not grow with the cluster. */
 export const fewPartitions: Rule = (_scenario, variants, written) => {
-  if (z.object({ cluster: z.object({ partitions: z.number() }) }).safeParse(written).success) return [];
+  const isChosen = z.object({ cluster: z.object({ partitions: z.number() }) }).safeParse(written).success;
   const [sparse] = variants
     .filter(({ settings }) => !('cluster.partitions' in settings))
     .map(({ scenario: { cluster } }) => ({
       ...cluster,
-      replicas: (cluster.partitions * cluster.replication) / cluster.data.count,
+      replicas: (cluster.partitions * cluster.replication) / (cluster.data.count + cluster.data.standby),
     }))
     .sort((a, b) => a.replicas - b.replicas);
-  if (sparse === undefined || sparse.replicas >= FEW_REPLICAS) return [];
+  if (sparse === undefined || sparse.replicas >= (isChosen ? FEW_CHOSEN_REPLICAS : FEW_REPLICAS)) return [];
   const { partitions, data, replicas } = sparse;
   const enough = partitions << Math.ceil(Math.log2(ENOUGH_REPLICAS / replicas));
-  const message = `${data.count} data nodes share ${partitions} partitions, ${Number(replicas.toPrecision(2))} replicas a node: the load is uneven under any balancer; use --set cluster.partitions=${Math.min(enough, MAX_PARTITIONS)}`;
+  const message = `${data.count + data.standby} data nodes share ${partitions} partitions, ${Number(replicas.toPrecision(2))} replicas a node: the load is uneven under any balancer; use --set cluster.partitions=${Math.min(enough, MAX_PARTITIONS)}`;
   return [{ path: 'cluster.partitions', message }];
 };
 
