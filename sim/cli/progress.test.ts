@@ -12,11 +12,13 @@ it('writes how far a long trial is after ten seconds of silence', () => {
     now.mockReturnValue(1_000 * second);
     progress.onProgress?.({ variant: 'ring', seed: 1, activity: 'playing the traffic', percent: 2 * second });
   }
+  progress.onTrial({ variant: 'ring', seed: 1, requests: 9, violated: [], file: '', fingerprint: '' }, 1);
   progress.onStart(3);
   expect(write.mock.calls.flat()).toEqual([
     'large: 1 trial\n',
-    'large: 0/1 ring seed 1 is playing the traffic, 20 %\n',
-    'large: 0/1 ring seed 1 is playing the traffic, 40 %\n',
+    'large: 0/1 playing the traffic, 20 %: ring seed 1\n',
+    'large: 0/1 playing the traffic, 40 %: ring seed 1\n',
+    'large: 1/1 ring seed 1, 9 requests\n',
     'large: not decided yet: 2 more trials\n',
   ]);
 });

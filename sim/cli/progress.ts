@@ -20,7 +20,7 @@ export function progressLines(label: string, options: { readonly quiet?: boolean
 }
 
 function sweepBar(label: string): SweepProgress {
-  const bar = createBar(`${label} {bar} {value}/{total} trials · {last} · {duration_formatted}`);
+  const bar = createBar(`${label} {bar} {value}/{total} · {duration_formatted} · {last}`);
   return {
     onStart: (trials) => (bar.isActive ? bar.setTotal(trials) : bar.start(trials, 0, { last: 'starting' })),
     onTrial: (report, finished) => bar.update(finished, { last: describe(report) }),
@@ -57,8 +57,9 @@ function sweepLines(label: string): SweepProgress {
   };
 }
 
+/** The name comes last, since a narrow terminal cuts the line. */
 function describeRunning({ variant, seed, activity, percent }: TrialProgress): string {
-  return `${variant} seed ${seed} is ${activity}${percent === 0 ? '' : `, ${percent} %`}`;
+  return `${activity}${percent === 0 ? '' : `, ${percent} %`}: ${variant} seed ${seed}`;
 }
 
 function describe({ variant, seed, requests, violated }: TrialReport): string {
@@ -124,5 +125,5 @@ function fuzzLines(): SearchProgress {
 }
 
 function createBar(format: string): SingleBar {
-  return new SingleBar({ format, hideCursor: true, clearOnComplete: true }, Presets.shades_classic);
+  return new SingleBar({ format, barsize: 12, hideCursor: true, clearOnComplete: true }, Presets.shades_classic);
 }
