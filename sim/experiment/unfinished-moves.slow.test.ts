@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { PartitionBytes } from '../check/redundancy/partition-bytes.ts';
 import { smallScenario, trialOf, variantOf } from '../testdata/trials.ts';
 import type { ScenarioInput } from './scenario.ts';
 import { runTrial } from './trial.ts';
@@ -77,4 +78,16 @@ it('gives bytes and time of an unfinished repair as lower bounds', async () => {
   }
   // The traffic ends 2 s after the crash. The trial then waits for the replacement, and for `convergeWithin`.
   expect(cut['timeToFullRedundancyMs']?.value).toBeGreaterThan(3_000);
+});
+
+it('allows a join the bytes that were written since it began', async () => {
+  const turnover = vi.spyOn(PartitionBytes.prototype, 'turnover');
+  onTestFinished(() => turnover.mockRestore());
+  const scenario = smallScenario({
+    duration: '10s',
+    cluster: { data: { count: 6, standby: 1 }, partitions: 32 },
+    faults: [{ kind: 'add-nodes', target: 'data-7', at: '1s' }],
+  });
+  await runTrial(trialOf(variantOf(scenario, 'only'), 1));
+  expect(Math.max(...turnover.mock.results.map(({ value }) => value))).toBeGreaterThan(0);
 });

@@ -1,5 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { Piscina } from 'piscina';
+import { describeOutOfMemory } from '../heap-limit.ts';
 import { programOf } from './program.ts';
 
 /** The entry point of trial workers. It imports all code that affects a record. */
@@ -39,6 +40,10 @@ export class WorkerPool<Task, Result> extends Piscina<Task, Result> {
       concurrentTasksPerWorker: 1,
       execArgv: [],
       resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
+    });
+    // Only threads without a task report here. One may run out of memory while it is being stopped.
+    this.on('error', (error) => {
+      if (describeOutOfMemory(error) === undefined) throw error;
     });
   }
 
