@@ -45,7 +45,7 @@ it('compares variants that were measured alike, and says if that was over the wh
   });
 });
 
-it.each(['peakToMean', 'getP99Ms'])(
+it.each(['peakToMean', 'worstPeakToMean', 'getP99Ms'])(
   'lets no objective choose the variant for which it is easier (answered by %s)',
   (figure) => {
     const scenario = { slo: [{ figure: 'peakToMean', max: 2 }], answeredBy: [figure] };

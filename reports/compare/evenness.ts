@@ -1,5 +1,6 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
 import { formatSome, shorten } from './format.ts';
+import type { Scorecard } from './scorecard.ts';
 import type { Trials } from './trials.ts';
 
 /**
@@ -38,18 +39,12 @@ export function comparableValues(trials: Trials, figure: string): (record: RunRe
     record === null || (needsBuckets && isOverWholeRun(record)) ? null : (record.figures[figure]?.value ?? null);
 }
 
-interface Shown {
-  readonly wholeRunEvenness: WholeRunEvenness;
-  readonly rows: readonly { readonly figure: string; readonly headline: number | null }[];
-  readonly slos: readonly { readonly figure: string }[];
-}
-
 /** Whether an objective is easier to meet for some variants than for others. Such an objective chooses no winner. */
-export function hasUnequalObjective({ wholeRunEvenness, slos }: Shown): boolean {
+export function hasUnequalObjective({ wholeRunEvenness, slos }: Scorecard): boolean {
   return wholeRunEvenness.isLeftOut && slos.some(({ figure }) => FIGURES.includes(figure));
 }
 
-export function describeWholeRunEvenness(card: Shown): string[] {
+export function describeWholeRunEvenness(card: Scorecard): string[] {
   const { variants, isLeftOut } = card.wholeRunEvenness;
   if (isLeftOut) {
     const names = formatSome(variants.map((name) => shorten(name)));

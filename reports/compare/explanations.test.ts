@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Decision } from '../../sim/record/schema.ts';
 import { syntheticRecord } from '../testdata/synthetic.ts';
-import { grayNodes, isRepairedLate, standstill } from './explanations.ts';
+import { grayNodes, isStillMigrating, standstill } from './explanations.ts';
 
 const rest = {
   atMs: 9_000,
@@ -45,9 +45,9 @@ it('names a node that turned gray, unless a fault targeted it', () => {
 
 it('sees a repair of which more than a tenth ran after the traffic', () => {
   const record = syntheticRecord('p2c', 1);
-  const flows = [{ cause: 'repair' as const, from: 'a', to: 'b', bytes: 100 }];
+  const figures = { bytesMoved: { label: '', unit: 'bytes', better: 'lower', value: 100 } } as const;
   const isLate = (movedBytes = {}, faults = record.faults) =>
-    isRepairedLate({ ...record, faults, ledger: { ...record.ledger, flows, movedBytes } });
+    isStillMigrating({ ...record, faults, figures, ledger: { ...record.ledger, entries: [], movedBytes } });
   expect([{}, { repair: [40, 40] }, { repair: [50, 45] }].map((during) => isLate(during))).toEqual([true, true, false]);
   expect(isLate({}, [])).toBe(false);
 });

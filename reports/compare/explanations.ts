@@ -18,23 +18,19 @@ export function comparesRebalancers(records: readonly RunRecord[]): boolean {
   return records.some(({ variant }) => Object.keys(variant.settings).some((path) => path.includes('rebalancer')));
 }
 
-/** Whether the moves for a change of members or weights outlasted the traffic: they ended later, or not at all. A repair counts if it never ended. */
-export function isStillMigrating({ figures, ledger, scenario }: RunRecord): boolean {
+/** A write near the end often leaves one replica to be repaired, which says nothing. */
+const LATE_SHARE = 0.1;
+
+/** Whether repair or rebalancing outlasted the traffic: it never ended, a join or drain ended later, or many of its bytes arrived later. */
+export function isStillMigrating({ faults, figures, ledger, scenario }: RunRecord): boolean {
+  const { value, atLeast } = figures['bytesMoved'] ?? {};
   return (
-    figures['bytesMoved']?.atLeast === true ||
+    atLeast === true ||
+    (faults.length > 0 && sum(Object.values(ledger.movedBytes).flat()) < (1 - LATE_SHARE) * (value ?? 0)) ||
     ledger.entries.some(
       ({ cause, endMs }) => (cause === 'join' || cause === 'drain') && (endMs === null || endMs > scenario.durationMs),
     )
   );
-}
-
-/** A write near the end often leaves one replica to be repaired, which says nothing. */
-const LATE_SHARE = 0.1;
-
-/** Whether a good part of the repair after a fault ran without traffic, where it could slow no request. */
-export function isRepairedLate({ faults, ledger }: RunRecord): boolean {
-  const inAll = sum(ledger.flows.filter(({ cause }) => cause === 'repair').map(({ bytes }) => bytes));
-  return faults.length > 0 && inAll - sum(ledger.movedBytes['repair'] ?? []) > LATE_SHARE * inAll;
 }
 
 /** Policies that were chosen and did nothing, by their own rule: a sentence for each variant and reason. */

@@ -29,7 +29,7 @@ export interface Fitness {
 
 /** Sorts variants by whether they did their job. One that did not can't win any figure. */
 export function fitnessOf(trials: Trials, slos: readonly SloOutcome[]): Fitness {
-  const asked = askedFigures(trials.ran());
+  const asked = askedFigures(trials.ran()).filter((figure) => isComparable(trials.ran(), figure));
   const failures = trials.variants.map((variant) => {
     const records = trials.of(variant);
     const own = slos.filter((slo) => slo.variant === variant && isComparable(trials.ran(), slo.figure));

@@ -3,7 +3,7 @@ import type { Comparison, Figure, RunRecord } from '../../sim/record/schema.ts';
 import { type AreApart, apartBeyondChance, ERROR, type Measured } from './certainty.ts';
 import { comparableValues, type WholeRunEvenness, wholeRunEvenness } from './evenness.ts';
 import { type Expectations, expectationsOf } from './expectations.ts';
-import { isRepairedLate, isStillMigrating } from './explanations.ts';
+import { isStillMigrating } from './explanations.ts';
 import { type CheckOutcome, checkOutcomes, type SloOutcome, sloOutcomes } from './failures.ts';
 import { FITNESS_ERROR, type Fitness, fitnessOf } from './fitness.ts';
 import { headlineFigures } from './headline.ts';
@@ -86,10 +86,8 @@ export interface Scorecard {
   readonly isSequential: boolean;
   /** Variants that `seeds: 'auto'` stopped early. Their means are over fewer seeds. */
   readonly dropped: readonly string[];
-  /** Variants under which the moves for a change of members or weights outlasted the traffic, on any seed. */
+  /** Variants under which repair or rebalancing outlasted the traffic, on any seed. */
   readonly stillMigrating: readonly string[];
-  /** The same for repairs. */
-  readonly repairedLate: readonly string[];
   readonly wholeRunEvenness: WholeRunEvenness;
   readonly rows: readonly ScorecardRow[];
   readonly fitness: Fitness;
@@ -132,7 +130,6 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
     isSequential: trials.isSequential,
     dropped: trials.dropped,
     stillMigrating: trials.variants.filter((variant) => trials.ran(variant).some(isStillMigrating)),
-    repairedLate: trials.variants.filter((variant) => trials.ran(variant).some(isRepairedLate)),
     dataNodes,
     wholeRunEvenness: wholeRunEvenness(trials),
     rows: compareFigures(trials, eligible, pairsOf(trials, asksForOwn), error, fitness),

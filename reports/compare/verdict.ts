@@ -52,20 +52,10 @@ export function verdict(card: Scorecard): string[] {
 }
 
 /** The slowest mover would otherwise seem the gentlest. */
-function describeUnfinished({ stillMigrating, repairedLate }: Scorecard): string[] {
-  const say = (work: string, variants: readonly string[]) =>
-    variants.length === 0
-      ? []
-      : [
-          `${work} outlasted the traffic under ${formatSome(variants.map((variant) => shorten(variant)))}, so latencies do not show its whole cost`,
-        ];
-  return [
-    ...say('Rebalancing', stillMigrating),
-    ...say(
-      'Repair',
-      repairedLate.filter((variant) => !stillMigrating.includes(variant)),
-    ),
-  ];
+function describeUnfinished({ stillMigrating }: Scorecard): string[] {
+  if (stillMigrating.length === 0) return [];
+  const names = formatSome(stillMigrating.map((variant) => shorten(variant)));
+  return [`Repair or rebalancing outlasted the traffic under ${names}, so latencies do not show its whole cost`];
 }
 
 /** Objectives that a lower bound neither meets nor misses. */

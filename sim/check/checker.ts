@@ -178,9 +178,9 @@ export class Checker {
   }
 
   /** A version was stored without an operation. */
-  preload(key: string, generation: number, checksum: number, sizeBytes = 0, nowMs = 0): void {
+  preload(key: string, generation: number, checksum: number, sizeBytes = 0): void {
     this.#checks.operations.preload(key, generation, checksum, sizeBytes);
-    this.#checks.stored.onWrite({ op: 'put', key, sizeBytes }, nowMs);
+    this.#checks.stored.onWrite({ op: 'put', key, sizeBytes });
   }
 
   /** Up to `limit` keys that were acknowledged, evenly over their sorted names, to read back. */

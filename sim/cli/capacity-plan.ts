@@ -81,12 +81,10 @@ export async function planCapacity(
   const meanRate = Math.abs(expectedRate / baseRate - 1) < 0.01 ? baseRate : expectedRate;
   if (meanRate !== baseRate)
     notes.push(`The mean rate of this traffic is ${(meanRate / baseRate).toFixed(2)} × the rate in its scenario file.`);
-  // The linter's other warnings are about the rate, which the search changes.
-  const warnings = new Set([
-    ...(session.loaded.warnings ?? []),
-    ...session.warnings.filter(({ path }) => path === 'cluster.partitions'),
-  ]);
-  notes.push(...[...warnings].map(({ message }) => `Warning: ${message}.`));
+  // Most warnings of the linter hold only at the scenario's own rate, which the search changes.
+  for (const warning of session.warnings)
+    if (warning.path === 'cluster.partitions' || session.loaded.warnings?.includes(warning))
+      notes.push(`Warning: ${warning.message}.`);
   if (session.replay !== undefined)
     notes.push(
       'A higher rate plays a longer part of the log faster, which evens out its short bursts. The mean is that of the part played, by default the busiest.',

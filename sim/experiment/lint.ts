@@ -1,6 +1,7 @@
 import type { Comparison } from '../record/schema.ts';
 import type { TrafficPlan } from '../traffic/plan.ts';
 import { type Demand, demandOf } from './demand.ts';
+import { checkHeap } from './heap-limit.ts';
 import { type LoadedScenario, type ResolvedVariant, resolveVariant } from './load.ts';
 import {
   assumed,
@@ -78,7 +79,7 @@ export interface Outlook {
  *
  * @param names - The variants that are to run.
  * @param seeds - How many are to run.
- * @throws UserError if the traffic of a variant can't be opened.
+ * @throws UserError if the traffic of a variant can't be opened, or has more keys than the heap holds.
  */
 export async function lint(
   root: string,
@@ -95,10 +96,9 @@ export async function lint(
     const asked = JSON.stringify([traffic, cluster.data, cluster.replication, duration, warmup]);
     const load =
       loads.get(asked) ??
-      loadOf(
-        variant.scenario,
-        await withErrorPrefix(`${loaded.file}, variant ${name}`, () => trafficOf(root, variant, 1)),
-      );
+      (await withErrorPrefix(`${loaded.file}, variant ${name}`, async () =>
+        loadOf(variant.scenario, await trafficOf(root, variant, 1)),
+      ));
     loads.set(asked, load);
     variants.push({ ...variant, ...load });
   }
@@ -110,6 +110,7 @@ export async function lint(
 }
 
 function loadOf(scenario: TrialScenario, plan: TrafficPlan): Omit<LintedVariant, keyof ResolvedVariant> {
+  checkHeap(plan, scenario.cluster.replication);
   const demand = demandOf(scenario, plan);
   const { replay, notes, keyCount, durationMs: playedMs, expectedRequests } = plan;
   if (replay === undefined) return { demand, keyCount, notes };

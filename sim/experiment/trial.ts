@@ -10,7 +10,6 @@ import { hasCustomLayer } from './custom/load-parts.ts';
 import { faultSpecs } from './faults/faults.ts';
 import { faultRegistry } from './faults/operations.ts';
 import { scaledToOutages } from './faults/scaled-repair.ts';
-import { checkHeap } from './heap-limit.ts';
 import type { ResolvedVariant } from './load.ts';
 import { convergenceMs } from './observation/convergence-time.ts';
 import { withDeterminism } from './observation/determinism-check.ts';
@@ -89,7 +88,6 @@ export async function checkTrial(root: string, variant: ResolvedVariant): Promis
     const found = `${Math.round(plan.expectedRequests)} requests in ${plan.durationMs / 1_000} s (${plan.describe()})`;
     throw new UserError(`traffic: found ${found}; accepted: at least ${LEAST_RATE} a second: raise rate or timeScale`);
   }
-  checkHeap(plan, variant.scenario.cluster.replication);
   const run = new TrialRun({ root, variant, seed: 1, command: '' }, plan, {});
   // Only workers run a custom layer: they can be ended if it hangs.
   if (!hasCustomLayer(variant.scenario)) run.boot();

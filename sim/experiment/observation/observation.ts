@@ -127,7 +127,7 @@ export class Observation implements KernelObserver {
   /** An object was stored without a client. */
   preload({ key, generation, checksum, sizeBytes }: LoadedObject): void {
     this.#isBulkFilled = true;
-    this.#checker.preload(key, generation, checksum, sizeBytes, this.#kernel.nowMs);
+    this.#checker.preload(key, generation, checksum, sizeBytes);
   }
 
   /** Records the end of an operation of a named load. */

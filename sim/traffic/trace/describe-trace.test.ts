@@ -43,7 +43,10 @@ describe('the description of a trace', () => {
     const folder = mkdtempSync(join(tmpdir(), 'evenkeel-describe-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     writeFileSync(join(folder, 't'), 'time,op,key,size\n1,get,a/x,10\n2,list,a/,90000\n3,list,b/,\n4,put,a/y,30\n');
-    expect(describeTrace(await readTrace(join(folder, 't')), 2).objectBytes).toMatchObject({ max: 30, sum: 40 });
+    expect(describeTrace(await readTrace(join(folder, 't')), 2)).toMatchObject({
+      objectBytes: { max: 30, sum: 40 },
+      hottest: [10, 0, 0, 30].map((sizeBytes) => ({ sizeBytes })),
+    });
   });
 
   // Estimated independently, by maximum likelihood, when the data was collected.

@@ -14,7 +14,9 @@ export function describeTrace(trace: Trace, bins: number) {
   const zipf = zipfExponent(sorted);
   const binMs = Math.max(1, Math.ceil(trace.durationMs / bins / 1_000)) * 1_000;
   const isObject = objectKeys(trace);
-  const sizes = trace.keySizeBytes.filter((_, key) => isObject[key]).sort();
+  // `filter` would collect the sizes of millions of keys on the heap.
+  const all = trace.keySizeBytes.map((bytes, key) => (isObject[key] ? bytes : -1)).sort();
+  const sizes = all.subarray(all.lastIndexOf(-1) + 1);
   const quantile = (share: number) => sizes[Math.ceil(share * sizes.length) - 1] ?? 0;
   return {
     origin: trace.origin,
