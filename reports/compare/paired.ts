@@ -75,6 +75,19 @@ export function pairedDifference(
 }
 
 /**
+ * The p-value of the claim that the relative difference is within this share on either side: two one-sided t tests (Schuirmann,
+ * Journal of Pharmacokinetics and Biopharmaceutics 15, 1987). 1 without an interval.
+ */
+export function chanceBeyond({ relative, pairs }: PairedDifference, share: number): number {
+  const { value = 0, low = null, high = null } = relative ?? {};
+  if (low === null || high === null || Math.abs(value) >= share) return 1;
+  const distance = (to: number) => Math.log1p(to) - Math.log1p(value);
+  const chance = (margin: number, end: number) =>
+    studentTails((t975(pairs - 1) * distance(margin)) / distance(end), pairs - 1) / 2;
+  return Math.max(chance(-share, low), chance(share, high));
+}
+
+/**
  * The mean that a variant with values on only some seeds would have over all. Seeds differ in how hard they are, so its mean is scaled
  * as that of the median other variant is: a ratio estimator.
  */

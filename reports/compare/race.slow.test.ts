@@ -59,6 +59,14 @@ it('runs a close loser on, whose mean over the easy seeds would look best', () =
   expect([...best].sort()).toEqual(['a', 'b']);
 });
 
+it.each([
+  [0.032, 4],
+  [0.045, 6],
+])('ends a ranking once a rival with a noise of %d is shown to be within 5 %%', (noise, seeds) => {
+  const { ran, card } = race({ own: times(1, 0), twin: times(1, noise), far: times(4) }, { own: ['own'] });
+  expect([ran['twin'], describeUndecided(card)]).toEqual([seeds, []]);
+});
+
 it('lets a stopped variant meet no objective that a better one missed on a later seed', () => {
   const [a, b] = [around(20, 'a'), around(20, 'b').with(5, 120)];
   const { card } = race({ a, b, far: around(80).with(5, 400) }, { slo });
