@@ -26,7 +26,7 @@ function remedy({ times, remedies }: Resemblance): readonly string[] {
 export function consequence({ factor, times }: Resemblance): string {
   const far = times.filter(({ apart }) => apart !== 'no');
   if (far.length === 0)
-    return `Log and simulation are less than ${factor} × apart: the simulated cluster resembles yours`;
+    return `Log and simulation are less than ${factor} × apart in ${formatList([...new Set(times.map(({ op }) => `${op}s`))])}: the simulated cluster resembles yours`;
   const are = far.some(({ apart }) => apart === 'surely') ? 'are' : 'may be';
   const names = formatList(far.map(({ op, quantile }) => `${op} ${quantileName(quantile)}`));
   return `Log and simulation ${are} more than ${factor} × apart in ${names}: what is best here may not be best in your cluster`;
