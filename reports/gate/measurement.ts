@@ -7,6 +7,7 @@ const measuredFigure = figureSchema.omit({ value: true, atLeast: true }).extend(
   values: z
     .array(z.number().nullable())
     .describe('one a seed, in the order of `seeds`; null where the run gave no sample'),
+  cutShort: z.array(z.number().int()).optional().describe('seeds on which the value is only a lower bound'),
 });
 
 const measuredVariant = z.strictObject({
@@ -99,7 +100,8 @@ function figureOver(trials: readonly MeasuredTrial[], figure: string, policy?: P
     // A time that the end of the run cut short can break a budget, but cannot show that it is kept.
     return !canKeepMaximum(figure, trial.figures[figure]) && value !== null && value <= max ? null : value;
   });
-  return [[figure, { label, unit, better, values }]];
+  const cutShort = trials.filter((trial) => !canKeepMaximum(figure, trial.figures[figure])).map(({ seed }) => seed);
+  return [[figure, { label, unit, better, values, ...(cutShort.length > 0 && { cutShort }) }]];
 }
 
 function checksOver(trials: readonly MeasuredTrial[]): MeasuredVariant['checks'] {

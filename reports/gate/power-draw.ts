@@ -88,6 +88,9 @@ function assemble(builds: readonly Measurement[], at: readonly number[], chosen:
     figures: mapValues(figures, (measured, figure) => ({
       ...measured,
       values: gather((build) => build.variants[name]?.figures[figure]?.values),
+      cutShort: gather(({ seeds, variants }) =>
+        seeds.map((seed) => (variants[name]?.figures[figure]?.cutShort?.includes(seed) ? [seed] : [])),
+      ).flat(),
     })),
     checks: mapValues(checks, (_, id) => gather((build) => build.variants[name]?.checks[id])),
   }));

@@ -7,7 +7,7 @@ const number = z.number().nullable();
 const interval = z.tuple([z.number(), z.number()]).readonly().nullable();
 
 /**
- * `different` is a significant change within the allowance; `unclear` exceeds the allowance, but not significantly.
+ * `different` is a significant change within the allowance; `unclear` exceeds the allowance, but not significantly, or is a lower bound.
  * Only `regressed` and `cannot-judge` fail a gate.
  */
 const judgement = z.enum(['same', 'different', 'unclear', 'improved', 'regressed', 'cannot-judge']);
