@@ -214,7 +214,7 @@ function differenceRows({ rows }: Scorecard) {
     .flatMap(({ label, cells }) =>
       cells.flatMap(({ variant, difference, judgement }) => {
         const { value = 0, low = null, high = null } = difference?.relative ?? {};
-        if (low === null || high === null) return [];
+        if (low === null || high === null || difference?.atLeast) return [];
         return { figure: label, variant, ratio: 1 + value, low: 1 + low, high: 1 + high, judgement };
       }),
     );

@@ -27,6 +27,8 @@ export interface PairedDifference {
   readonly equal: number;
   /** The two-sided p-value; 1 with too few pairs. */
   readonly probability: number;
+  /** One side was cut short by the end of a run, so the true difference is at least this large. Its intervals do not hold. */
+  readonly atLeast?: true;
 }
 
 /**
@@ -74,13 +76,24 @@ export function pairedDifference(
   };
 }
 
+/** What is known of a difference if either side may be only a lower bound; null if not even its sign is. */
+export function withBounds(
+  difference: PairedDifference | null,
+  isBaseBound: boolean,
+  isHeadBound: boolean,
+): PairedDifference | null {
+  if (difference === null || !(isBaseBound || isHeadBound)) return difference;
+  const { value } = difference.absolute;
+  return (isHeadBound && value <= 0) || (isBaseBound && value >= 0) ? null : { ...difference, atLeast: true };
+}
+
 /**
  * The p-value of the claim that the relative difference is within this share on either side: two one-sided t tests (Schuirmann,
  * Journal of Pharmacokinetics and Biopharmaceutics 15, 1987). 1 without an interval.
  */
-export function chanceBeyond({ relative, pairs }: PairedDifference, share: number): number {
+export function chanceBeyond({ relative, pairs, atLeast }: PairedDifference, share: number): number {
   const { value = 0, low = null, high = null } = relative ?? {};
-  if (low === null || high === null || Math.abs(value) >= share) return 1;
+  if (atLeast || low === null || high === null || Math.abs(value) >= share) return 1;
   const distance = (to: number) => Math.log1p(to) - Math.log1p(value);
   const chance = (margin: number, end: number) =>
     studentTails((t975(pairs - 1) * distance(margin)) / distance(end), pairs - 1) / 2;

@@ -8,7 +8,7 @@ import { type CheckOutcome, checkOutcomes, type SloOutcome, sloOutcomes } from '
 import { FITNESS_ERROR, type Fitness, fitnessOf } from './fitness.ts';
 import { headlineFigures } from './headline.ts';
 import { describeLoad } from './load.ts';
-import { meanOverAllSeeds, meanWithInterval, type PairedDifference, pairedDifference } from './paired.ts';
+import { meanOverAllSeeds, meanWithInterval, type PairedDifference, pairedDifference, withBounds } from './paired.ts';
 import { describeFirstDivergence } from './revisions.ts';
 import { type StateOutcome, stateOutcomes } from './run-states.ts';
 import { arrangeTrials, type Trials } from './trials.ts';
@@ -268,7 +268,10 @@ function compareFigure(
       least: samples.length === 0 ? null : Math.min(...samples),
       most: samples.length === 0 ? null : Math.max(...samples),
       // A difference over fewer seeds would not fit the two means that are printed beside it.
-      difference: trials.dropped.includes(variant) || !isKnown(trials.baseline, variant) ? null : difference,
+      difference:
+        trials.dropped.includes(variant) || !isKnown(trials.baseline, variant)
+          ? null
+          : withBounds(difference, isBound(trials.baseline), isBound(variant)),
       judgement: variant === trials.baseline ? 'unsure' : judgeAgainst(trials.baseline, variant),
       wins: { lower, higher, neither: 0 }[figure.better],
       losses: { lower: higher, higher: lower, neither: 0 }[figure.better],
@@ -314,7 +317,7 @@ function compareFigure(
     lead:
       first === undefined || second === undefined || lead === null
         ? null
-        : { variant: first, over: second, difference: lead },
+        : { variant: first, over: second, difference: withBounds(lead, isBound(second), isBound(first)) ?? lead },
   };
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
+import { cutShort } from '../testdata/comparing.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
 import { answerOf } from './answer.ts';
 import { isBest, scorecard } from './scorecard.ts';
@@ -339,5 +340,31 @@ describe('moves for a change of members', () => {
     for (const { figures } of records) Object.assign(figures['getP99Ms'] ?? {}, { atLeast: true });
     const card = scorecard(comparison, records);
     expect(failures(card)[0]).toMatch(/a \(≥\s63\sms at worst/);
+  });
+});
+
+describe('a difference to a lower bound', () => {
+  const fast = [10, 11, 9, 10];
+  const slow = [20, 21, 19, 20];
+  const cardOf = (base: number[], head: number[], ...bounds: string[]) => {
+    const { comparison, records } = comparing({ base, head });
+    return scorecard(comparison, cutShort(records, ...bounds));
+  };
+
+  it.each([
+    ['+100 % or higher', fast, slow, ['head']],
+    ['−50 % or lower', slow, fast, ['base']],
+    ['', slow, fast, ['head']],
+    ['', slow, slow, ['head']],
+    ['', slow, slow, ['base']],
+    ['', slow, slow, ['base', 'head']],
+  ])('is %j between %j and %j, with %j cut short', (text, base, head, bounds) => {
+    const { rows } = cardOf(base, head, ...bounds);
+    expect(rows.flatMap((row) => row.cells.map((cell) => formatDifference(cell, row)))).toEqual(['', text]);
+  });
+
+  it('has no interval in the verdict', () => {
+    expect(verdict(cardOf(slow, fast, 'base'))[0]).toContain('by at least 50 %, 4 of 4 seeds');
+    expect(verdict(cardOf(fast, slow, 'head'))[0]).toContain('by at least 50 %, 4 of 4 seeds');
   });
 });

@@ -177,19 +177,21 @@ export function noSample(slo: SloOutcome): string {
 
 /** `41 % [37, 45]`, as a size without sign, or the absolute difference where a ratio makes no sense. */
 export function describeSize(difference: PairedDifference, unit: Figure['unit']): string {
-  const { relative, absolute } = difference;
-  if (relative === null) {
-    const scale = unit === 'fraction' ? 100 : 1;
-    const print = (value: number): string =>
-      unit === 'fraction' ? formatNumber(value * scale, 2) : formatValue(value, unit);
-    const [low, high] = magnitudes(absolute);
-    const points = unit === 'fraction' ? ' points' : '';
-    return `${print(Math.abs(absolute.value))}${points}${low === null || high === null ? '' : ` [${print(low)}, ${print(high)}]`}`;
-  }
-  const percent = (value: number): string =>
-    formatNumber(value * 100, Math.abs(value) >= 1 ? 3 : digitsOfChange(value));
-  const [low, high] = magnitudes(relative);
-  return `${percent(Math.abs(relative.value))} %${low === null || high === null ? '' : ` [${percent(low)}, ${percent(high)}]`}`;
+  const { relative, absolute, atLeast } = difference;
+  const describe = (estimate: Estimate, print: (value: number) => string, suffix: string): string => {
+    const size = `${print(Math.abs(estimate.value))}${suffix}`;
+    if (atLeast) return `at least ${size}`;
+    const [low, high] = magnitudes(estimate);
+    return low === null || high === null ? size : `${size} [${print(low)}, ${print(high)}]`;
+  };
+  if (relative !== null)
+    return describe(
+      relative,
+      (value) => formatNumber(value * 100, Math.abs(value) >= 1 ? 3 : digitsOfChange(value)),
+      ' %',
+    );
+  if (unit === 'fraction') return describe(absolute, (value) => formatNumber(value * 100, 2), ' points');
+  return describe(absolute, (value) => formatValue(value, unit), '');
 }
 
 /** Two, or as many as keep a fall of 99.7 % from reading as a fall to nothing. */
@@ -265,7 +267,10 @@ function standing(row: ScorecardRow, card: Scorecard): string {
 
   const { difference } = lead;
   const by = describeSize(difference, row.unit);
-  const [ours, theirs] = [difference.headMean, difference.baseMean].map((value) => formatValue(value, row.unit));
+  const [ours, theirs] = [
+    formatValue(difference.headMean, row.unit),
+    formatValue(difference.baseMean, row.unit, difference.atLeast),
+  ];
   if (difference.pairs < 2) {
     return `${row.label}: ${name(leader)} ${ours}, ${name(lead.over)} ${theirs}; one seed gives no interval, so no winner is named`;
   }
@@ -381,6 +386,7 @@ export function formatDifference({ difference, judgement }: ScorecardCell, row: 
   const unit = relative ? ' %' : row.unit === 'fraction' ? ' points' : '';
   const sign = estimate.value > 0 ? '+' : '';
   if (estimate.value === 0 && estimate.low === 0 && estimate.high === 0) return 'equal';
+  if (difference.atLeast) return `${sign}${print(estimate.value)}${unit} or ${estimate.value > 0 ? 'higher' : 'lower'}`;
   const interval =
     estimate.low === null || estimate.high === null ? '' : ` [${print(estimate.low)}, ${print(estimate.high)}]`;
   return `${sign}${print(estimate.value)}${unit}${interval}`;

@@ -73,7 +73,7 @@ function omittedFigures(card: Scorecard): Html | null {
 
 function stateRow({ states }: Scorecard): Html | null {
   if (states.length === 0) return null;
-  return html`<tr><th class="text" scope="row" title="runState">Run state after the faults<small>metastable: it never came back</small></th>${states.map(
+  return html`<tr><th class="text" scope="row" title="runState">Run state after the faults<small>“metastable” means no recovery</small></th>${states.map(
     (outcome) =>
       html`<td data-of="${shorten(outcome.variant, 28)}"><span class="value">${describeStates(outcome)}</span></td>`,
   )}</tr>`;

@@ -3,7 +3,7 @@ import { meanOf } from '../../sim/collections.ts';
 import type { Figure } from '../../sim/record/schema.ts';
 import { ERROR } from '../compare/certainty.ts';
 import { formatList, formatValue, inSentence, NO_SAMPLE, shorten } from '../compare/format.ts';
-import { type PairedDifference, pairedDifference } from '../compare/paired.ts';
+import { type PairedDifference, pairedDifference, withBounds } from '../compare/paired.ts';
 import { describeSize } from '../compare/verdict.ts';
 import type { Study } from './study.ts';
 
@@ -56,7 +56,13 @@ export function judge(subject: Standing, opponent: Standing, better: Figure['bet
     return opponent.availability < subject.availability - slack ? `${opponent.variant} fails more requests` : null;
   };
   const reason = objection();
-  return { confirmed: reason === null, reason, subject, opponent, difference };
+  return {
+    confirmed: reason === null,
+    reason,
+    subject,
+    opponent,
+    difference: withBounds(difference, opponent.atLeast, subject.atLeast),
+  };
 }
 
 /** The worst case that the search found for its subject. */
