@@ -243,6 +243,11 @@ describe('list and help', () => {
     expect(stderr).toBe('');
   }, 120_000);
 
+  it('keep their exit code when the pipe of stderr is closed', async () => {
+    const { stderr } = await shell('{ node sim/cli/start.mjs run no-such-scenario 2>&1; echo $? >&2; } | true');
+    expect(stderr).toBe('2\n');
+  }, 120_000);
+
   it.each(['list', 'run', 'compare', 'report', 'export', 'gate', 'trace'])('%s --help succeeds', async (command) => {
     const { code, stdout } = await evenkeel(command, '--help');
     expect(code).toBe(0);
