@@ -47,7 +47,7 @@ function figures(trace: TraceDescription): readonly (readonly [label: string, te
     ['requests', `${whole(requests)} in ${formatMs(durationMs)}: ${formatNumber((1_000 * requests) / durationMs)}/s`],
     ...(clients === 0 ? [] : [['clients', whole(clients)] as const]),
     ['keys', `${whole(keys)}, ${formatPercent(onceShare)} of them asked for once`],
-    ['Zipf exponent', zipf === undefined ? 'one key only' : formatNumber(zipf)],
+    ['Zipf exponent', zipf === undefined ? 'fewer than two keys' : formatNumber(zipf)],
     ['operations', shares.join(', ')],
     ['object sizes', sizes.join('\n')],
   ];

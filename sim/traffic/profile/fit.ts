@@ -1,7 +1,8 @@
 import { operations } from '../request.ts';
 import { Column } from '../trace/column.ts';
-import { byOperation, tallyKeys, tallyOperations, tallyTimes } from '../trace/tally.ts';
+import { byOperation, objectRequests, tallyKeys, tallyOperations, tallyTimes } from '../trace/tally.ts';
 import type { Trace } from '../trace/trace.ts';
+import { TrafficError } from '../traffic-error.ts';
 import { lruHitRatio } from './lru.ts';
 import { fitCurve } from './popularity-curve.ts';
 import { summarise } from './quantiles.ts';
@@ -24,11 +25,17 @@ export interface ProfileLabel {
   readonly date?: string | undefined;
 }
 
+/** @throws TrafficError if the trace has only listings */
 export function fitProfile(trace: Trace, label: ProfileLabel): Profile {
   const { counts, byRank } = tallyKeys(trace);
   const sortedCounts = byRank.map((key) => counts[key] ?? 0);
   const { path, format, sha256, bytes, lines } = trace.origin;
   const { name, source, licence, date = trace.origin.date } = label;
+  const keys = byRank.length;
+  if (keys === 0)
+    throw new TrafficError(`${path}: found only listings; accepted for a profile: a log with requests for objects`);
+  const objects = objectRequests(trace);
+  const listings = trace.count - objects.key.length;
   return {
     kind: 'evenkeel-traffic-profile',
     version: 1,
@@ -45,21 +52,22 @@ export function fitProfile(trace: Trace, label: ProfileLabel): Profile {
       tool: 'evenkeel trace profile, version 1',
     },
     requests: trace.count,
-    keys: trace.keys.length,
+    ...(listings > 0 ? { listings } : {}),
+    keys,
     clients: trace.clientCount,
     durationMs: trace.durationMs,
     rate: fitRate(trace),
     popularity: fitCurve(sortedCounts),
     hottestBytes: Array.from(byRank.slice(0, hottestKept), (key) => trace.keySizeBytes[key] ?? 0),
-    classes: fitClasses(trace, counts),
+    classes: fitClasses({ ...trace, ...objects }, counts),
     check: {
-      onceShare: digits(sortedCounts.filter((count) => count === 1).length / trace.keys.length),
-      top10Share: digits(sortedCounts.slice(0, 10).reduce((sum, count) => sum + count, 0) / trace.count),
-      meanBytes: digits(trace.keySizeBytes.reduce((sum, size) => sum + size, 0) / trace.keys.length),
+      onceShare: digits(sortedCounts.filter((count) => count === 1).length / keys),
+      top10Share: digits(sortedCounts.slice(0, 10).reduce((sum, count) => sum + count, 0) / objects.key.length),
+      meanBytes: digits(byRank.reduce((sum, key) => sum + (trace.keySizeBytes[key] ?? 0), 0) / keys),
       mix: tallyOperations(trace.op),
-      lru: lruSizes(trace.keys.length).map((objects) => ({
-        objects,
-        hitRatio: digits(lruHitRatio(trace.key, objects)),
+      lru: lruSizes(keys).map((size) => ({
+        objects: size,
+        hitRatio: digits(lruHitRatio(objects.key, size)),
       })),
     },
   };
@@ -113,9 +121,9 @@ class ClassFigures {
   bornByPut = 0;
 }
 
-function fitClasses(trace: Trace, counts: Uint32Array): ProfileClass[] {
+function fitClasses(trace: Pick<Trace, 'key' | 'op' | 'keySizeBytes'>, counts: Uint32Array): ProfileClass[] {
   const classes: ClassFigures[] = [];
-  const last = new Int32Array(trace.keys.length).fill(-1);
+  const last = new Int32Array(counts.length).fill(-1);
   trace.key.forEach((key, i) => {
     const index = classIndex(counts[key] ?? 1);
     while (classes.length <= index) classes.push(new ClassFigures());

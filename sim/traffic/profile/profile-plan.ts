@@ -111,14 +111,19 @@ export class ProfilePlan implements LoadPlan {
     const mixStream = streams('traffic:mix');
     const clientStream = streams('traffic:clients');
     const request: TrafficRequest = { atMs: 0, op: 'get', key: '', sizeBytes: 0, client: 0 };
+    const listShare = (this.#profile.listings ?? 0) / this.#profile.requests;
+    let rank = 0;
     return {
       next: () => {
         const atMs = walk.advance(arrivalStream.exponential(1));
         if (atMs === Infinity) return undefined;
-        const rank = references.next();
-        const drawn = this.#keys.mix(rank).draw(mixStream);
+        if (listShare > 0 && mixStream.next() < listShare) request.op = 'list';
+        else {
+          rank = references.next();
+          const drawn = this.#keys.mix(rank).draw(mixStream);
+          request.op = references.isFirst && this.#keys.isBornByPut(rank) ? 'put' : drawn.op;
+        }
         request.atMs = atMs;
-        request.op = references.isFirst && this.#keys.isBornByPut(rank) ? 'put' : drawn.op;
         request.key = this.#names.name(rank);
         request.sizeBytes = this.#names.sizeBytes(rank);
         request.client = clientStream.below(clients);

@@ -1,8 +1,12 @@
-import { readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { drain, sharedData, testStreams } from '../../testdata/traffic.ts';
 import { operations, type TrafficSource } from '../request.ts';
 import { profileTrafficSchema } from '../schema.ts';
+import { readTrace } from '../trace/read-trace.ts';
+import { fitProfile } from './fit.ts';
 import { lruHitRatio } from './lru.ts';
 import { loadProfile, parseProfile, profileFile, serializeProfile } from './profile-file.ts';
 import { ProfilePlan } from './profile-plan.ts';
@@ -178,5 +182,32 @@ describe('a profile', () => {
 
   it('keeps its text through a round trip', async () => {
     for (const { name } of committed) expect(serializeProfile(await loadProfile(name))).toBe(textOf(name));
+  });
+});
+
+describe('a profile of a log with listings', () => {
+  async function profileOf(requests: readonly string[]) {
+    const folder = mkdtempSync(join(tmpdir(), 'evenkeel-profile-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, 'log'), `time,op,key,size\n${requests.map((line, i) => `${i},${line}\n`).join('')}`);
+    const fitted = fitProfile(await readTrace(join(folder, 'log')), { name: 'log', source: '', licence: '' });
+    return parseProfile(serializeProfile(fitted), 'log');
+  }
+  const gets = Array.from({ length: 3_000 }, (_, i) => `get,a/${i % 3 === 0 ? 'hot' : i % 600},${1_000 + (i % 600)}`);
+  const mixed = gets.flatMap((line, i) => (i % 3 === 0 ? ['list,a/,900000', line] : line));
+
+  it('has the objects of the same log without them', async () => {
+    const { keys, popularity, hottestBytes, classes, check } = await profileOf(gets);
+    expect(await profileOf(mixed)).toMatchObject({ listings: 1_000, keys, popularity, hottestBytes, classes, check });
+  });
+
+  it('plays their share, and leaves the hottest object all its gets', async () => {
+    const { ops, count, counts } = observe(planOf(await profileOf(mixed)).source(testStreams('listings')));
+    expect((ops.get('list') ?? 0) / count).toBeCloseTo(0.25, 1);
+    expect((counts[0] ?? 0) / count).toBeCloseTo(0.25, 1);
+  });
+
+  it('is refused if the log has nothing else', async () => {
+    await expect(profileOf(['list,a/,', 'list,b/,'])).rejects.toThrow('found only listings');
   });
 });

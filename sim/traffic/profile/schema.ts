@@ -22,7 +22,7 @@ const popularitySchema = strict({
   /** Ascending, from 1 to the number of keys. */
   ranks: z.array(wholeFromOne).min(1).refine(ascending, { message: 'accepted: ascending ranks' }),
   counts: z.array(wholeFromOne).min(1),
-  /** The last is the number of requests. */
+  /** The last is the number of requests for objects. */
   upTo: z.array(wholeFromOne).min(1).refine(ascending, { message: 'accepted: ascending sums' }),
 })
   .refine(({ ranks, counts, upTo }) => ranks.length === counts.length && ranks.length === upTo.length, {
@@ -74,6 +74,8 @@ export const profileSchema = strict({
     tool: z.string(),
   }),
   requests: wholeFromOne,
+  /** Those of the requests that list keys. Popularity and classes leave them out. */
+  listings: wholeFromOne.optional(),
   keys: wholeFromOne,
   /** Number of distinct clients; 0 if the trace names none. */
   clients: wholeFromZero,
@@ -104,9 +106,9 @@ export const profileSchema = strict({
     path: ['popularity', 'ranks'],
     message: 'the last is not the number of keys; accepted: ranks up to `keys`',
   })
-  .refine(({ requests, popularity }) => popularity.upTo.at(-1) === requests, {
+  .refine(({ requests, listings = 0, popularity }) => popularity.upTo.at(-1) === requests - listings, {
     path: ['popularity', 'upTo'],
-    message: 'the last is not the number of requests; accepted: sums up to `requests`',
+    message: 'the last is not the number of requests; accepted: sums up to `requests`, less `listings`',
   });
 
 export type Profile = z.output<typeof profileSchema>;

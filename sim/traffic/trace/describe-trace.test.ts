@@ -45,7 +45,9 @@ describe('the description of a trace', () => {
     writeFileSync(join(folder, 't'), 'time,op,key,size\n1,get,a/x,10\n2,list,a/,90000\n3,list,b/,\n4,put,a/y,30\n');
     expect(describeTrace(await readTrace(join(folder, 't')), 2)).toMatchObject({
       objectBytes: { max: 30, sum: 40 },
-      hottest: [10, 0, 0, 30].map((sizeBytes) => ({ sizeBytes })),
+      requests: 4,
+      keys: 2,
+      hottest: [10, 30].map((sizeBytes) => ({ sizeBytes })),
     });
   });
 

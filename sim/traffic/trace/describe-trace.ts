@@ -1,4 +1,3 @@
-import { operations } from '../request.ts';
 import { tallyKeys, tallyOperations, tallyTimes } from './tally.ts';
 import type { Trace } from './trace.ts';
 
@@ -13,10 +12,7 @@ export function describeTrace(trace: Trace, bins: number) {
   const sorted = byRank.map((key) => counts[key] ?? 0);
   const zipf = zipfExponent(sorted);
   const binMs = Math.max(1, Math.ceil(trace.durationMs / bins / 1_000)) * 1_000;
-  const isObject = objectKeys(trace);
-  // `filter` would collect the sizes of millions of keys on the heap.
-  const all = trace.keySizeBytes.map((bytes, key) => (isObject[key] ? bytes : -1)).sort();
-  const sizes = all.subarray(all.lastIndexOf(-1) + 1);
+  const sizes = new Float64Array(byRank).map((key) => trace.keySizeBytes[key] ?? 0).sort();
   const quantile = (share: number) => sizes[Math.ceil(share * sizes.length) - 1] ?? 0;
   return {
     origin: trace.origin,
@@ -24,9 +20,10 @@ export function describeTrace(trace: Trace, bins: number) {
     durationMs: trace.durationMs,
     /** 0 if the trace names none. */
     clients: trace.clientCount,
-    keys: trace.keys.length,
+    /** Without the prefixes of listings. */
+    keys: byRank.length,
     /** Share of the keys with a single request. */
-    onceShare: sorted.filter((count) => count === 1).length / trace.keys.length,
+    onceShare: sorted.filter((count) => count === 1).length / Math.max(1, byRank.length),
     ...(zipf === undefined ? {} : { zipf }),
     mix: tallyOperations(trace.op),
     /** Over all objects, by the first size recorded for each. */
@@ -39,20 +36,10 @@ export function describeTrace(trace: Trace, bins: number) {
     hottest: Array.from(byRank.subarray(0, HOTTEST), (key) => ({
       key: trace.keys.at(key) ?? '',
       requests: counts[key] ?? 0,
-      sizeBytes: isObject[key] ? (trace.keySizeBytes[key] ?? 0) : 0,
+      sizeBytes: trace.keySizeBytes[key] ?? 0,
     })),
     rate: { binMs, requests: tallyTimes(trace.timeMs, binMs, trace.durationMs) },
   };
-}
-
-/** By key: 1 unless it is only the prefix of listings. */
-function objectKeys({ keys, key, op }: Trace): Uint8Array {
-  const isObject = new Uint8Array(keys.length);
-  const list = operations.indexOf('list');
-  key.forEach((index, request) => {
-    if (op[request] !== list) isObject[index] = 1;
-  });
-  return isObject;
 }
 
 const LARGEST = 16;

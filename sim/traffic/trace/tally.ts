@@ -1,12 +1,37 @@
 import { operations, type RecordedOperation } from '../request.ts';
-import { sortedOrder } from './sorted-order.ts';
+import { firstWhere, sortedOrder } from './sorted-order.ts';
 import type { Trace } from './trace.ts';
 
-/** Requests per key, and the keys from hottest to coldest; ties are in order of appearance. */
-export function tallyKeys({ keys, key }: Trace): { readonly counts: Uint32Array; readonly byRank: Uint32Array } {
+const LIST = operations.indexOf('list');
+
+/** Key and operation of each request for an object. The key of a listing is a prefix, and no object. */
+export function objectRequests({ key, op }: Trace): Pick<Trace, 'key' | 'op'> {
+  if (!op.includes(LIST)) return { key, op };
+  // `filter` would collect millions of numbers on the heap.
+  const [keys, ops] = [key.slice(), op.slice()];
+  let count = 0;
+  op.forEach((each, request) => {
+    if (each === LIST) return;
+    keys[count] = key[request] ?? 0;
+    ops[count++] = each;
+  });
+  return { key: keys.subarray(0, count), op: ops.subarray(0, count) };
+}
+
+/** Requests per key, listings aside, and the keys that have any, from hottest to coldest; ties are in order of appearance. */
+export function tallyKeys({ keys, key, op }: Trace): { readonly counts: Uint32Array; readonly byRank: Uint32Array } {
   const counts = new Uint32Array(keys.length);
-  for (const index of key) counts[index] = (counts[index] ?? 0) + 1;
-  return { counts, byRank: sortedOrder(Float64Array.from(counts, (count) => -count)) };
+  key.forEach((index, request) => {
+    if (op[request] !== LIST) counts[index] = (counts[index] ?? 0) + 1;
+  });
+  const order = sortedOrder(Float64Array.from(counts, (count) => -count));
+  return {
+    counts,
+    byRank: order.subarray(
+      0,
+      firstWhere(0, order.length, (rank) => counts[order[rank] ?? 0] === 0),
+    ),
+  };
 }
 
 /** Requests of each operation that occurs. */
