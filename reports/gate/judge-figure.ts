@@ -5,7 +5,6 @@ import { signedRank, signedRankUp } from '../statistics/rank-tests.ts';
 import type { MeasuredFigure } from './measurement.ts';
 import type { Policy } from './policy.ts';
 import type { JudgedFigure, Judgement } from './result.ts';
-import { ACCEPT_HINT } from './words.ts';
 
 /** How a figure compares with its baseline: the part of a row that its values decide. */
 export type Comparison = Pick<
@@ -36,44 +35,13 @@ export function judgeFigure(
   if (better === 'neither' && policy.kind !== 'budget' && policy.kind !== 'exact')
     return undecided("has no better and worse; say which with the policy's `better`");
   const [before, after] = [samplesOf(base), samplesOf(head)];
-  if (after === null && policy.kind === 'budget' && head.unit === 'ms')
-    return undecided('no sample on a seed, or the run ended before this time did; try a longer duration');
+  if (after === null && policy.kind === 'budget' && (head.unit === 'ms' || head.cutShort !== undefined))
+    return undecided('no sample on a seed, or only a lower bound because the run ended first; try a longer duration');
   if (before === null || after === null)
     return undecided(`no sample on a seed of the ${before === null ? 'baseline' : 'run'}`);
   const worse = after.map((value, i) => (better === 'higher' ? -1 : 1) * (value - (before[i] ?? value)));
   const means = { base: meanOf(before), head: meanOf(after), worse: meanOf(worse) };
-  const verdict = verdictOf(policy, { seeds, before, after, worse }, base.unit, level);
-  const compared = { ...undecided(''), ...means, ...verdict };
-  const changed = seeds.filter((_, i) => worse[i] !== 0);
-  return policy.kind === 'budget'
-    ? compared
-    : withLowerBounds(compared, base, head, changed, policy.kind === 'paired' ? level : undefined);
-}
-
-/**
- * A value that the end of the run cut short can show a regression, but not that there is none: a rebalancer that stalls moves fewer bytes.
- *
- * @param changed - Seeds with another value than in the baseline. Only they count, since old baselines do not mark lower bounds.
- * @param level - Without one, a single seed that no longer finishes fails the gate.
- */
-function withLowerBounds(
-  compared: Comparison,
-  base: MeasuredFigure,
-  head: MeasuredFigure,
-  changed: readonly number[],
-  level: number | undefined,
-): Comparison {
-  const cutIn = ({ cutShort = [] }: MeasuredFigure) => changed.filter((seed) => cutShort.includes(seed));
-  const [before, now] = [cutIn(base), cutIn(head)];
-  if (now.length === 0 || compared.judgement === 'cannot-judge') return compared;
-  const bound = `the run ended first with ${formatSeeds(now)}, so the value is a lower bound`;
-  if (compared.judgement === 'regressed')
-    return { ...compared, note: [compared.note, bound].filter(Boolean).join('; ') };
-  // On differences of one size, the signed-rank test is the sign test.
-  const signs = changed.map((seed) => Number(now.includes(seed)) - Number(before.includes(seed)));
-  if (level === undefined ? signs.includes(1) : signedRankUp(signs) <= level)
-    return undecided(`${bound}; find what has become slower, try a longer duration, or ${ACCEPT_HINT}`);
-  return { ...compared, judgement: 'unclear', interval: null, chance: null, note: `${bound}; try a longer duration` };
+  return { ...undecided(''), ...means, ...verdictOf(policy, { seeds, before, after, worse }, base.unit, level) };
 }
 
 /** Values seed by seed. `worse` holds the differences, with the sign that makes a regression positive. */

@@ -128,37 +128,3 @@ it.each([
   const head = measure([{ ...trial, figures: { [name]: repair } }], [name], budget);
   expect(judge([{ baseline: head, head, policies: budget }])).toMatchObject([{ judgement }]);
 });
-
-describe('a figure that the end of the run cut short', () => {
-  /** Twelve seeds, of which the first `cut` are lower bounds. */
-  const moving = (value: number, cut: number) => {
-    const trials = Array.from({ length: 12 }, (_, i) => {
-      const moved = { label: 'moved', unit: 'bytes', better: 'lower', value: value + i } as const;
-      const figures = { moved: i < cut ? { ...moved, atLeast: true as const } : moved };
-      return {
-        scenario: { name: 's', digest: 'd' },
-        variant: { name: 'v' },
-        seed: i + 1,
-        fingerprint: 'f',
-        checks: [],
-        figures,
-      };
-    });
-    return measure(trials, ['moved']);
-  };
-
-  it.each([
-    ['paired', 0, 50, 12, 'cannot-judge'],
-    ['paired', 0, 101, 12, 'cannot-judge'],
-    ['paired', 0, 50, 1, 'unclear'],
-    ['paired', 12, 50, 12, 'unclear'],
-    ['paired', 12, 50, 0, 'improved'],
-    ['paired', 0, 200, 12, 'regressed'],
-    ['paired', 0, 100, 12, 'same'],
-    ['band', 0, 50, 1, 'cannot-judge'],
-    ['band', 1, 50, 1, 'unclear'],
-  ] as const)('%s: from 100 with %i bounds to %i with %i is %s', (kind, before, value, now, judgement) => {
-    const asked = { moved: { kind, worsePercent: 5, worseAbsolute: 0 } };
-    expect(judgements(moving(100, before), moving(value, now), asked)).toEqual([judgement]);
-  });
-});

@@ -1,8 +1,9 @@
-import { judgeFigure, levelOf, undecided } from './judge-figure.ts';
+import { levelOf, undecided } from './judge-figure.ts';
 import { lengthMismatch, type MeasuredVariant, type Measurement } from './measurement.ts';
 import type { Policies } from './policy.ts';
 import type { JudgedFigure } from './result.ts';
 import { changedAlgorithms, describeChanges } from './shape.ts';
+import { judgeWithBounds, unlessMovesAreMissing } from './unfinished-work.ts';
 import { ACCEPT_HINT } from './words.ts';
 
 export interface Case {
@@ -78,7 +79,7 @@ function judgeVariant(
       if (before === undefined) return unjudged(scenario, name, figure, 'not in the baseline');
       if (after === undefined) return unjudged(scenario, name, figure, 'the run has no such figure');
       const { label, unit } = after;
-      const compared = judgeFigure(before, after, policy, seeds, level);
+      const compared = unlessMovesAreMissing(judgeWithBounds(before, after, policy, seeds, level), figure, base, now);
       return { scenario, variant: name, figure, label, unit, policy: policy.kind, sameCourse, ...compared };
     }),
     ...lostChecks(head, name, base, now),

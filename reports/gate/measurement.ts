@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { meanOf } from '../../sim/collections.ts';
 import { canKeepMaximum, checkSchema, figureSchema } from '../../sim/record/schema.ts';
 import type { Policies, Policy } from './policy.ts';
 import { shapeSchema } from './shape.ts';
@@ -15,6 +16,7 @@ const measuredVariant = z.strictObject({
   shape: shapeSchema.optional().describe('the settings behind the digest, by path'),
   fingerprints: z.array(z.string()).describe('one a seed: equal fingerprints mean identical runs'),
   figures: z.record(z.string(), measuredFigure),
+  movedShare: z.number().optional().describe('mean of `bytesMovedOverLeast`, gated or not; absent if nothing moved'),
   checks: z
     .record(z.string(), z.array(checkSchema.shape.verdict.nullable()))
     .describe('by id, one verdict a seed; null where the run had no such check'),
@@ -79,10 +81,12 @@ export function measure(
       if (trial === undefined) throw new Error(`measure: variant '${name}' has no trial with seed ${seed}`);
       return trial;
     });
+    const movedShare = meanOf(trials.map((trial) => trial.figures['bytesMovedOverLeast']?.value ?? 0)) ?? 0;
     variants[name] = {
       digest: trials[0]?.scenario.digest ?? '',
       fingerprints: trials.map(({ fingerprint }) => fingerprint),
       figures: Object.fromEntries(figures.flatMap((figure) => figureOver(trials, figure, policies[figure]))),
+      ...(movedShare > 0 && { movedShare: Number(movedShare.toPrecision(4)) }),
       checks: checksOver(trials),
     };
   }
