@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { drain, sharedData, testStreams } from '../../testdata/traffic.ts';
 import { operations, type TrafficSource } from '../request.ts';
 import { profileTrafficSchema } from '../schema.ts';
@@ -205,6 +205,16 @@ describe('a profile of a log with listings', () => {
     const { ops, count, counts } = observe(planOf(await profileOf(mixed)).source(testStreams('listings')));
     expect((ops.get('list') ?? 0) / count).toBeCloseTo(0.25, 1);
     expect((counts[0] ?? 0) / count).toBeCloseTo(0.25, 1);
+  });
+
+  it('draws as often as before listings were counted if it has none, so that stored profiles keep their fingerprints', async () => {
+    const streams = testStreams('draws');
+    const mix = streams('traffic:mix');
+    const draws = vi.spyOn(mix, 'next');
+    const { count } = observe(
+      planOf(await profileOf(gets)).source((name) => (name === 'traffic:mix' ? mix : streams(name))),
+    );
+    expect(draws).toHaveBeenCalledTimes(count);
   });
 
   it('is refused if the log has nothing else', async () => {

@@ -134,15 +134,18 @@ export class TraceBuilder {
     const { names: keys, old } = isWhole ? { names: this.#keys } : renumbered(this.#keys, key);
     const { storedBefore, written } = readBeforeWritten(keys.length, key, kind);
     const keySizeBytes = new Float64Array(keys.length);
+    let objects = 0;
     let assumed = 0;
     for (let i = 0; i < keys.length; i++) {
       const number = old?.[i] ?? i;
       const recorded = this.#keyBytes.get(number);
       keySizeBytes[i] = Math.max(recorded < 0 ? unknownSizeBytes : recorded, this.#leastBytes.get(number));
-      if (recorded < 0 && (storedBefore[i] === 1 || written[i] === 1)) assumed++;
+      if (storedBefore[i] === 0 && written[i] === 0) continue;
+      objects++;
+      if (recorded < 0) assumed++;
     }
     for (const column of [this.#keyBytes, this.#keyBytesMs, this.#leastBytes]) column.clear();
-    const notes = assumed === 0 || namedBytes !== undefined ? [] : [sizeNote(assumed, keys.length, unknownSizeBytes)];
+    const notes = assumed === 0 || namedBytes !== undefined ? [] : [sizeNote(assumed, objects, unknownSizeBytes)];
     const startMs = this.#startMs + this.#fromMs;
     const date = format.hasEpoch ? { date: dayOf(startMs) } : {};
     return {

@@ -188,7 +188,7 @@ describe('a trace file', () => {
     const known = log('GET /a', '200 7') + log('GET /gone', '404 7') + log('GET /?list-type=2', '200 7');
     expect((await readTrace(file(known))).origin.notes).toEqual([]);
     const path = file(known + log('PUT /b', '200 0'));
-    const note = /size of 1 of 4 objects: 4096 B are assumed.*--unknown-size/;
+    const note = /size of 1 of 2 objects: 4096 B are assumed.*--unknown-size/;
     expect((await readTrace(path)).origin.notes).toEqual([expect.stringMatching(note)]);
     expect((await readTrace(path, { unknownSizeBytes: 5 })).origin.notes).toEqual([]);
   });

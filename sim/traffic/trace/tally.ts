@@ -18,12 +18,18 @@ export function objectRequests({ key, op }: Trace): Pick<Trace, 'key' | 'op'> {
   return { key: keys.subarray(0, count), op: ops.subarray(0, count) };
 }
 
-/** Requests per key, listings aside, and the keys that have any, from hottest to coldest; ties are in order of appearance. */
-export function tallyKeys({ keys, key, op }: Trace): { readonly counts: Uint32Array; readonly byRank: Uint32Array } {
+/** By key: its requests, listings aside. */
+export function requestsByKey({ keys, key, op }: Trace): Uint32Array {
   const counts = new Uint32Array(keys.length);
   key.forEach((index, request) => {
     if (op[request] !== LIST) counts[index] = (counts[index] ?? 0) + 1;
   });
+  return counts;
+}
+
+/** {@link requestsByKey}, and the keys that have any, from hottest to coldest; ties are in order of appearance. */
+export function tallyKeys(trace: Trace): { readonly counts: Uint32Array; readonly byRank: Uint32Array } {
+  const counts = requestsByKey(trace);
   const order = sortedOrder(Float64Array.from(counts, (count) => -count));
   return {
     counts,

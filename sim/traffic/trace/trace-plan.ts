@@ -3,6 +3,7 @@ import { traceFormats } from '../readers/registry.ts';
 import { operations, type StoredObject, type Streams, type TrafficRequest, type TrafficSource } from '../request.ts';
 import type { TraceSpec } from '../schema.ts';
 import { firstWhere } from './sorted-order.ts';
+import { requestsByKey } from './tally.ts';
 import type { Trace } from './trace.ts';
 
 /** A recorded trace, replayed: faster or slower, in part, or repeatedly. */
@@ -98,7 +99,7 @@ export class TracePlan implements LoadPlan {
   }
 
   describe(): string {
-    const { count, keys, origin } = this.#trace;
+    const { count, origin } = this.#trace;
     const { timeScale, sample, loops } = this.#spec;
     const changes = [
       this.#fromMs === 0 ? '' : ` from ${Number((this.#fromMs / 1_000).toPrecision(6))} s on`,
@@ -106,15 +107,15 @@ export class TracePlan implements LoadPlan {
       sample === 1 ? '' : ` a share of ${sample}`,
       loops === 1 ? '' : ` ${loops} loops`,
     ];
-    return `replay of ${origin.path} (${origin.format}: ${count} requests, ${keys.length} keys)${changes.filter(Boolean).join(',')}`;
+    return `replay of ${origin.path} (${origin.format}: ${count} requests, ${countObjects(this.#trace)} keys)${changes.filter(Boolean).join(',')}`;
   }
 }
 
 /** The trace with no object larger than this, and a note on how many were. */
 function withoutLarger(trace: Trace, mostBytes: number): Trace {
-  const larger = trace.keySizeBytes.reduce((count, bytes) => count + (bytes > mostBytes ? 1 : 0), 0);
+  const larger = countObjects(trace, mostBytes);
   const cut = (column: Float64Array) => column.map((bytes) => Math.min(bytes, mostBytes));
-  const note = `objects larger than ${mostBytes / 1e6} MB, ${larger} of ${trace.keys.length}, are reduced to that size, because a node must read each in one piece before the timeout; --set traffic.largest=SIZE changes it`;
+  const note = `objects larger than ${mostBytes / 1e6} MB, ${larger} of ${countObjects(trace)}, are reduced to that size, because a node must read each in one piece before the timeout; --set traffic.largest=SIZE changes it`;
   const notes = larger === 0 ? [] : [note];
   const { origin, keySizeBytes, sizeBytes } = trace;
   return {
@@ -122,6 +123,12 @@ function withoutLarger(trace: Trace, mostBytes: number): Trace {
     origin: { ...origin, notes: [...origin.notes, ...notes] },
     ...{ keySizeBytes: cut(keySizeBytes), sizeBytes: cut(sizeBytes) },
   };
+}
+
+/** The number of keys above a size, without the prefixes of listings. */
+function countObjects(trace: Trace, aboveBytes = -1): number {
+  const isAbove = (key: number) => (trace.keySizeBytes[key] ?? 0) > aboveBytes;
+  return requestsByKey(trace).reduce((count, requests, key) => count + (requests > 0 && isAbove(key) ? 1 : 0), 0);
 }
 
 function coveredBy(name: string): string {
