@@ -29,7 +29,7 @@ export const differences: Chart = {
     'There is nothing to compare: it needs two variants that differ, on the same two or more seeds, in a figure that the end of the run did not cut short.',
   title: () => 'Which differences are real?',
   look: (page) =>
-    `Each dot is a variant’s figure divided by that of ${shorten(page.variants[page.baseline]?.name ?? 'the baseline')}, with its 95 % interval over ${page.seeds} seeds. Among many comparisons, some intervals miss 1 by chance. Lower bounds (≥) have no interval and are not drawn.${leftOut(page)}`,
+    `Each dot is a variant’s figure divided by that of ${shorten(page.variants[page.baseline]?.name ?? 'the baseline')}, with its 95 % interval over ${page.seeds} seeds. Among many comparisons, some intervals miss 1 by chance. Lower bounds (≥) are not drawn.${leftOut(page)}`,
   legend: () => [
     ['line', 'good', 'significantly better'],
     ['line', 'bad', 'significantly worse'],

@@ -188,7 +188,7 @@ function verdictClaims(rows: readonly ScorecardRow[], { baseline }: Scorecard): 
 
 function undecided(row: ScorecardRow, card: Scorecard): string {
   const { unfit, fit } = card.fitness;
-  return `No clear winner over ${card.seeds.length} seeds: ${range(row, card.variants)}${fit.length === 0 ? '' : describeUnfit(unfit)}`;
+  return `No clear winner over ${card.seeds.length} seeds: ${range(row, card.variants)}${fit.length === 0 ? `; no variant ${job(1, card)}` : describeUnfit(unfit)}`;
 }
 
 function describeUnfit(unfit: Scorecard['fitness']['unfit']): string {
@@ -240,7 +240,7 @@ function values(row: ScorecardRow, variants: readonly string[]): string {
 function worstSeedWarning(row: ScorecardRow, best: readonly string[], against: ScorecardCell | undefined): string {
   const cell = cellOf(row, best[0]);
   const [ours, theirs] = [cell && worstOf(cell, row), against && worstOf(against, row)];
-  if (ours == null || theirs == null || ours <= 0 || theirs <= 0) return '';
+  if (against?.atLeast || ours == null || theirs == null || ours <= 0 || theirs <= 0) return '';
   const ratio = row.better === 'lower' ? ours / theirs : theirs / ours;
   return ratio < FAR_WORSE
     ? ''

@@ -1,5 +1,5 @@
 import { holm } from '../statistics/holm.ts';
-import { pairedDifference } from './paired.ts';
+import { isConstant, type PairedDifference, pairedDifference } from './paired.ts';
 
 /** Chance that a verdict names any difference at all between variants that are equal. */
 export const ERROR = 0.05;
@@ -36,19 +36,32 @@ export function apartBeyondChance(
   error: number,
   isSequential: boolean,
 ): AreApart {
-  const shareAt = (seeds: number) => (isSequential ? (LOOKS.find((look) => look.seeds >= seeds)?.share ?? 0) : 1);
   const asked = figures.flatMap(({ figure, valuesOf }) =>
     pairs.flatMap(([one, other]) => {
       const difference = pairedDifference(valuesOf(one), valuesOf(other));
       // A test that has no difference on any seed cannot err, so it need not share the error (Tarone, Biometrics 46, 1990).
       return difference === null || difference.equal === difference.pairs
         ? []
-        : [{ key: keyOf(figure, one, other), chance: difference.probability / shareAt(difference.pairs) }];
+        : [
+            {
+              key: keyOf(figure, one, other),
+              chance: difference.probability / (isSequential ? shareOfError(difference) : 1),
+            },
+          ];
     }),
   );
   const corrected = holm(asked.map(({ chance }) => chance));
   const sure = new Set(asked.filter((_, i) => (corrected[i] ?? 1) <= error).map(({ key }) => key));
   return (figure, one, other) => sure.has(keyOf(figure, one, other)) || sure.has(keyOf(figure, other, one));
+}
+
+/**
+ * A difference that is constant now was constant at each earlier look. These events are nested, so their chances do not add up, and it
+ * may use the earlier shares too. Otherwise ten equal differences would rarely decide.
+ */
+function shareOfError(difference: PairedDifference): number {
+  const soFar = LOOKS.slice(0, LOOKS.findIndex(({ seeds }) => seeds >= difference.pairs) + 1);
+  return soFar.slice(isConstant(difference) ? 0 : -1).reduce((sum, { share }) => sum + share, 0);
 }
 
 function keyOf(figure: string, one: string, other: string): string {

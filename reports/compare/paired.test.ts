@@ -3,7 +3,7 @@ import seedrandom from 'seedrandom';
 import { mean, sampleStandardDeviation } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import { studentTails, t975 } from '../statistics/student.ts';
-import { chanceBeyond, meanWithInterval, pairedDifference } from './paired.ts';
+import { meanWithInterval, pairedDifference } from './paired.ts';
 
 const values = fc.array(fc.double({ min: 0.1, max: 1000, noNaN: true }), { minLength: 2, maxLength: 30 });
 
@@ -120,25 +120,5 @@ describe('paired difference', () => {
     expect(difference?.relative?.low).toBeLessThan(0.05);
     expect(difference?.relative?.high).toBeGreaterThan(2);
     expect(difference?.probability).toBeGreaterThan(0.2);
-  });
-});
-
-describe('the test of equivalence within 5 %', () => {
-  const chanceOf = (ratios: number[]) => {
-    const difference = pairedDifference(Array(ratios.length).fill(1), ratios);
-    return difference === null ? Number.NaN : chanceBeyond(difference, 0.05);
-  };
-
-  it.each([0.95, 1.05])('errs once in twenty if the true ratio is %d', (ratio) => {
-    const random = seedrandom.alea('equivalence');
-    const normal = () => Math.sqrt(-2 * Math.log(random())) * Math.cos(2 * Math.PI * random());
-    const draw = () => chanceOf(Array.from({ length: 6 }, () => ratio * Math.exp(0.01 * normal())));
-    expect(mean(Array.from({ length: 20_000 }, () => (draw() <= 0.05 ? 1 : 0)))).toBeCloseTo(0.05, 2);
-  });
-
-  it('accepts equal values, but not a single seed, a wide spread or a larger difference', () => {
-    expect(chanceOf([1, 1, 1, 1])).toBeCloseTo(0);
-    for (const ratios of [[1], [0.9, 1.1, 0.9, 1.1], [1.2, 1.21, 1.2, 1.21]])
-      expect(chanceOf(ratios)).toBeGreaterThan(0.05);
   });
 });

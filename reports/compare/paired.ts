@@ -27,7 +27,7 @@ export interface PairedDifference {
   readonly equal: number;
   /** The two-sided p-value; 1 with too few pairs. */
   readonly probability: number;
-  /** One side was cut short by the end of a run, so the true difference is at least this large. Its intervals do not hold. */
+  /** One side was cut short by the end of a run, so the true difference is at least this large. Only the end of its intervals that is nearer to 0 holds. */
   readonly atLeast?: true;
 }
 
@@ -87,17 +87,10 @@ export function withBounds(
   return (isHeadBound && value <= 0) || (isBaseBound && value >= 0) ? null : { ...difference, atLeast: true };
 }
 
-/**
- * The p-value of the claim that the relative difference is within this share on either side: two one-sided t tests (Schuirmann,
- * Journal of Pharmacokinetics and Biopharmaceutics 15, 1987). 1 without an interval.
- */
-export function chanceBeyond({ relative, pairs, atLeast }: PairedDifference, share: number): number {
-  const { value = 0, low = null, high = null } = relative ?? {};
-  if (atLeast || low === null || high === null || Math.abs(value) >= share) return 1;
-  const distance = (to: number) => Math.log1p(to) - Math.log1p(value);
-  const chance = (margin: number, end: number) =>
-    studentTails((t975(pairs - 1) * distance(margin)) / distance(end), pairs - 1) / 2;
-  return Math.max(chance(-share, low), chance(share, high));
+/** Whether the difference is the same on every seed, and on enough seeds for the sign test. */
+export function isConstant({ relative, absolute }: PairedDifference): boolean {
+  const { value, low, high } = relative ?? absolute;
+  return low !== null && high !== null && high - low <= 1e-12 * Math.abs(value);
 }
 
 /**

@@ -59,14 +59,6 @@ it('runs a close loser on, whose mean over the easy seeds would look best', () =
   expect([...best].sort()).toEqual(['a', 'b']);
 });
 
-it.each([
-  [0.032, 4],
-  [0.045, 6],
-])('ends a ranking once a rival with a noise of %d is shown to be within 5 %%', (noise, seeds) => {
-  const { ran, card } = race({ own: times(1, 0), twin: times(1, noise), far: times(4) }, { own: ['own'] });
-  expect([ran['twin'], describeUndecided(card)]).toEqual([seeds, []]);
-});
-
 it('lets a stopped variant meet no objective that a better one missed on a later seed', () => {
   const [a, b] = [around(20, 'a'), around(20, 'b').with(5, 120)];
   const { card } = race({ a, b, far: around(80).with(5, 400) }, { slo });
@@ -181,4 +173,17 @@ it('claims a difference between equals in at most one race of twenty, beside var
     return race(Object.fromEntries(values), { slo });
   }).filter(({ card }) => card.rows[0]?.apart.some(({ better, worse }) => isGood(better) === isGood(worse)));
   expect(claiming.length / draws).toBeLessThanOrEqual(0.05);
+});
+
+it('names the winner if every seed gives the same differences', () => {
+  const getP99Ms = Object.fromEntries([10, 20, 30, 40, 50].map((ms) => [`v${ms}`, Array(10).fill(ms)]));
+  expect(race(getP99Ms).best).toEqual(['v10']);
+});
+
+it('claims a difference in at most one race of twenty if a coin decides each seed', () => {
+  const tosses = Array.from({ length: 1_024 }, (_, bits) => Array.from({ length: 10 }, (_, i) => (bits >> i) & 1));
+  const claiming = tosses.filter(
+    (toss) => race({ a: toss.map((bit) => 10 + bit), b: toss.map((bit) => 11 - bit) }).best.length > 0,
+  );
+  expect(claiming.length / tosses.length).toBeLessThanOrEqual(0.05);
 });

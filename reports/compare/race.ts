@@ -1,7 +1,6 @@
 import { answeringRow, FEW } from './answer.ts';
-import { ERROR, LOOKS } from './certainty.ts';
+import { LOOKS } from './certainty.ts';
 import { formatSome, inSentence, shorten } from './format.ts';
-import { chanceBeyond } from './paired.ts';
 import { cellOf, rank, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
 import { asksForRank } from './standings.ts';
 
@@ -19,7 +18,10 @@ export interface Round {
 /** Fewer seeds say too little about a winner's worst seed. */
 const FEWEST_SEEDS = 4;
 
-/** A difference that is shown to be within this share is not worth more seeds. */
+/**
+ * A difference whose whole 95 % interval is within this share is not worth more seeds. The 90 % interval of the usual test of
+ * equivalence would err once in ten over the three looks.
+ */
 const NEGLIGIBLE = 0.05;
 
 /** What to run after the trials of this scorecard; undefined if the race is over. */
@@ -92,7 +94,14 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
   if (cell.atLeast && rival.atLeast) return true;
   // The answer then names all that did their job.
   if (!asksForRank(card)) return card.fitness.isBeyondChance && card.fitness.fit.length <= FEW;
-  return row.unit !== 'fraction' && cell.difference !== null && chanceBeyond(cell.difference, NEGLIGIBLE) <= ERROR;
+  const { low = null, high = null } = cell.difference?.relative ?? {};
+  return (
+    row.unit !== 'fraction' &&
+    !cell.difference?.atLeast &&
+    low !== null &&
+    high !== null &&
+    Math.max(-low, high) <= NEGLIGIBLE
+  );
 }
 
 function isDisqualified(cell: ScorecardCell, card: Scorecard): boolean {

@@ -352,8 +352,8 @@ describe('a difference to a lower bound', () => {
   };
 
   it.each([
-    ['+100 % or higher', fast, slow, ['head']],
-    ['−50 % or lower', slow, fast, ['base']],
+    ['≥\u202f+100 % [87, ∞]', fast, slow, ['head']],
+    ['≤\u202f−50 % [−100, −47]', slow, fast, ['base']],
     ['', slow, fast, ['head']],
     ['', slow, slow, ['head']],
     ['', slow, slow, ['base']],
@@ -363,8 +363,16 @@ describe('a difference to a lower bound', () => {
     expect(rows.flatMap((row) => row.cells.map((cell) => formatDifference(cell, row)))).toEqual(['', text]);
   });
 
-  it('has no interval in the verdict', () => {
-    expect(verdict(cardOf(slow, fast, 'base'))[0]).toContain('by at least 50 %, 4 of 4 seeds');
-    expect(verdict(cardOf(fast, slow, 'head'))[0]).toContain('by at least 50 %, 4 of 4 seeds');
+  it('is no reason to warn of the worst seed of the variant that finished', () => {
+    const { comparison, records } = comparing({ base: Array(10).fill(1), head: Array(10).fill(9) });
+    const asked = records.map((record) => ({ ...record, scenario: { ...record.scenario, answeredBy: ['getP99Ms'] } }));
+    const answerWith = (...bounds: string[]) => answerOf(scorecard(comparison, cutShort(asked, ...bounds))).sentence;
+    expect(answerWith('base')).toMatch(/^Use head.* for base$/);
+    expect(answerWith('base', 'head')).toMatch(/^No clear winner.*; no variant did what was asked$/);
+  });
+
+  it('has an open interval in the verdict', () => {
+    expect(verdict(cardOf(slow, fast, 'base'))[0]).toContain('by at least 50 % [47, 100], 4 of 4 seeds');
+    expect(verdict(cardOf(fast, slow, 'head'))[0]).toContain('by at least 50 % [47, 100], 4 of 4 seeds');
   });
 });

@@ -179,10 +179,11 @@ export function noSample(slo: SloOutcome): string {
 export function describeSize(difference: PairedDifference, unit: Figure['unit']): string {
   const { relative, absolute, atLeast } = difference;
   const describe = (estimate: Estimate, print: (value: number) => string, suffix: string): string => {
-    const size = `${print(Math.abs(estimate.value))}${suffix}`;
-    if (atLeast) return `at least ${size}`;
+    const size = `${atLeast ? 'at least ' : ''}${print(Math.abs(estimate.value))}${suffix}`;
     const [low, high] = magnitudes(estimate);
-    return low === null || high === null ? size : `${size} [${print(low)}, ${print(high)}]`;
+    return low === null || high === null
+      ? size
+      : `${size} [${print(low)}, ${atLeast ? openEnd(difference) : print(high)}]`;
   };
   if (relative !== null)
     return describe(
@@ -192,6 +193,11 @@ export function describeSize(difference: PairedDifference, unit: Figure['unit'])
     );
   if (unit === 'fraction') return describe(absolute, (value) => formatNumber(value * 100, 2), ' points');
   return describe(absolute, (value) => formatValue(value, unit), '');
+}
+
+/** The size of the far end of an interval that a lower bound leaves open. */
+function openEnd({ relative }: PairedDifference): string {
+  return relative !== null && relative.value < 0 ? '100' : '∞';
 }
 
 /** Two, or as many as keep a fall of 99.7 % from reading as a fall to nothing. */
@@ -386,8 +392,10 @@ export function formatDifference({ difference, judgement }: ScorecardCell, row: 
   const unit = relative ? ' %' : row.unit === 'fraction' ? ' points' : '';
   const sign = estimate.value > 0 ? '+' : '';
   if (estimate.value === 0 && estimate.low === 0 && estimate.high === 0) return 'equal';
-  if (difference.atLeast) return `${sign}${print(estimate.value)}${unit} or ${estimate.value > 0 ? 'higher' : 'lower'}`;
-  const interval =
-    estimate.low === null || estimate.high === null ? '' : ` [${print(estimate.low)}, ${print(estimate.high)}]`;
-  return `${sign}${print(estimate.value)}${unit}${interval}`;
+  const mayBeHigher = difference.atLeast && estimate.value > 0;
+  const mayBeLower = difference.atLeast && estimate.value < 0;
+  const value = `${mayBeHigher ? '≥\u202f' : ''}${mayBeLower ? '≤\u202f' : ''}${sign}${print(estimate.value)}${unit}`;
+  if (estimate.low === null || estimate.high === null) return value;
+  const low = mayBeLower ? `−${openEnd(difference)}` : print(estimate.low);
+  return `${value} [${low}, ${mayBeHigher ? openEnd(difference) : print(estimate.high)}]`;
 }

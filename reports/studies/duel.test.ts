@@ -25,6 +25,12 @@ describe('the verdict of a duel', () => {
     },
   );
 
+  it('knows the sign of a difference only if the lower bound is the higher value', () => {
+    const differenceAt = (ms: number) =>
+      judge({ ...around(ms, 'a'), atLeast: true }, around(20, 'b'), 'lower', 0).difference;
+    expect([differenceAt(90)?.atLeast, differenceAt(5)]).toEqual([true, null]);
+  });
+
   it('confirms either finding in at most one of twenty duels of equals', () => {
     const wrong = Array.from({ length: 2_000 }, (_, i) =>
       [0, 1].some((side) => judge(around(20, `a${i}/${side}`), around(20, `b${i}/${side}`), 'lower', 0).confirmed),

@@ -120,7 +120,9 @@ export function duelStudy(figures: DuelFigures, command: string): Study {
       rows: rows.map(({ title, sides, difference, verdict }) => [
         title,
         ...sides.map(({ mean, atLeast }) => formatValue(mean, figure.unit, atLeast)),
-        differenceText(difference, figure.unit),
+        difference === null && sides.some(({ atLeast }) => atLeast)
+          ? 'unknown'
+          : differenceText(difference, figure.unit),
         verdict,
       ]),
     },
