@@ -1,6 +1,7 @@
 import { hasUnequalObjective } from './evenness.ts';
 import { metThroughout, sloKey } from './failures.ts';
-import { formatList, formatSome, formatValue, inSentence, shorten } from './format.ts';
+import { formatList, formatPercent, formatSome, formatValue, inSentence, shorten } from './format.ts';
+import { movedTooLittle } from './rebalancing.ts';
 import { cellOf, rank, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
 import { asksForRank, standingOfBaseline } from './standings.ts';
 import { describeIdentical, formatMean, SHARE_WITHIN, TIE_WITHIN } from './verdict.ts';
@@ -103,6 +104,18 @@ function failureWarning(row: ScorecardRow, best: readonly string[], card: Scorec
   return `; but ${shorten(ours.variant)} fails more requests, which latencies leave out: availability ${formatMean(ours, availability.unit)} against ${formatMean(theirs, availability.unit)} for ${shorten(theirs.variant)}`;
 }
 
+/** A warning where one of these variants may be fast or cheap only because it stopped early. */
+function movesWarning(variants: readonly string[], { rows }: Scorecard): string {
+  const cells = rows.find(({ figure }) => figure === 'bytesMovedOverLeast')?.cells ?? [];
+  const most = Math.max(...cells.map(({ mean }) => mean ?? 0));
+  const short = cells.flatMap(({ variant, mean }) =>
+    variants.includes(variant) && mean !== null && movedTooLittle(mean, most)
+      ? `${shorten(variant)} moved only ${formatPercent(mean)}`
+      : [],
+  );
+  return short.length === 0 ? '' : `; but ${formatSome(short)} of the bytes that the change of members needs`;
+}
+
 function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Scorecard): Answer {
   const { fit, unfit, contenders, isBeyondChance } = card.fitness;
   const failing = failingMore(row, card);
@@ -146,7 +159,7 @@ function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sc
       ? `No variant ${job(1, card)}; nearest ${best.length === 1 ? 'comes' : 'come'} ${namesOf(best, 'and')}: `
       : `Use ${namesOf(best, 'or')}${areSame ? ', the same event by event' : ''}: `;
   return {
-    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${formatMean(against, row.unit)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${failureWarning(row, best, card)}${alsoFit}${alsoFast}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}${describeUnfit(unlucky)}`,
+    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${formatMean(against, row.unit)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${failureWarning(row, best, card)}${movesWarning(best, card)}${alsoFit}${alsoFast}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}${describeUnfit(unlucky)}`,
     best: fit.length === 0 ? [] : best,
     claims: [...known.values()],
   };
@@ -171,7 +184,7 @@ function rankOfBaseline(rows: readonly ScorecardRow[], row: ScorecardRow, card: 
   );
   const isAhead = fitness.fit.includes(baseline) && row.apart.some((pair) => pair.better === baseline);
   return {
-    sentence: standingOfBaseline(card, [row])[0] ?? '',
+    sentence: `${standingOfBaseline(card, [row])[0] ?? ''}${movesWarning([baseline], card)}`,
     best: better.length > 0 ? better.slice(0, FEW) : isAhead ? [baseline] : [],
     claims: rows.flatMap(({ figure, apart }) => apart.map((pair) => ({ figure, ...pair }))),
   };

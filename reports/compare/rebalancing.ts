@@ -53,3 +53,11 @@ function median(values: readonly (number | null)[]): number | null {
   const present = values.filter((value) => value !== null);
   return present.length === 0 ? null : medianOf(present);
 }
+
+/** Whole partitions move, so a finished rebalancing may fall a little short of an even share. */
+const NEARLY_ALL = 0.95;
+
+/** Whether one value of `bytesMovedOverLeast` is clearly below both 1 and another. */
+export function movedTooLittle(share: number, other: number): boolean {
+  return share < NEARLY_ALL * Math.min(1, other);
+}

@@ -317,6 +317,13 @@ describe('moves for a change of members', () => {
     );
   });
 
+  it('warn of a winner that moved clearly less than is needed, and than a rival', () => {
+    const said = (ours: number, theirs: number) =>
+      answerOf(joining({ other: [30, theirs], quick: [20, ours] })).sentence;
+    expect(said(68, 102)).toMatch(/^Use quick.*; but quick moved only 68 % of the bytes/);
+    expect(said(98, 150) + said(68, 68)).not.toContain('moved only');
+  });
+
   it('count a variant as idle only if another one made a real start', () => {
     expect(joining({ token: [20, 1], idle: [10, 0] }).fitness.unfit).toEqual([]);
   });

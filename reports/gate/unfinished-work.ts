@@ -1,4 +1,5 @@
 import { formatPercent, formatSeeds } from '../compare/format.ts';
+import { movedTooLittle } from '../compare/rebalancing.ts';
 import { signedRankUp } from '../statistics/rank-tests.ts';
 import { type Comparison, judgeFigure, undecided } from './judge-figure.ts';
 import type { MeasuredFigure, MeasuredVariant } from './measurement.ts';
@@ -48,19 +49,15 @@ function raisedTo(head: MeasuredFigure, base: MeasuredFigure, seeds: readonly nu
 
 const COSTS_OF_MOVING = ['bytesMoved', 'bytesMovedOverLeast', 'timeToBalanceMs'];
 
-/** Whole partitions move, so a finished rebalancing may fall a little short of an even share. */
-const NEARLY_ALL = 0.95;
-
-/** Replaces a passing cost of moves if the run moved clearly less than is needed, and less than the baseline did. */
+/** A cost of moves has regressed, whatever its value, if the run moved clearly less than is needed, and less than the baseline did. */
 export function unlessMovesAreMissing(
   compared: Comparison,
   figure: string,
   { movedShare: before = 0 }: MeasuredVariant,
   { movedShare: now = 0 }: MeasuredVariant,
 ): Comparison {
-  const areMissing = COSTS_OF_MOVING.includes(figure) && now < NEARLY_ALL * Math.min(1, before);
-  if (!areMissing || compared.judgement === 'regressed') return compared;
-  return undecided(
-    `this run moved only ${formatPercent(now)} of the bytes that the change of members needs, the baseline ${formatPercent(before)}; if that is no fault, accept the current figures`,
-  );
+  if (!COSTS_OF_MOVING.includes(figure) || !movedTooLittle(now, before) || compared.judgement === 'regressed')
+    return compared;
+  const note = `this run moved only ${formatPercent(now)} of the bytes that the change of members needs, the baseline ${formatPercent(before, 3)}`;
+  return { ...undecided(note), judgement: 'regressed', base: compared.base, head: compared.head };
 }

@@ -45,6 +45,7 @@ export function describeChance({ chance, judgement }: JudgedFigure): string {
 export function describeFigure(row: JudgedFigure): string {
   const what = row.label === '' ? placeOf(row) : `${inSentence(row.label)} of ${placeOf(row)}`;
   if (row.judgement === 'cannot-judge') return `${what} can't be judged: ${row.note}`;
+  if (row.worse === null) return `${what}: ${row.judgement}, ${row.note}`;
   const values = row.unit === null ? '' : `${formatValue(row.base, row.unit)} → ${formatValue(row.head, row.unit)}`;
   const details = [values, describeChance(row), `allowed: ${describeAllowed(row)}`, row.note].filter(
     (part) => part !== '',
