@@ -183,9 +183,10 @@ function rankOfBaseline(rows: readonly ScorecardRow[], row: ScorecardRow, card: 
     row.apart.some((pair) => pair.better === variant && pair.worse === baseline),
   );
   const isAhead = fitness.fit.includes(baseline) && row.apart.some((pair) => pair.better === baseline);
+  const best = better.length > 0 ? better.slice(0, FEW) : isAhead ? [baseline] : [];
   return {
-    sentence: `${standingOfBaseline(card, [row])[0] ?? ''}${movesWarning([baseline], card)}`,
-    best: better.length > 0 ? better.slice(0, FEW) : isAhead ? [baseline] : [],
+    sentence: `${standingOfBaseline(card, [row])[0] ?? ''}${movesWarning([baseline, ...best], card)}`,
+    best,
     claims: rows.flatMap(({ figure, apart }) => apart.map((pair) => ({ figure, ...pair }))),
   };
 }

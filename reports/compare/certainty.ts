@@ -40,14 +40,9 @@ export function apartBeyondChance(
     pairs.flatMap(([one, other]) => {
       const difference = pairedDifference(valuesOf(one), valuesOf(other));
       // A test that has no difference on any seed cannot err, so it need not share the error (Tarone, Biometrics 46, 1990).
-      return difference === null || difference.equal === difference.pairs
-        ? []
-        : [
-            {
-              key: keyOf(figure, one, other),
-              chance: difference.probability / (isSequential ? shareOfError(difference) : 1),
-            },
-          ];
+      if (difference === null || difference.equal === difference.pairs) return [];
+      const share = isSequential ? shareOfError(difference) : 1;
+      return [{ key: keyOf(figure, one, other), chance: difference.probability / share }];
     }),
   );
   const corrected = holm(asked.map(({ chance }) => chance));
@@ -56,12 +51,12 @@ export function apartBeyondChance(
 }
 
 /**
- * A difference that is constant now was constant at each earlier look. These events are nested, so their chances do not add up, and it
- * may use the earlier shares too. Otherwise ten equal differences would rarely decide.
+ * A constant difference has only the sign test, which cannot decide at an earlier look. So it gets the whole error at the last one;
+ * otherwise ten equal differences would rarely decide.
  */
 function shareOfError(difference: PairedDifference): number {
-  const soFar = LOOKS.slice(0, LOOKS.findIndex(({ seeds }) => seeds >= difference.pairs) + 1);
-  return soFar.slice(isConstant(difference) ? 0 : -1).reduce((sum, { share }) => sum + share, 0);
+  if (difference.pairs === LOOKS.at(-1)?.seeds && isConstant(difference)) return 1;
+  return LOOKS.find(({ seeds }) => seeds >= difference.pairs)?.share ?? 0;
 }
 
 function keyOf(figure: string, one: string, other: string): string {

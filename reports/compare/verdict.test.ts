@@ -324,6 +324,11 @@ describe('moves for a change of members', () => {
     expect(said(98, 150) + said(68, 68)).not.toContain('moved only');
   });
 
+  it('warn of such a winner in a ranking too', () => {
+    const card = joining({ own: [30, 102], other: [40, 102], quick: [20, 68] });
+    expect(answerOf({ ...card, asksForOwn: true }).sentence).toMatch(/quick leads.*; but quick moved only 68 %/);
+  });
+
   it('count a variant as idle only if another one made a real start', () => {
     expect(joining({ token: [20, 1], idle: [10, 0] }).fitness.unfit).toEqual([]);
   });

@@ -115,8 +115,9 @@ export class TracePlan implements LoadPlan {
 function withoutLarger(trace: Trace, mostBytes: number): Trace {
   const larger = countObjects(trace, mostBytes);
   const cut = (column: Float64Array) => column.map((bytes) => Math.min(bytes, mostBytes));
-  const note = `objects larger than ${mostBytes / 1e6} MB, ${larger} of ${countObjects(trace)}, are reduced to that size, because a node must read each in one piece before the timeout; --set traffic.largest=SIZE changes it`;
-  const notes = larger === 0 ? [] : [note];
+  const note = () =>
+    `objects larger than ${mostBytes / 1e6} MB, ${larger} of ${countObjects(trace)}, are reduced to that size, because a node must read each in one piece before the timeout; --set traffic.largest=SIZE changes it`;
+  const notes = larger === 0 ? [] : [note()];
   const { origin, keySizeBytes, sizeBytes } = trace;
   return {
     ...trace,
