@@ -17,7 +17,7 @@ const INITIAL_HEAP = ['--min-semi-space-size=32', '--initial-old-space-size=160'
 
 /**
  * Node 20 spends a quarter of a short comparison on compiling. With less inlining and no loop peeling it compiles less, and trials
- * run as fast. Later versions have other compilers.
+ * run as fast. So does Node 22; later versions neither gain nor lose.
  */
 const CHEAPER_COMPILER = [
   '--no-turbo-inline-array-builtins',
@@ -25,7 +25,11 @@ const CHEAPER_COMPILER = [
   '--max-inlined-bytecode-size=150',
 ];
 
-const V8_FLAGS = process.versions.node.startsWith('20.') ? [...INITIAL_HEAP, ...CHEAPER_COMPILER] : [];
+/** V8 prints an error for a flag that it no longer has, so later versions of Node keep their defaults. */
+const LAST_MEASURED_NODE = 26;
+
+const V8_FLAGS =
+  Number.parseInt(process.versions.node, 10) <= LAST_MEASURED_NODE ? [...INITIAL_HEAP, ...CHEAPER_COMPILER] : [];
 
 /** Threads that run one task each at a time, by the default export of a program. */
 export class WorkerPool<Task, Result> extends Piscina<Task, Result> {
