@@ -196,8 +196,7 @@ export class ListingCheck extends Check {
 
   #sortedKeys(): SortedKeys {
     if (this.#keys !== undefined) return this.#keys;
-    const keys = new SortedKeys();
-    for (const key of this.#model.keys()) keys.add(key);
+    const keys = new SortedKeys(this.#model.keys());
     this.#model.listener = { onKey: (key) => keys.add(key), onDropped: (key) => keys.delete(key) };
     this.#keys = keys;
     return keys;

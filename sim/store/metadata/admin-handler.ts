@@ -96,7 +96,7 @@ export class AdminHandler {
     }
     const blocks = state.partitions.flatMap(({ number, lost, blocks: known }) => {
       return [...lost].map((id) => {
-        return { id, partition: number, sizeBytes: known.get(id)?.sizeBytes ?? 0, keys: keys.get(id) ?? [] };
+        return { id, partition: number, sizeBytes: known.get(id)?.sizeBytes ?? 0, keys: keys.get(id)?.sort() ?? [] };
       });
     });
     return { kind: 'admin.losses', blocks, controlBytes: 16 + 64 * blocks.length };

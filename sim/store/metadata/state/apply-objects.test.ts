@@ -284,9 +284,9 @@ describe('a bulk load', () => {
     expect(result).toEqual({ kind: 'loaded', generation: 7, refusedKeys: [bad[0]] });
     const { objects, partitions } = store.machine.state;
     expect([...objects.versions()].map(({ key, generation }) => `${key}@${generation}`)).toEqual([
+      'old@5',
       'a@7',
       'c@7',
-      'old@5',
     ]);
     expect(partitions[0]?.sortedIds()).toEqual(['w.1.1', 'w.1.4', 'w.1.5']);
   });

@@ -58,6 +58,23 @@ function itemsOf(page: Page): string[] {
 }
 
 describe('a listing', () => {
+  it('is the same, as is the snapshot, on a member that has listed before and on one that was restored', () => {
+    const request = { kind: 'object.list', prefix: '', delimiter: '', after: '', limit: 100 } as const;
+    fc.assert(
+      fc.property(fc.array(change, { maxLength: 80, size: 'max' }), (changes) => {
+        const [running, restored] = [new MetadataMachine(options), new MetadataMachine(options)];
+        changes.forEach((one, index) => {
+          const command = commandOf({ ...one, key: one.key.slice(0, 2) }, index, index + 1);
+          restored.restore([...restored.snapshot()]);
+          for (const machine of [running, restored]) machine.apply(index + 1, command);
+          expect([...restored.snapshot()]).toEqual([...running.snapshot()]);
+          expect(listPage(restored.state, request)).toEqual(listPage(running.state, request));
+        });
+      }),
+      { seed: 1, numRuns: 30 },
+    );
+  });
+
   it('shows the keys as they were at its revision, however late its pages are asked for', () => {
     fc.assert(
       fc.property(

@@ -28,13 +28,14 @@ export interface Page {
   readonly next: string | undefined;
 }
 
-/** The current version of each key, in the order of keys, their recent past, and the tombstones of deleted ones, oldest first. */
+/** The current version of each key, its recent past, and the tombstones of deleted ones, oldest first. */
 export class ObjectTable {
   readonly tombstones = new Map<string, Tombstone>();
   readonly history: KeyHistory;
   /** Holds live keys, and keys with a retained past version. */
   readonly #slots = new Map<string, KeySlot>();
-  readonly #keys = new SortedKeys();
+  /** Made by the first listing: most runs have none. */
+  #keys: SortedKeys | undefined;
   #size = 0;
 
   constructor(bounds: HistoryBounds) {
@@ -50,10 +51,16 @@ export class ObjectTable {
   }
 
   set(version: ObjectVersion, atMs: number): void {
-    const slot = this.#slotOf(version.key);
+    const { key } = version;
+    const slot = this.#slotOf(key);
     if (slot.live === undefined) {
       this.#size += 1;
-      this.tombstones.delete(version.key);
+      this.tombstones.delete(key);
+      // A snapshot does not keep the place of a deleted key, so the key moves to the end on every member.
+      if (slot.past !== undefined) {
+        this.#slots.delete(key);
+        this.#slots.set(key, slot);
+      }
     } else this.history.add(slot, slot.live, version.generation, atMs);
     slot.live = version;
   }
@@ -92,12 +99,13 @@ export class ObjectTable {
       if (slot === undefined) return;
       if (slot.live !== undefined || slot.past !== undefined) continue;
       this.#slots.delete(slot.key);
-      this.#keys.delete(slot.key);
+      this.#keys?.delete(slot.key);
     }
   }
 
   /** One page of a listing at a revision that is neither compacted nor to come. A group of keys costs one search. */
   list({ prefix, delimiter, after, limit, revision }: ListQuery): Page {
+    this.#keys ??= new SortedKeys(this.#slots.keys());
     const entries: ListEntry[] = [];
     const prefixes: string[] = [];
     let last = '';
@@ -123,12 +131,9 @@ export class ObjectTable {
     return { entries, prefixes, next: undefined };
   }
 
-  /** All versions in the order of keys. */
+  /** All current versions, in the order in which their keys were created. */
   *versions(): Generator<ObjectVersion, void> {
-    for (const key of this.#keys.from()) {
-      const version = this.get(key);
-      if (version !== undefined) yield version;
-    }
+    for (const { live } of this.#slots.values()) if (live !== undefined) yield live;
   }
 
   /** Restores a past version from a snapshot. Call it oldest first, after the current versions. */
@@ -148,7 +153,7 @@ export class ObjectTable {
     if (known !== undefined) return known;
     const slot: KeySlot = { key, live: undefined, past: undefined };
     this.#slots.set(key, slot);
-    this.#keys.add(key);
+    this.#keys?.add(key);
     return slot;
   }
 

@@ -25,10 +25,11 @@ describe('sorted keys', () => {
     );
   });
 
-  it('stay sorted when they are many enough to be split and emptied again', () => {
-    const keys = new SortedKeys();
+  it.each([0, 1_000, 5_000])('stay sorted through splits and deletions, with %i given at the start', (given) => {
     const name = (i: number) => `k${String((i * 7_919) % 5_000).padStart(4, '0')}`;
-    for (let i = 0; i < 5_000; i++) keys.add(name(i));
+    const keys = new SortedKeys(Array.from({ length: given }, (_, i) => name(i)));
+    for (let i = given; i < 5_000; i++) keys.add(name(i));
+    expect(keys.size).toBe(5_000);
     const all = [...keys.from()];
     expect(all).toHaveLength(5_000);
     expect(all).toEqual([...all].sort(byName));

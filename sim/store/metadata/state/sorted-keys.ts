@@ -7,8 +7,15 @@ const longest = 128;
  * Source: G. Jenks, "Sorted Containers" (the Python library), which measures this layout against balanced trees.
  */
 export class SortedKeys {
-  #lists: string[][] = [];
-  #size = 0;
+  readonly #lists: string[][] = [];
+  #size: number;
+
+  /** @param keys - Without duplicates, in any order. */
+  constructor(keys: Iterable<string> = []) {
+    const sorted = [...keys].sort();
+    for (let at = 0; at < sorted.length; at += longest / 2) this.#lists.push(sorted.slice(at, at + longest / 2));
+    this.#size = sorted.length;
+  }
 
   get size(): number {
     return this.#size;
