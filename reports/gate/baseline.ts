@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { writeWhole } from '../../sim/files.ts';
 import { measurementSchema } from './measurement.ts';
-import { ACCEPT_HINT } from './words.ts';
+import { acceptHint } from './words.ts';
 
 const BASELINE_VERSION = 3;
 
@@ -45,49 +45,51 @@ const MAX_ACCEPTANCES = 20;
  *
  * @throws BaselineError if it is cut off, was edited by hand, or comes from another version.
  */
-export async function readBaseline(folder: string, scenario: string): Promise<Baseline | undefined> {
+export async function readBaseline(
+  folder: string,
+  scenario: string,
+  hint = acceptHint(),
+): Promise<Baseline | undefined> {
   const file = join(folder, `${scenario}.json`);
   const text = await readFile(file, 'utf8').catch((error) => unlessMissing(file, error));
   if (text === undefined) return undefined;
-  const baseline = parseBaseline(file, text);
+  const baseline = parseBaseline(file, text, hint);
   const found = baseline.measurement.scenario;
   if (found !== scenario)
     throw new BaselineError(`${file}: measurement.scenario: found '${found}'; accepted: '${scenario}'`);
   return baseline;
 }
 
-function parseBaseline(file: string, text: string): Baseline {
-  const value = parseJson(file, text);
+function parseBaseline(file: string, text: string, hint: string): Baseline {
+  const value = parseJson(file, text, hint);
   if (typeof value !== 'object' || value === null || !('version' in value))
-    throw new BaselineError(`${file}: found no version, so it is no baseline; ${ACCEPT_HINT}`);
+    throw new BaselineError(`${file}: found no version, so it is no baseline; ${hint}`);
   const { version } = value;
   if (version !== BASELINE_VERSION)
     throw new BaselineError(
-      `${file}: version: found ${JSON.stringify(version)}; accepted: ${BASELINE_VERSION}. Another evenkeel wrote it; ${ACCEPT_HINT}`,
+      `${file}: version: found ${JSON.stringify(version)}; accepted: ${BASELINE_VERSION}. Another evenkeel wrote it; ${hint}`,
     );
   const parsed = baselineSchema.safeParse(value);
   if (!parsed.success) {
     const lines = parsed.error.issues.map(({ path, message }) =>
       [file, ...path.slice(0, 1).map(() => path.join('.')), message].join(': '),
     );
-    throw new BaselineError(`${lines.join('\n')}; ${ACCEPT_HINT}`);
+    throw new BaselineError(`${lines.join('\n')}; ${hint}`);
   }
   const digest = digestOf(parsed.data);
   if (digest !== parsed.data.digest)
     throw new BaselineError(
-      `${file}: digest: found ${parsed.data.digest}; accepted: ${digest}. The file was edited by hand or merged; ${ACCEPT_HINT}`,
+      `${file}: digest: found ${parsed.data.digest}; accepted: ${digest}. The file was edited by hand or merged; ${hint}`,
     );
   return parsed.data;
 }
 
-function parseJson(file: string, text: string): unknown {
+function parseJson(file: string, text: string, hint: string): unknown {
   try {
     return JSON.parse(text);
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
-    throw new BaselineError(
-      `${file}: no JSON, or cut off (${why}); take it from version control again, or ${ACCEPT_HINT}`,
-    );
+    throw new BaselineError(`${file}: no JSON, or cut off (${why}); take it from version control again, or ${hint}`);
   }
 }
 
@@ -96,12 +98,12 @@ function parseJson(file: string, text: string): unknown {
  *
  * @throws BaselineError if any is unusable
  */
-export async function readBaselines(folder: string): Promise<ReadonlyMap<string, Baseline>> {
+export async function readBaselines(folder: string, hint?: string): Promise<ReadonlyMap<string, Baseline>> {
   const files = (await readdir(folder).catch((error) => unlessMissing(folder, error))) ?? [];
   const baselines = new Map<string, Baseline>();
   for (const file of files.filter((name) => name.endsWith('.json')).sort()) {
     const scenario = file.slice(0, -'.json'.length);
-    const baseline = await readBaseline(folder, scenario);
+    const baseline = await readBaseline(folder, scenario, hint);
     if (baseline !== undefined) baselines.set(scenario, baseline);
   }
   return baselines;

@@ -9,7 +9,7 @@ import type { JudgedFigure, Judgement } from './result.ts';
 /** How a figure compares with its baseline: the part of a row that its values decide. */
 export type Comparison = Pick<
   JudgedFigure,
-  'judgement' | 'base' | 'head' | 'worse' | 'interval' | 'allowed' | 'chance' | 'note'
+  'judgement' | 'base' | 'head' | 'baseAtLeast' | 'headAtLeast' | 'worse' | 'interval' | 'allowed' | 'chance' | 'note'
 >;
 
 /** What a policy decides, beside the means. */

@@ -4,12 +4,16 @@ import type { Policies } from './policy.ts';
 import type { JudgedFigure } from './result.ts';
 import { changedAlgorithms, describeChanges } from './shape.ts';
 import { judgeWithBounds, unlessMovesAreMissing } from './unfinished-work.ts';
-import { ACCEPT_HINT } from './words.ts';
+import { acceptHint } from './words.ts';
+
+const DEFAULT_HINT = acceptHint();
 
 export interface Case {
   readonly baseline: Measurement | undefined;
   readonly head: Measurement;
   readonly policies: Policies;
+  /** From {@link acceptHint}, if the command needs flags. */
+  readonly hint?: string | undefined;
 }
 
 /**
@@ -34,18 +38,19 @@ function pairedFigures({ head, policies }: Case): number {
 }
 
 /** Judges one scenario at the significance level from {@link levelFor}. */
-export function judgeCase({ baseline, head, policies }: Case, level: number): readonly JudgedFigure[] {
-  const refusal = incomparable(baseline, head, policies);
+export function judgeCase(given: Case, level: number): readonly JudgedFigure[] {
+  const { baseline, head } = given;
+  const refusal = incomparable(given);
   if (baseline === undefined || refusal !== undefined) return [unjudged(head.scenario, '', '', refusal ?? '')];
   const variants = [...new Set([...Object.keys(baseline.variants), ...Object.keys(head.variants)])];
-  return variants.flatMap((variant) => judgeVariant(baseline, head, variant, policies, level));
+  return variants.flatMap((variant) => judgeVariant(given, variant, level));
 }
 
-function incomparable(baseline: Measurement | undefined, head: Measurement, policies: Policies): string | undefined {
-  if (baseline === undefined) return `no baseline; ${ACCEPT_HINT}`;
+function incomparable({ baseline, head, policies, hint = DEFAULT_HINT }: Case): string | undefined {
+  if (baseline === undefined) return `no baseline; ${hint}`;
   if (Object.keys(policies).length === 0) return 'the scenario has no policy; name figures in its `gate`';
   const [base, now] = [baseline.seeds.join(','), head.seeds.join(',')];
-  if (base !== now) return `baseline has seeds ${base}, this run ${now}; ${ACCEPT_HINT}`;
+  if (base !== now) return `baseline has seeds ${base}, this run ${now}; ${hint}`;
   const [broken, cut] = [lengthMismatch(baseline), lengthMismatch(head)];
   if (broken !== undefined) return `baseline: ${broken}`;
   if (cut !== undefined) return `this run: ${cut}`;
@@ -53,21 +58,19 @@ function incomparable(baseline: Measurement | undefined, head: Measurement, poli
 }
 
 function judgeVariant(
-  baseline: Measurement,
-  head: Measurement,
+  { baseline, head, policies, hint = DEFAULT_HINT }: Case,
   name: string,
-  policies: Policies,
   level: number,
 ): readonly JudgedFigure[] {
   const { scenario, seeds } = head;
-  const base = baseline.variants[name];
+  const base = baseline?.variants[name];
   const now = head.variants[name];
   if (base === undefined) return [unjudged(scenario, name, '', 'not in the baseline')];
   if (now === undefined) return [unjudged(scenario, name, '', 'in the baseline, but it was not run')];
   if (base.digest !== now.digest && changedAlgorithms(base.shape, now.shape) === undefined) {
     const changed = base.shape && now.shape ? describeChanges(base.shape, now.shape) : '';
     const what = changed || `its file has changed, or a default (digest ${base.digest} → ${now.digest})`;
-    return [unjudged(scenario, name, '', `the scenario differs from the baseline's: ${what}; ${ACCEPT_HINT}`)];
+    return [unjudged(scenario, name, '', `the scenario differs from the baseline's: ${what}; ${hint}`)];
   }
   const sameCourse = base.fingerprints.every((fingerprint, i) => fingerprint === now.fingerprints[i]);
   const figures = [...new Set([...Object.keys(policies), ...Object.keys(base.figures)])];

@@ -24,10 +24,15 @@ export type Base = Pick<Baseline, 'measurement' | 'environment'>;
  * @param baselines by scenario, all that there are
  * @param suite names of all its scenarios, whether they ran or not
  */
-export function judgeSuite(baselines: ReadonlyMap<string, Base>, suite: readonly string[], runs: readonly SuiteRun[]) {
+export function judgeSuite(
+  baselines: ReadonlyMap<string, Base>,
+  suite: readonly string[],
+  runs: readonly SuiteRun[],
+  hint?: string,
+) {
   const cases = runs.map(({ measurement, policies }): Case => {
     const baseline = baselines.get(measurement.scenario)?.measurement;
-    return { baseline, head: measurement, policies };
+    return { baseline, head: measurement, policies, hint };
   });
   const dropped = [...baselines.keys()].filter((scenario) => !suite.includes(scenario));
   return {

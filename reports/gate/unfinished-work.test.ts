@@ -3,6 +3,7 @@ import type { Figure } from '../../sim/record/schema.ts';
 import { judge } from './judge.ts';
 import { type Measurement, measure } from './measurement.ts';
 import type { Policy } from './policy.ts';
+import { describeFigure } from './words.ts';
 
 /** Twelve seeds, of which the first `cut` are lower bounds. */
 function measured(value: number, cut: number, share: number | null = 1, name = 'bytesMoved'): Measurement {
@@ -44,6 +45,16 @@ it.each([
   ['exact', 12, 200, 12, 'regressed'],
 ] as const)('%s: from 100 with %i lower bounds to %i with %i is %s', (kind, before, value, now, judgement) => {
   expect(judged(kind, measured(100, before), measured(value, now))).toMatchObject({ judgement, interval: null });
+});
+
+it.each([
+  [0, 200, 12, 'worse by at least 95 % (106 B → ≥ 206 B;'],
+  [12, 200, 0, 'worse by at most 95 % (≥ 106 B → 206 B;'],
+  [12, 200, 12, 'worse by an unknown amount (≥ 106 B → ≥ 206 B;'],
+  [0, 200, 0, 'worse by 95 % (106 B → 206 B;'],
+])('from 100 with %i lower bounds to %i with %i is %s', (before, value, now, words) => {
+  const row = judged('band', measured(100, before), measured(value, now));
+  expect(row && describeFigure(row).replace(/\s/g, ' ')).toContain(words);
 });
 
 it('passes the same values against an old baseline, which marks no lower bounds', () => {

@@ -15,11 +15,16 @@ export function judgeWithBounds(
   seeds: readonly number[],
   level: number,
 ): Comparison {
-  const compared = judgeFigure(base, head, policy, seeds, level);
-  const changed = seeds.filter((_, i) => head.values[i] !== base.values[i]);
-  const hasNoDirection = policy.kind === 'budget' || policy.kind === 'exact' || policy.better === 'higher';
-  if (hasNoDirection || changed.length === 0 || compared.judgement === 'cannot-judge') return compared;
+  const plain = judgeFigure(base, head, policy, seeds, level);
+  if (policy.better === 'higher' || plain.judgement === 'cannot-judge') return plain;
   const [before = [], now = []] = [base.cutShort, head.cutShort];
+  const compared: Comparison = {
+    ...plain,
+    ...(before.length > 0 && { baseAtLeast: true }),
+    ...(now.length > 0 && { headAtLeast: true }),
+  };
+  const changed = seeds.filter((_, i) => head.values[i] !== base.values[i]);
+  if (policy.kind === 'budget' || policy.kind === 'exact' || changed.length === 0) return compared;
   const bounds = [...describeBounds('the baseline', before), ...describeBounds('this run', now)];
   if (bounds.length === 0) return compared;
   const note = bounds.join('; ');
@@ -59,5 +64,5 @@ export function unlessMovesAreMissing(
   if (!COSTS_OF_MOVING.includes(figure) || !movedTooLittle(now, before) || compared.judgement === 'regressed')
     return compared;
   const note = `this run moved only ${formatPercent(now)} of the bytes that the change of members needs, the baseline ${formatPercent(before, 3)}`;
-  return { ...undecided(note), judgement: 'regressed', base: compared.base, head: compared.head };
+  return { ...compared, ...undecided(note), judgement: 'regressed', base: compared.base, head: compared.head };
 }

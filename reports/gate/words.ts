@@ -21,11 +21,13 @@ export function placeOf({ scenario, variant }: Pick<JudgedFigure, 'scenario' | '
 }
 
 /** By how much it is worse, with the 95 % interval: `5.2 % [4.1, 6.3]`; in the unit where the baseline is 0. */
-export function describeWorse({ worse, base, unit, interval }: JudgedFigure): string {
+export function describeWorse({ worse, base, unit, interval, baseAtLeast, headAtLeast }: JudgedFigure): string {
   if (worse === null || base === null || unit === null) return '';
+  if (baseAtLeast && headAtLeast) return 'an unknown amount';
+  const bound = headAtLeast ? 'at least ' : baseAtLeast ? 'at most ' : '';
   const show = (value: number): string => (base === 0 ? formatValue(value, unit) : percentOf(value, base));
   const range = interval === null ? '' : ` [${show(interval[0])}, ${show(interval[1])}]`;
-  return `${show(worse)}${base === 0 ? '' : ' %'}${range}`;
+  return `${bound}${show(worse)}${base === 0 ? '' : ' %'}${range}`;
 }
 
 /** How much worse it may be: `2 %`; in the unit where the baseline is 0. */
@@ -46,7 +48,8 @@ export function describeFigure(row: JudgedFigure): string {
   const what = row.label === '' ? placeOf(row) : `${inSentence(row.label)} of ${placeOf(row)}`;
   if (row.judgement === 'cannot-judge') return `${what} can't be judged: ${row.note}`;
   if (row.worse === null) return `${what}: ${row.judgement}, ${row.note}`;
-  const values = row.unit === null ? '' : `${formatValue(row.base, row.unit)} → ${formatValue(row.head, row.unit)}`;
+  const { before, now } = rowOf(row);
+  const values = row.unit === null ? '' : `${before} → ${now}`;
   const details = [values, describeChance(row), `allowed: ${describeAllowed(row)}`, row.note].filter(
     (part) => part !== '',
   );
@@ -102,8 +105,10 @@ function percentOf(value: number, base: number): string {
   return formatNumber((100 * value) / Math.abs(base), 2);
 }
 
-/** What to do where there is no baseline that can be used; the end of a message. */
-export const ACCEPT_HINT = `accept the current figures: ${commandLine('gate', 'gate')} accept --reason '…'`;
+/** What to do where there is no baseline that can be used; the end of a message. `flags` are quoted for a shell. */
+export function acceptHint(flags: readonly string[] = []): string {
+  return [`accept the current figures: ${commandLine('gate', 'gate')} accept --reason '…'`, ...flags].join(' ');
+}
 
 /** One judged figure as the cells of a table. */
 export type Row = ReturnType<typeof rowOf>;
@@ -119,13 +124,13 @@ export function rowsOf({ figures }: GateResult) {
 
 function rowOf(row: JudgedFigure) {
   const { judgement, label, unit, base, head, note } = row;
-  const value = (figure: number | null): string => (unit === null ? '' : formatValue(figure, unit));
+  const value = (figure: number | null, atLeast?: true) => (unit === null ? '' : formatValue(figure, unit, atLeast));
   return {
     judgement,
     where: placeOf(row),
     figure: label,
-    before: value(base),
-    now: value(head),
+    before: value(base, row.baseAtLeast),
+    now: value(head, row.headAtLeast),
     worse: describeWorse(row),
     sure: describeChance(row),
     allowed: describeAllowed(row),

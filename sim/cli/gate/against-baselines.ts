@@ -2,10 +2,11 @@ import { resolve } from 'node:path';
 import { readBaselines } from '../../../reports/gate/baseline.ts';
 import { type GateResult, type JudgedFigure, resultOf } from '../../../reports/gate/result.ts';
 import { judgeSuite } from '../../../reports/gate/suite.ts';
-import { ACCEPT_HINT } from '../../../reports/gate/words.ts';
+import { acceptHint } from '../../../reports/gate/words.ts';
+import { quoted } from '../../experiment/sweep/command.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { type Bases, explain } from './first-divergence.ts';
-import { runSuite, type Suite, type SuiteOptions, type SuiteTrials, suiteRun } from './suite.ts';
+import { DEFAULT_FOLDERS, runSuite, type Suite, type SuiteOptions, type SuiteTrials, suiteRun } from './suite.ts';
 import { git, withWorktree } from './worktree.ts';
 
 export interface Judged {
@@ -20,12 +21,15 @@ export interface Judged {
  */
 export async function againstBaselines(root: string, suite: Suite, options: SuiteOptions): Promise<Judged | undefined> {
   const folder = resolve(root, options.baselines);
-  const baselines = await readBaselines(folder);
+  const flags = folderFlags(options);
+  // The unusable baseline may be one that `--only` leaves out.
+  const baselines = await readBaselines(folder, acceptHint(flags));
+  const hint = acceptHint(options.only === undefined ? flags : [...flags, '--only', quoted(options.only.join(','))]);
   if (!suite.sessions.some(({ loaded }) => baselines.has(loaded.scenario.name)))
-    throw new UserError(`no baseline in ${options.baselines}; ${ACCEPT_HINT}`);
+    throw new UserError(`no baseline in ${options.baselines}; ${hint}`);
   const runs = await runSuite(root, suite, options);
   if (runs === undefined) return undefined;
-  const { figures, notes } = judgeSuite(baselines, suite.names, runs.map(suiteRun));
+  const { figures, notes } = judgeSuite(baselines, suite.names, runs.map(suiteRun), hint);
   const violated = runs.flatMap(({ violations }) => violations);
   const explained = await explainByHistory(root, folder, figures, runs, baselines);
   const result = { against: options.baselines, figures, violated, wallClock: [], reports: [] };
@@ -33,6 +37,13 @@ export async function againstBaselines(root: string, suite: Suite, options: Suit
     runs,
     result: resultOf({ ...result, divergences: explained.divergences, notes: [...notes, ...explained.notes] }),
   };
+}
+
+/** Without them, `accept` would overwrite the baselines of the default suite. */
+function folderFlags(options: SuiteOptions): string[] {
+  return (['suite', 'baselines'] as const).flatMap((flag) =>
+    options[flag] === DEFAULT_FOLDERS[flag] ? [] : [`--${flag}`, quoted(options[flag])],
+  );
 }
 
 /** A baseline holds no events, so the commit that last changed it is replayed to get them. */

@@ -14,7 +14,7 @@ import { acceptCommand } from './accept.ts';
 import { againstBaselines } from './against-baselines.ts';
 import { againstRevision } from './against-revision.ts';
 import { powerCommand } from './power-command.ts';
-import { planSuite, runShard, type SuiteOptions, type SuiteTrials } from './suite.ts';
+import { DEFAULT_FOLDERS, planSuite, runShard, type SuiteOptions, type SuiteTrials } from './suite.ts';
 
 interface GateOptions extends SuiteOptions, ResultFiles {
   readonly against?: string;
@@ -92,8 +92,8 @@ async function reportsOf(
 
 function withSuiteOptions(command: Command): Command {
   return withCacheOptions(command)
-    .option('--suite <dir>', 'folder of the gate scenarios', 'scenarios/gate')
-    .option('--baselines <dir>', 'folder of the baselines', 'reports/baseline')
+    .option('--suite <dir>', 'folder of the gate scenarios', DEFAULT_FOLDERS.suite)
+    .option('--baselines <dir>', 'folder of the baselines', DEFAULT_FOLDERS.baselines)
     .option('--only <scenarios>', 'only these scenarios of the suite, comma-separated', parseNames)
     .option('--merge <folders...>', 'run no trials; read the results from the output folders of all --shard runs')
     .addOption(jobsOption())

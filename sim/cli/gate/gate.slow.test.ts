@@ -151,7 +151,7 @@ describe('a gate that cannot judge', { timeout: TIMEOUT_MS }, () => {
     [
       'with a field that there is not',
       (text) => text.replace('"version": 3', '"version": 3, "extra": 1'),
-      /tiny\.json: Unrecognized key: "extra"; accept the current figures/,
+      /tiny\.json: Unrecognized key: "extra"; accept the current figures.* --suite \S+ --baselines /,
     ],
   ];
 
@@ -167,8 +167,8 @@ describe('a gate that cannot judge', { timeout: TIMEOUT_MS }, () => {
 
   it.each([
     [
-      ['--baselines', 'FOLDER/none'],
-      /no baseline in .*none; accept the current figures: npm run gate -- accept --reason/,
+      ['--baselines', 'FOLDER/no ne', '--only', 'tiny'],
+      /no baseline in .*no ne; accept the current figures: npm run gate -- accept --reason '…' --suite \S+ --baselines '\S+no ne' --only tiny/,
     ],
     [['--suite', 'FOLDER/typo'], /typo\.ts: gate: found 'getP99'; accepted: .*, did you mean 'getP99Ms'\?/],
     [['--suite', 'FOLDER/none'], /--suite: found no scenario in '.*none'/],

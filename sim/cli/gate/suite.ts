@@ -17,6 +17,8 @@ import { type RunOptions, requireKnown } from '../options.ts';
 import { type PlannedSession, planSession, runTrials, type SessionTrials } from '../session.ts';
 import { printShard } from '../tables.ts';
 
+export const DEFAULT_FOLDERS = { suite: 'scenarios/gate', baselines: 'reports/baseline' };
+
 /** Options that gate and accept share. */
 export interface SuiteOptions extends Pick<RunOptions, 'out' | 'jobs' | 'cache' | 'shard' | 'json' | 'quiet'> {
   /** Folder of the suite's scenario files. */
