@@ -55,13 +55,8 @@ export function answerOf(card: Scorecard): Answer {
 function decisive(rows: readonly ScorecardRow[], card: Scorecard): ScorecardRow | undefined {
   const { fitness } = card;
   const missedBy = ({ figure }: ScorecardRow) => fitness.unfit.filter(({ missed }) => missed.includes(figure)).length;
-  // Too few seeds for what is asked must not hand the decision to a cost, in which doing nothing wins.
-  const isOpen = ({ figure, cells, unit }: ScorecardRow) => {
-    const means = cells.flatMap(({ rankedBy }) => rankedBy ?? []);
-    const least = Math.min(...means);
-    const margin = unit === 'fraction' ? SHARE_WITHIN : least * TIE_WITHIN;
-    return fitness.asked.includes(figure) && Math.max(...means) > least + margin;
-  };
+  // Too few seeds or too short a run for what is asked must not hand the decision to a cost, in which doing nothing wins.
+  const isOpen = (row: ScorecardRow) => differInAsked(row.cells, row, card) || noneFinished(row, card);
   const most = Math.max(0, ...rows.map(missedBy));
   const separates = (row: ScorecardRow) => {
     const failing = failingMore(row, card);
@@ -72,6 +67,23 @@ function decisive(rows: readonly ScorecardRow[], card: Scorecard): ScorecardRow 
     rows.find(({ cells }) => new Set(cells.map(({ mean }) => mean)).size > 1) ??
     rows[0]
   );
+}
+
+/** Whether this figure is asked for, and the means of these variants are too far apart for a tie. */
+export function differInAsked(
+  cells: readonly ScorecardCell[],
+  { figure, unit }: ScorecardRow,
+  card: Scorecard,
+): boolean {
+  const means = cells.flatMap(({ rankedBy }) => rankedBy ?? []);
+  const least = Math.min(...means);
+  const margin = unit === 'fraction' ? SHARE_WITHIN : least * TIE_WITHIN;
+  return card.fitness.asked.includes(figure) && Math.max(...means) > least + margin;
+}
+
+/** Whether this figure is asked for, and only a lower bound under every variant. */
+function noneFinished({ figure, cells }: ScorecardRow, { fitness }: Scorecard): boolean {
+  return fitness.asked.includes(figure) && cells.every(({ atLeast }) => atLeast);
 }
 
 /**
@@ -202,7 +214,8 @@ function verdictClaims(rows: readonly ScorecardRow[], { baseline }: Scorecard): 
 
 function undecided(row: ScorecardRow, card: Scorecard): string {
   const { unfit, fit } = card.fitness;
-  return `No clear winner over ${card.seeds.length} seeds: ${range(row, card.variants)}${fit.length === 0 ? `; no variant ${job(1, card)}` : describeUnfit(unfit)}`;
+  const advice = noneFinished(row, card) ? '; a longer duration may decide' : '';
+  return `No clear winner over ${card.seeds.length} seeds: ${range(row, card.variants)}${fit.length === 0 ? `; no variant ${job(1, card)}` : describeUnfit(unfit)}${advice}`;
 }
 
 function describeUnfit(unfit: Scorecard['fitness']['unfit']): string {

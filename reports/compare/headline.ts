@@ -83,7 +83,8 @@ export function headlineFigures(records: readonly RunRecord[], limit = 4): strin
   const chosen = new Set(
     [...first.scenario.slo, ...expected].map(({ figure }) => figure).filter((key) => informative.has(key)),
   );
-  for (const key of askedFigures(records)) if (informative.has(key)) chosen.add(key);
+  // Equal lower bounds say that no variant finished.
+  for (const key of askedFigures(records)) if (informative.has(key) || first.figures[key]?.atLeast) chosen.add(key);
   for (const pattern of askedFirst(records)) {
     const match = directed.find(
       ([key, figure]) => informative.has(key) && (pattern.test(key) || pattern.test(figure.label)),

@@ -1,5 +1,6 @@
 import seedrandom from 'seedrandom';
 import { expect, it } from 'vitest';
+import { mapValues } from '../../sim/collections.ts';
 import { comparisonJunit } from '../export/junit.ts';
 import { comparing, cutShort, type Values } from '../testdata/comparing.ts';
 import { answeringRow, answerOf } from './answer.ts';
@@ -14,7 +15,10 @@ function race(getP99Ms: Values, more: Parameters<typeof comparing>[1] = {}) {
 }
 
 function raceIn(...measured: Parameters<typeof comparing>) {
-  const { comparison, records } = comparing(...measured);
+  return raceOf(comparing(...measured));
+}
+
+function raceOf({ comparison, records }: ReturnType<typeof comparing>) {
   const ran: Record<string, number> = {};
   for (let round: Round = { variants: comparison.variants, seeds: LOOKS[0].seeds }; ; ) {
     for (const variant of round.variants) ran[variant] = round.seeds;
@@ -83,6 +87,29 @@ it('spends no further seeds on two lower bounds', () => {
   const ran = records.filter(({ seed }) => seed <= 4);
   expect(nextRound(scorecard(four, ran))).toMatchObject({ variants: ['a', 'b'] });
   expect(nextRound(scorecard(four, cutShort(ran, 'a', 'b')))).toBeUndefined();
+});
+
+it.each([
+  ['runs on until the faster one wins', 20, [], 10, ['a']],
+  ['stops if they tie', 10.01, [], 4, ['a', 'b']],
+  ['stops if both meet an objective', 20, [{ figure: 'timeToBalanceMs', max: 30 }], 4, ['a', 'b']],
+])('with only two variants that finish, %s', (_what, b, slo, seeds, best) => {
+  const timeToBalanceMs = mapValues({ a: 10, b, c: 50, d: 50, e: 50 }, (ms) => Array(10).fill(ms));
+  const { comparison, records } = comparing({ timeToBalanceMs }, { answeredBy: ['timeToBalanceMs'], slo });
+  expect(raceOf({ comparison, records: cutShort(records, 'c', 'd', 'e') })).toMatchObject({ ran: { b: seeds }, best });
+});
+
+it('stops if no variant finishes its moves, and lets no latency decide instead', () => {
+  const both = (value: number) => ({ a: Array(10).fill(value), b: Array(10).fill(value) });
+  const getP99Ms = { a: around(20), b: around(80) };
+  const { comparison, records } = comparing({ getP99Ms, timeToBalanceMs: both(17), bytesMovedOverLeast: both(0.5) });
+  for (const record of records) {
+    Object.assign(record, { variant: { ...record.variant, settings: { rebalancer: record.variant.name } } });
+    Object.assign(record.figures['timeToBalanceMs'] ?? {}, { atLeast: true });
+  }
+  const { ran, sentence } = raceOf({ comparison, records });
+  expect(ran).toEqual({ a: 4, b: 4 });
+  expect(sentence).toMatch(/^No clear winner .*time to balance is ≥.17.ms .*a longer duration may decide$/);
 });
 
 it('takes the mean over fewer seeds for no difference in a figure that is the same on every seed', () => {

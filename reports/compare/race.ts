@@ -1,4 +1,4 @@
-import { answeringRow, FEW } from './answer.ts';
+import { answeringRow, differInAsked, FEW } from './answer.ts';
 import { LOOKS } from './certainty.ts';
 import { formatSome, inSentence, shorten } from './format.ts';
 import { cellOf, rank, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
@@ -92,8 +92,11 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
   if (row.tooLittle.includes(cell.variant) || row.tooLittle.includes(rival.variant)) return true;
   // A lower bound never wins.
   if (cell.atLeast && rival.atLeast) return true;
-  // The answer then names all that did their job.
-  if (!asksForRank(card)) return card.fitness.isBeyondChance && card.fitness.fit.length <= FEW;
+  if (!asksForRank(card)) {
+    // The answer then names all that did their job.
+    const { isBeyondChance, fit } = card.fitness;
+    return isBeyondChance && fit.length <= FEW && isGoodEnough(cell, rival, row, card);
+  }
   const { low = null, high = null } = cell.difference?.relative ?? {};
   return (
     row.unit !== 'fraction' &&
@@ -102,6 +105,11 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
     high !== null &&
     Math.max(-low, high) <= NEGLIGIBLE
   );
+}
+
+/** Only an objective says how much of an asked figure is enough: a variant that takes twice as long has also finished. */
+function isGoodEnough(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
+  return card.slos.some(({ figure }) => figure === row.figure) || !differInAsked([cell, rival], row, card);
 }
 
 function isDisqualified(cell: ScorecardCell, card: Scorecard): boolean {

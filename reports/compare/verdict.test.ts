@@ -249,7 +249,7 @@ describe('failures', () => {
       broken: true,
     });
     expect(failures(scorecard(comparison, records))[0]).toMatch(
-      /^I1 is violated, no acknowledged write is missing: under p2c on seeds 1 and 2/,
+      /^I1 is violated under p2c on seeds 1 and 2.*\. The rule: no acknowledged write is missing/,
     );
   });
 });
@@ -380,7 +380,7 @@ describe('a difference to a lower bound', () => {
     const asked = records.map((record) => ({ ...record, scenario: { ...record.scenario, answeredBy: ['getP99Ms'] } }));
     const answerWith = (...bounds: string[]) => answerOf(scorecard(comparison, cutShort(asked, ...bounds))).sentence;
     expect(answerWith('base')).toMatch(/^Use head.* for base$/);
-    expect(answerWith('base', 'head')).toMatch(/^No clear winner.*; no variant did what was asked$/);
+    expect(answerWith('base', 'head')).toMatch(/^No clear winner.*; no variant did what was asked; a longer duration/);
   });
 
   it('has an open interval in the verdict', () => {

@@ -142,7 +142,7 @@ function violations(card: Scorecard, kind: 'correctness' | 'liveness'): Failure[
   return [...groupBy(violated, ({ id }) => id)].map(([id, under]) => {
     const detail = under.find((check) => check.detail !== '')?.detail;
     const where = under.map((check) => `${shorten(check.variant)} on ${formatSeeds(check.violatedSeeds)}`);
-    const sentence = `${shorten(id)} is violated, ${under[0]?.statement.replace(/\.$/, '') ?? ''}: under ${formatSome(where)}${detail ? ` (${shorten(detail, 200)})` : ''}`;
+    const sentence = `${shorten(id)} is violated under ${formatSome(where)}${detail ? ` (${shorten(detail, 200)})` : ''}. The rule: ${under[0]?.statement.replace(/\.$/, '') ?? ''}`;
     return { sentence, witness: under.find((check) => check.witness !== '')?.witness ?? '' };
   });
 }
