@@ -34,6 +34,7 @@ export function applyCommit(state: MetadataState, command: CommandOf<'object.com
 export function applyLoad(state: MetadataState, { objects }: CommandOf<'objects.load'>): CommandResult {
   const generation = state.revision;
   const refusedKeys: string[] = [];
+  state.objects.deferSorting();
   for (const [key, rows] of objects) {
     const blocks = rows.map(([id, partition, sizeBytes, checksum]) => ({ id, partition, sizeBytes, checksum }));
     const upload = { blocks, acked: rows.map((row) => row[4]) };

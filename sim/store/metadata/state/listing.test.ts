@@ -58,13 +58,14 @@ function itemsOf(page: Page): string[] {
 }
 
 describe('a listing', () => {
-  it('is the same, as is the snapshot, on a member that has listed before and on one that was restored', () => {
+  it('is the same, as is the snapshot, on a member that sorts its keys late and on one that was restored', () => {
     const request = { kind: 'object.list', prefix: '', delimiter: '', after: '', limit: 100 } as const;
     fc.assert(
       fc.property(fc.array(change, { maxLength: 80, size: 'max' }), (changes) => {
         const [running, restored] = [new MetadataMachine(options), new MetadataMachine(options)];
         changes.forEach((one, index) => {
           const command = commandOf({ ...one, key: one.key.slice(0, 2) }, index, index + 1);
+          if (index % 5 === 0) running.state.objects.deferSorting();
           restored.restore([...restored.snapshot()]);
           for (const machine of [running, restored]) machine.apply(index + 1, command);
           expect([...restored.snapshot()]).toEqual([...running.snapshot()]);

@@ -34,8 +34,7 @@ export class ObjectTable {
   readonly history: KeyHistory;
   /** Holds live keys, and keys with a retained past version. */
   readonly #slots = new Map<string, KeySlot>();
-  /** Made by the first listing: most runs have none. */
-  #keys: SortedKeys | undefined;
+  #keys: SortedKeys | undefined = new SortedKeys();
   #size = 0;
 
   constructor(bounds: HistoryBounds) {
@@ -48,6 +47,14 @@ export class ObjectTable {
 
   get(key: string): ObjectVersion | undefined {
     return this.#slots.get(key)?.live;
+  }
+
+  /**
+   * Leaves the sorting of keys to the next listing, which most runs never send. Only for a bulk fill: a real server would pause
+   * for most of a second for each million keys.
+   */
+  deferSorting(): void {
+    this.#keys = undefined;
   }
 
   set(version: ObjectVersion, atMs: number): void {
