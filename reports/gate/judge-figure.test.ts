@@ -54,7 +54,7 @@ describe('paired seeds', () => {
     expect(fewestSeeds(LEVEL)).toBe(11);
     expect(judge(base.slice(0, 10), by(50).slice(0, 10), PAIRED)).toMatchObject({
       judgement: 'cannot-judge',
-      note: '10 seeds are too few for a significant result; accepted: at least 11',
+      note: "10 seeds are too few for a significant result; accepted: at least 11, as the scenario's `seeds`",
     });
   });
 

@@ -90,7 +90,7 @@ export function fewestSeeds(level: number): number {
 function paired({ seeds, worse }: Samples, allowed: number, level: number): Verdict {
   if (seeds.length < fewestSeeds(level))
     return undecided(
-      `${seeds.length} seeds are too few for a significant result; accepted: at least ${fewestSeeds(level)}`,
+      `${seeds.length} seeds are too few for a significant result; accepted: at least ${fewestSeeds(level)}, as the scenario's \`seeds\``,
     );
   const { value, low, high } = meanWithInterval(worse);
   const exceeding = (sign: 1 | -1): number => signedRankUp(worse.map((difference) => sign * difference - allowed));

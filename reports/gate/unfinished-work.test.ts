@@ -50,7 +50,7 @@ it.each([
 it.each([
   [0, 200, 12, 'worse by at least 95 % (106 B → ≥ 206 B;'],
   [12, 200, 0, 'worse by at most 95 % (≥ 106 B → 206 B;'],
-  [12, 200, 12, 'worse by an unknown amount (≥ 106 B → ≥ 206 B;'],
+  [12, 200, 12, 'the difference is unknown (≥ 106 B → ≥ 206 B;'],
   [0, 200, 0, 'worse by 95 % (106 B → 206 B;'],
 ])('from 100 with %i lower bounds to %i with %i is %s', (before, value, now, words) => {
   const row = judged('band', measured(100, before), measured(value, now));

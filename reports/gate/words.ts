@@ -23,7 +23,7 @@ export function placeOf({ scenario, variant }: Pick<JudgedFigure, 'scenario' | '
 /** By how much it is worse, with the 95 % interval: `5.2 % [4.1, 6.3]`; in the unit where the baseline is 0. */
 export function describeWorse({ worse, base, unit, interval, baseAtLeast, headAtLeast }: JudgedFigure): string {
   if (worse === null || base === null || unit === null) return '';
-  if (baseAtLeast && headAtLeast) return 'an unknown amount';
+  if (baseAtLeast && headAtLeast) return 'unknown';
   const bound = headAtLeast ? 'at least ' : baseAtLeast ? 'at most ' : '';
   const show = (value: number): string => (base === 0 ? formatValue(value, unit) : percentOf(value, base));
   const range = interval === null ? '' : ` [${show(interval[0])}, ${show(interval[1])}]`;
@@ -53,7 +53,8 @@ export function describeFigure(row: JudgedFigure): string {
   const details = [values, describeChance(row), `allowed: ${describeAllowed(row)}`, row.note].filter(
     (part) => part !== '',
   );
-  return `${what}: ${row.judgement}, worse by ${describeWorse(row)} (${details.join('; ')})`;
+  const change = row.baseAtLeast && row.headAtLeast ? 'the difference is' : 'worse by';
+  return `${what}: ${row.judgement}, ${change} ${describeWorse(row)} (${details.join('; ')})`;
 }
 
 /** One sentence for a violated check, with its first occurrence and the replay command. */

@@ -34,7 +34,9 @@ async function accept(root: string, options: SuiteOptions & { readonly reason: s
   }
   const unacceptable = failingAlone(runs.map(suiteRun));
   if (unacceptable.length > 0)
-    throw new UserError(unacceptable.map((row) => `${describeFigure(row)}; accepting can't change that`).join('\n'));
+    throw new UserError(
+      unacceptable.map((row) => `${describeFigure(row)}; a new baseline can't change that`).join('\n'),
+    );
   const folder = resolve(root, options.baselines);
   const pending = [];
   for (const run of runs.map(suiteRun)) {
