@@ -47,8 +47,10 @@ export function answerOf(card: Scorecard): Answer {
   if (same?.length === card.variants.length) return { sentence: describeIdentical(same), best: [], claims: [] };
   if (card.seeds.length === 1)
     return { sentence: `One seed names no winner: ${range(row, card.variants)}`, best: [], claims: [] };
-  if (asksForRank(card)) return rankOfBaseline(rows, row, card);
-  return bestVariants(rows, row, card);
+  // Equal lower bounds are no shared first place.
+  const isRanked = asksForRank(card) && !noneFinished(row, card);
+  const answer = isRanked ? rankOfBaseline(rows, row, card) : bestVariants(rows, row, card);
+  return { ...answer, sentence: `${answer.sentence}${durationAdvice(card)}` };
 }
 
 /** The figure that separates the variants: the objective that most of them miss, or else the first in which any differ beyond chance. */
@@ -81,9 +83,22 @@ export function differInAsked(
   return card.fitness.asked.includes(figure) && Math.max(...means) > least + margin;
 }
 
-/** Whether this figure is asked for, and only a lower bound under every variant. */
+/** Whether this figure is asked for, no variant has an exact value of it, and no trial did its job. */
 function noneFinished({ figure, cells }: ScorecardRow, { fitness }: Scorecard): boolean {
-  return fitness.asked.includes(figure) && cells.every(({ atLeast }) => atLeast);
+  return (
+    fitness.asked.includes(figure) &&
+    cells.some(({ atLeast }) => atLeast) &&
+    cells.every(({ atLeast, mean }) => atLeast || mean === null) &&
+    fitness.unfit.every(({ failedShare }) => failedShare === 1)
+  );
+}
+
+/** Empty if every variant has already missed an objective. */
+function durationAdvice(card: Scorecard): string {
+  const mayHelp = card.fitness.unfit.some(({ missed }) => missed.length === 0);
+  return mayHelp && card.rows.some((row) => noneFinished(row, card))
+    ? '; none finished, so a longer duration may decide'
+    : '';
 }
 
 /**
@@ -214,8 +229,7 @@ function verdictClaims(rows: readonly ScorecardRow[], { baseline }: Scorecard): 
 
 function undecided(row: ScorecardRow, card: Scorecard): string {
   const { unfit, fit } = card.fitness;
-  const advice = noneFinished(row, card) ? '; a longer duration may decide' : '';
-  return `No clear winner over ${card.seeds.length} seeds: ${range(row, card.variants)}${fit.length === 0 ? `; no variant ${job(1, card)}` : describeUnfit(unfit)}${advice}`;
+  return `No clear winner over ${card.seeds.length} seeds: ${range(row, card.variants)}${fit.length === 0 ? `; no variant ${job(1, card)}` : describeUnfit(unfit)}`;
 }
 
 function describeUnfit(unfit: Scorecard['fitness']['unfit']): string {

@@ -26,11 +26,20 @@ export function isStillMigrating({ faults, figures, ledger, scenario }: RunRecor
   const { value, atLeast } = figures['bytesMoved'] ?? {};
   return (
     atLeast === true ||
-    (faults.length > 0 && sum(Object.values(ledger.movedBytes).flat()) < (1 - LATE_SHARE) * (value ?? 0)) ||
+    (faults.length > 0 && bytesMovedInTraffic(ledger) < (1 - LATE_SHARE) * (value ?? 0)) ||
     ledger.entries.some(
       ({ cause, endMs }) => (cause === 'join' || cause === 'drain') && (endMs === null || endMs > scenario.durationMs),
     )
   );
+}
+
+/** Whether data had to move, and none did before the traffic ended. */
+export function endsBeforeMoves(record: RunRecord): boolean {
+  return isStillMigrating(record) && bytesMovedInTraffic(record.ledger) === 0;
+}
+
+function bytesMovedInTraffic({ movedBytes }: RunRecord['ledger']): number {
+  return sum(Object.values(movedBytes).flat());
 }
 
 /** Policies that were chosen and did nothing, by their own rule: a sentence for each variant and reason. */

@@ -99,16 +99,20 @@ it.each([
   expect(raceOf({ comparison, records: cutShort(records, 'c', 'd', 'e') })).toMatchObject({ ran: { b: seeds }, best });
 });
 
-it('stops if no variant finishes its moves, and lets no latency decide instead', () => {
-  const both = (value: number) => ({ a: Array(10).fill(value), b: Array(10).fill(value) });
-  const getP99Ms = { a: around(20), b: around(80) };
-  const { comparison, records } = comparing({ getP99Ms, timeToBalanceMs: both(17), bytesMovedOverLeast: both(0.5) });
+it.each([{}, { own: ['a'] }])('stops if no variant finishes, and lets no latency decide instead: %j', (more) => {
+  const all = (value: number) => mapValues(getP99Ms, () => Array(10).fill(value));
+  const getP99Ms = { a: around(20), b: around(80), c: around(90) };
+  const { comparison, records } = comparing(
+    { getP99Ms, timeToBalanceMs: all(17), bytesMovedOverLeast: all(0.5) },
+    more,
+  );
   for (const record of records) {
     Object.assign(record, { variant: { ...record.variant, settings: { rebalancer: record.variant.name } } });
     Object.assign(record.figures['timeToBalanceMs'] ?? {}, { atLeast: true });
   }
-  const { ran, sentence } = raceOf({ comparison, records });
-  expect(ran).toEqual({ a: 4, b: 4 });
+  const { ran, sentence, card } = raceOf({ comparison, records });
+  expect(verdict(card).join('\n')).not.toMatch(/time to balance.*place 1/);
+  expect(ran).toEqual({ a: 4, b: 4, c: 4 });
   expect(sentence).toMatch(/^No clear winner .*time to balance is ≥.17.ms .*a longer duration may decide$/);
 });
 

@@ -3,7 +3,7 @@ import type { Comparison, Figure, RunRecord } from '../../sim/record/schema.ts';
 import { type AreApart, apartBeyondChance, ERROR, type Measured } from './certainty.ts';
 import { comparableValues, type WholeRunEvenness, wholeRunEvenness } from './evenness.ts';
 import { type Expectations, expectationsOf } from './expectations.ts';
-import { isStillMigrating } from './explanations.ts';
+import { endsBeforeMoves, isStillMigrating } from './explanations.ts';
 import { type CheckOutcome, checkOutcomes, type SloOutcome, sloOutcomes } from './failures.ts';
 import { FITNESS_ERROR, type Fitness, fitnessOf } from './fitness.ts';
 import { headlineFigures } from './headline.ts';
@@ -88,6 +88,8 @@ export interface Scorecard {
   readonly dropped: readonly string[];
   /** Variants under which repair or rebalancing outlasted the traffic, on any seed. */
   readonly stillMigrating: readonly string[];
+  /** Whether the traffic of every trial ended before any data had moved, although some had to. */
+  readonly endsBeforeMoves: boolean;
   readonly wholeRunEvenness: WholeRunEvenness;
   readonly rows: readonly ScorecardRow[];
   readonly fitness: Fitness;
@@ -130,6 +132,7 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
     isSequential: trials.isSequential,
     dropped: trials.dropped,
     stillMigrating: trials.variants.filter((variant) => trials.ran(variant).some(isStillMigrating)),
+    endsBeforeMoves: trials.ran().every(endsBeforeMoves),
     dataNodes,
     wholeRunEvenness: wholeRunEvenness(trials),
     rows: compareFigures(trials, eligible, pairsOf(trials, asksForOwn), error, fitness),

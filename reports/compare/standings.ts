@@ -57,6 +57,8 @@ function placeIn(row: ScorecardRow, { baseline, seeds, dropped, fitness }: Score
   const sampled = row.cells.filter(({ mean }) => mean !== null);
   if (!own || own.mean === null) return `${name} has no sample on ${what}`;
   const show = (cell: ScorecardCell) => formatValue(cell.mean, row.unit, cell.atLeast);
+  if (sampled.every(({ atLeast }) => atLeast))
+    return `On ${what}, ${name} has ${show(own)}; the end of the run cut it short under every variant, so no place is known`;
   const equals = sampled.filter(({ rankedBy }) => rankedBy === own.rankedBy).length - 1;
   const place = `place ${placeOf(own, row)} of ${sampled.length}`;
   const stands = `On ${what}, ${name} ${equals > 0 ? `shares ${place} with ${counted(equals, 'other')}` : `takes ${place}`}, ${show(own)}`;

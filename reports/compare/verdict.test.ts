@@ -274,9 +274,22 @@ describe('scorecard', () => {
   });
 });
 
+it('gives the value of a variant that is no part of a tie', () => {
+  const { comparison, records } = comparing({
+    a: [20, 20.2, 20, 20.2, 20.1],
+    b: [20.2, 20, 20.3, 20, 20.1],
+    c: [30, 30.1, 29.9, 30, 30],
+  });
+  expect(verdict(scorecard(comparison, records))[0]).toMatch(/is a tie: a and b lead.*; c has 30.ms$/);
+});
+
 describe('moves for a change of members', () => {
   /** Each variant's get p99 and the bytes that it moved, of 100 that a join needs; a lower bound if it is in `unfinished`. */
-  function joining(variants: Record<string, [p99: number, moved: number]>, unfinished: string[] = []) {
+  function joining(
+    variants: Record<string, [p99: number, moved: number]>,
+    unfinished: string[] = [],
+    bytesInTraffic = 200,
+  ) {
     const p99s = Object.entries(variants).map(([name, [ms]], i) => [
       name,
       [1, 2, 3, 4, 5, 6].map((s) => ms + s / (9 + i)),
@@ -288,7 +301,7 @@ describe('moves for a change of members', () => {
       const bound = { better: 'lower', ...(unfinished.includes(name) ? ({ atLeast: true } as const) : {}) } as const;
       return {
         ...record,
-        ledger: { ...record.ledger, leastBytes: 100 },
+        ledger: { ...record.ledger, leastBytes: 100, movedBytes: { join: [bytesInTraffic] } },
         figures: {
           ...record.figures,
           bytesMoved: { label: 'Bytes copied', unit: 'bytes', value: moved, ...bound },
@@ -315,6 +328,12 @@ describe('moves for a change of members', () => {
     expect(verdict(joining(variants, ['cut']))).toContainEqual(
       expect.stringContaining('outlasted the traffic under cut,'),
     );
+  });
+
+  it('are said to be missing from the latencies if none arrived during the traffic', () => {
+    const said = (bytes: number) => verdict(joining({ a: [20, 100], b: [30, 100] }, ['a', 'b'], bytes)).join();
+    expect(said(0)).toContain('The traffic ended before any repair or move');
+    expect(said(1)).toContain('outlasted the traffic under a and b');
   });
 
   it('warn of a winner that moved clearly less than is needed, and than a rival', () => {
@@ -380,7 +399,7 @@ describe('a difference to a lower bound', () => {
     const asked = records.map((record) => ({ ...record, scenario: { ...record.scenario, answeredBy: ['getP99Ms'] } }));
     const answerWith = (...bounds: string[]) => answerOf(scorecard(comparison, cutShort(asked, ...bounds))).sentence;
     expect(answerWith('base')).toMatch(/^Use head.* for base$/);
-    expect(answerWith('base', 'head')).toMatch(/^No clear winner.*; no variant did what was asked; a longer duration/);
+    expect(answerWith('base', 'head')).toMatch(/^No clear winner.*; no variant did what was asked; none finished/);
   });
 
   it('has an open interval in the verdict', () => {

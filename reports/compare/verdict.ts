@@ -32,7 +32,7 @@ export function verdict(card: Scorecard): string[] {
   if (card.variants.length === 1)
     return [...wrong, ...rows.map((row) => alone(row, card)), ...describeWholeRunEvenness(card)];
   // If all variants are identical, the answer says so already.
-  if (card.alike.some(({ length }) => length === card.variants.length)) return wrong;
+  if (card.alike.some(({ length }) => length === card.variants.length)) return [...wrong, ...describeUnfinished(card)];
   const notes = [
     ...card.alike.map(describeIdentical),
     ...describeUnfinished(card),
@@ -52,8 +52,12 @@ export function verdict(card: Scorecard): string[] {
 }
 
 /** The slowest mover would otherwise seem the gentlest. */
-function describeUnfinished({ stillMigrating }: Scorecard): string[] {
+function describeUnfinished({ stillMigrating, endsBeforeMoves }: Scorecard): string[] {
   if (stillMigrating.length === 0) return [];
+  if (endsBeforeMoves)
+    return [
+      'The traffic ended before any repair or move had arrived, so latencies do not show their cost. Try a longer duration: metadata waits replaceAfterMs before it replaces a node, and settleMs before it rebalances',
+    ];
   const names = formatSome(stillMigrating.map((variant) => shorten(variant)));
   return [`Repair or rebalancing outlasted the traffic under ${names}, so latencies do not show its whole cost`];
 }
@@ -323,7 +327,13 @@ function standing(row: ScorecardRow, card: Scorecard): string {
     difference.probability <= ERROR
       ? 'and their difference may be chance among so many comparisons'
       : `no significant difference between them ${seeds}`;
-  return `${opening}: ${formatList(row.leaders.map(name))} lead, ${between} (${name(leader)} ${mean(leader)}, ${name(lead.over)} ${mean(lead.over)}, apart by ${by})`;
+  // The tie is between the leaders only. The recommended variant may be one of the others.
+  const behind = row.cells.flatMap(({ variant, samples }) =>
+    samples === card.seeds.length && card.fitness.fit.includes(variant) && !row.leaders.includes(variant)
+      ? `${name(variant)} has ${mean(variant)}`
+      : [],
+  );
+  return `${opening}: ${formatList(row.leaders.map(name))} lead, ${between} (${name(leader)} ${mean(leader)}, ${name(lead.over)} ${mean(lead.over)}, apart by ${by})${behind.length === 0 ? '' : `; ${formatSome(behind)}`}`;
 }
 
 /** A difference whose whole interval is below this share is a tie. Any other may be large, hidden by too few seeds. */
