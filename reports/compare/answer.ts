@@ -47,9 +47,7 @@ export function answerOf(card: Scorecard): Answer {
   if (same?.length === card.variants.length) return { sentence: describeIdentical(same), best: [], claims: [] };
   if (card.seeds.length === 1)
     return { sentence: `One seed names no winner: ${range(row, card.variants)}`, best: [], claims: [] };
-  // Equal lower bounds are no shared first place.
-  const isRanked = asksForRank(card) && !noneFinished(row, card);
-  const answer = isRanked ? rankOfBaseline(rows, row, card) : bestVariants(rows, row, card);
+  const answer = asksForRank(card) ? rankOfBaseline(rows, row, card) : bestVariants(rows, row, card);
   return { ...answer, sentence: `${answer.sentence}${durationAdvice(card)}` };
 }
 

@@ -113,7 +113,7 @@ it.each([{}, { own: ['a'] }])('stops if no variant finishes, and lets no latency
   const { ran, sentence, card } = raceOf({ comparison, records });
   expect(verdict(card).join('\n')).not.toMatch(/time to balance.*place 1/);
   expect(ran).toEqual({ a: 4, b: 4, c: 4 });
-  expect(sentence).toMatch(/^No clear winner .*time to balance is ≥.17.ms .*a longer duration may decide$/);
+  expect(sentence).toMatch(/time to balance.* ≥.17.ms.* under every variant.*a longer duration may decide$/);
 });
 
 it('takes the mean over fewer seeds for no difference in a figure that is the same on every seed', () => {

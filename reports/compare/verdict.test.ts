@@ -334,6 +334,7 @@ describe('moves for a change of members', () => {
     const said = (bytes: number) => verdict(joining({ a: [20, 100], b: [30, 100] }, ['a', 'b'], bytes)).join();
     expect(said(0)).toContain('The traffic ended before any repair or move');
     expect(said(1)).toContain('outlasted the traffic under a and b');
+    expect(verdict(joining({ a: [20, 100] }, ['a'], 0)).join()).toContain('The traffic ended before');
   });
 
   it('warn of a winner that moved clearly less than is needed, and than a rival', () => {

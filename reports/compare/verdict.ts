@@ -30,7 +30,12 @@ export function verdict(card: Scorecard): string[] {
   );
   const rows = card.rows.filter((row) => row.headline !== null);
   if (card.variants.length === 1)
-    return [...wrong, ...rows.map((row) => alone(row, card)), ...describeWholeRunEvenness(card)];
+    return [
+      ...wrong,
+      ...rows.map((row) => alone(row, card)),
+      ...describeUnfinished(card),
+      ...describeWholeRunEvenness(card),
+    ];
   // If all variants are identical, the answer says so already.
   if (card.alike.some(({ length }) => length === card.variants.length)) return [...wrong, ...describeUnfinished(card)];
   const notes = [

@@ -155,6 +155,14 @@ describe('a gate that cannot judge', { timeout: TIMEOUT_MS }, () => {
     ],
   ];
 
+  it('has a baseline of other seeds, and names its own folders in the hint to accept', async () => {
+    const known = await readBaseline(folder, 'tiny');
+    if (known?.accepted[0] === undefined) expect.fail('no baseline');
+    const measurement = { ...known.measurement, seeds: known.measurement.seeds.map((seed) => seed + 1) };
+    await writeBaseline(folder, { ...known, measurement }, known.accepted[0], undefined);
+    expect((await gate()).stdout).toMatch(/baseline has seeds .* accept --reason '…' --suite \S+ --baselines /);
+  });
+
   it.each(bad)('has a baseline %s: exit code 2 at once, and the file as it was', async (_what, edit, complaint) => {
     const file = join(folder, 'tiny.json');
     const edited = edit(baseline);
