@@ -7,6 +7,7 @@ import { answeringRow, answerOf } from './answer.ts';
 import { LOOKS } from './certainty.ts';
 import { describeUndecided, nextRound, type Round } from './race.ts';
 import { scorecard } from './scorecard.ts';
+import { placeOf } from './standings.ts';
 import { verdict } from './verdict.ts';
 
 /** Races variants whose p99 on each seed is given. */
@@ -112,6 +113,8 @@ it.each([{}, { own: ['a'] }])('stops if no variant finishes, and lets no latency
   }
   const { ran, sentence, card } = raceOf({ comparison, records });
   expect(verdict(card).join('\n')).not.toMatch(/time to balance.*place 1/);
+  const row = answeringRow(card);
+  expect(row?.cells.map((cell) => placeOf(cell, row))).toEqual([null, null, null]);
   expect(ran).toEqual({ a: 4, b: 4, c: 4 });
   expect(sentence).toMatch(/time to balance.* ≥.17.ms.* under every variant.*a longer duration may decide$/);
 });

@@ -57,7 +57,7 @@ function placeIn(row: ScorecardRow, { baseline, seeds, dropped, fitness }: Score
   const sampled = row.cells.filter(({ mean }) => mean !== null);
   if (!own || own.mean === null) return `${name} has no sample on ${what}`;
   const show = (cell: ScorecardCell) => formatValue(cell.mean, row.unit, cell.atLeast);
-  if (sampled.every(({ atLeast }) => atLeast))
+  if (placeOf(own, row) === null)
     return `On ${what}, ${name} has ${show(own)}; the end of the run cut it short under every variant, so no place is known`;
   const equals = sampled.filter(({ rankedBy }) => rankedBy === own.rankedBy).length - 1;
   const place = `place ${placeOf(own, row)} of ${sampled.length}`;
@@ -106,9 +106,9 @@ export function remarkOn(variant: string, { fitness, dropped, rows }: Scorecard)
   return [why, seeds === undefined ? '' : counted(seeds, 'seed')].filter(Boolean).join(', ');
 }
 
-/** Equal means share a place. */
+/** Equal means share a place. There are no places if all means are lower bounds. */
 export function placeOf({ rankedBy: own }: ScorecardCell, { cells, better }: ScorecardRow): number | null {
-  if (own === null) return null;
+  if (own === null || cells.every(({ atLeast, mean }) => atLeast || mean === null)) return null;
   const others = cells.flatMap(({ rankedBy }) => rankedBy ?? []);
   return 1 + others.filter((other) => (better === 'lower' ? other < own : other > own)).length;
 }
