@@ -80,6 +80,22 @@ it('gives bytes and time of an unfinished repair as lower bounds', async () => {
   expect(cut['timeToFullRedundancyMs']?.value).toBeGreaterThan(3_000);
 });
 
+const crash = { kind: 'crash', target: 'data-1', at: '2s' } as const;
+
+it('gives the time to balance as a lower bound if a node is replaced only after the traffic', async () => {
+  const { figures } = await trialWith([crash], '10s', {});
+  expect(figures['timeToBalanceMs']).toMatchObject({ value: 8_000, atLeast: true });
+});
+
+it.each([
+  [crash, '40s'],
+  [{ kind: 'add-nodes', target: 'data-7', at: '2s' }, '3.5s'],
+] as const)('lets no harmless fault shorten the time to balance of %j', async (fault, at) => {
+  const timeOf = async (...faults: typeof changes) => (await trialWith(faults, '90s', {})).figures['timeToBalanceMs'];
+  const harmless = { kind: 'slow-disk', target: 'data-2', factor: 1.1, at, duration: '100ms' } as const;
+  expect(await timeOf(fault, harmless)).toEqual(await timeOf(fault));
+});
+
 it('allows a join the bytes that were written since it began', async () => {
   const turnover = vi.spyOn(PartitionBytes.prototype, 'turnover');
   onTestFinished(() => turnover.mockRestore());

@@ -10,7 +10,7 @@ import { type FaultRecord, type Figure, MOVE_CAUSES, type MoveCause, type RunRec
 import { timeToBalanceMs } from './time-to-balance.ts';
 
 /** Inputs of the figures: most of the finished record, and what it does not hold. */
-export interface Measured extends Pick<RunRecord, 'operations' | 'phases' | 'imbalance' | 'ledger'> {
+export interface Measured extends Pick<RunRecord, 'operations' | 'phases' | 'imbalance' | 'ledger' | 'durability'> {
   readonly durationMs: number;
   readonly warmupMs: number;
   readonly buckets: Buckets;

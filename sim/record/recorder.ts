@@ -187,7 +187,7 @@ export class Recorder {
     const runState = runStateOf({ ...span, all: operations[0], deadlineMs: this.#input.deadlineMs });
     const measuredFromMs = this.buckets.startMs(Math.ceil(scenario.warmupMs / this.buckets.widthMs));
     const measured = {
-      ...{ ...span, runState, operations, phases, imbalance, ledger, redundancy, elections },
+      ...{ ...span, runState, operations, phases, imbalance, ledger, durability, redundancy, elections },
       track: this.#operations.track,
       wholeRun: wholeRun(this.#nodeSeries.map((series) => series.total(this.#endMs - measuredFromMs))),
       hasThinBuckets: this.#hasThinBuckets,

@@ -26,6 +26,8 @@ function waited(
       toAndFroBytes: 0,
       leastBytes: null,
     },
+    movedBytes: () => 0,
+    ...underReplicated(),
     buckets: new Buckets(10_000, 1_000),
     durationMs: 10_000,
     migrating: [],
@@ -34,6 +36,12 @@ function waited(
     ownedPeakToMean: null,
     ...more,
   } satisfies BalanceInput);
+}
+
+function underReplicated(...spans: [startMs: number, endMs: number | null, peakPartitions: number][]) {
+  const level = 'under-replicated' as const;
+  const listed = spans.map(([startMs, endMs, peakPartitions]) => ({ level, startMs, endMs, peakPartitions }));
+  return { durability: { underReplicated: [], unavailable: [], lost: [], spans: listed } };
 }
 
 const even = Array<number>(10).fill(1);
@@ -90,6 +98,28 @@ it.each([
   ['ends though a repair starts after the traffic', { move: { ...late, cause: 'repair' } }, 3_000],
 ] as const)('%s', (_, more, expected) => {
   expect(waited([2_000], [0, 0, 0, 5, 5, 0, 0, 0, 0, 0], filled, more)).toEqual(expected);
+});
+
+it.each([
+  ['a node that was cut off', underReplicated([4_000, 70_000, 9]), 5, { atLeast: 8_000 }],
+  ['the only partition', underReplicated([2_000, null, 1]), 5, { atLeast: 8_000 }],
+  ['one late write', underReplicated([9_900, 11_000, 1]), 5, 0],
+  ['a node that missed nothing', underReplicated([2_000, 11_000, 9]), 0, 0],
+])('judges a repair after the traffic, of %s', (_, loss, bytes, expected) => {
+  expect(waited([2_000], still, even, { ...loss, cause: 'repair', movedBytes: () => bytes })).toEqual(expected);
+});
+
+const during = (...buckets: number[]) => ({ migrating: still.map((_, i) => buckets.includes(i)) });
+
+it.each([
+  ['the first if its repair was still to come', 'repair', underReplicated([1_000, 8_000, 9]), 7_000],
+  ['the first if its join was still to come', 'join', during(1, 2, 3, 4, 5, 6, 7), 7_000],
+  ['the second if it lost the redundancy', 'repair', underReplicated([4_000, 8_000, 9]), 4_000],
+  ['the second if the first needed no repair', 'repair', underReplicated([1_000, 4_500, 9], [6_000, 8_000, 9]), 4_000],
+  ['the second if it is the join', 'join', during(4, 5, 6, 7), 4_000],
+  ['the second if the first join moved nothing', 'join', during(1, 2, 3, 5, 6, 7), 4_000],
+] as const)('of two faults before any move, counts from %s', (_, cause, more, expected) => {
+  expect(waited([1_000, 4_000], still.with(7, 5), even, { cause, ...more })).toBe(expected);
 });
 
 it('ends after a change of weights when the map is even, though the disks are not cleaned yet', () => {

@@ -1,6 +1,8 @@
+import { sum } from 'simple-statistics';
 import type { Buckets } from './buckets.ts';
 import type { Measured } from './figures.ts';
 import type { AtLeast } from './recovery.ts';
+import { roundTime } from './round.ts';
 import type { MoveCause } from './schema.ts';
 
 /** Imbalance counts as undisturbed up to this share above its level before the first fault; the HDFS balancer, too, leaves 10 %. */
@@ -13,6 +15,8 @@ export type BalanceInput = Pick<
   Measured,
   | 'imbalance'
   | 'ledger'
+  | 'movedBytes'
+  | 'durability'
   | 'faults'
   | 'buckets'
   | 'durationMs'
@@ -23,8 +27,8 @@ export type BalanceInput = Pick<
 >;
 
 /**
- * Longest time in ms from a join, a drain or another fault until the last bytes that moved after it have arrived; a fault during these moves
- * extends the time. A lower bound if a move, join or drain is unfinished at the end of the run, or if stored bytes are still as uneven as the faults left them.
+ * Longest time in ms from a join, a drain or another fault until the last bytes that moved after it have arrived; a fault before or during these moves
+ * extends the time. A lower bound if a move, repair, join or drain is unfinished at the end of the traffic, or if stored bytes are still as uneven as the faults left them.
  * 0 if nothing had to move; null without faults, or if nothing was stored before.
  */
 export function timeToBalanceMs(run: BalanceInput): number | AtLeast | null {
@@ -49,8 +53,10 @@ export function timeToBalanceMs(run: BalanceInput): number | AtLeast | null {
     const last = arrived.slice(from, to).lastIndexOf(true);
     if (last >= 0) longestMs = Math.max(longestMs, buckets.startMs(from + last + 1) - sinceMs);
     if (to > from) moving = last >= 0 && (from + last + 1 === to || run.migrating[to - 1] === true);
+    moving ||= next !== undefined && (awaitsRepair(run, next) || awaitsMigration(run, to));
   }
-  if (outlastsTraffic(run)) return { atLeast: Math.max(longestMs, durationMs - sinceMs) };
+  if (outlastsTraffic(run) || awaitsRepair(run, durationMs))
+    return { atLeast: Math.max(longestMs, durationMs - sinceMs) };
   const levels = imbalance.storedPeakToMean.map((level) => level ?? usual);
   const most = levels.slice(firstBucket).reduce((a, b) => Math.max(a, b), usual);
   const limit = Math.max(usual * (1 + BAND), most - EVENED * (most - usual));
@@ -78,6 +84,31 @@ export function timeToBalanceMs(run: BalanceInput): number | AtLeast | null {
 /** Whether bytes arrived in any of these series, bucket by bucket. */
 function arrivals(series: readonly (readonly number[] | undefined)[], buckets: Buckets): boolean[] {
   return Array.from({ length: buckets.count }, (_, i) => series.some((bytes) => (bytes?.[i] ?? 0) > 0));
+}
+
+/** Whether redundancy was lost before this time and repaired after it. Metadata waits before it replaces a node, so nothing may be moving yet. */
+function awaitsRepair(
+  { durability, faults, ledger, buckets, durationMs, movedBytes }: BalanceInput,
+  atMs: number,
+): boolean {
+  const loss = durability.spans.find(
+    ({ level, startMs, endMs }) =>
+      level === 'under-replicated' && startMs < roundTime(atMs) && atMs < (endMs ?? Infinity),
+  );
+  if (loss === undefined) return false;
+  // One write can leave a replica behind without any fault.
+  if (loss.peakPartitions === 1 && !faults.some(({ startMs }) => roundTime(startMs) === loss.startMs)) return false;
+  const series = ledger.movedBytes['repair'] ?? [];
+  const endMs = loss.endMs ?? Infinity;
+  if (endMs > durationMs && movedBytes(['repair']) > sum(series)) return true;
+  return atMs < durationMs && sum(series.slice(buckets.at(atMs), buckets.at(endMs) + 1)) > 0;
+}
+
+/** Whether a join or drain had begun before this bucket, and moved bytes in it or later. */
+function awaitsMigration({ ledger, buckets, migrating }: BalanceInput, bucket: number): boolean {
+  const { join, drain } = ledger.movedBytes;
+  const next = arrivals([join, drain], buckets).indexOf(true, bucket);
+  return next >= 0 && migrating[bucket - 1] === true && migrating.slice(bucket, next).every(Boolean);
 }
 
 /** Whether a move was under way when the traffic ended, or a further wave of moves was still to come. */
