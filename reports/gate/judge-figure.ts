@@ -87,11 +87,15 @@ export function fewestSeeds(level: number): number {
   return Math.ceil(-Math.log2(level));
 }
 
+/** Why a paired test can't judge with so few seeds; undefined if it can. */
+export function tooFewSeeds(seeds: number, level: number): string | undefined {
+  if (seeds >= fewestSeeds(level)) return undefined;
+  return `${seeds} seeds are too few for a significant result; accepted: at least ${fewestSeeds(level)}, as the scenario's \`seeds\``;
+}
+
 function paired({ seeds, worse }: Samples, allowed: number, level: number): Verdict {
-  if (seeds.length < fewestSeeds(level))
-    return undecided(
-      `${seeds.length} seeds are too few for a significant result; accepted: at least ${fewestSeeds(level)}, as the scenario's \`seeds\``,
-    );
+  const refusal = tooFewSeeds(seeds.length, level);
+  if (refusal !== undefined) return undecided(refusal);
   const { value, low, high } = meanWithInterval(worse);
   const exceeding = (sign: 1 | -1): number => signedRankUp(worse.map((difference) => sign * difference - allowed));
   const chance = exceeding(1);

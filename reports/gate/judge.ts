@@ -1,4 +1,5 @@
-import { levelOf, undecided } from './judge-figure.ts';
+import { sum } from 'simple-statistics';
+import { levelOf, tooFewSeeds, undecided } from './judge-figure.ts';
 import { lengthMismatch, type MeasuredVariant, type Measurement } from './measurement.ts';
 import type { Policies } from './policy.ts';
 import type { JudgedFigure } from './result.ts';
@@ -29,12 +30,28 @@ export function judge(cases: readonly Case[]): readonly JudgedFigure[] {
 
 /** The significance level of each test, corrected for the number of paired figures. */
 export function levelFor(cases: readonly Case[]): number {
-  return levelOf(cases.reduce((sum, each) => sum + pairedFigures(each), 0));
+  return levelOf(sum(cases.map(({ head, policies }) => pairedFigures(policies) * Object.keys(head.variants).length)));
 }
 
-function pairedFigures({ head, policies }: Case): number {
-  const paired = Object.values(policies).filter(({ kind }) => kind === 'paired').length;
-  return paired * Object.keys(head.variants).length;
+function pairedFigures(policies: Policies): number {
+  return Object.values(policies).filter(({ kind }) => kind === 'paired').length;
+}
+
+/** A scenario that has not run yet. */
+interface Planned {
+  readonly scenario: string;
+  readonly policies: Policies;
+  readonly variants: number;
+  readonly seeds: number;
+}
+
+/** A sentence for each scenario that {@link judge} would refuse for its number of seeds. */
+export function lackOfSeeds(suite: readonly Planned[]): string[] {
+  const level = levelOf(sum(suite.map(({ policies, variants }) => pairedFigures(policies) * variants)));
+  return suite.flatMap(({ scenario, policies, seeds }) => {
+    const refusal = pairedFigures(policies) > 0 ? tooFewSeeds(seeds, level) : undefined;
+    return refusal === undefined ? [] : `${scenario} can't be judged: ${refusal}`;
+  });
 }
 
 /** Judges one scenario at the significance level from {@link levelFor}. */

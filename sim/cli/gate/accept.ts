@@ -2,14 +2,14 @@ import { userInfo } from 'node:os';
 import { resolve } from 'node:path';
 import { Command } from 'commander';
 import { readBaseline, writeBaseline } from '../../../reports/gate/baseline.ts';
-import { judge } from '../../../reports/gate/judge.ts';
+import { judge, lackOfSeeds } from '../../../reports/gate/judge.ts';
 import type { JudgedFigure } from '../../../reports/gate/result.ts';
 import { failingAlone } from '../../../reports/gate/suite.ts';
 import { describeFigure, describeViolation } from '../../../reports/gate/words.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { exitCodeOf } from '../failure.ts';
-import { planSuite, runSuite, type SuiteOptions, suiteRun } from './suite.ts';
+import { planSuite, runSuite, type Suite, type SuiteOptions, suiteRun } from './suite.ts';
 
 export function acceptCommand(): Command {
   return new Command('accept')
@@ -24,7 +24,9 @@ export function acceptCommand(): Command {
 }
 
 async function accept(root: string, options: SuiteOptions & { readonly reason: string }): Promise<void> {
-  const runs = await runSuite(root, await planSuite(root, options), options);
+  const suite = await planSuite(root, options);
+  requireSeeds(suite);
+  const runs = await runSuite(root, suite, options);
   if (runs === undefined) return;
   const violations = runs.flatMap((run) => run.violations);
   if (violations.length > 0) {
@@ -55,6 +57,19 @@ async function accept(root: string, options: SuiteOptions & { readonly reason: s
     };
     process.stdout.write(`${placeOf(root, await writeBaseline(folder, run, accepted, earlier))}\n`);
   }
+}
+
+/** @throws UserError if a scenario has too few seeds for its paired policies */
+function requireSeeds({ sessions }: Suite): void {
+  const lines = lackOfSeeds(
+    sessions.map(({ loaded: { scenario }, variants, seeds }) => ({
+      scenario: scenario.name,
+      policies: scenario.gate,
+      variants: variants.length,
+      seeds: seeds.length,
+    })),
+  );
+  if (lines.length > 0) throw new UserError(lines.join('\n'));
 }
 
 /** @throws UserError if a figure with a ratchet got worse */

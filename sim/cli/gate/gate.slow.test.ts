@@ -80,6 +80,27 @@ describe('evenkeel gate', { timeout: TIMEOUT_MS }, () => {
     expect(code).toBe(1);
   });
 
+  it('refuses to accept too few seeds before it runs them', async () => {
+    const paired = { kind: 'paired', worsePercent: 5 } as const;
+    const few = { ...TINY, name: 'few', seeds: 7, gate: { getP50Ms: paired, getP99Ms: paired } };
+    const suite = await writeSuite(join(folder, 'few'), few, TINY);
+    const out = join(folder, 'never');
+    const { code, stderr } = await evenkeel(
+      'gate',
+      'accept',
+      '--reason',
+      'x',
+      '--suite',
+      suite,
+      '--baselines',
+      out,
+      '--out',
+      out,
+    );
+    expect(stderr).toMatch(/few can't be judged: 7 seeds are too few.*at least 8/);
+    expect([code, stderr.includes('tiny'), existsSync(out)]).toEqual([2, false, false]);
+  });
+
   it('accepts the current figures, with the reason, the author and what moved', async () => {
     await rewrite(0.5);
     expect((await gate('accept', '--reason', 'it must be so')).code).toBe(0);
