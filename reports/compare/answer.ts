@@ -82,7 +82,7 @@ export function differInAsked(
 }
 
 /** Whether this figure is asked for, no variant has an exact value of it, and no trial did its job. */
-function noneFinished({ figure, cells }: ScorecardRow, { fitness }: Scorecard): boolean {
+export function noneFinished({ figure, cells }: ScorecardRow, { fitness }: Scorecard): boolean {
   return (
     fitness.asked.includes(figure) &&
     cells.some(({ atLeast }) => atLeast) &&

@@ -119,6 +119,23 @@ it.each([{}, { own: ['a'] }])('stops if no variant finishes, and lets no latency
   expect(sentence).toMatch(/time to balance.* ≥.17.ms.* under every variant.*a longer duration may decide$/);
 });
 
+it('stops if no variant finishes, though a latency is asked for first', () => {
+  const getP99Ms = { a: around(20, 'a'), b: around(20, 'b'), c: around(80) };
+  const timeToBalanceMs = mapValues(getP99Ms, () => Array(10).fill(17));
+  const { comparison, records } = comparing(
+    { getP99Ms, timeToBalanceMs },
+    { answeredBy: ['getP99Ms', 'timeToBalanceMs'] },
+  );
+  for (const { figures } of records) Object.assign(figures['timeToBalanceMs'] ?? {}, { atLeast: true });
+  const { ran, best, sentence } = raceOf({ comparison, records });
+  expect([ran, best]).toEqual([{ a: 4, b: 4, c: 4 }, []]);
+  expect(sentence).toMatch(/a longer duration may decide$/);
+});
+
+it('spends no further seeds on a variant without samples', () => {
+  expect(race({ a: around(20), b: around(80), c: Array(10).fill(null) })).toMatchObject({ ran: { a: 4 }, best: ['a'] });
+});
+
 it('takes the mean over fewer seeds for no difference in a figure that is the same on every seed', () => {
   const getP99Ms = { a: around(20, 'a'), b: around(20, 'b'), far: around(80) };
   const putP99Ms = { a: times(1), b: times(1), far: times(1) };

@@ -1,4 +1,4 @@
-import { answeringRow, differInAsked, FEW } from './answer.ts';
+import { answeringRow, differInAsked, FEW, noneFinished } from './answer.ts';
 import { LOOKS } from './certainty.ts';
 import { formatSome, inSentence, shorten } from './format.ts';
 import { cellOf, rank, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
@@ -92,7 +92,11 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
   if (row.tooLittle.includes(cell.variant) || row.tooLittle.includes(rival.variant)) return true;
   // A lower bound never wins.
   if (cell.atLeast && rival.atLeast) return true;
+  // A variant without a sample cannot lead. If the figure is asked for, more seeds may still show that it fails beyond chance.
+  if (cell.samples === 0 && (!card.fitness.asked.includes(row.figure) || card.fitness.fit.length === 0)) return true;
   if (!asksForRank(card)) {
+    // No variant can be recommended any more, whichever figure decides.
+    if (card.rows.some((asked) => noneFinished(asked, card))) return true;
     // The answer then names all that did their job.
     const { isBeyondChance, fit } = card.fitness;
     return isBeyondChance && fit.length <= FEW && isGoodEnough(cell, rival, row, card);
