@@ -66,3 +66,18 @@ it('answers by busy time instead, and labels a value over the whole run', () => 
     'cov, over the whole run',
   ]);
 });
+
+it.each([
+  ['peakToMean', 1.2, 1.25, []],
+  ['peakToMean', 1.78, 1.81, ['about 1.8 at this duration and rate']],
+  ['peakToMean', 1.45, 1.2, ['1.2 under thirteen but 1.45 under twelve, so this figure favours thirteen']],
+  ['getP99Ms', 1.78, 1.81, []],
+])('asked for %s, says what chance alone gives if that is much or unequal: %d and %d', (asked, one, other, said) => {
+  const randomPeakToMean = { twelve: tenSeeds(one, one), thirteen: tenSeeds(other, other) };
+  const { comparison, records } = comparing(
+    { peakToMean, randomPeakToMean, getP99Ms: peakToMean },
+    { answeredBy: [asked] },
+  );
+  const sentences = verdict(scorecard(comparison, records));
+  expect(sentences.flatMap((sentence) => /^Chance alone.* mean of (.*)/.exec(sentence)?.[1] ?? [])).toEqual(said);
+});

@@ -1,5 +1,5 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { formatSome, shorten } from './format.ts';
+import { formatNumber, formatSome, shorten } from './format.ts';
 import type { Scorecard } from './scorecard.ts';
 import type { Trials } from './trials.ts';
 
@@ -44,7 +44,36 @@ export function hasUnequalObjective({ wholeRunEvenness, slos }: Scorecard): bool
   return wholeRunEvenness.isLeftOut && slos.some(({ figure }) => FIGURES.includes(figure));
 }
 
-export function describeWholeRunEvenness(card: Scorecard): string[] {
+/** What a reader must know of how the evenness of requests was measured. */
+export function describeEvenness(card: Scorecard): string[] {
+  return [...describeWholeRun(card), ...describeChance(card)];
+}
+
+/** A peak to mean that a reader would take for a hot node. */
+const HIGH_BY_CHANCE = 1.5;
+
+/** Beyond this factor between variants, chance favours one of them. */
+const UNEQUAL_CHANCE = 1.1;
+
+/** With few requests per node in a time bucket, one node is always far ahead. */
+function describeChance({ rows }: Scorecard): string[] {
+  if (!rows.some(({ figure, headline }) => figure === 'peakToMean' && headline !== null)) return [];
+  const levels = (rows.find(({ figure }) => figure === 'randomPeakToMean')?.cells ?? [])
+    .flatMap(({ variant, rankedBy: level }) => (level === null ? [] : { name: shorten(variant), level }))
+    .sort((a, b) => a.level - b.level);
+  const [low, high] = [levels[0], levels.at(-1)];
+  if (low === undefined || high === undefined) return [];
+  const opening = 'Chance alone gives a requests peak to mean of';
+  if (high.level > UNEQUAL_CHANCE * low.level)
+    return [
+      `${opening} ${formatNumber(low.level)} under ${low.name} but ${formatNumber(high.level)} under ${high.name}, so this figure favours ${low.name}`,
+    ];
+  return high.level < HIGH_BY_CHANCE
+    ? []
+    : [`${opening} about ${formatNumber(high.level, 2)} at this duration and rate`];
+}
+
+function describeWholeRun(card: Scorecard): string[] {
   const { variants, isLeftOut } = card.wholeRunEvenness;
   if (isLeftOut) {
     const names = formatSome(variants.map((name) => shorten(name)));

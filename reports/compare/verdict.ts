@@ -1,7 +1,7 @@
 import { groupBy } from '../../sim/collections.ts';
 import type { Figure } from '../../sim/record/schema.ts';
 import { ERROR } from './certainty.ts';
-import { describeWholeRunEvenness } from './evenness.ts';
+import { describeEvenness } from './evenness.ts';
 import { describeUnmet } from './expectations.ts';
 import { metThroughout, type SloOutcome, sloKey } from './failures.ts';
 import {
@@ -30,18 +30,13 @@ export function verdict(card: Scorecard): string[] {
   );
   const rows = card.rows.filter((row) => row.headline !== null);
   if (card.variants.length === 1)
-    return [
-      ...wrong,
-      ...rows.map((row) => alone(row, card)),
-      ...describeUnfinished(card),
-      ...describeWholeRunEvenness(card),
-    ];
+    return [...wrong, ...rows.map((row) => alone(row, card)), ...describeUnfinished(card), ...describeEvenness(card)];
   // If all variants are identical, the answer says so already.
   if (card.alike.some(({ length }) => length === card.variants.length)) return [...wrong, ...describeUnfinished(card)];
   const notes = [
     ...card.alike.map(describeIdentical),
     ...describeUnfinished(card),
-    ...describeWholeRunEvenness(card),
+    ...describeEvenness(card),
     ...describeOpenObjectives(card),
     ...describeDropped(card),
   ];

@@ -1,6 +1,6 @@
 import pc from 'picocolors';
 import { answerOf } from '../../reports/compare/answer.ts';
-import { describeWholeRunEvenness } from '../../reports/compare/evenness.ts';
+import { describeEvenness } from '../../reports/compare/evenness.ts';
 import {
   closedLoopWarning,
   comparesRebalancers,
@@ -31,7 +31,7 @@ import type { SessionResult, SessionTrials } from './session.ts';
 export function printFigures(root: string, result: SessionResult): void {
   const card = scorecard(result.comparison, result.records);
   process.stdout.write(`${pc.bold(wrapped(answerOf(card).sentence))}\n`);
-  for (const sentence of describeWholeRunEvenness(card)) process.stdout.write(`${wrapped(`- ${sentence}`)}\n`);
+  for (const sentence of describeEvenness(card)) process.stdout.write(`${wrapped(`- ${sentence}`)}\n`);
   print(root, result, card, (cell, row) => formatMean(cell, row.unit));
 }
 
@@ -130,7 +130,7 @@ function sideBySide(card: Scorecard, show: Show): string {
 }
 
 /** Many variants, the best first, a line each; the intervals are on the page. */
-function rankingTable({ scenario, baseline }: Scorecard, { figures, order }: Standings, show: Show): string {
+function rankingTable({ scenario, baseline, dropped }: Scorecard, { figures, order }: Standings, show: Show): string {
   const colours = { better: pc.green, worse: pc.red, different: pc.yellow, unsure: pc.reset };
   const lines = order.map((variant) => {
     const cells = figures.flatMap((row) =>
@@ -139,9 +139,13 @@ function rankingTable({ scenario, baseline }: Scorecard, { figures, order }: Sta
         .map((cell) => colours[cell.judgement](show(cell, row).replace('\n', '  ').replace(/ \[.*/, ''))),
     );
     const name = variant === baseline ? `${variant} (baseline)` : variant;
-    return [name, ...cells].map((text) => (variant === baseline ? pc.inverse(text) : text));
+    const seeds = dropped.length > 0 && figures[0] ? [`${cellOf(figures[0], variant)?.trials}`] : [];
+    return [name, ...seeds, ...cells].map((text) => (variant === baseline ? pc.inverse(text) : text));
   });
-  return compactTable([scenario, ...figures.map(({ label }) => label)], lines);
+  return compactTable(
+    [scenario, ...(dropped.length > 0 ? ['Seeds'] : []), ...figures.map(({ label }) => label)],
+    lines,
+  );
 }
 
 /** The answers to operators who asked for the status, the plan or a key's trace, on the first seed of each variant. */
