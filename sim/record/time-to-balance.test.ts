@@ -105,6 +105,7 @@ it.each([
   ['the only partition', underReplicated([2_000, null, 1]), 5, { atLeast: 8_000 }],
   ['one late write', underReplicated([9_900, 11_000, 1]), 5, 0],
   ['a node that missed nothing', underReplicated([2_000, 11_000, 9]), 0, 0],
+  ['a node that was still down at the end of the run', underReplicated([2_000, null, 9]), 0, { atLeast: 0 }],
 ])('judges a repair after the traffic, of %s', (_, loss, bytes, expected) => {
   expect(waited([2_000], still, even, { ...loss, cause: 'repair', movedBytes: () => bytes })).toEqual(expected);
 });
@@ -120,6 +121,22 @@ it.each([
   ['the second if the first join moved nothing', 'join', during(1, 2, 3, 5, 6, 7), 4_000],
 ] as const)('of two faults before any move, counts from %s', (_, cause, more, expected) => {
   expect(waited([1_000, 4_000], still.with(7, 5), even, { cause, ...more })).toBe(expected);
+});
+
+it.each([
+  ['the second if the first ended without a repair', 4_500, null, 4_000],
+  ['the first if its node was back but still behind', 3_500, 5_000, 7_000],
+  ['the first if it outlasted the second', 6_000, 5_000, 7_000],
+  ['the first if it lasted until the repair', 7_500, null, 7_000],
+])('of two outages that overlap, counts from %s', (_, firstEndMs, secondEndMs, expected) => {
+  const crash = { kind: 'crash', line: '', targets: [], effects: 1 };
+  const faults = [
+    { ...crash, startMs: 1_000, endMs: firstEndMs },
+    { ...crash, startMs: 4_000, endMs: secondEndMs },
+  ];
+  expect(waited([], still.with(7, 5), even, { cause: 'repair', faults, ...underReplicated([1_000, 8_000, 9]) })).toBe(
+    expected,
+  );
 });
 
 it('ends after a change of weights when the map is even, though the disks are not cleaned yet', () => {

@@ -53,10 +53,12 @@ export function timeToBalanceMs(run: BalanceInput): number | AtLeast | null {
     const last = arrived.slice(from, to).lastIndexOf(true);
     if (last >= 0) longestMs = Math.max(longestMs, buckets.startMs(from + last + 1) - sinceMs);
     if (to > from) moving = last >= 0 && (from + last + 1 === to || run.migrating[to - 1] === true);
-    moving ||= next !== undefined && (awaitsRepair(run, next) || awaitsMigration(run, to));
+    moving ||= next !== undefined && (awaitsRepair(run, sinceMs, next) || awaitsMigration(run, to));
   }
-  if (outlastsTraffic(run) || awaitsRepair(run, durationMs))
+  if (outlastsTraffic(run) || nextRepairMs(run, durationMs) !== undefined)
     return { atLeast: Math.max(longestMs, durationMs - sinceMs) };
+  // The run ended before it was known whether a repair would follow.
+  if (lossAt(run, durationMs)?.endMs === null) return { atLeast: longestMs };
   const levels = imbalance.storedPeakToMean.map((level) => level ?? usual);
   const most = levels.slice(firstBucket).reduce((a, b) => Math.max(a, b), usual);
   const limit = Math.max(usual * (1 + BAND), most - EVENED * (most - usual));
@@ -86,22 +88,45 @@ function arrivals(series: readonly (readonly number[] | undefined)[], buckets: B
   return Array.from({ length: buckets.count }, (_, i) => series.some((bytes) => (bytes?.[i] ?? 0) > 0));
 }
 
-/** Whether redundancy was lost before this time and repaired after it. Metadata waits before it replaces a node, so nothing may be moving yet. */
-function awaitsRepair(
-  { durability, faults, ledger, buckets, durationMs, movedBytes }: BalanceInput,
-  atMs: number,
-): boolean {
-  const loss = durability.spans.find(
-    ({ level, startMs, endMs }) =>
-      level === 'under-replicated' && startMs < roundTime(atMs) && atMs < (endMs ?? Infinity),
+/** The loss of redundancy that began before this time and ended after it. */
+function lossAt({ durability, faults }: BalanceInput, atMs: number) {
+  return durability.spans.find(
+    ({ level, startMs, endMs, peakPartitions }) =>
+      level === 'under-replicated' &&
+      startMs < roundTime(atMs) &&
+      atMs < (endMs ?? Infinity) &&
+      // One write can leave a replica behind without any fault.
+      (peakPartitions > 1 || faults.some((fault) => roundTime(fault.startMs) === startMs)),
   );
-  if (loss === undefined) return false;
-  // One write can leave a replica behind without any fault.
-  if (loss.peakPartitions === 1 && !faults.some(({ startMs }) => roundTime(startMs) === loss.startMs)) return false;
+}
+
+/** When bytes next arrived to repair the loss at this time: the end of the traffic if they came later, undefined if none came. */
+function nextRepairMs(run: BalanceInput, atMs: number): number | undefined {
+  const { ledger, buckets, durationMs } = run;
+  const loss = lossAt(run, atMs);
+  if (loss === undefined) return undefined;
   const series = ledger.movedBytes['repair'] ?? [];
   const endMs = loss.endMs ?? Infinity;
-  if (endMs > durationMs && movedBytes(['repair']) > sum(series)) return true;
-  return atMs < durationMs && sum(series.slice(buckets.at(atMs), buckets.at(endMs) + 1)) > 0;
+  const next = atMs < durationMs ? arrivals([series], buckets).indexOf(true, buckets.at(atMs)) : -1;
+  if (next >= 0 && next <= buckets.at(endMs)) return buckets.startMs(next);
+  return endMs > durationMs && run.movedBytes(['repair']) > sum(series) ? durationMs : undefined;
+}
+
+/** Whether a fault since `sinceMs` still waited for its repair when the fault at `nextMs` began. Metadata waits before it replaces a node. */
+function awaitsRepair(run: BalanceInput, sinceMs: number, nextMs: number): boolean {
+  const loss = lossAt(run, nextMs);
+  const repairMs = nextRepairMs(run, nextMs);
+  if (loss === undefined || repairMs === undefined) return false;
+  const lastEndMs = (faults: BalanceInput['faults']) => Math.max(...faults.map(({ endMs }) => endMs ?? Infinity));
+  const causes = run.faults.filter(
+    ({ kind, startMs }) =>
+      startMs >= sinceMs && startMs < nextMs && (kind === 'crash' || roundTime(startMs) <= loss.startMs),
+  );
+  const endMs = lastEndMs(causes);
+  const nextEndMs = lastEndMs(run.faults.filter(({ startMs }) => startMs === nextMs));
+  // If they ended without a repair while the next fault went on, the repair is for that one.
+  const isSuperseded = nextMs <= endMs && endMs < Math.min(repairMs, nextEndMs);
+  return causes.length > 0 && !isSuperseded;
 }
 
 /** Whether a join or drain had begun before this bucket, and moved bytes in it or later. */
