@@ -132,8 +132,9 @@ it('stops if no variant finishes, though a latency is asked for first', () => {
   expect(sentence).toMatch(/a longer duration may decide$/);
 });
 
-it('spends no further seeds on a variant without samples', () => {
-  expect(race({ a: around(20), b: around(80), c: Array(10).fill(null) })).toMatchObject({ ran: { a: 4 }, best: ['a'] });
+it('lets a variant win that has no sample on the first seeds', () => {
+  const c = around(5).map((ms, i) => (i < 4 ? null : ms));
+  expect(race({ a: around(20), b: around(80), c }).best).toEqual(['c']);
 });
 
 it('takes the mean over fewer seeds for no difference in a figure that is the same on every seed', () => {
@@ -159,6 +160,11 @@ it('does not blame the limit of seeds for an interrupted race, or for a variant 
   const finished = records.filter(({ seed }) => seed <= 7);
   expect(describeUndecided(scorecard({ ...comparison, sequential: true }, finished))).toEqual([]);
   expect(describeUndecided(race({ a: around(20), b: Array(10).fill(null) }).card)).toEqual([]);
+});
+
+it('does not blame the limit of seeds for equal values', () => {
+  const { ran, card } = race({ a: around(20), b: around(20), far: around(80) });
+  expect([ran['b'], describeUndecided(card)]).toEqual([10, []]);
 });
 
 it('spends no further seeds on a variant that did less than is needed', () => {

@@ -44,7 +44,9 @@ export function describeUndecided(card: Scorecard): string[] {
   // A race that could go on was interrupted.
   if (row === undefined || !card.isSequential || nextRound(card) !== undefined) return [];
   const { rival, open } = stateOfRace(row, card);
-  const others = open.filter(({ samples }) => samples > 0).map(({ variant }) => shorten(variant));
+  const differs = ({ mean, least, most }: ScorecardCell) =>
+    mean !== rival?.mean || least !== rival.least || most !== rival.most;
+  const others = open.filter((cell) => cell.samples > 0 && differs(cell)).map(({ variant }) => shorten(variant));
   if (rival === undefined || rival.samples === 0 || others.length === 0) return [];
   return [
     `The limit of ${card.seeds.length} seeds was reached before ${shorten(rival.variant)} differed significantly from ${formatSome(others)} in ${inSentence(row.label)}`,
@@ -92,8 +94,6 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
   if (row.tooLittle.includes(cell.variant) || row.tooLittle.includes(rival.variant)) return true;
   // A lower bound never wins.
   if (cell.atLeast && rival.atLeast) return true;
-  // A variant without a sample cannot lead. If the figure is asked for, more seeds may still show that it fails beyond chance.
-  if (cell.samples === 0 && (!card.fitness.asked.includes(row.figure) || card.fitness.fit.length === 0)) return true;
   if (!asksForRank(card)) {
     // No variant can be recommended any more, whichever figure decides.
     if (card.rows.some((asked) => noneFinished(asked, card))) return true;
