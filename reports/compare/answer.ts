@@ -1,4 +1,4 @@
-import { hasUnequalObjective } from './evenness.ts';
+import { chanceWarning, hasUnequalObjective } from './evenness.ts';
 import { metThroughout, sloKey } from './failures.ts';
 import { formatList, formatPercent, formatSome, formatValue, inSentence, shorten } from './format.ts';
 import { movedTooLittle } from './rebalancing.ts';
@@ -184,7 +184,7 @@ function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sc
       ? `No variant ${job(1, card)}; nearest ${best.length === 1 ? 'comes' : 'come'} ${namesOf(best, 'and')}: `
       : `Use ${namesOf(best, 'or')}${areSame ? ', the same event by event' : ''}: `;
   return {
-    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${formatMean(against, row.unit)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${failureWarning(row, best, card)}${movesWarning(best, card)}${alsoFit}${alsoFast}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}${describeUnfit(unlucky)}`,
+    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${formatMean(against, row.unit)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${failureWarning(row, best, card)}${chanceWarning(row.figure, best, against?.variant, card)}${movesWarning(best, card)}${alsoFit}${alsoFast}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}${describeUnfit(unlucky)}`,
     best: fit.length === 0 ? [] : best,
     claims: [...known.values()],
   };

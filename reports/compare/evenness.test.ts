@@ -70,7 +70,7 @@ it('answers by busy time instead, and labels a value over the whole run', () => 
 it.each([
   ['peakToMean', 1.2, 1.25, []],
   ['peakToMean', 1.78, 1.81, ['about 1.8 at this duration and rate']],
-  ['peakToMean', 1.45, 1.2, ['1.2 under thirteen but 1.45 under twelve, so this figure favours thirteen']],
+  ['peakToMean', 1.45, 1.2, ['1.2 under thirteen but 1.45 under twelve, so this figure may favour thirteen']],
   ['getP99Ms', 1.78, 1.81, []],
 ])('asked for %s, says what chance alone gives if that is much or unequal: %d and %d', (asked, one, other, said) => {
   const randomPeakToMean = { twelve: tenSeeds(one, one), thirteen: tenSeeds(other, other) };
@@ -80,4 +80,28 @@ it.each([
   );
   const sentences = verdict(scorecard(comparison, records));
   expect(sentences.flatMap((sentence) => /^Chance alone.* mean of (.*)/.exec(sentence)?.[1] ?? [])).toEqual(said);
+});
+
+it.each([
+  [1.4, true],
+  [2, false],
+  [2.5, false],
+])('warns in the answer only if chance favours the winner: %d against 2', (level, warns) => {
+  const randomPeakToMean = { twelve: tenSeeds(2, 2), thirteen: tenSeeds(level, level) };
+  const { comparison, records } = comparing({ peakToMean, randomPeakToMean }, { answeredBy: ['peakToMean'] });
+  const { best, sentence } = answerOf(scorecard(comparison, records));
+  expect([best, sentence.includes('but chance alone')]).toEqual([['thirteen'], warns]);
+});
+
+it('answers by busy time if the asked evenness was not measured alike', () => {
+  const worstPeakToMean = { twelve: BUCKETS, thirteen: WHOLE_RUN };
+  const busyPeakToMean = { twelve: tenSeeds(1.1, 1.12), thirteen: tenSeeds(1.5, 1.6) };
+  const { comparison, records } = comparing(
+    { peakToMean, worstPeakToMean, busyPeakToMean },
+    { answeredBy: ['peakToMean'] },
+  );
+  expect([headlineFigures(records), answerOf(scorecard(comparison, records)).best]).toEqual([
+    ['busyPeakToMean'],
+    ['twelve'],
+  ]);
 });

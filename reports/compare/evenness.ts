@@ -55,22 +55,42 @@ const HIGH_BY_CHANCE = 1.5;
 /** Beyond this factor between variants, chance favours one of them. */
 const UNEQUAL_CHANCE = 1.1;
 
-/** With few requests per node in a time bucket, one node is always far ahead. */
-function describeChance({ rows }: Scorecard): string[] {
-  if (!rows.some(({ figure, headline }) => figure === 'peakToMean' && headline !== null)) return [];
-  const levels = (rows.find(({ figure }) => figure === 'randomPeakToMean')?.cells ?? [])
-    .flatMap(({ variant, rankedBy: level }) => (level === null ? [] : { name: shorten(variant), level }))
+/** The peak to mean of pure chance under each variant, the lowest first. With few requests per node, one node is always far ahead. */
+function chanceLevels({ rows }: Scorecard) {
+  return (rows.find(({ figure }) => figure === 'randomPeakToMean')?.cells ?? [])
+    .flatMap(({ variant, rankedBy: level }) =>
+      level === null ? [] : { variant, level, text: `${formatNumber(level)} under ${shorten(variant)}` },
+    )
     .sort((a, b) => a.level - b.level);
+}
+
+function describeChance(card: Scorecard): string[] {
+  const levels = chanceLevels(card);
   const [low, high] = [levels[0], levels.at(-1)];
-  if (low === undefined || high === undefined) return [];
+  const isShown = card.rows.some(({ figure, headline }) => figure === 'peakToMean' && headline !== null);
+  if (!isShown || low === undefined || high === undefined) return [];
   const opening = 'Chance alone gives a requests peak to mean of';
   if (high.level > UNEQUAL_CHANCE * low.level)
-    return [
-      `${opening} ${formatNumber(low.level)} under ${low.name} but ${formatNumber(high.level)} under ${high.name}, so this figure favours ${low.name}`,
-    ];
-  return high.level < HIGH_BY_CHANCE
-    ? []
-    : [`${opening} about ${formatNumber(high.level, 2)} at this duration and rate`];
+    return [`${opening} ${low.text} but ${high.text}, so this figure may favour ${shorten(low.variant)}`];
+  if (high.level < HIGH_BY_CHANCE) return [];
+  const level = card.wholeRunEvenness.isLeftOut
+    ? high.text
+    : `about ${formatNumber(high.level, 2)} at this duration and rate`;
+  return [`${opening} ${level}`];
+}
+
+/** The end of an answer whose winner may look more even than the loser only because it has more requests per node. */
+export function chanceWarning(
+  figure: string,
+  best: readonly string[],
+  loser: string | undefined,
+  card: Scorecard,
+): string {
+  const levels = FIGURES.includes(figure) ? chanceLevels(card) : [];
+  const ours = levels.find(({ variant }) => best.includes(variant));
+  const theirs = levels.find(({ variant }) => variant === loser);
+  if (ours === undefined || theirs === undefined || theirs.level <= UNEQUAL_CHANCE * ours.level) return '';
+  return `; but chance alone gives a peak to mean of ${ours.text} and ${theirs.text}, so also compare busyPeakToMean`;
 }
 
 function describeWholeRun(card: Scorecard): string[] {

@@ -55,6 +55,11 @@ function hidesUnevenWork(record: RunRecord): boolean {
   return record.faults.length === 0 && figureIn(record, 'busyPeakToMean') > 1.25 * figureIn(record, 'peakToMean');
 }
 
+/** Busy time is measured alike under all variants, but older records lack it. */
+function standIn(records: readonly RunRecord[], figure: string): string {
+  return records.every(({ figures }) => figures['busyPeakToMean']) ? 'busyPeakToMean' : figure;
+}
+
 function figureIn({ figures }: RunRecord, name: string): number {
   return figures[name]?.value ?? 0;
 }
@@ -69,7 +74,10 @@ export function headlineFigures(records: readonly RunRecord[], limit = 4): strin
   const [first] = records;
   if (first === undefined) return [];
   const { answeredBy } = first.scenario;
-  if (answeredBy !== undefined) return answeredBy.filter((figure) => records.some((record) => record.figures[figure]));
+  if (answeredBy !== undefined) {
+    const named = answeredBy.flatMap((figure) => (isComparable(records, figure) ? figure : standIn(records, figure)));
+    return [...new Set(named)].filter((figure) => records.some((record) => record.figures[figure]));
+  }
   const directed = Object.entries(first.figures).filter(
     ([key, figure]) => figure.better !== 'neither' && isComparable(records, key),
   );

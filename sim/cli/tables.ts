@@ -32,7 +32,7 @@ export function printFigures(root: string, result: SessionResult): void {
   const card = scorecard(result.comparison, result.records);
   process.stdout.write(`${pc.bold(wrapped(answerOf(card).sentence))}\n`);
   for (const sentence of describeEvenness(card)) process.stdout.write(`${wrapped(`- ${sentence}`)}\n`);
-  print(root, result, card, (cell, row) => formatMean(cell, row.unit));
+  print(root, result, card, mean);
 }
 
 /** Columns of a terminal that most people have. */
@@ -49,7 +49,7 @@ export function printScorecard(root: string, result: SessionResult): void {
     ...(card.parting === null ? [] : [card.parting]),
   ])
     if (sentence !== answer) process.stdout.write(`${wrapped(`- ${sentence}`)}\n`);
-  print(root, result, card, (cell, row) => `${formatMean(cell, row.unit)}${difference(cell, row)}`);
+  print(root, result, card, (cell, row) => `${mean(cell, row)}${difference(cell, row)}`);
 }
 
 /** A shard has no verdict, which needs all shards. */
@@ -172,6 +172,11 @@ function standstillsIn(result: SessionResult): string[] {
 
 function legend(hasIntervals: boolean): string {
   return `~ may be chance, given the number of comparisons${hasIntervals ? '; [ ] is the 95 % interval of one comparison alone' : ''}.`;
+}
+
+function mean(cell: ScorecardCell, row: ScorecardRow): string {
+  const isPartial = cell.samples > 0 && cell.samples < cell.trials;
+  return `${formatMean(cell, row.unit)}${isPartial ? ` (${cell.samples} of ${cell.trials} seeds)` : ''}`;
 }
 
 function difference(cell: ScorecardCell, row: ScorecardRow): string {
