@@ -119,14 +119,15 @@ function unlimitedAvailability({ rows, slos }: Scorecard): ScorecardRow | undefi
   return slos.some(isAvailability) ? undefined : rows.find(isAvailability);
 }
 
-/** A warning where a variant that is recommended for its latency answers fewer requests than another. */
+/** A warning where a recommended variant answers fewer requests than another. */
 function failureWarning(row: ScorecardRow, best: readonly string[], card: Scorecard): string {
   const availability = unlimitedAvailability(card);
-  if (availability === undefined || !/P\d+Ms$/.test(row.figure)) return '';
+  if (availability === undefined || availability === row) return '';
   const ours = cellOf(availability, ranked(availability, best).at(-1));
   const theirs = cellOf(availability, ranked(availability, card.variants)[0]);
   if (ours?.rankedBy == null || theirs?.rankedBy == null || theirs.rankedBy - ours.rankedBy <= SHARE_WITHIN) return '';
-  return `; but ${shorten(ours.variant)} fails more requests, which latencies leave out: availability ${formatMean(ours, availability.unit)} against ${formatMean(theirs, availability.unit)} for ${shorten(theirs.variant)}`;
+  const hidden = /P\d+Ms$/.test(row.figure) ? ', which latencies leave out' : '';
+  return `; but ${shorten(ours.variant)} fails more requests${hidden}: availability ${formatMean(ours, availability.unit)} against ${formatMean(theirs, availability.unit)} for ${shorten(theirs.variant)}`;
 }
 
 /** A warning where one of these variants may be fast or cheap only because it stopped early. */

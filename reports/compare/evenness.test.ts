@@ -105,3 +105,11 @@ it('answers by busy time if the asked evenness was not measured alike', () => {
     ['twelve'],
   ]);
 });
+
+it('says if the most even variant fails more requests', () => {
+  const availability = { twelve: tenSeeds(1, 1), thirteen: tenSeeds(0.9, 1) };
+  const { comparison, records } = comparing({ peakToMean, availability }, { answeredBy: ['peakToMean'] });
+  expect(answerOf(scorecard(comparison, records)).sentence).toMatch(
+    /^Use thirteen.*fails more requests: availability 95.%/,
+  );
+});
