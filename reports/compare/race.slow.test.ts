@@ -202,6 +202,19 @@ it('stops many variants that miss the objective at the first look', () => {
   expect(sentence).toMatch(/place 1 of 10.*better than 4; 5 missed an objective and stopped early/);
 });
 
+it.each([
+  ['stops those that are as hopeless as the baseline', 20, {}, 4],
+  ['runs them on if the leader is near', 330, {}, 10],
+  ['runs them on around a custom algorithm', 20, { own: ['v0'] }, 10],
+])('in a ranking without an objective, %s', (_what, leaderMs, more, seeds) => {
+  const slow = Array.from({ length: 13 }, (_, i) => [
+    `v${i}`,
+    Array.from({ length: 10 }, (_, seed) => 500 + 40 * ((i + seed) % 3) + i),
+  ]);
+  const { ran, best } = race({ ...Object.fromEntries(slow), fast: around(leaderMs) }, more);
+  expect([ran['v1'], best]).toEqual([seeds, ['fast']]);
+});
+
 it('stops them too if the baseline is one of them', () => {
   const means = [200, 20, 30, 40, 50, 60, 300, 400, 500, 600, 700, 800, 900, 210];
   const { ran } = race(Object.fromEntries(means.map((mean) => [`v${mean}`, around(mean)])), { slo });

@@ -63,11 +63,27 @@ function stateOfRace(row: ScorecardRow, card: Scorecard) {
 
 /** A close loser runs on: seeds differ in how hard they are, so its mean over fewer seeds could look better than its rival's. */
 function isOut(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
-  const [low, high] = row.better === 'lower' ? [rival.most, cell.least] : [cell.most, rival.least];
-  const isFarBehind = low !== null && high !== null && low < high;
+  const hasLost = (isFarBehind(cell, rival, row) && beats(rival, cell, row)) || bothTrailLeader(cell, rival, row, card);
   const staysIn =
     isFit(cell, card) && (!isFit(rival, card) || skippedHardSeed(cell, card) || winsOtherFigure(cell, rival, card));
-  return isDisqualified(cell, card) || (isFarBehind && beats(rival, cell, row) && !staysIn);
+  return isDisqualified(cell, card) || (hasLost && !staysIn);
+}
+
+/** Whether its best seed is worse than the other's worst, by more than this factor. */
+function isFarBehind(cell: ScorecardCell, other: ScorecardCell, { better }: ScorecardRow, factor = 1): boolean {
+  const [low, high] = better === 'lower' ? [other.most, cell.least] : [cell.most, other.least];
+  return low !== null && high !== null && low * factor < high;
+}
+
+/** A ranking tests only differences to the baseline, so the gap to the leader must be plain without a test. */
+const HOPELESS = 2;
+
+/** Which of two similar and hopeless variants is worse is not worth seeds, unless the baseline is a custom algorithm. */
+function bothTrailLeader(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
+  const leader = cellOf(row, row.leaders[0]);
+  if (card.asksForOwn || leader === undefined || leader.atLeast || cell.samples < FEWEST_SEEDS) return false;
+  const overlap = !isFarBehind(cell, rival, row) && !isFarBehind(rival, cell, row);
+  return overlap && [cell, rival].every((each) => isFarBehind(each, leader, row, HOPELESS));
 }
 
 /** Whether another variant first missed an objective on a seed that this one has not run. It may have met the objective by luck. */
