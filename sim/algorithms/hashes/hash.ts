@@ -205,20 +205,11 @@ export function crc32c(bytes: Uint8Array, seed = 0, start = 0, end = bytes.lengt
   let i = start;
   if (end - start >= LEAST_VIEW_BYTES) {
     const view = new DataView(bytes.buffer, bytes.byteOffset, end);
-    for (; i < body; i += 8) crc = crc32cWord(view.getInt32(i + 4, true), view.getInt32(i, true), crc) | 0;
+    for (; i < body; i += 8)
+      crc = fourSlices(4, crc ^ view.getInt32(i, true)) ^ fourSlices(0, view.getInt32(i + 4, true));
   }
-  for (; i < body; i += 8) {
-    crc ^= byteAt(bytes, i) | (byteAt(bytes, i + 1) << 8) | (byteAt(bytes, i + 2) << 16) | (byteAt(bytes, i + 3) << 24);
-    crc =
-      slice(slices, 0x700 | (crc & 0xff)) ^
-      slice(slices, 0x600 | ((crc >>> 8) & 0xff)) ^
-      slice(slices, 0x500 | ((crc >>> 16) & 0xff)) ^
-      slice(slices, 0x400 | (crc >>> 24)) ^
-      slice(slices, 0x300 | byteAt(bytes, i + 4)) ^
-      slice(slices, 0x200 | byteAt(bytes, i + 5)) ^
-      slice(slices, 0x100 | byteAt(bytes, i + 6)) ^
-      slice(slices, byteAt(bytes, i + 7));
-  }
+  for (; i < body; i += 8)
+    crc = fourSlices(4, crc ^ littleEndian32(bytes, i)) ^ fourSlices(0, littleEndian32(bytes, i + 4));
   for (; i < end; i++) crc = slice(slices, (crc ^ byteAt(bytes, i)) & 0xff) ^ (crc >>> 8);
   return ~crc >>> 0;
 }
@@ -230,17 +221,18 @@ export function crc32c(bytes: Uint8Array, seed = 0, start = 0, end = bytes.lengt
  * Source: Intel SSE4.2, `crc32q`.
  */
 export function crc32cWord(high: number, low: number, register: number): number {
-  const crc = register ^ low;
+  return (fourSlices(4, register ^ low) ^ fourSlices(0, high)) >>> 0;
+}
+
+/** The remainder of four bytes that `zeros` zero bytes follow. Half a step, because V8 does not inline a whole one. */
+function fourSlices(zeros: number, word: number): number {
+  const tables = slices;
+  const first = zeros << 8;
   return (
-    (slice(slices, 0x700 | (crc & 0xff)) ^
-      slice(slices, 0x600 | ((crc >>> 8) & 0xff)) ^
-      slice(slices, 0x500 | ((crc >>> 16) & 0xff)) ^
-      slice(slices, 0x400 | (crc >>> 24)) ^
-      slice(slices, 0x300 | (high & 0xff)) ^
-      slice(slices, 0x200 | ((high >>> 8) & 0xff)) ^
-      slice(slices, 0x100 | ((high >>> 16) & 0xff)) ^
-      slice(slices, high >>> 24)) >>>
-    0
+    (tables[first + 0x300 + (word & 0xff)] ?? 0) ^
+    (tables[first + 0x200 + ((word >>> 8) & 0xff)] ?? 0) ^
+    (tables[first + 0x100 + ((word >>> 16) & 0xff)] ?? 0) ^
+    (tables[first + (word >>> 24)] ?? 0)
   );
 }
 

@@ -116,5 +116,5 @@ function inOrder(log: BlockLog): BlockEntry[] {
   for (const inventory of log.index.inventories()) {
     for (const entry of inventory.entries.values()) entries.push(entry);
   }
-  return entries.sort((a, b) => comparePositions(positionOf(a), positionOf(b)));
+  return entries.sort((a, b) => a.segment.number - b.segment.number || a.offset - b.offset);
 }
