@@ -62,7 +62,9 @@ export function pairedDifference(
   const logRatios = pairs.map(([before, after]) => Math.log(after / before));
   const ratio = positive ? spanning(Math.log(headMean / baseMean), logRatios) : null;
   return {
-    ...{ pairs: pairs.length, baseMean, headMean },
+    pairs: pairs.length,
+    baseMean,
+    headMean,
     absolute: meanWithInterval(differences),
     relative: ratio && {
       value: headMean / baseMean - 1,

@@ -166,7 +166,8 @@ function compareFigures(
   const figures = [...keys].flatMap((key): (Measured & { readonly about: Figure })[] => {
     const about = records.find((record) => record.figures[key])?.figures[key];
     const valueIn = comparableValues(trials, key);
-    const valuesOf = (variant: string) => trials.of(variant).map(valueIn);
+    const values = new Map(trials.variants.map((variant) => [variant, trials.of(variant).map(valueIn)]));
+    const valuesOf = (variant: string) => values.get(variant) ?? [];
     return about === undefined ? [] : [{ figure: key, about, valuesOf }];
   });
   return [true, false].flatMap((isHeadline) => {

@@ -23,8 +23,7 @@ export interface Trials {
  */
 export function arrangeTrials(comparison: Comparison, records: readonly RunRecord[]): Trials {
   if (records.length === 0) throw new Error('records: found none, a report needs at least one');
-  const byKey = new Map<string, RunRecord>();
-  const key = (variant: string, seed: number): string => `${seed} ${variant}`;
+  const byVariant = new Map(comparison.variants.map((variant) => [variant, new Map<number, RunRecord>()]));
   for (const record of records) {
     const { name } = record.variant;
     if (record.scenario.name !== comparison.scenario) {
@@ -32,18 +31,17 @@ export function arrangeTrials(comparison: Comparison, records: readonly RunRecor
         `records: found scenario "${record.scenario.name}", the comparison is of "${comparison.scenario}"`,
       );
     }
-    if (!comparison.variants.includes(name))
+    const bySeed = byVariant.get(name);
+    if (bySeed === undefined)
       throw new Error(`records: found variant "${name}", the comparison names ${comparison.variants.join(', ')}`);
     if (!comparison.seeds.includes(record.seed))
       throw new Error(`records: found seed ${record.seed}, the comparison names ${comparison.seeds.join(', ')}`);
-    byKey.set(key(name, record.seed), record);
+    bySeed.set(record.seed, record);
   }
-  const variants = comparison.variants.filter((variant) =>
-    comparison.seeds.some((seed) => byKey.has(key(variant, seed))),
-  );
+  const at = (variant: string, seed: number): RunRecord | null => byVariant.get(variant)?.get(seed) ?? null;
+  const variants = comparison.variants.filter((variant) => comparison.seeds.some((seed) => at(variant, seed) !== null));
   const [first] = variants;
   if (first === undefined) throw new Error('records: none belongs to a variant of the comparison');
-  const at = (variant: string, seed: number): RunRecord | null => byKey.get(key(variant, seed)) ?? null;
   const isSequential = comparison.sequential === true;
   return {
     isSequential,
