@@ -19,7 +19,8 @@ function operations(cluster: ClusterSource) {
     reload(cluster),
     defineFault({
       kind: 'add-nodes',
-      summary: 'starts standby nodes, which register and receive their share of the data',
+      summary:
+        'starts standby nodes (`cluster.data.standby`, numbered after the others), which register and receive their share of the data',
       counts: 'nodes started',
       target: 'nodes',
       duration: 'none',
@@ -88,7 +89,7 @@ function operations(cluster: ClusterSource) {
     }),
     defineFault({
       kind: 'add-metadata-member',
-      summary: 'starts standby metadata nodes and adds them to the group, one at a time',
+      summary: 'starts standby metadata nodes (`cluster.metadata.standby`) and adds them to the group, one at a time',
       ...NODE_ORDER,
       describe: ({ target }) => `add ${target} to metadata`,
       start: ({ world, targets }) => {

@@ -37,6 +37,10 @@ describe('the schema of faults', () => {
     expect(refusal({ kind: 'slow-disk', target: 'a', factor: 2 })?.[0]).toMatch(
       /^atMs: .*missing; accepted: a number$/,
     );
+    for (const target of [2, { count: 2 }])
+      expect(refusal({ kind: 'pause', target, atMs: 0 })?.[0]).toMatch(
+        /accepted: a name .*, a list of names, or { random/,
+      );
     expect(refusal({ kind: 'pause', target: 'a', atMs: -5 })?.[0]).toMatch(/^atMs: .*found -5; accepted: at least 0$/);
     expect(refusal({ kind: 'packet-loss', target: 'a', atMs: 5, rate: 1.5 })?.[0]).toMatch(
       /^rate: .*found 1.5; accepted: at most 1$/,

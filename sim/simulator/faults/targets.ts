@@ -13,11 +13,17 @@ const RACK_OF = 'rack-of:';
  * list of those; or a number drawn at random. A zone or rack means its servers. Clients stand for users, who are still there when
  * it is lost.
  */
-export const targetSchema = z.union([
-  name,
-  z.array(name).min(1),
-  z.strictObject({ random: z.number().int().min(1), of: z.union([name, z.array(name).min(1)]) }),
-]);
+export const targetSchema = z.union(
+  [
+    name,
+    z.array(name).min(1),
+    z.strictObject({ random: z.number().int().min(1), of: z.union([name, z.array(name).min(1)]) }),
+  ],
+  {
+    error: ({ input }) =>
+      `${input === undefined ? 'missing' : `found ${JSON.stringify(input)}`}; accepted: a name such as data-3 or zone:a, a list of names, or { random: 2, of: 'role:data' }`,
+  },
+);
 export type TargetSelector = z.infer<typeof targetSchema>;
 
 /** Roles that only the run itself can fill, asked for at the moment of the strike. */
