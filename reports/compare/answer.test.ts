@@ -359,3 +359,19 @@ it('does not count a lower bound as meeting a maximum', () => {
   for (const { figures } of records) Object.assign(figures['repairMs'] ?? {}, { atLeast: true });
   expect(scorecard(comparison, records).slos).toMatchObject([{ metSeeds: 0, unjudgedSeeds: [1], failedSeeds: [2] }]);
 });
+
+describe('the answer for a custom algorithm among several', () => {
+  const getP99Ms = { mine: [41, 45, 40, 42], least: [43, 39, 37, 51], turns: [600, 680, 620, 640] };
+  const own = ['mine'];
+
+  it('recommends an unbeaten variant with a better mean beside it', () => {
+    expect(answer({ getP99Ms }, { own }).best).toEqual(['mine']);
+    expect(answer({ getP99Ms: { ...getP99Ms, least: [43, 39, 37, 44] } }, { own }).best).toEqual(['least', 'mine']);
+  });
+
+  it('names the variants that missed an objective, the custom one first', () => {
+    const within = (max: number) => answer({ getP99Ms }, { own, slo: [{ figure: 'getP99Ms', max }] }).sentence;
+    expect(within(50)).toMatch(/; least and turns missed an objective$/);
+    expect(within(44)).toMatch(/; mine missed an objective; least and turns missed an objective$/);
+  });
+});

@@ -1,9 +1,10 @@
+import { groupBy } from '../../sim/collections.ts';
 import { chanceWarning, hasUnequalObjective } from './evenness.ts';
 import { metThroughout, sloKey } from './failures.ts';
-import { formatList, formatPercent, formatSome, formatValue, inSentence, shorten } from './format.ts';
+import { formatList, formatPercent, formatSeeds, formatSome, formatValue, inSentence, shorten } from './format.ts';
 import { movedTooLittle } from './rebalancing.ts';
 import { cellOf, rank, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
-import { asksForRank, standingOfBaseline } from './standings.ts';
+import { asksForRank, fewOrCount, standingOfBaseline } from './standings.ts';
 import { describeIdentical, formatMean, SHARE_WITHIN, TIE_WITHIN } from './verdict.ts';
 
 /** A claim that one variant is significantly better than another in a figure. */
@@ -39,6 +40,24 @@ function directedHeadlines({ rows }: Scorecard): readonly ScorecardRow[] {
 
 /** The answer to the scenario's question, in one sentence. */
 export function answerOf(card: Scorecard): Answer {
+  const answer = answerBySeeds(card);
+  const [interruption] = describeInterruption(card);
+  if (interruption === undefined) return answer;
+  const violator = card.checks.find((check) => answer.best.includes(check.variant) && check.violatedSeeds.length > 0);
+  if (violator === undefined) return { ...answer, sentence: `${interruption}. ${answer.sentence}` };
+  const why = `${shorten(violator.variant)} violated a check on ${formatSeeds(violator.violatedSeeds)}`;
+  return { ...answer, sentence: `${interruption}. No winner is named: ${why}`, best: [] };
+}
+
+/** A sentence if the comparison was interrupted. */
+export function describeInterruption({ interrupted, seeds }: Scorecard): string[] {
+  if (interrupted === null) return [];
+  return [
+    `Interrupted after ${interrupted.finished} of ${interrupted.planned} trials, so the figures cover only ${formatSeeds(seeds)}`,
+  ];
+}
+
+function answerBySeeds(card: Scorecard): Answer {
   const rows = directedHeadlines(card);
   const row = decisive(rows, card);
   if (row === undefined) return { sentence: 'No run gave a figure to compare', best: [], claims: [] };
@@ -209,12 +228,26 @@ function rankOfBaseline(rows: readonly ScorecardRow[], row: ScorecardRow, card: 
     row.apart.some((pair) => pair.better === variant && pair.worse === baseline),
   );
   const isAhead = fitness.fit.includes(baseline) && row.apart.some((pair) => pair.better === baseline);
-  const best = better.length > 0 ? better.slice(0, FEW) : isAhead ? [baseline] : [];
+  // Beating others does not make the baseline the only choice: a variant with a better mean may be as good or better.
+  const order = ranked(row, fitness.fit);
+  const unbeaten = order
+    .slice(0, order.indexOf(baseline))
+    .filter((variant) => cellOf(row, variant)?.rankedBy !== cellOf(row, baseline)?.rankedBy);
+  const best = better.length > 0 ? better.slice(0, FEW) : isAhead ? [...unbeaten.slice(0, FEW - 1), baseline] : [];
   return {
-    sentence: `${standingOfBaseline(card, [row])[0] ?? ''}${movesWarning([baseline, ...best], card)}`,
+    sentence: `${standingOfBaseline(card, [row])[0] ?? ''}${describeUnfitRunning(card)}${movesWarning([baseline, ...best], card)}`,
     best,
     claims: rows.flatMap(({ figure, apart }) => apart.map((pair) => ({ figure, ...pair }))),
   };
+}
+
+/** The variants that did not do their job, the baseline by name. The ranking names only those that stopped early. */
+function describeUnfitRunning({ fitness, dropped, baseline }: Scorecard): string {
+  const own = fitness.unfit.filter(({ variant }) => variant === baseline);
+  const others = fitness.unfit.filter(({ variant }) => variant !== baseline && !dropped.includes(variant));
+  return [own, ...groupBy(others, ({ why }) => why).values()]
+    .map((those) => those[0] && `; ${fewOrCount(those.map(({ variant }) => shorten(variant)))} ${those[0].why}`)
+    .join('');
 }
 
 /** The claims in the verdict's sentences: a variant beats all others, or at least the baseline. */

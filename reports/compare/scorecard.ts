@@ -86,6 +86,8 @@ export interface Scorecard {
   readonly isSequential: boolean;
   /** Variants that `seeds: 'auto'` stopped early. Their means are over fewer seeds. */
   readonly dropped: readonly string[];
+  /** Set if Ctrl-C or SIGTERM ended the comparison early. Then `seeds` may leave out finished trials. */
+  readonly interrupted: { readonly finished: number; readonly planned: number } | null;
   /** Variants under which repair or rebalancing outlasted the traffic, on any seed. */
   readonly stillMigrating: readonly string[];
   /** Whether the traffic of every trial ended before any data had moved, although some had to. */
@@ -110,6 +112,7 @@ export interface Scorecard {
 }
 
 export function scorecard(comparison: Comparison, records: readonly RunRecord[]): Scorecard {
+  const { interrupted, ...uncut } = comparison;
   const trials = arrangeTrials(comparison, records);
   const expectations = expectationsOf(trials);
   const slos = sloOutcomes(trials);
@@ -131,6 +134,7 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
     seeds: trials.seeds,
     isSequential: trials.isSequential,
     dropped: trials.dropped,
+    interrupted: interrupted === undefined ? null : { finished: records.length, planned: interrupted.planned },
     stillMigrating: trials.variants.filter((variant) => trials.ran(variant).some(isStillMigrating)),
     endsBeforeMoves: trials.ran().every(endsBeforeMoves),
     dataNodes,
@@ -138,7 +142,8 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
     rows: compareFigures(trials, eligible, pairsOf(trials, asksForOwn), error, fitness),
     fitness,
     alike,
-    checks: checkOutcomes(trials),
+    // A violation counts in every trial that finished.
+    checks: checkOutcomes(arrangeTrials(uncut, records)),
     slos,
     states: stateOutcomes(trials),
     expectations,

@@ -95,7 +95,8 @@ function describeLeader(row: ScorecardRow, own: ScorecardCell, { fit, contenders
   return `; ${among}${shorten(leader.variant)} leads with ${formatValue(leader.mean, row.unit)}${over}`;
 }
 
-function fewOrCount(names: readonly string[]): string {
+/** `a and b`, or `7`. */
+export function fewOrCount(names: readonly string[]): string {
   return names.length <= 3 ? formatList(names) : String(names.length);
 }
 

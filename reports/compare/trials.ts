@@ -17,7 +17,8 @@ export interface Trials {
 }
 
 /**
- * Puts records in the order of their comparison.
+ * Puts records in the order of their comparison. After an interruption it leaves out the seeds that only some variants reached:
+ * seeds differ in how hard they are, so means over different seeds could name a false winner.
  *
  * @throws Error where there is no record at all, or one belongs to another scenario, variant or seed than the comparison names
  */
@@ -38,22 +39,23 @@ export function arrangeTrials(comparison: Comparison, records: readonly RunRecor
       throw new Error(`records: found seed ${record.seed}, the comparison names ${comparison.seeds.join(', ')}`);
     bySeed.set(record.seed, record);
   }
+  const { seeds } = comparison.interrupted ?? comparison;
   const at = (variant: string, seed: number): RunRecord | null => byVariant.get(variant)?.get(seed) ?? null;
-  const variants = comparison.variants.filter((variant) => comparison.seeds.some((seed) => at(variant, seed) !== null));
+  const variants = comparison.variants.filter((variant) => seeds.some((seed) => at(variant, seed) !== null));
   const [first] = variants;
   if (first === undefined) throw new Error('records: none belongs to a variant of the comparison');
   const isSequential = comparison.sequential === true;
   return {
     isSequential,
-    dropped: variants.filter((variant) => isSequential && comparison.seeds.some((seed) => at(variant, seed) === null)),
+    dropped: variants.filter((variant) => isSequential && seeds.some((seed) => at(variant, seed) === null)),
     variants,
-    seeds: comparison.seeds,
+    seeds,
     baseline: variants.includes(comparison.baseline) ? comparison.baseline : first,
     at,
     ran(variant) {
       return (variant === undefined ? this.variants : [variant]).flatMap(this.of).filter((record) => record !== null);
     },
-    of: (variant) => comparison.seeds.map((seed) => at(variant, seed)),
+    of: (variant) => seeds.map((seed) => at(variant, seed)),
   };
 }
 

@@ -408,3 +408,19 @@ describe('a difference to a lower bound', () => {
     expect(verdict(cardOf(fast, slow, 'head'))[0]).toContain('by at least 50 % [47, 100], 4 of 4 seeds');
   });
 });
+
+it('does not say that a variant leads which is unbeaten only because its seeds scatter', () => {
+  const { comparison, records } = comparing({
+    ring: [20, 1_000, 15, 1_100],
+    peak: [13, 14, 15, 14],
+    p2c: [50, 53, 56, 53],
+  });
+  expect(verdict(scorecard(comparison, records))[0]).toBe(
+    'No clear winner on get p99: peak (14 ms) leads, but the seeds of ring (534 ms) scatter too much for a significant difference over 4 seeds; p2c has 53 ms',
+  );
+});
+
+it('does not round the worst value of a missed objective to its limit', () => {
+  const { comparison, records } = comparing({ a: [40, 50.04], b: [40, 60] }, { max: 50 });
+  expect(failures(scorecard(comparison, records))[0]).toMatch(/a \(just over 50 ms at worst.* b \(60 ms at worst/);
+});

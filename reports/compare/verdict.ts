@@ -15,7 +15,7 @@ import {
   shorten,
 } from './format.ts';
 import type { Estimate, PairedDifference } from './paired.ts';
-import { cellOf, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
+import { cellOf, rank, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
 import { asksForRank, standingOfBaseline, standings } from './standings.ts';
 
 /**
@@ -161,7 +161,7 @@ function misses(card: Scorecard): string[] {
       .filter((slo) => slo.failedSeeds.length > 0)
       .map(
         (slo) =>
-          `${shorten(slo.variant)} (${formatValue(slo.worst, slo.unit, slo.atLeast)} at worst, on ${slo.failedSeeds.length} of ${slo.failedSeeds.length + slo.metSeeds} seeds${slo.unjudgedSeeds.length > 0 ? `, ${noSample(slo)}` : ''})`,
+          `${shorten(slo.variant)} (${formatMiss(slo)} at worst, on ${slo.failedSeeds.length} of ${slo.failedSeeds.length + slo.metSeeds} seeds${slo.unjudgedSeeds.length > 0 ? `, ${noSample(slo)}` : ''})`,
       );
     const met = same.filter(metThroughout).map((slo) => shorten(slo.variant));
     const open = same
@@ -171,6 +171,13 @@ function misses(card: Scorecard): string[] {
       `The objective ${inSentence(first.label)} ${formatLimits(first.max, first.min, first.unit)} is missed by ${formatSome(by)}${met.length > 0 ? `; met by ${formatSome(met)}` : ''}${open.length > 0 ? `; not judged throughout for ${formatSome(open)}` : ''}`,
     ];
   });
+}
+
+/** The worst value of a missed objective. Rounding must not make it look like the limit. */
+export function formatMiss({ worst, max, min, unit, atLeast }: SloOutcome): string {
+  const text = formatValue(worst, unit, atLeast);
+  if (text === formatValue(max, unit)) return `just over ${text}`;
+  return text === formatValue(min, unit) ? `just under ${text}` : text;
 }
 
 /** `no sample on 2 of 3 seeds`. */
@@ -328,12 +335,21 @@ function standing(row: ScorecardRow, card: Scorecard): string {
       ? 'and their difference may be chance among so many comparisons'
       : `no significant difference between them ${seeds}`;
   // The tie is between the leaders only. The recommended variant may be one of the others.
-  const behind = row.cells.flatMap(({ variant, samples }) =>
+  const beaten = row.cells.flatMap(({ variant, samples }) =>
     samples === card.seeds.length && card.fitness.fit.includes(variant) && !row.leaders.includes(variant)
-      ? `${name(variant)} has ${mean(variant)}`
+      ? variant
       : [],
   );
-  return `${opening}: ${formatList(row.leaders.map(name))} lead, ${between} (${name(leader)} ${mean(leader)}, ${name(lead.over)} ${mean(lead.over)}, apart by ${by})${behind.length === 0 ? '' : `; ${formatSome(behind)}`}`;
+  const behind = beaten.length === 0 ? '' : `; ${formatSome(beaten.map((each) => `${name(each)} has ${mean(each)}`))}`;
+  // A variant with a worse mean than a beaten one is unbeaten only because its seeds scatter.
+  const order = rank(row.cells, row.better);
+  const scattered = row.leaders.filter((each) => beaten.some((other) => order.indexOf(other) < order.indexOf(each)));
+  const withMeans = (variants: readonly string[]) =>
+    formatSome(variants.map((each) => `${name(each)} (${mean(each)})`));
+  const front = row.leaders.filter((each) => !scattered.includes(each));
+  if (scattered.length > 0 && front.length > 0)
+    return `${opening}: ${withMeans(front)} ${front.length === 1 ? 'leads' : 'lead'}, but the seeds of ${withMeans(scattered)} scatter too much for a significant difference ${seeds}${behind}`;
+  return `${opening}: ${formatList(row.leaders.map(name))} lead, ${between} (${name(leader)} ${mean(leader)}, ${name(lead.over)} ${mean(lead.over)}, apart by ${by})${behind}`;
 }
 
 /** A difference whose whole interval is below this share is a tie. Any other may be large, hidden by too few seeds. */
@@ -361,6 +377,12 @@ function isTie({ difference }: NonNullable<ScorecardRow['lead']>, { unit, leader
 
 export function formatMean(cell: ScorecardCell | undefined, unit: Figure['unit']): string {
   return formatValue(cell?.mean ?? null, unit, cell?.atLeast);
+}
+
+/** A mean for a table, marked if only some seeds gave a sample. */
+export function formatCell(cell: ScorecardCell | undefined, { unit }: ScorecardRow): string {
+  const isPartial = cell !== undefined && cell.samples > 0 && cell.samples < cell.trials;
+  return `${formatMean(cell, unit)}${isPartial ? ` (${cell.samples} of ${cell.trials} seeds)` : ''}`;
 }
 
 function alone(row: ScorecardRow, card: Scorecard): string {

@@ -1,9 +1,10 @@
 import junit, { type Builder, type TestCase, type TestSuite } from 'junit-report-builder';
-import { answerOf } from '../compare/answer.ts';
+import { answerOf, describeInterruption } from '../compare/answer.ts';
 import { describeUnmet } from '../compare/expectations.ts';
 import { formatSeeds, formatValue } from '../compare/format.ts';
 import { describeUndecided } from '../compare/race.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
+import { formatMiss } from '../compare/verdict.ts';
 
 /** Comparisons as JUnit XML: a suite for each scenario, and a case for each check and objective of each variant. */
 export function comparisonJunit(cards: readonly Scorecard[]): string {
@@ -14,6 +15,8 @@ export function comparisonJunit(cards: readonly Scorecard[]): string {
     testCase(suite, card.scenario, 'answer').standardOutput(
       [answerOf(card).sentence, ...describeUndecided(card)].join('\n'),
     );
+    for (const sentence of describeInterruption(card))
+      testCase(suite, card.scenario, 'runs').error(sentence, 'interrupted', sentence);
     for (const { variant, failure } of card.broken) caseOf(variant, 'runs').error(failure, 'failed', failure);
     for (const unmet of card.expectations.unmet)
       fail(caseOf(unmet.variant, 'expectation'), describeUnmet(unmet), 'expectation');
@@ -22,12 +25,13 @@ export function comparisonJunit(cards: readonly Scorecard[]): string {
       if (violatedSeeds.length > 0) fail(test, `violated on ${formatSeeds(violatedSeeds)}: ${detail} ${witness}`, kind);
       else if (held + expectedSeeds.length === 0) test.skipped();
     }
-    for (const { variant, label, unit, min, max, worst, atLeast, failedSeeds, metSeeds } of card.slos) {
+    for (const slo of card.slos) {
+      const { variant, label, unit, min, max, failedSeeds, metSeeds } = slo;
       const limit = (words: string, value: number | null) =>
         value === null ? '' : ` ${words} ${formatValue(value, unit)}`;
       const test = caseOf(variant, `${label}${limit('at least', min)}${limit('at most', max)}`);
       if (failedSeeds.length > 0)
-        fail(test, `missed on ${formatSeeds(failedSeeds)}: at worst ${formatValue(worst, unit, atLeast)}`, 'objective');
+        fail(test, `missed on ${formatSeeds(failedSeeds)}: at worst ${formatMiss(slo)}`, 'objective');
       else if (metSeeds === 0) test.skipped();
     }
   }

@@ -2,7 +2,7 @@ import { answerOf } from '../compare/answer.ts';
 import { describeUndecided } from '../compare/race.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
 import { remarkOn } from '../compare/standings.ts';
-import { failures, formatMean, verdict } from '../compare/verdict.ts';
+import { brokenVariants, failures, formatCell, verdict } from '../compare/verdict.ts';
 
 /** A comparison as Markdown, for a pull request or a job's summary. */
 export function comparisonMarkdown(card: Scorecard, report: string): string {
@@ -11,12 +11,13 @@ export function comparisonMarkdown(card: Scorecard, report: string): string {
   const rows = card.variants.map((variant) => [
     variant,
     ...(hasRemarks ? [remarkOn(variant, card)] : []),
-    ...figures.flatMap(({ cells, unit }) =>
-      cells.filter((cell) => cell.variant === variant).map((cell) => formatMean(cell, unit)),
+    ...figures.flatMap((row) =>
+      row.cells.filter((cell) => cell.variant === variant).map((cell) => formatCell(cell, row)),
     ),
   ]);
   return paragraphs([
     `## ${escaped(card.scenario)}`,
+    ...brokenVariants(card).map((sentence) => `**${escaped(sentence)}**`),
     `**${escaped(answerOf(card).sentence)}**`,
     card.load === null ? '' : escaped(`This holds ${card.load.holds} (${card.load.replayed}).`),
     table(['variant', ...(hasRemarks ? ['remark'] : []), ...figures.map(({ label }) => label)], rows),

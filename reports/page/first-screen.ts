@@ -3,7 +3,7 @@ import { metThroughout, type SloOutcome, sloKey } from '../compare/failures.ts';
 import { formatLimits, formatValue, NO_SAMPLE, shorten } from '../compare/format.ts';
 import { cellOf, isBest, type Scorecard, type ScorecardCell, type ScorecardRow } from '../compare/scorecard.ts';
 import { placeOf, standings, withColumns } from '../compare/standings.ts';
-import { formatMean, noSample } from '../compare/verdict.ts';
+import { formatCell, formatMean, formatMiss, noSample } from '../compare/verdict.ts';
 import { type Html, html } from './html.ts';
 
 /** Shares above this differ only in their remainder, so their axis does not begin at 0. */
@@ -126,7 +126,7 @@ function objectives(shown: ScorecardRow, order: readonly ScorecardCell[], card: 
     const missed = found.failedSeeds.length;
     const isPartly = missed > 0 && judged > 1;
     const open = found.unjudgedSeeds.length > 0 ? noSample(found) : '';
-    return html`<td class="${missed > 0 ? 'bad' : metThroughout(found) ? 'good' : ''}">${missed > 0 ? 'missed' : 'met'} ${formatValue(found.worst, found.unit, found.atLeast)}${isPartly ? html` <small>${shareMissed(found)}</small>` : null}${open === '' ? null : html`<br><small>${open}</small>`}</td>`;
+    return html`<td class="${missed > 0 ? 'bad' : metThroughout(found) ? 'good' : ''}">${missed > 0 ? `missed ${formatMiss(found)}` : `met ${formatValue(found.worst, found.unit, found.atLeast)}`}${isPartly ? html` <small>${shareMissed(found)}</small>` : null}${open === '' ? null : html`<br><small>${open}</small>`}</td>`;
   };
   return html`<div class="scroll" tabindex="0" role="region" aria-label="Objectives"><table class="objectives"><thead><tr><th class="text">Objective</th>${columns.map((slo) => html`<th>${shorten(slo.label, 60)}<small>${formatLimits(slo.max, slo.min, slo.unit)}</small></th>`)}</tr></thead><tbody>
 ${order.map(({ variant }) => html`<tr><th class="text" scope="row">${shorten(variant, 28)}</th>${columns.map((column) => outcome(column, variant))}</tr>`)}</tbody></table>
@@ -138,7 +138,7 @@ function otherFigures(shown: ScorecardRow, order: readonly ScorecardCell[], card
   const columns = card.rows.filter((row) => row.headline !== null && row.figure !== shown.figure).slice(0, MOST_BESIDE);
   if (columns.length === 0) return null;
   const value = (row: ScorecardRow, variant: string) =>
-    html`<td>${formatMean(cellOf(row, variant), row.unit)}${isBest(row, variant, card) ? ' ★' : ''}</td>`;
+    html`<td>${formatCell(cellOf(row, variant), row)}${isBest(row, variant, card) ? ' ★' : ''}</td>`;
   return html`<div class="scroll" tabindex="0" role="region" aria-label="Other figures"><table class="objectives"><thead><tr><th class="text">Also asked</th>${columns.map((row) => html`<th>${shorten(row.label, 60)}<small>${row.better === 'neither' ? '' : `${row.better} is better`}</small></th>`)}</tr></thead><tbody>
 ${order.map(({ variant }) => html`<tr><th class="text" scope="row">${shorten(variant, 28)}</th>${columns.map((row) => value(row, variant))}</tr>`)}</tbody></table></div>`;
 }

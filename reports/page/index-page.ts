@@ -13,6 +13,8 @@ const summarySchema = z.object({
   failures: z.number(),
   variants: z.number(),
   seeds: z.number(),
+  /** Whether some variants ran fewer seeds. Absent in older reports. */
+  hasDropped: z.boolean().optional(),
 });
 
 /** The summary that the index page reads from a JSON block in each report. */
@@ -42,7 +44,7 @@ export async function writeIndex(outDir: string): Promise<{ path: string; report
       : html`<div class="scroll"><table class="index"><thead><tr><th class="text">Scenario</th><th class="text">Question and verdict</th><th>Compared</th><th>Written</th></tr></thead><tbody>
 ${reports.map(
   ({ file, summary, mtime }) =>
-    html`<tr><td class="text"><a href="${file}">${shorten(summary.scenario, 60)}</a></td><td class="long">${shorten(summary.question, 300)}<br><b>${summary.verdict === '' ? '' : `${shorten(summary.verdict, 400)}.`}</b>${summary.failures > 0 ? html` <span class="bad">${counted(summary.failures, 'failure')}.</span>` : null}</td><td>${summary.variants} × ${summary.seeds} seeds</td><td>${mtime.toISOString().slice(0, 16).replace('T', ' ')}</td></tr>`,
+    html`<tr><td class="text"><a href="${file}">${shorten(summary.scenario, 60)}</a></td><td class="long">${shorten(summary.question, 300)}<br><b>${summary.verdict === '' ? '' : `${shorten(summary.verdict, 400)}.`}</b>${summary.failures > 0 ? html` <span class="bad">${counted(summary.failures, 'failure')}.</span>` : null}</td><td>${summary.variants} × ${summary.hasDropped ? 'up to ' : ''}${counted(summary.seeds, 'seed')}</td><td>${mtime.toISOString().slice(0, 16).replace('T', ' ')}</td></tr>`,
 )}</tbody></table></div>`;
   const path = join(folder, 'index.html');
   await writeWhole(path, await staticPage('Reports', list));

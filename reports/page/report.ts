@@ -58,6 +58,7 @@ export async function renderReport({ comparison, records }: ReportInput): Promis
     failures: brokenVariants(card).length + failures(card).length,
     variants: card.variants.length,
     seeds: card.seeds.length,
+    hasDropped: card.dropped.length > 0,
   };
   // No eval: Vega runs by its interpreter. No network and no inline styles either, whatever a record's strings hold.
   const policy = [

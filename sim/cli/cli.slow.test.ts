@@ -358,7 +358,7 @@ describe('a run', () => {
   it('that is interrupted leaves whole records of the finished trials, and nothing else', async () => {
     const out = join(folder, 'interrupted');
     let sent = false;
-    const { code, stderr } = await evenkeelProcess(
+    const { code, stdout, stderr } = await evenkeelProcess(
       ['compare', SCENARIO, '--seeds', '15', '--jobs', '1', '--out', out],
       (text, kill) => {
         if (sent || !/\d+\/30 /.test(text)) return;
@@ -368,6 +368,7 @@ describe('a run', () => {
     );
     expect(code).toBe(143);
     expect(stderr).toMatch(/interrupted: \d+ of 30 trials are finished and kept/);
+    expect(stdout).toMatch(/^Interrupted after \d+ of 30 trials/);
     const { comparison, records } = await readComparison(join(out, 'two-variants'));
     expect(records.length).toBe(comparison.trials.length);
     expect(records.length).toBeGreaterThan(0);

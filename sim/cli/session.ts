@@ -137,11 +137,11 @@ export async function runTrials(
   return interruptible(async (interrupt) => {
     const progress = progressOf(session.loaded.scenario.name, isSilent);
     const result = await sweepSession(root, session, options, progress, interrupt);
-    if (!result.complete) {
+    const { trials, interrupted } = result.comparison;
+    if (interrupted !== undefined) {
       process.exitCode = interruptedCode();
-      const { trials, variants, seeds } = result.comparison;
-      const planned = options.shard === undefined ? ` of ${variants.length * seeds.length}` : '';
-      process.stderr.write(`${pc.yellow('interrupted')}: ${trials.length}${planned} trials are finished and kept\n`);
+      const share = `${trials.length} of ${interrupted.planned}`;
+      process.stderr.write(`${pc.yellow('interrupted')}: ${share} trials are finished and kept\n`);
     }
     for (const { variant, seed, failure } of result.comparison.failures) {
       process.exitCode = BAD_INPUT;

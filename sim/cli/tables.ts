@@ -20,7 +20,7 @@ import {
   scorecard,
 } from '../../reports/compare/scorecard.ts';
 import { type Standings, standings } from '../../reports/compare/standings.ts';
-import { failuresWithWitness, formatDifference, formatMean, verdict } from '../../reports/compare/verdict.ts';
+import { failuresWithWitness, formatCell, formatDifference, verdict } from '../../reports/compare/verdict.ts';
 import { compactTable, ruledTable, wrapWords } from '../../reports/export/terminal.ts';
 import { placeOf } from '../experiment/scenario-file/find.ts';
 import { OPERATOR } from '../record/schema.ts';
@@ -32,7 +32,7 @@ export function printFigures(root: string, result: SessionResult): void {
   const card = scorecard(result.comparison, result.records);
   process.stdout.write(`${pc.bold(wrapped(answerOf(card).sentence))}\n`);
   for (const sentence of describeEvenness(card)) process.stdout.write(`${wrapped(`- ${sentence}`)}\n`);
-  print(root, result, card, mean);
+  print(root, result, card, formatCell);
 }
 
 /** Columns of a terminal that most people have. */
@@ -48,8 +48,8 @@ export function printScorecard(root: string, result: SessionResult): void {
     ...describeUndecided(card),
     ...(card.parting === null ? [] : [card.parting]),
   ])
-    if (sentence !== answer) process.stdout.write(`${wrapped(`- ${sentence}`)}\n`);
-  print(root, result, card, (cell, row) => `${mean(cell, row)}${difference(cell, row)}`);
+    if (!answer.includes(sentence)) process.stdout.write(`${wrapped(`- ${sentence}`)}\n`);
+  print(root, result, card, (cell, row) => `${formatCell(cell, row)}${difference(cell, row)}`);
 }
 
 /** A shard has no verdict, which needs all shards. */
@@ -172,11 +172,6 @@ function standstillsIn(result: SessionResult): string[] {
 
 function legend(hasIntervals: boolean): string {
   return `~ may be chance, given the number of comparisons${hasIntervals ? '; [ ] is the 95 % interval of one comparison alone' : ''}.`;
-}
-
-function mean(cell: ScorecardCell, row: ScorecardRow): string {
-  const isPartial = cell.samples > 0 && cell.samples < cell.trials;
-  return `${formatMean(cell, row.unit)}${isPartial ? ` (${cell.samples} of ${cell.trials} seeds)` : ''}`;
 }
 
 function difference(cell: ScorecardCell, row: ScorecardRow): string {

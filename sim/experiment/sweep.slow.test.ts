@@ -6,6 +6,7 @@ import { readComparison } from '../record/comparison-file.ts';
 import type { StoreEvent } from '../store/events.ts';
 import { ROOT, trialOf } from '../testdata/trials.ts';
 import { loadScenario, resolveVariant } from './load.ts';
+import type { SweepPlan } from './sweep/sweep-plan.ts';
 import { type SweepProgress, type SweepResult, sweep } from './sweep.ts';
 import { runTrial } from './trial.ts';
 
@@ -27,9 +28,18 @@ interface Wish {
   readonly progress?: Partial<SweepProgress>;
   readonly interrupt?: AbortSignal;
   readonly cache?: string;
+  readonly nextRound?: SweepPlan['nextRound'];
 }
 
-async function sweepTwo({ out, jobs = 2, sets = [], progress, interrupt, cache }: Wish): Promise<SweepResult> {
+async function sweepTwo({
+  out,
+  jobs = 2,
+  sets = [],
+  progress,
+  interrupt,
+  cache,
+  nextRound,
+}: Wish): Promise<SweepResult> {
   const loaded = await loadScenario(ROOT, REFERENCE, sets);
   return sweep(
     {
@@ -39,6 +49,7 @@ async function sweepTwo({ out, jobs = 2, sets = [], progress, interrupt, cache }
       variants: ['chance', 'choices'],
       seeds: [1, 2],
       jobs,
+      ...(nextRound === undefined ? {} : { nextRound }),
       outDir: join(folder, out),
       ...(cache === undefined ? {} : { cache: join(folder, cache) }),
     },
@@ -107,9 +118,25 @@ describe('a sweep', { timeout: TIMEOUT_MS }, () => {
     });
     expect(complete).toBe(false);
     expect(comparison.trials).toHaveLength(1);
+    expect(comparison.interrupted).toEqual({ planned: 4, seeds: [1] });
     expect(Object.keys(await filesIn(left))).toEqual(['chance-seed-1.json', 'comparison.json']);
     expect((await readComparison(left)).records).toHaveLength(1);
     expect(await readdir(join(folder, 'interrupted'))).toEqual(['two-variants']);
+  });
+
+  it.each([
+    ['the seeds that every variant has finished', 3, undefined, { planned: 4, seeds: [1] }],
+    ['the seeds of the last look at a race', 6, [1, 2, 3, 4], { planned: 8, seeds: [1, 2] }],
+  ])('compares %s when it is interrupted', async (_what, after, seeds, interrupted) => {
+    const interrupt = new AbortController();
+    const { comparison } = await sweepTwo({
+      out: `interrupted-after-${after}`,
+      jobs: 1,
+      progress: { onTrial: (_report, finished) => finished === after && interrupt.abort() },
+      interrupt: interrupt.signal,
+      nextRound: seeds && (({ variants }) => ({ variants, seeds })),
+    });
+    expect([comparison.trials.length, comparison.interrupted]).toEqual([after, interrupted]);
   });
 
   it('leaves nothing when it is interrupted before a trial has ended', async () => {

@@ -74,6 +74,8 @@ export async function sweep(plan: SweepPlan, progress: SweepProgress, interrupt:
   const fresh: TrialTask[] = [];
   const records: RunRecord[] = [];
   let { seeds } = plan;
+  /** The seeds of the last look at a sequential sweep, and whether it decided the answer. */
+  let lastLook: { readonly seeds: readonly number[]; readonly isFinal: boolean } | undefined;
   const hasNotFailed = (name: string) => !failures.some(({ variant }) => variant === name);
   const survivingPlan = () => ({ ...plan, seeds, variants: plan.variants.filter(hasNotFailed) });
   /** Workers end in any order; the comparison lists trials seed by seed. */
@@ -89,10 +91,12 @@ export async function sweep(plan: SweepPlan, progress: SweepProgress, interrupt:
     if (plan.nextRound === undefined || !plan.variants.some(hasNotFailed)) return undefined;
     for (const { file } of reports.slice(records.length)) records.push(await readRecord(join(staged.path, file)));
     const comparison = { ...(await comparisonOf(survivingPlan(), survivingReports())), failures };
-    return plan.nextRound(
+    const round = plan.nextRound(
       comparison,
       records.filter(({ variant }) => hasNotFailed(variant.name)),
     );
+    lastLook = { seeds, isFinal: round === undefined };
+    return round;
   };
   /** The trials of each round that the cache does not have. */
   async function* rounds(): AsyncIterable<readonly TrialTask[]> {
@@ -148,14 +152,22 @@ export async function sweep(plan: SweepPlan, progress: SweepProgress, interrupt:
   const files = new Set(kept.map(({ file }) => file));
   if (interrupt.aborted || failures.length > 0) await dropAllBut(files, staged.path);
   await cached?.keep(fresh.filter(({ variant, seed }) => files.has(recordFileName(variant, seed))));
+  const planned = tasks.filter(({ variant }) => surviving.variants.includes(variant)).length;
+  const complete = kept.length === planned && (plan.nextRound === undefined || lastLook?.isFinal === true);
   const comparison = {
     ...(await comparisonOf(surviving, kept)),
+    ...(complete ? {} : { interrupted: { planned, seeds: [...(lastLook?.seeds ?? wholeSeeds(surviving, kept))] } }),
     failures,
     ...(shard === undefined ? {} : { shard }),
   };
   await writeComparison(staged.path, comparison);
-  const lost = tasks.filter(({ variant }) => surviving.variants.includes(variant)).length - kept.length;
-  return { folder: await staged.publish(), comparison, complete: lost === 0 };
+  return { folder: await staged.publish(), comparison, complete };
+}
+
+/** The seeds that every variant has finished; without any, the first one that has a trial. */
+function wholeSeeds({ seeds, variants }: SweepPlan, trials: readonly TrialReport[]): readonly number[] {
+  const whole = seeds.filter((seed) => trials.filter((trial) => trial.seed === seed).length === variants.length);
+  return whole.length > 0 ? whole : trials.slice(0, 1).map(({ seed }) => seed);
 }
 
 async function comparisonOf(plan: SweepPlan, trials: readonly TrialReport[]): Promise<Omit<Comparison, 'failures'>> {

@@ -96,6 +96,13 @@ export const comparisonSchema = z.strictObject({
   own: z.array(z.string()).default([]).describe('variants that run a custom algorithm'),
   seeds: z.array(z.number().int()),
   sequential: z.literal(true).optional().describe('the results decided how many seeds each variant ran'),
+  interrupted: z
+    .strictObject({
+      planned: z.number().int().describe('trials that were to run; in a sequential comparison, up to its next look'),
+      seeds: z.array(z.number().int()).describe('the seeds on which the variants can be compared'),
+    })
+    .optional()
+    .describe('present if Ctrl-C or SIGTERM ended the comparison early'),
   trials: z.array(
     z.strictObject({ variant: z.string(), seed: z.number().int(), file: z.string(), fingerprint: z.string() }),
   ),
