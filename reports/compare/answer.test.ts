@@ -1,7 +1,7 @@
 import seedrandom from 'seedrandom';
 import { describe, expect, it } from 'vitest';
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { comparing, type Values } from '../testdata/comparing.ts';
+import { comparing, cutShort, type Values } from '../testdata/comparing.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
 import { answerOf } from './answer.ts';
 import { chanceOfSparing } from './fitness.ts';
@@ -369,9 +369,19 @@ describe('the answer for a custom algorithm among several', () => {
     expect(answer({ getP99Ms: { ...getP99Ms, least: [43, 39, 37, 44] } }, { own }).best).toEqual(['least', 'mine']);
   });
 
+  it('recommends none whose better mean may mislead', () => {
+    const least = [43, 39, 37, 44];
+    const all = [1, 1, 1, 1];
+    const availability = { mine: all, least: [0.5, 0.51, 0.5, 0.49], turns: all };
+    expect(answer({ getP99Ms: { ...getP99Ms, least }, availability }, { own }).best).toEqual(['mine']);
+    expect(answer({ getP99Ms: { ...getP99Ms, least: [30, null, null, null] } }, { own }).best).toEqual(['mine']);
+    const { comparison, records } = comparing({ getP99Ms: { ...getP99Ms, least } }, { own });
+    expect(answerOf(scorecard(comparison, cutShort(records, 'least'))).best).toEqual(['mine']);
+  });
+
   it('names the variants that missed an objective, the custom one first', () => {
     const within = (max: number) => answer({ getP99Ms }, { own, slo: [{ figure: 'getP99Ms', max }] }).sentence;
-    expect(within(50)).toMatch(/; least and turns missed an objective$/);
-    expect(within(44)).toMatch(/; mine missed an objective; least and turns missed an objective$/);
+    expect(within(50)).toMatch(/; least missed an objective on some seeds; turns missed an objective$/);
+    expect(within(44)).toMatch(/; mine missed an objective on some seeds; least missed/);
   });
 });

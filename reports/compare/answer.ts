@@ -4,7 +4,7 @@ import { metThroughout, sloKey } from './failures.ts';
 import { formatList, formatPercent, formatSeeds, formatSome, formatValue, inSentence, shorten } from './format.ts';
 import { movedTooLittle } from './rebalancing.ts';
 import { cellOf, rank, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
-import { asksForRank, fewOrCount, standingOfBaseline } from './standings.ts';
+import { asksForRank, standingOfBaseline } from './standings.ts';
 import { describeIdentical, formatMean, SHARE_WITHIN, TIE_WITHIN } from './verdict.ts';
 
 /** A claim that one variant is significantly better than another in a figure. */
@@ -41,19 +41,14 @@ function directedHeadlines({ rows }: Scorecard): readonly ScorecardRow[] {
 /** The answer to the scenario's question, in one sentence. */
 export function answerOf(card: Scorecard): Answer {
   const answer = answerBySeeds(card);
-  const [interruption] = describeInterruption(card);
-  if (interruption === undefined) return answer;
-  const violator = card.checks.find((check) => answer.best.includes(check.variant) && check.violatedSeeds.length > 0);
-  if (violator === undefined) return { ...answer, sentence: `${interruption}. ${answer.sentence}` };
-  const why = `${shorten(violator.variant)} violated a check on ${formatSeeds(violator.violatedSeeds)}`;
-  return { ...answer, sentence: `${interruption}. No winner is named: ${why}`, best: [] };
+  return { ...answer, sentence: [...describeInterruption(card), answer.sentence].join('. ') };
 }
 
 /** A sentence if the comparison was interrupted. */
 export function describeInterruption({ interrupted, seeds }: Scorecard): string[] {
   if (interrupted === null) return [];
   return [
-    `Interrupted after ${interrupted.finished} of ${interrupted.planned} trials, so the figures cover only ${formatSeeds(seeds)}`,
+    `Interrupted after ${interrupted.finished} of ${interrupted.planned} trials, so the means cover only ${formatSeeds(seeds)}`,
   ];
 }
 
@@ -228,25 +223,38 @@ function rankOfBaseline(rows: readonly ScorecardRow[], row: ScorecardRow, card: 
     row.apart.some((pair) => pair.better === variant && pair.worse === baseline),
   );
   const isAhead = fitness.fit.includes(baseline) && row.apart.some((pair) => pair.better === baseline);
-  // Beating others does not make the baseline the only choice: a variant with a better mean may be as good or better.
-  const order = ranked(row, fitness.fit);
-  const unbeaten = order
-    .slice(0, order.indexOf(baseline))
-    .filter((variant) => cellOf(row, variant)?.rankedBy !== cellOf(row, baseline)?.rankedBy);
-  const best = better.length > 0 ? better.slice(0, FEW) : isAhead ? [...unbeaten.slice(0, FEW - 1), baseline] : [];
+  const best =
+    better.length > 0 ? better.slice(0, FEW) : isAhead ? [...closeRivals(row, card).slice(0, FEW - 1), baseline] : [];
   return {
-    sentence: `${standingOfBaseline(card, [row])[0] ?? ''}${describeUnfitRunning(card)}${movesWarning([baseline, ...best], card)}`,
+    sentence: `${standingOfBaseline(card, [row])[0] ?? ''}${describeUnfitRunning(card)}${failureWarning(row, best, card)}${movesWarning([baseline, ...best], card)}`,
     best,
     claims: rows.flatMap(({ figure, apart }) => apart.map((pair) => ({ figure, ...pair }))),
   };
 }
 
+/** Unbeaten variants with a better mean than the baseline, over an exact sample on every seed. They may be as good or better. */
+function closeRivals(row: ScorecardRow, card: Scorecard): readonly string[] {
+  const order = ranked(row, card.fitness.fit);
+  const own = cellOf(row, card.baseline);
+  const failing = failingMore(row, card);
+  return order.slice(0, order.indexOf(card.baseline)).filter((variant) => {
+    const cell = cellOf(row, variant);
+    const isExact = cell?.samples === card.seeds.length && !cell.atLeast;
+    const isComparable = isExact && !row.tooLittle.includes(variant) && !failing.includes(variant);
+    return isComparable && cell.judgement === 'unsure' && cell.rankedBy !== own?.rankedBy;
+  });
+}
+
 /** The variants that did not do their job, the baseline by name. The ranking names only those that stopped early. */
-function describeUnfitRunning({ fitness, dropped, baseline }: Scorecard): string {
+function describeUnfitRunning({ fitness, dropped, baseline, variants }: Scorecard): string {
   const own = fitness.unfit.filter(({ variant }) => variant === baseline);
   const others = fitness.unfit.filter(({ variant }) => variant !== baseline && !dropped.includes(variant));
-  return [own, ...groupBy(others, ({ why }) => why).values()]
-    .map((those) => those[0] && `; ${fewOrCount(those.map(({ variant }) => shorten(variant)))} ${those[0].why}`)
+  const howOf = ({ why, failedShare }: (typeof others)[number]) => `${why}${failedShare < 1 ? ' on some seeds' : ''}`;
+  return [...groupBy(own, howOf), ...groupBy(others, howOf)]
+    .map(([how, those]) => {
+      const names = those.map(({ variant }) => variant);
+      return `; ${names.length > FEW ? `${names.length} of all ${variants.length}` : namesOf(names, 'and')} ${how}`;
+    })
     .join('');
 }
 

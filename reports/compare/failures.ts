@@ -68,6 +68,8 @@ export function sloOutcomes(trials: Trials) {
       const judged = samples.flatMap(({ seed, value }) => (value === null ? [] : [{ seed, value }]));
       const failed = judged.filter(({ value }) => (max !== null && value > max) || (min !== null && value < min));
       const values = judged.map(({ value }) => value);
+      const isTooLow = min !== null && failed.length > 0 && failed.every(({ value }) => value < min);
+      const isWorstHighest = max !== null && !isTooLow;
       const figure = records.find((record) => record.figures[slo.figure])?.figures[slo.figure];
       return {
         figure: slo.figure,
@@ -81,8 +83,8 @@ export function sloOutcomes(trials: Trials) {
         /** Seeds without a sample or without a record, which neither meet nor miss it. */
         unjudgedSeeds: samples.filter(({ value }) => value === null).map(({ seed }) => seed),
         /** Whether the end of a run cut the figure short, so that the worst value is a lower bound. */
-        atLeast: max !== null && records.some((record) => record.figures[slo.figure]?.atLeast === true),
-        worst: values.length === 0 ? null : max !== null ? Math.max(...values) : Math.min(...values),
+        atLeast: isWorstHighest && records.some((record) => record.figures[slo.figure]?.atLeast === true),
+        worst: values.length === 0 ? null : isWorstHighest ? Math.max(...values) : Math.min(...values),
       };
     });
   });

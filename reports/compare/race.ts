@@ -41,8 +41,8 @@ export function nextRound(card: Scorecard): Round | undefined {
 /** A sentence if the race has ended only because it reached its limit of seeds. */
 export function describeUndecided(card: Scorecard): string[] {
   const row = answeringRow(card);
-  // A race that could go on was interrupted.
-  if (row === undefined || !card.isSequential || nextRound(card) !== undefined) return [];
+  // Older comparisons do not record an interruption, which shows in a race that could go on.
+  if (row === undefined || !card.isSequential || card.interrupted !== null || nextRound(card) !== undefined) return [];
   const { rival, open } = stateOfRace(row, card);
   const differs = ({ mean, least, most }: ScorecardCell) =>
     mean !== rival?.mean || least !== rival.least || most !== rival.most;

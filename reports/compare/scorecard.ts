@@ -11,7 +11,7 @@ import { describeLoad } from './load.ts';
 import { meanOverAllSeeds, meanWithInterval, type PairedDifference, pairedDifference, withBounds } from './paired.ts';
 import { describeFirstDivergence } from './revisions.ts';
 import { type StateOutcome, stateOutcomes } from './run-states.ts';
-import { arrangeTrials, type Trials } from './trials.ts';
+import { arrangeTrials, finishedTrials, onlyOf, type Trials } from './trials.ts';
 
 /** Up to so many variants are read side by side. More are ranked, and only some of them are drawn. */
 export const MOST_SIDE_BY_SIDE = 12;
@@ -112,11 +112,13 @@ export interface Scorecard {
 }
 
 export function scorecard(comparison: Comparison, records: readonly RunRecord[]): Scorecard {
-  const { interrupted, ...uncut } = comparison;
+  const { interrupted } = comparison;
   const trials = arrangeTrials(comparison, records);
-  const expectations = expectationsOf(trials);
-  const slos = sloOutcomes(trials);
-  const fitness = fitnessOf(trials, slos);
+  const finished = finishedTrials(comparison, records);
+  const judged = onlyOf(finished, trials.variants);
+  const expectations = expectationsOf(judged);
+  const slos = sloOutcomes(judged);
+  const fitness = fitnessOf(judged, slos);
   const asksForOwn = comparison.own.includes(trials.baseline);
   const isExpectedToFail = (variant: string) => expectations.shown.some((wrong) => wrong.variant === variant);
   const alike = identicalGroups(trials);
@@ -142,10 +144,9 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
     rows: compareFigures(trials, eligible, pairsOf(trials, asksForOwn), error, fitness),
     fitness,
     alike,
-    // A violation counts in every trial that finished.
-    checks: checkOutcomes(arrangeTrials(uncut, records)),
+    checks: checkOutcomes(finished),
     slos,
-    states: stateOutcomes(trials),
+    states: stateOutcomes(judged),
     expectations,
     broken: comparison.failures,
     warnings: comparison.warnings,

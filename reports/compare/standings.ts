@@ -95,8 +95,7 @@ function describeLeader(row: ScorecardRow, own: ScorecardCell, { fit, contenders
   return `; ${among}${shorten(leader.variant)} leads with ${formatValue(leader.mean, row.unit)}${over}`;
 }
 
-/** `a and b`, or `7`. */
-export function fewOrCount(names: readonly string[]): string {
+function fewOrCount(names: readonly string[]): string {
   return names.length <= 3 ? formatList(names) : String(names.length);
 }
 

@@ -59,6 +59,13 @@ export function arrangeTrials(comparison: Comparison, records: readonly RunRecor
   };
 }
 
+/** Includes the trials that {@link arrangeTrials} leaves out: a failure counts on any seed. Variants that lack a seed count as dropped. */
+export function finishedTrials({ interrupted, ...comparison }: Comparison, records: readonly RunRecord[]): Trials {
+  if (interrupted === undefined) return arrangeTrials(comparison, records);
+  const seeds = comparison.seeds.filter((seed) => records.some((record) => record.seed === seed));
+  return arrangeTrials({ ...comparison, seeds, sequential: true }, records);
+}
+
 export function onlyOf(trials: Trials, variants: readonly string[]): Trials {
   return { ...trials, variants: trials.variants.filter((variant) => variants.includes(variant)) };
 }

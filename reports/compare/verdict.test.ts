@@ -416,8 +416,14 @@ it('does not say that a variant leads which is unbeaten only because its seeds s
     p2c: [50, 53, 56, 53],
   });
   expect(verdict(scorecard(comparison, records))[0]).toBe(
-    'No clear winner on get p99: peak (14 ms) leads, but the seeds of ring (534 ms) scatter too much for a significant difference over 4 seeds; p2c has 53 ms',
+    'No clear winner on get p99: peak leads with 14 ms; the difference to ring (534 ms) varies too much to be significant over 4 seeds; p2c has 53 ms',
   );
+});
+
+it('names the value below the minimum as the worst, if no seed exceeds the maximum', () => {
+  const limits = { min: 10, max: 50 };
+  const { comparison, records } = comparing({ a: [5, 50], b: [20, 30] }, limits);
+  expect(failures(scorecard(comparison, records))[0]).toContain('a (5 ms at worst');
 });
 
 it('does not round the worst value of a missed objective to its limit', () => {

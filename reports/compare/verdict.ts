@@ -341,15 +341,21 @@ function standing(row: ScorecardRow, card: Scorecard): string {
       : [],
   );
   const behind = beaten.length === 0 ? '' : `; ${formatSome(beaten.map((each) => `${name(each)} has ${mean(each)}`))}`;
-  // A variant with a worse mean than a beaten one is unbeaten only because its seeds scatter.
+  // A variant with a worse mean than a beaten one does not lead: it is unbeaten only because its difference varies more.
   const order = rank(row.cells, row.better);
-  const scattered = row.leaders.filter((each) => beaten.some((other) => order.indexOf(other) < order.indexOf(each)));
-  const withMeans = (variants: readonly string[]) =>
-    formatSome(variants.map((each) => `${name(each)} (${mean(each)})`));
-  const front = row.leaders.filter((each) => !scattered.includes(each));
-  if (scattered.length > 0 && front.length > 0)
-    return `${opening}: ${withMeans(front)} ${front.length === 1 ? 'leads' : 'lead'}, but the seeds of ${withMeans(scattered)} scatter too much for a significant difference ${seeds}${behind}`;
-  return `${opening}: ${formatList(row.leaders.map(name))} lead, ${between} (${name(leader)} ${mean(leader)}, ${name(lead.over)} ${mean(lead.over)}, apart by ${by})${behind}`;
+  const open = row.leaders
+    .slice(1)
+    .filter((each) => beaten.some((other) => order.indexOf(other) < order.indexOf(each)));
+  const front = row.leaders.filter((each) => !open.includes(each));
+  const leading =
+    front.length === 1
+      ? `${name(leader)} leads with ${mean(leader)}`
+      : `${formatList(front.map(name))} lead, ${between} (${name(leader)} ${mean(leader)}, ${name(lead.over)} ${mean(lead.over)}, apart by ${by})`;
+  const varying =
+    open.length === 0
+      ? ''
+      : `; the difference to ${formatSome(open.map((each) => `${name(each)} (${mean(each)})`))} varies too much to be significant ${seeds}`;
+  return `${opening}: ${leading}${varying}${behind}`;
 }
 
 /** A difference whose whole interval is below this share is a tie. Any other may be large, hidden by too few seeds. */

@@ -1,5 +1,6 @@
 import { Command } from 'commander';
 import pc from 'picocolors';
+import { describeInterruption } from '../../reports/compare/answer.ts';
 import { scorecard } from '../../reports/compare/scorecard.ts';
 import { failures, verdict } from '../../reports/compare/verdict.ts';
 import { ruledTable } from '../../reports/export/terminal.ts';
@@ -51,7 +52,7 @@ async function runCatalogue(root: string, { only, seeds: count, ...options }: Ca
 function rowOf(root: string, { loaded }: PlannedSession, result: SessionResult, seconds: number): string[] {
   const { name, question } = loaded.scenario;
   const card = scorecard(result.comparison, result.records);
-  const wrong = failures(card);
+  const wrong = [...describeInterruption(card), ...failures(card)];
   const asExpected = card.expectations.variants > 0 ? pc.green('yes') : 'nothing expected, nothing violated';
   return [
     `${pc.bold(name)}\n${question}`,
