@@ -82,8 +82,9 @@ const GROUPS: readonly BenchmarkGroup[] = [
       return `${microsecondsPerPut.toFixed(0)} µs a put; ${fillSeconds.toFixed(1)} s to fill 100,000 keys`;
     },
   },
-  scaleGroup('scale', 100_000, 500_000),
-  scaleGroup('scale-full', 1_000_000, 10_000_000),
+  scaleGroup('scale', 100_000, 500_000, 5),
+  // Memory rises and falls in a cycle of about 8 million requests, and the rows must show a whole one.
+  scaleGroup('scale-full', 1_000_000, 12_000_000, 12),
   {
     name: 'traces',
     about: 'processor time and peak memory to read, describe and profile a day of web logs',
@@ -138,8 +139,8 @@ function cppGroup(model: string, queues: number): BenchmarkGroup {
   };
 }
 
-function scaleGroup(name: string, keys: number, requests: number): BenchmarkGroup {
-  const marks = [1, ...[1, 2, 3, 4, 5].map((fifths) => (requests * fifths) / 5)];
+function scaleGroup(name: string, keys: number, requests: number, rows: number): BenchmarkGroup {
+  const marks = [1, ...Array.from({ length: rows }, (_, i) => (requests * (i + 1)) / rows)];
   const showProgress = (figure: MemoryFigure) =>
     process.stderr.write(
       `  ${figure.requests} of ${requests} requests: ${figure.seconds.toFixed(0)} s, ${(figure.retainedBytes / 1e6).toFixed(0)} MB\n`,
