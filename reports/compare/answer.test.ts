@@ -64,6 +64,20 @@ describe('the answer', () => {
     expect(answer({ getP99Ms, availability }, more).sentence).toMatch(/^Use good:.*; more requests fail under hasty/);
   });
 
+  it.each([
+    ['good', ['good'], /worse than hasty.*; more requests fail under hasty$/],
+    ['slow', ['good'], /worse than good and hasty.*; more requests fail under hasty$/],
+    ['hasty', ['slow', 'good'], /^On availability, hasty takes place 3 of 3/],
+  ])('does not recommend it in a ranking around %s either', (own, best, sentence) => {
+    const p99 = { slow: [800, 820, 790, 840], good: [25, 26.1, 27, 25], hasty: [10, 10.5, 11, 10] };
+    const getP99Ms = { [own]: p99[own as keyof typeof p99], ...p99 };
+    const availability = { slow: [1, 1, 1, 1], good: [1, 1, 1, 1], hasty: [0.95, 0.945, 0.955, 0.95] };
+    expect(answer({ getP99Ms, availability }, { own: [own] })).toMatchObject({
+      best,
+      sentence: expect.stringMatching(sentence),
+    });
+  });
+
   it('judges variants that differ in the pace of repairs by redundancy, not by a little latency', () => {
     const { comparison, records } = comparing({
       getP99Ms: { slow: [90, 91, 92, 90], fast: [100, 101, 103, 100] },

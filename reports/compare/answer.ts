@@ -127,6 +127,10 @@ function failingMore({ figure }: ScorecardRow, card: Scorecard): readonly string
     .map(({ worse }) => worse);
 }
 
+function describeFailing(variants: readonly string[]): string {
+  return variants.length === 0 ? '' : `; more requests fail under ${namesOf(variants, 'and')}`;
+}
+
 /** The row of availability, unless an objective says how much is enough. */
 function unlimitedAvailability({ rows, slos }: Scorecard): ScorecardRow | undefined {
   const isAvailability = ({ figure }: { figure: string }) => figure === 'availability';
@@ -190,7 +194,6 @@ function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sc
       : '';
   const open = candidates.filter((variant) => !best.includes(variant) && !isBeaten(variant));
   const passedOver = contenders.filter((variant) => failing.includes(variant) && !isBeaten(variant));
-  const alsoFast = passedOver.length === 0 ? '' : `; more requests fail under ${namesOf(passedOver, 'and')}`;
   const others = isSplit && fit.length <= FEW ? candidates.filter(isBeaten) : [];
   const alsoFit = others.length === 0 ? '' : `; ${namesOf(others, 'and')} also ${job(others.length, card)}`;
   const areSame = best.length > 1 && card.alike.some((group) => best.every((variant) => group.includes(variant)));
@@ -199,7 +202,7 @@ function bestVariants(rows: readonly ScorecardRow[], row: ScorecardRow, card: Sc
       ? `No variant ${job(1, card)}; nearest ${best.length === 1 ? 'comes' : 'come'} ${namesOf(best, 'and')}: `
       : `Use ${namesOf(best, 'or')}${areSame ? ', the same event by event' : ''}: `;
   return {
-    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${formatMean(against, row.unit)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${failureWarning(row, best, card)}${chanceWarning(row.figure, best, against?.variant, card)}${movesWarning(best, card)}${alsoFit}${alsoFast}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}${describeUnfit(unlucky)}`,
+    sentence: `${opening}${reason}${values(row, best)}${against === undefined ? '' : ` against ${formatMean(against, row.unit)} for ${shorten(against.variant)}`}${worstSeedWarning(row, best, against)}${failureWarning(row, best, card)}${chanceWarning(row.figure, best, against?.variant, card)}${movesWarning(best, card)}${alsoFit}${describeFailing(passedOver)}${open.length === 0 ? '' : `; no significant difference to ${namesOf(open, 'and')}`}${describeUnfit(unlucky)}`,
     best: fit.length === 0 ? [] : best,
     claims: [...known.values()],
   };
@@ -219,14 +222,18 @@ function splitClaims(row: ScorecardRow, best: readonly string[], { fitness, rows
 /** The answer if the question is how the baseline ranks among the others. */
 function rankOfBaseline(rows: readonly ScorecardRow[], row: ScorecardRow, card: Scorecard): Answer {
   const { baseline, fitness } = card;
-  const better = ranked(row, fitness.fit).filter((variant) =>
+  const failing = failingMore(row, card);
+  const beatBaseline = ranked(row, fitness.fit).filter((variant) =>
     row.apart.some((pair) => pair.better === variant && pair.worse === baseline),
   );
-  const isAhead = fitness.fit.includes(baseline) && row.apart.some((pair) => pair.better === baseline);
+  const better = beatBaseline.filter((variant) => !failing.includes(variant));
+  const isAhead =
+    fitness.fit.includes(baseline) && !failing.includes(baseline) && row.apart.some((pair) => pair.better === baseline);
   const best =
     better.length > 0 ? better.slice(0, FEW) : isAhead ? [...closeRivals(row, card).slice(0, FEW - 1), baseline] : [];
+  const passedOver = [baseline, ...beatBaseline].filter((variant) => failing.includes(variant));
   return {
-    sentence: `${standingOfBaseline(card, [row])[0] ?? ''}${describeUnfitRunning(card)}${failureWarning(row, best, card)}${movesWarning([baseline, ...best], card)}`,
+    sentence: `${standingOfBaseline(card, [row])[0] ?? ''}${describeUnfitRunning(card)}${describeFailing(passedOver)}${failureWarning(row, best, card)}${movesWarning([baseline, ...best], card)}`,
     best,
     claims: rows.flatMap(({ figure, apart }) => apart.map((pair) => ({ figure, ...pair }))),
   };

@@ -199,7 +199,7 @@ it('stops many variants that miss the objective at the first look', () => {
     own: ['v20'],
   });
   expect(Object.values(ran).slice(5)).toEqual([2, 2, 2, 2, 2]);
-  expect(sentence).toMatch(/place 1 of 10.*better than 4; 5 missed an objective and stopped early/);
+  expect(sentence).toMatch(/place 1 of 10.*better than 4 others; 5 others missed an objective and stopped early/);
 });
 
 it.each([

@@ -106,7 +106,7 @@ describe('standings', () => {
 
   it('say where the baseline stands, and how surely', () => {
     expect(verdict(fourteen(4, amidst))).toEqual([
-      'On get p99, mine takes place 7 of 14, 65 ms: better than 4; no significant difference to 9; v1 leads with 10 ms',
+      'On get p99, mine takes place 7 of 14, 65 ms: better than 4 others; no significant difference to 9 others; v1 leads with 10 ms',
     ]);
     expect(verdict(fourteen(1, amidst))).toEqual([
       'On get p99, mine takes place 8 of 14, 65 ms; v1 leads with 2 ms',

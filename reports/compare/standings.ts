@@ -96,7 +96,7 @@ function describeLeader(row: ScorecardRow, own: ScorecardCell, { fit, contenders
 }
 
 function fewOrCount(names: readonly string[]): string {
-  return names.length <= 3 ? formatList(names) : String(names.length);
+  return names.length <= 3 ? formatList(names) : `${names.length} others`;
 }
 
 /** What a reader of the ranking must know of a variant: `missed an objective, 2 seeds`. */
