@@ -75,7 +75,17 @@ describe('report file', () => {
     await writeFile(join(folder, 'deep', 'stray.html'), '<p>not a report');
     const { path, reports } = await writeIndex(join(folder, 'deep'));
     expect(reports).toBe(1);
-    expect(path.endsWith('index.html')).toBe(true);
+    expect(await readFile(path, 'utf8')).toContain('3 × 3 seeds');
+  });
+
+  it('is listed with "up to" its seeds if a variant stopped early', async () => {
+    const { comparison, records } = syntheticComparison({ variants: ['a', 'b'], seeds: 3, buckets: 4 });
+    const ran = records.filter(({ variant, seed }) => variant.name === 'a' || seed < 3);
+    await writeReport(
+      { comparison: { ...comparison, sequential: true }, records: ran },
+      join(folder, 'race', 'r.html'),
+    );
+    expect(await readFile((await writeIndex(join(folder, 'race'))).path, 'utf8')).toContain('2 × up to 3 seeds');
   });
 });
 
