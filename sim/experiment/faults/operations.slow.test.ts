@@ -139,6 +139,16 @@ describe("an operator's query", { timeout: TIMEOUT_MS }, () => {
 });
 
 describe('a standby', () => {
+  it.each([
+    ['add-nodes', 'data-7', 'cluster.data.standby'],
+    ['add-metadata-member', 'metadata-4', 'cluster.metadata.standby'],
+  ])('that %s lacks is refused with the field that adds it', async (kind, target, field) => {
+    const variant = variantOf(smallScenario({ faults: [{ kind, target, at: 100 }] }), 'only');
+    await expect(runTrial(trialOf(variant, 1))).rejects.toThrow(
+      `target "${target}" matches no node; accepted: the nodes that ${field} adds`,
+    );
+  });
+
   it('cannot join a log that is not replicated', () => {
     const scenario = smallScenario({ cluster: { ...cluster, metadata: { count: 1, standby: 1 } } });
     const { error } = scenarioSchema.safeParse(scenario);

@@ -42,6 +42,8 @@ export interface FaultDefinition<
   readonly counts: string;
   /** `none` for kinds without a target node, such as adding one. */
   readonly target: T;
+  /** What a message accepts in place of an unknown target, where a similar name would be the wrong advice. */
+  readonly acceptedTargets?: string;
   /** Whether it may, must or cannot have a `durationMs`. Without one it lasts to the end of the run. */
   readonly duration: D;
   /** Its fields beyond kind, target, atMs and durationMs. */
@@ -68,6 +70,7 @@ export interface BoundFault {
   readonly spec: FaultSpec;
   /** Further groups of nodes, by the name of their field. */
   readonly selectors: ReadonlyMap<string, TargetSelector>;
+  readonly acceptedTargets: string | undefined;
   describe(target: string): string;
   start(context: Omit<FaultContext<unknown>, 'params'>): ActiveFault;
 }
@@ -122,6 +125,7 @@ export function defineFault<
     return {
       spec,
       selectors,
+      acceptedTargets: definition.acceptedTargets,
       describe: (targetText) => definition.describe({ target: targetText, params: own }),
       start: (context) => definition.start({ ...context, params: own }),
     };

@@ -46,7 +46,8 @@ export class FaultInjector {
       const bound = explain(where, () => registry.get(spec.kind).bind(spec));
       const selectors = [...bound.selectors.values()];
       if (bound.spec.target !== undefined) selectors.push(bound.spec.target);
-      for (const selector of selectors) explain(where, () => targets.check(selector, options.futureNodes ?? []));
+      for (const selector of selectors)
+        explain(where, () => targets.check(selector, options.futureNodes ?? [], bound.acceptedTargets));
       explain(where, () => targets.checkApart(selectors));
       return new ScheduledFault(world, targets, bound, world.kernel.stream(`faults:${index}`));
     });

@@ -57,7 +57,7 @@ export class Targets {
    *
    * @throws Error naming the selector and what there is.
    */
-  check(selector: TargetSelector, futureNodes: readonly NodeId[]): void {
+  check(selector: TargetSelector, futureNodes: readonly NodeId[], accepted?: string): void {
     const of = typeof selector === 'object' && !Array.isArray(selector) ? selector.of : selector;
     let size = 0;
     let open = false;
@@ -67,8 +67,10 @@ export class Targets {
         continue;
       }
       const matched = this.#match(part).length;
-      if (matched === 0)
-        throw new Error(`target ${JSON.stringify(part)} matches no node${this.#hint(part, futureNodes)}`);
+      if (matched === 0) {
+        const hint = accepted === undefined ? this.#hint(part, futureNodes) : `; accepted: ${accepted}`;
+        throw new Error(`target ${JSON.stringify(part)} matches no node${hint}`);
+      }
       size += matched;
     }
     if (
