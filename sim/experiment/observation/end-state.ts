@@ -1,7 +1,7 @@
 import type { RunFacts } from '../../check/checker-input.ts';
 import type { Balance } from '../../check/conservation.ts';
 import type { GatewayCounts } from '../../check/gateway.ts';
-import type { Leftovers, NodeStock, OpenWork, UnknownBlock } from '../../check/redundancy/leftovers.ts';
+import type { NodeStock, OpenWork, UnknownBlock } from '../../check/redundancy/leftovers.ts';
 import type { NodeId } from '../../host.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
@@ -13,10 +13,15 @@ import type { Cluster } from '../cluster/cluster.ts';
 export type EndState = Required<Pick<RunFacts, 'balances' | 'gateways' | 'leftovers'>>;
 
 export function endStateOf(kernel: Kernel, cluster: Cluster): EndState {
+  const leading = leaderOf(cluster);
+  const inventories = takeInventories(cluster, leading?.view);
   return {
-    balances: [...messageBalances(cluster.world), eventBalance(kernel), ...diskBalances(cluster)],
+    balances: [...messageBalances(cluster.world), eventBalance(kernel), ...diskBalances(cluster, inventories)],
     gateways: gatewayCounts(cluster),
-    leftovers: leftoversOf(cluster),
+    leftovers:
+      leading === undefined
+        ? { work: undefined, stocks: [] }
+        : { work: workOf(leading.node, leading.backlog), stocks: stocksOf(cluster, inventories, leading.backlog) },
   };
 }
 
@@ -62,22 +67,44 @@ function eventBalance(kernel: Kernel): Balance {
   };
 }
 
+interface Inventory extends Omit<NodeStock, 'hasOrders'> {
+  readonly diskBytes: number;
+}
+
+/** One pass over the blocks of each node that is not down, since there may be millions. Without a leader's view no block is unknown. */
+function takeInventories({ world, dataNodes }: Cluster, view: MetadataView | undefined): Inventory[] {
+  const condemned = new Set(view?.condemned());
+  return [...dataNodes].flatMap(([node, process]): Inventory[] => {
+    if (world.node(node).state === 'down') return [];
+    const unknown: UnknownBlock[] = [];
+    let [blocks, diskBytes] = [0, 0];
+    for (const block of process.inventory()) {
+      const { id, partition, ageMs, quarantined } = block;
+      blocks += 1;
+      diskBytes += block.diskBytes;
+      // Blocks that failed their checksum are kept for inspection, whether an object refers to them or not.
+      if (quarantined || view === undefined) continue;
+      if (!view.accountsFor(node, block) && !condemned.has(id)) unknown.push({ id, partition, ageMs });
+    }
+    return [{ node, blocks, unknown, diskBytes }];
+  });
+}
+
 /** Compares disk usage with the logs, and logs with their blocks. */
-function diskBalances({ world, dataNodes }: Cluster): Balance[] {
-  return [...dataNodes].flatMap(([node, process]): Balance[] => {
-    const charges = process.charges();
-    const { state, disk } = world.node(node);
-    if (state === 'down' || charges === undefined) return [];
-    let [log, others, blocks] = [0, 0, 0];
+function diskBalances({ world, dataNodes }: Cluster, inventories: readonly Inventory[]): Balance[] {
+  return inventories.flatMap(({ node, diskBytes }): Balance[] => {
+    const charges = dataNodes.get(node)?.charges();
+    if (charges === undefined) return [];
+    const { disk } = world.node(node);
+    let [log, others] = [0, 0];
     for (const { name, lengthBytes } of disk.files()) {
       const charged = charges.get(name);
       if (charged === undefined) others += lengthBytes;
       else log += charged;
     }
-    for (const { diskBytes } of process.inventory()) blocks += diskBytes;
     return [
       { what: 'bytes on disk = log + other files', left: disk.usedBytes, right: log + others, node },
-      { what: 'bytes of blocks ≤ log', left: blocks, right: log, node, atMost: true },
+      { what: 'bytes of blocks ≤ log', left: diskBytes, right: log, node, atMost: true },
     ];
   });
 }
@@ -90,13 +117,6 @@ function gatewayCounts({ gatewayViews }: Cluster): GatewayCounts[] {
       return { node, requests, answers: data + stored + failed, attempts, retries };
     }),
   );
-}
-
-function leftoversOf(cluster: Cluster): Leftovers {
-  const leading = leaderOf(cluster);
-  if (leading === undefined) return { work: undefined, stocks: [] };
-  const { node, view, backlog } = leading;
-  return { work: workOf(node, backlog), stocks: stocksOf(cluster, view, backlog) };
 }
 
 /** If several members claim to lead, the one that has applied most. */
@@ -114,21 +134,11 @@ function workOf(leader: NodeId, { repairs, moves, transfers }: Backlog): OpenWor
   return { leader, repairs, moves, transfers: transfers.length };
 }
 
-function stocksOf({ world, dataNodes }: Cluster, view: MetadataView, backlog: Backlog): NodeStock[] {
-  const condemned = new Set(view.condemned());
+function stocksOf({ world }: Cluster, inventories: readonly Inventory[], backlog: Backlog): NodeStock[] {
   const waiting = new Set(backlog.orders.filter((order) => order.waiting > 0).map(({ node }) => node));
-  return [...dataNodes].flatMap(([node, process]): NodeStock[] => {
-    if (world.node(node).state !== 'up') return [];
-    const unknown: UnknownBlock[] = [];
-    let blocks = 0;
-    for (const block of process.inventory()) {
-      const { id, partition, ageMs, quarantined } = block;
-      blocks += 1;
-      // Blocks that failed their checksum are kept for inspection, whether an object refers to them or not.
-      if (!(quarantined || view.accountsFor(node, block) || condemned.has(id))) unknown.push({ id, partition, ageMs });
-    }
-    return [{ node, blocks, unknown, hasOrders: waiting.has(node) }];
-  });
+  return inventories
+    .filter(({ node }) => world.node(node).state === 'up')
+    .map(({ node, blocks, unknown }) => ({ node, blocks, unknown, hasOrders: waiting.has(node) }));
 }
 
 /** Policies that currently have no effect, with the affected nodes; undefined if there are none. */
