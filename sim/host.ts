@@ -152,6 +152,12 @@ export interface DiskHandler {
   onDisk(tag: number, result: DiskResult): void;
 }
 
+/** One of several records in an append. */
+export interface DiskRecord {
+  readonly lengthBytes: number;
+  readonly chargedBytes: number;
+}
+
 /**
  * A flat directory of files that only grow, are cut at the end, or are removed. Operations on one file
  * take effect in the order in which they were issued. What was appended and not synced may be lost, or
@@ -161,8 +167,17 @@ export interface Disk {
   /**
    * Appends to `file`, creating it, and returns at once the offset of the bytes. `chargedBytes` is the declared size that costs time
    * and space. The handler is called when a later read would see it (not yet durable).
+   *
+   * @param records - Divides the charge, so that a cut frees exactly that of the records behind it. Without it all bytes cost the same.
    */
-  append(file: string, bytes: Uint8Array, chargedBytes: number, handler: DiskHandler, tag: number): number;
+  append(
+    file: string,
+    bytes: Uint8Array,
+    chargedBytes: number,
+    handler: DiskHandler,
+    tag: number,
+    records?: readonly DiskRecord[],
+  ): number;
   /** Reads `lengthBytes` at `offset` (`out-of-range` if it ends beyond the file); time is charged for `chargedBytes`. */
   read(
     file: string,

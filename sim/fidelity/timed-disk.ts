@@ -1,4 +1,4 @@
-import type { Disk, DiskHandler, RandomStream } from '../host.ts';
+import type { Disk, DiskHandler, DiskRecord, RandomStream } from '../host.ts';
 import { Sampler } from '../simulator/sampler.ts';
 import { Servers } from '../simulator/shared-host.ts';
 import type { DiskSpec } from '../simulator/spec.ts';
@@ -54,8 +54,22 @@ export class TimedDisk implements Disk {
     return this.#disk.capacityBytes;
   }
 
-  append(file: string, bytes: Uint8Array, chargedBytes: number, handler: DiskHandler, tag: number): number {
-    return this.#disk.append(file, bytes, chargedBytes, this.#timed(handler, file, 'append', chargedBytes), tag);
+  append(
+    file: string,
+    bytes: Uint8Array,
+    chargedBytes: number,
+    handler: DiskHandler,
+    tag: number,
+    records?: readonly DiskRecord[],
+  ): number {
+    return this.#disk.append(
+      file,
+      bytes,
+      chargedBytes,
+      this.#timed(handler, file, 'append', chargedBytes),
+      tag,
+      records,
+    );
   }
 
   read(file: string, offset: number, length: number, chargedBytes: number, handler: DiskHandler, tag: number): void {

@@ -132,7 +132,9 @@ describe('a healthy store is not blamed', () => {
       {
         onStage(stage, { cluster }) {
           if (stage === 'filled')
-            cluster.dataNodes.get('data-1')?.load(orphan, new Uint8Array(0), { onLoaded() {}, onRefused() {} });
+            cluster.dataNodes
+              .get('data-1')
+              ?.load([{ ...orphan, bytes: new Uint8Array(0), onLoaded() {}, onRefused() {} }]);
         },
       },
     );

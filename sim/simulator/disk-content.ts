@@ -1,4 +1,4 @@
-import type { FileInfo, RandomStream } from '../host.ts';
+import type { DiskRecord, FileInfo, RandomStream } from '../host.ts';
 import { byName } from '../names.ts';
 import type { NamedFile } from './disk-damage.ts';
 import type { DiskOperation } from './disk-operation.ts';
@@ -23,13 +23,13 @@ export class DiskContent {
   }
 
   /** Appends to a file, which is made if it is not there. */
-  append(name: string, bytes: Uint8Array, chargedBytes: number): SimulatedFile {
+  append(name: string, bytes: Uint8Array, chargedBytes: number, records?: readonly DiskRecord[]): SimulatedFile {
     let file = this.#files.get(name);
     if (file === undefined) {
       file = new SimulatedFile();
       this.#files.set(name, file);
     }
-    file.append(bytes, chargedBytes);
+    file.append(bytes, chargedBytes, records);
     this.usedBytes += chargedBytes;
     return file;
   }

@@ -1,4 +1,4 @@
-import type { DiskHandler, DiskResult, FileInfo, RandomStream } from '../host.ts';
+import type { DiskHandler, DiskRecord, DiskResult, FileInfo, RandomStream } from '../host.ts';
 import { DiskContent } from './disk-content.ts';
 import type { DamagedPlace, DiskDamage } from './disk-damage.ts';
 import { DiskOperation, type DiskOperationKind, type DiskOverlay, FAILED, OK } from './disk-operation.ts';
@@ -54,7 +54,14 @@ export class SimulatedDisk {
     return this.#service.overlays;
   }
 
-  append(name: string, bytes: Uint8Array, chargedBytes: number, handler: DiskHandler, tag: number): number {
+  append(
+    name: string,
+    bytes: Uint8Array,
+    chargedBytes: number,
+    handler: DiskHandler,
+    tag: number,
+    records?: readonly DiskRecord[],
+  ): number {
     requireSize('chargedBytes', chargedBytes);
     const before = this.#content.file(name);
     const offset = before?.lengthBytes ?? 0;
@@ -62,7 +69,7 @@ export class SimulatedDisk {
       this.#submit('append', name, before, 0, 0, FAILED['no-space'], handler, tag);
       return offset;
     }
-    const file = this.#content.append(name, bytes, chargedBytes);
+    const file = this.#content.append(name, bytes, chargedBytes, records);
     this.#submit('append', name, file, this.#append, chargedBytes * this.#msPerByte, OK, handler, tag);
     return offset;
   }

@@ -1,4 +1,5 @@
 import { lastOf } from '../collections.ts';
+import type { DiskRecord } from '../host.ts';
 
 const FIRST_CHUNK_BYTES = 1024;
 const LARGEST_CHUNK_BYTES = 256 * 1024;
@@ -37,7 +38,7 @@ export class SimulatedFile {
   lastChangeMs = 0;
 
   #chunks: Chunk[] = [];
-  /** Offsets where appends ended, and the declared size of the file up to there. */
+  /** Offsets where appends or their records ended, and the declared size of the file up to there. */
   #ends: number[] = [];
   #charges: number[] = [];
 
@@ -46,7 +47,7 @@ export class SimulatedFile {
     return this.#charges.at(-1) ?? 0;
   }
 
-  append(bytes: Uint8Array, chargedBytes: number): void {
+  append(bytes: Uint8Array, chargedBytes: number, records?: readonly DiskRecord[]): void {
     let chunk = lastOf(this.#chunks);
     if (chunk === undefined || chunk.bytes.length - chunk.usedBytes < bytes.length) {
       const doubled = chunk === undefined ? FIRST_CHUNK_BYTES : Math.min(2 * chunk.bytes.length, LARGEST_CHUNK_BYTES);
@@ -59,8 +60,8 @@ export class SimulatedFile {
     }
     chunk.bytes.set(bytes, chunk.usedBytes);
     chunk.usedBytes += bytes.length;
-    this.lengthBytes += bytes.length;
-    this.#charge(bytes.length, chargedBytes);
+    if (records === undefined) this.#grow(bytes.length, chargedBytes);
+    else for (const record of records) this.#grow(record.lengthBytes, record.chargedBytes);
   }
 
   /** The bytes in [offset, offset + length), which must lie within the file. A view where possible: not to be written to. */
@@ -155,7 +156,8 @@ export class SimulatedFile {
     };
   }
 
-  #charge(lengthBytes: number, chargedBytes: number): void {
+  #grow(lengthBytes: number, chargedBytes: number): void {
+    this.lengthBytes += lengthBytes;
     const ends = this.#ends;
     const charges = this.#charges;
     const last = ends.length - 1;

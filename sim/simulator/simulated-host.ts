@@ -4,6 +4,7 @@ import type {
   Clock,
   Disk,
   DiskHandler,
+  DiskRecord,
   Host,
   Message,
   Network,
@@ -210,8 +211,15 @@ class SimulatedNetwork extends Port implements Network {
 }
 
 class SimulatedDiskPort extends Port implements Disk {
-  append(file: string, bytes: Uint8Array, chargedBytes: number, handler: DiskHandler, tag: number): number {
-    return this.alive ? this.node.disk.append(file, bytes, chargedBytes, handler, tag) : 0;
+  append(
+    file: string,
+    bytes: Uint8Array,
+    chargedBytes: number,
+    handler: DiskHandler,
+    tag: number,
+    records?: readonly DiskRecord[],
+  ): number {
+    return this.alive ? this.node.disk.append(file, bytes, chargedBytes, handler, tag, records) : 0;
   }
 
   read(

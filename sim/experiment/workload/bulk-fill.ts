@@ -3,11 +3,10 @@ import { blockName, crc32c, partitionOf } from '../../algorithms/hashes/hash.ts'
 import type { Body, NodeId } from '../../host.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import { checkBody, checkKey } from '../../store/client/validate.ts';
-import type { LoadHandler } from '../../store/datanode/bulk-load.ts';
+import type { BlockToLoad } from '../../store/datanode/bulk-load.ts';
 import { part } from '../../store/messages/byte-range.ts';
 import type { BlockRow, ObjectRow } from '../../store/metadata/state/commands.ts';
 import type { MetadataView } from '../../store/metadata/view.ts';
-import type { BlockRef } from '../../store/model.ts';
 import type { StoredObject } from '../../traffic/request.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { modelBody } from './body.ts';
@@ -62,11 +61,7 @@ export function fillInBulk(
       if (client === undefined) throw new RangeError('bulk fill: no clients');
       return new ObjectLoad(object, -count, client, leader.map, appends);
     });
-    // One node after the other, so that its index stays in the processor's cache.
-    for (const [id, blocks] of blocksByNode(loads)) {
-      const node = dataNodes.get(id);
-      for (const block of blocks) node?.load(block, block.bytes, block);
-    }
+    for (const [id, blocks] of blocksByNode(loads)) dataNodes.get(id)?.load(blocks);
     const startMs = world.kernel.nowMs;
     runUntil(() => appends.open === 0);
     const isQuick = world.kernel.nowMs - startMs < QUICK_MS;
@@ -171,7 +166,7 @@ class ObjectLoad implements LoadedObject {
 }
 
 /** One block on its way to all nodes that a put would write to. */
-class BlockLoad implements BlockRef, LoadHandler {
+class BlockLoad implements BlockToLoad {
   readonly id: string;
   readonly partition: number;
   readonly sizeBytes: number;

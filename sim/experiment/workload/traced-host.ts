@@ -5,6 +5,7 @@ import type {
   CallId,
   Disk,
   DiskHandler,
+  DiskRecord,
   Exchange,
   Host,
   Message,
@@ -186,8 +187,15 @@ class TracedDisk implements Disk {
     return this.#disk.capacityBytes;
   }
 
-  append(file: string, bytes: Uint8Array, chargedBytes: number, handler: DiskHandler, tag: number): number {
-    return this.#disk.append(file, bytes, chargedBytes, this.#follow('disk append', handler), tag);
+  append(
+    file: string,
+    bytes: Uint8Array,
+    chargedBytes: number,
+    handler: DiskHandler,
+    tag: number,
+    records?: readonly DiskRecord[],
+  ): number {
+    return this.#disk.append(file, bytes, chargedBytes, this.#follow('disk append', handler), tag, records);
   }
 
   read(

@@ -1,43 +1,53 @@
 import type { NodeId } from '../../host.ts';
-import type { BlockRef } from '../model.ts';
 import type { BlockEntry } from './disk/block-index.ts';
-import type { BlockLog } from './disk/log.ts';
+import type { BlockLog, BlockWithBody } from './disk/log.ts';
 import { LogWrite } from './disk/log-write.ts';
 
-/** Exactly one of the two is called for each block. */
-export interface LoadHandler {
+/** A block of a bulk fill. Each node calls exactly one of the two methods. */
+export interface BlockToLoad extends BlockWithBody {
   /** The block is durable. */
   onLoaded(): void;
   onRefused(node: NodeId): void;
 }
 
-/** Appends a block with a new id to the log. It is no request, so it does not count as traffic. */
-export function loadBlock(log: BlockLog, block: BlockRef, bytes: Uint8Array, handler: LoadHandler): void {
-  if (!log.admits(block, bytes)) return handler.onRefused(log.host.id);
-  const write = new LoadWrite(log, handler);
-  write.entry = log.put(block, 1, bytes, write);
+/** Appends blocks with new ids to the log, many at a time. It is no request, so it does not count as traffic. */
+export function loadBlocks(log: BlockLog, blocks: readonly BlockToLoad[]): void {
+  let next = 0;
+  for (let block = blocks[next]; block !== undefined; block = blocks[next]) {
+    if (log.admits(block, block.bytes)) next += new LoadWrite(log).start(blocks, next);
+    else {
+      block.onRefused(log.host.id);
+      next += 1;
+    }
+  }
 }
 
 class LoadWrite extends LogWrite {
-  entry: BlockEntry | undefined;
   readonly #log: BlockLog;
-  readonly #handler: LoadHandler;
+  #blocks: readonly BlockToLoad[] = [];
+  #entries: readonly BlockEntry[] = [];
 
-  constructor(log: BlockLog, handler: LoadHandler) {
+  constructor(log: BlockLog) {
     super();
     this.#log = log;
-    this.#handler = handler;
+  }
+
+  /** @returns how many blocks it has taken, from `first` on. */
+  start(blocks: readonly BlockToLoad[], first: number): number {
+    this.#entries = this.#log.putNew(blocks, first, this);
+    this.#blocks = blocks.slice(first, first + this.#entries.length);
+    return this.#entries.length;
   }
 
   protected override onStored(): void {
-    this.#handler.onLoaded();
+    for (const block of this.#blocks) block.onLoaded();
   }
 
   protected override onNoSpace(): void {
-    this.#handler.onRefused(this.#log.host.id);
+    for (const block of this.#blocks) block.onRefused(this.#log.host.id);
   }
 
   protected override undo(): void {
-    if (this.entry !== undefined) this.#log.undoPut(this.entry, undefined);
+    for (const entry of this.#entries) this.#log.undoPut(entry, undefined);
   }
 }

@@ -1,8 +1,7 @@
 import type { Boot, Host } from '../../host.ts';
 import { changeSettings } from '../change-settings.ts';
-import type { BlockRef } from '../model.ts';
 import { BlockService } from './block-service.ts';
-import { type LoadHandler, loadBlock } from './bulk-load.ts';
+import { type BlockToLoad, loadBlocks } from './bulk-load.ts';
 import { type DataNodeConfig, READ_AT_START } from './config.ts';
 import { ClusterMark } from './disk/cluster-mark.ts';
 import { Compactor } from './disk/compactor.ts';
@@ -58,10 +57,10 @@ export class DataNode {
     return this.#leaves ? 'leaving' : 'staying';
   }
 
-  /** Stores a block of the initial fill. */
-  load(block: BlockRef, bytes: Uint8Array, handler: LoadHandler): void {
-    if (this.#log === undefined) handler.onRefused(this.#host.id);
-    else loadBlock(this.#log, block, bytes, handler);
+  /** Stores blocks of the initial fill. */
+  load(blocks: readonly BlockToLoad[]): void {
+    if (this.#log !== undefined) loadBlocks(this.#log, blocks);
+    else for (const block of blocks) block.onRefused(this.#host.id);
   }
 
   /** The stored blocks; empty until the disk is open. */

@@ -26,6 +26,8 @@ export interface StateMachine<Command, Result> {
   /** The whole state as JSON texts, from which `restore` makes an identical state. */
   snapshot(): Iterable<string>;
   restore(records: Iterable<string>): void;
+  /** Whether a command only adds to the state, and is no longer than what it adds to a snapshot. */
+  isCompact?(command: Command): boolean;
 }
 
 /** Observes the log, except for entries that are replayed at start. */

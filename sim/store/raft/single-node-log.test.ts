@@ -18,6 +18,10 @@ class Journal implements StateMachine<string, number> {
     return this.entries.length;
   }
 
+  isCompact(command: string): boolean {
+    return command.startsWith('loaded');
+  }
+
   *snapshot(): Generator<string, void> {
     for (const entry of this.entries) yield JSON.stringify(entry);
   }
@@ -194,6 +198,31 @@ describe('the log of one member', () => {
     bench.world.restart('m-1');
     bench.run(500);
     expect(bench.entries().slice(0, before.length)).toEqual(before);
+  });
+
+  it('takes no snapshot for entries that it could not shorten, until as many others have followed', () => {
+    const bench = new Bench('compact', 1_024);
+    const snapshots = () => bench.files().filter((file) => singleFiles.parse(file)?.kind === 'snapshot');
+    const propose = (word: string, count: number) => {
+      const { process } = bench;
+      for (let i = 0; i < count; i++) process?.log.propose(word.padEnd(1_000), process, i);
+      bench.run(50);
+    };
+    bench.proposing = false;
+    bench.run(50);
+    propose('loaded', 20);
+    propose('put', 9);
+    bench.world.crash('m-1', { mode: 'machine' });
+    bench.world.restart('m-1');
+    bench.run(50);
+    propose('put', 9);
+    expect([bench.entries().length, snapshots()]).toEqual([38, []]);
+    propose('put', 2);
+    const first = snapshots();
+    expect(first).toHaveLength(1);
+    // The snapshot covers the loaded entries, so they no longer put off the next one.
+    propose('put', 45);
+    expect(snapshots()).not.toEqual(first);
   });
 
   it('aborts with the reason on a damaged entry, but accepts a torn tail', () => {

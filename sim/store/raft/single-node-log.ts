@@ -17,6 +17,7 @@ interface Entry<Command, Result> {
   readonly tag: number;
   /** Of its frame, once it is being written. */
   checksum: number;
+  textLength: number;
 }
 
 /**
@@ -25,7 +26,8 @@ interface Entry<Command, Result> {
  *
  * Once the log is longer than the last snapshot and than `snapshotBytes`, the state is written to a new snapshot
  * beside it while entries go on into a new file; when the snapshot is durable, what it covers is removed. So the
- * disk holds at most a few times the state, and snapshots cost no more writing than the entries did.
+ * disk holds at most a few times the state, and snapshots cost no more writing than the entries did. Entries that a snapshot
+ * could not shorten, such as those of a bulk fill, count as part of the last snapshot.
  */
 export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Result>, DiskHandler {
   readonly term: number;
@@ -39,6 +41,8 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
   #file = singleFiles.log(0);
   #fileBytes = 0;
   #snapshotBytes = 0;
+  /** The part of the log that a snapshot could not shorten. */
+  #compactBytes = 0;
   /** Files that the next snapshot makes obsolete. */
   #files: string[] = [];
   #snapshotting = false;
@@ -78,7 +82,7 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
   }
 
   propose(command: Command, handler: ProposalHandler<Result>, tag: number): void {
-    this.#queued.push({ command, handler, tag, checksum: 0 });
+    this.#queued.push({ command, handler, tag, checksum: 0, textLength: 0 });
     if (this.#state === 'leading' && this.#writing.length === 0) this.#write();
   }
 
@@ -103,6 +107,7 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
     const command: Command = JSON.parse(text);
     this.#machine.apply(revision, command);
     this.#revision = revision;
+    this.#countIfCompact(command, text.length);
     this.#reportApplied(checksum);
   }
 
@@ -134,7 +139,9 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
     let revision = this.#revision;
     for (const entry of this.#writing) {
       revision += 1;
-      entry.checksum = this.#frames.add(revision, JSON.stringify(entry.command));
+      const text = JSON.stringify(entry.command);
+      entry.checksum = this.#frames.add(revision, text);
+      entry.textLength = text.length;
     }
     const bytes = this.#frames.take();
     this.#appendFailed = false;
@@ -151,9 +158,10 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
       this.#writing = [];
       for (const { handler, tag } of batch) handler.onProposalFailed(tag, 'unavailable');
     } else {
-      for (const { command, handler, tag, checksum } of batch) {
+      for (const { command, handler, tag, checksum, textLength } of batch) {
         this.#revision += 1;
         const result = this.#machine.apply(this.#revision, command);
+        this.#countIfCompact(command, textLength);
         this.#reportApplied(checksum);
         this.#observer.onCommitted(this.#revision, command, result);
         handler.onApplied(tag, result);
@@ -170,8 +178,13 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
     this.#host.trace.emit(event);
   }
 
+  #countIfCompact(command: Command, textLength: number): void {
+    if (this.#machine.isCompact?.(command)) this.#compactBytes += textLength;
+  }
+
   #snapshotIfLong(): void {
-    if (this.#snapshotting || this.#fileBytes < Math.max(this.#minSnapshotBytes, this.#snapshotBytes)) return;
+    const mostBytes = Math.max(this.#minSnapshotBytes, this.#snapshotBytes + this.#compactBytes);
+    if (this.#snapshotting || this.#fileBytes - this.#compactBytes < mostBytes) return;
     // If a snapshot does not fit, the log grows until the disk is full.
     const { capacityBytes, usedBytes } = this.#host.disk;
     if (capacityBytes - usedBytes < 2 * (this.#fileBytes + this.#snapshotBytes)) return;
@@ -182,6 +195,7 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
     this.#snapshotBytes = bytes.length;
     this.#file = singleFiles.log(revision);
     this.#fileBytes = 0;
+    this.#compactBytes = 0;
     this.#files.push(file, this.#file);
     this.#host.disk.append(file, bytes, bytes.length, this, tagSnapshotAppend);
     this.#host.disk.sync(file, this, tagSnapshotSync);

@@ -31,7 +31,9 @@ export interface BlockEntry {
 /** The blocks of one partition. */
 export class PartitionInventory {
   readonly partition: number;
-  readonly entries = new Map<string, BlockEntry>();
+  readonly #entries = new Map<string, BlockEntry>();
+  /** Blocks of a bulk fill wait here for the first lookup: to fill one table at a time misses the processor's cache far less. */
+  #unindexed: BlockEntry[] | undefined;
   /** Blocks that are not quarantined. */
   blocks = 0;
   /** XOR of `blockDigest` over the blocks that are not quarantined. */
@@ -43,6 +45,22 @@ export class PartitionInventory {
 
   constructor(partition: number) {
     this.partition = partition;
+  }
+
+  /** By id, in the order of their arrival. */
+  get entries(): Map<string, BlockEntry> {
+    if (this.#unindexed !== undefined) {
+      for (const entry of this.#unindexed) this.#entries.set(entry.id, entry);
+      this.#unindexed = undefined;
+    }
+    return this.#entries;
+  }
+
+  /** Adds a sound block whose id is new. */
+  addNew(entry: BlockEntry): void {
+    this.#unindexed ??= [];
+    this.#unindexed.push(entry);
+    this.count(entry, 1);
   }
 
   count(entry: BlockEntry, direction: 1 | -1): void {

@@ -1,12 +1,19 @@
 import { lastOf } from '../../../collections.ts';
-import type { DiskHandler, Host } from '../../../host.ts';
+import type { DiskHandler, DiskRecord, Host } from '../../../host.ts';
 import type { BlockRef } from '../../model.ts';
 import type { DataNodeConfig } from '../config.ts';
 import { type BlockEntry, BlockIndex } from './block-index.ts';
 import { CommitQueue, type CommitWaiter } from './commit-queue.ts';
 import type { Compactor } from './compactor.ts';
 import type { LogWrite } from './log-write.ts';
-import { encodeBlock, encodeTombstone, headerBytes, headerChecksumOf, type RecordHeader } from './record-format.ts';
+import {
+  encodeBlock,
+  encodeTombstone,
+  headerBytes,
+  headerChecksumOf,
+  type RecordHeader,
+  writeBlock,
+} from './record-format.ts';
 import { Segment } from './segment.ts';
 import { SpaceBudget } from './space-budget.ts';
 import { TombstoneLedger } from './tombstone-ledger.ts';
@@ -19,6 +26,10 @@ export function chargedBytes(entry: BlockEntry): number {
 /** Real length of a block's record. */
 export function recordBytes(entry: BlockEntry): number {
   return headerBytes(entry.id.length, entry.lengthBytes) + entry.lengthBytes;
+}
+
+export interface BlockWithBody extends BlockRef {
+  readonly bytes: Uint8Array;
 }
 
 /**
@@ -56,25 +67,9 @@ export class BlockLog {
 
   /** Appends a block, in place of any other of its id. */
   put(block: BlockRef, generation: number, body: Uint8Array, write: LogWrite): BlockEntry {
-    const { id, partition, sizeBytes, checksum } = block;
-    const previous = this.index.get(partition, id);
+    const previous = this.index.get(block.partition, block.id);
     const segment = this.#activeSegment();
-    const entry: BlockEntry = {
-      id,
-      partition,
-      generation,
-      sizeBytes,
-      lengthBytes: body.length,
-      checksum,
-      headerChecksum: 0,
-      segment,
-      offset: 0,
-      oldestSegment: previous?.oldestSegment ?? segment.number,
-      commit: 0,
-      sinceMs: this.host.clock.nowMs(),
-      verified: true,
-      quarantined: false,
-    };
+    const entry = this.#entryOf(block, generation, body, segment, previous);
     const charge = chargedBytes(entry);
     const record = encodeBlock(entry, body, this.salt);
     entry.headerChecksum = headerChecksumOf(record, record.length - body.length);
@@ -85,6 +80,36 @@ export class BlockLog {
     // Last, so that a compaction which begins now waits for this record too.
     if (previous !== undefined) this.#shrink(previous.segment, chargedBytes(previous));
     return entry;
+  }
+
+  /** Appends blocks with new ids in one append: the one at `first`, and those after it that fit into the segment and onto the disk. */
+  putNew(blocks: readonly BlockWithBody[], first: number, write: LogWrite): BlockEntry[] {
+    const segment = this.#activeSegment();
+    const roomBytes = Math.min(this.config.segmentBytes - segment.chargedBytes, this.space.roomBytes);
+    const records: (DiskRecord & { readonly entry: BlockEntry; readonly body: Uint8Array })[] = [];
+    let lengthBytes = 0;
+    let charge = 0;
+    for (let block = blocks[first]; block !== undefined; block = blocks[first + records.length]) {
+      const entry = this.#entryOf(block, 1, block.bytes, segment, undefined);
+      const record = { entry, body: block.bytes, lengthBytes: recordBytes(entry), chargedBytes: chargedBytes(entry) };
+      if (records.length > 0 && charge + record.chargedBytes > roomBytes) break;
+      records.push(record);
+      entry.offset = lengthBytes;
+      lengthBytes += record.lengthBytes;
+      charge += record.chargedBytes;
+    }
+    const bytes = new Uint8Array(lengthBytes);
+    for (const { entry, body } of records)
+      entry.headerChecksum = writeBlock(bytes, entry.offset, entry, body, this.salt);
+    const offset = this.#append(segment, bytes, charge, write, this.#syncs, records);
+    segment.liveBytes += charge;
+    const commit = this.#commit(segment, write);
+    return records.map(({ entry }) => {
+      entry.offset += offset;
+      entry.commit = commit;
+      this.index.partition(entry.partition).addNew(entry);
+      return entry;
+    });
   }
 
   /** Rolls back a put that found no space: `previous` counts again. */
@@ -260,9 +285,42 @@ export class BlockLog {
     return next;
   }
 
-  #append(segment: Segment, bytes: Uint8Array, charge: number, write: LogWrite, syncs: boolean): number {
+  /** The entry of a block that is about to be appended, without the fields that the append decides. */
+  #entryOf(
+    { id, partition, sizeBytes, checksum }: BlockRef,
+    generation: number,
+    body: Uint8Array,
+    segment: Segment,
+    previous: BlockEntry | undefined,
+  ): BlockEntry {
+    return {
+      id,
+      partition,
+      generation,
+      sizeBytes,
+      lengthBytes: body.length,
+      checksum,
+      headerChecksum: 0,
+      segment,
+      offset: 0,
+      oldestSegment: previous?.oldestSegment ?? segment.number,
+      commit: 0,
+      sinceMs: this.host.clock.nowMs(),
+      verified: true,
+      quarantined: false,
+    };
+  }
+
+  #append(
+    segment: Segment,
+    bytes: Uint8Array,
+    charge: number,
+    write: LogWrite,
+    syncs: boolean,
+    records?: readonly DiskRecord[],
+  ): number {
     segment.chargedBytes += charge;
-    const offset = this.host.disk.append(segment.file, bytes, charge, write, 0);
+    const offset = this.host.disk.append(segment.file, bytes, charge, write, 0, records);
     segment.lengthBytes = offset + bytes.length;
     write.begin(this, segment, offset, bytes.length, charge, syncs);
     return offset;

@@ -100,7 +100,14 @@ function getU64(bytes: Uint8Array, at: number): number {
 
 /** Encodes a block with its body, into bytes that nothing else uses. The id was validated in `messages/block-shapes.ts`. */
 export function encodeBlock(block: BlockFields, body: Uint8Array, salt: number): Uint8Array {
-  return encode(BLOCK, block, block.sizeBytes, block.checksum, body, 0, 0, salt);
+  const out = arena.take(headerBytes(block.id.length, body.length) + body.length);
+  writeBlock(out, 0, block, body, salt);
+  return out;
+}
+
+/** Encodes a block with its body into `out`, from `at` on. @returns the header's checksum, as {@link headerChecksumOf} does. */
+export function writeBlock(out: Uint8Array, at: number, block: BlockFields, body: Uint8Array, salt: number): number {
+  return write(out, at, BLOCK, block, block.sizeBytes, block.checksum, body, 0, 0, salt);
 }
 
 /** Encodes the tombstone of a block whose records are in segments `firstCovered` to `lastCovered`. */
@@ -110,10 +117,14 @@ export function encodeTombstone(
   lastCovered: number,
   salt: number,
 ): Uint8Array {
-  return encode(TOMBSTONE, block, 0, 0, NO_BYTES, firstCovered, lastCovered, salt);
+  const out = arena.take(headerBytes(block.id.length, 0));
+  write(out, 0, TOMBSTONE, block, 0, 0, NO_BYTES, firstCovered, lastCovered, salt);
+  return out;
 }
 
-function encode(
+function write(
+  out: Uint8Array,
+  start: number,
   type: RecordType,
   block: BlockFields,
   sizeBytes: number,
@@ -122,34 +133,33 @@ function encode(
   firstCovered: number,
   lastCovered: number,
   salt: number,
-): Uint8Array {
+): number {
   const { id } = block;
-  const bodyAt = headerBytes(id.length, body.length);
-  const out = arena.take(bodyAt + body.length);
-  putU32(out, 0, RECORD_MAGIC);
-  out[4] = type;
-  out[5] = VERSION;
-  out[6] = id.length;
-  out[7] = id.length >>> 8;
-  putU32(out, 8, block.partition);
-  putU32(out, 12, block.generation);
-  putU32(out, 16, sizeBytes % TWO_TO_32);
-  putU32(out, 20, Math.floor(sizeBytes / TWO_TO_32));
-  putU32(out, 24, body.length);
-  putU32(out, 28, checksum);
-  putU32(out, 32, firstCovered);
-  putU32(out, 36, lastCovered);
-  for (let i = 0; i < id.length; i++) out[FIXED_HEADER_BYTES + i] = id.charCodeAt(i);
-  let at = FIXED_HEADER_BYTES + id.length;
+  putU32(out, start, RECORD_MAGIC);
+  out[start + 4] = type;
+  out[start + 5] = VERSION;
+  out[start + 6] = id.length;
+  out[start + 7] = id.length >>> 8;
+  putU32(out, start + 8, block.partition);
+  putU32(out, start + 12, block.generation);
+  putU32(out, start + 16, sizeBytes % TWO_TO_32);
+  putU32(out, start + 20, Math.floor(sizeBytes / TWO_TO_32));
+  putU32(out, start + 24, body.length);
+  putU32(out, start + 28, checksum);
+  putU32(out, start + 32, firstCovered);
+  putU32(out, start + 36, lastCovered);
+  let at = start + FIXED_HEADER_BYTES;
+  for (let i = 0; i < id.length; i++) out[at++] = id.charCodeAt(i);
   let running = 0;
   for (let chunk = 0; chunk < chunkEntries(body.length); chunk++) {
     running = crc32c(body.subarray(chunk * CHUNK_BYTES, (chunk + 1) * CHUNK_BYTES), running);
     putU32(out, at, running);
     at += 4;
   }
-  putU32(out, at, crc32c(out, salt, 0, at));
-  out.set(body, bodyAt);
-  return out;
+  const headerChecksum = crc32c(out, salt, start, at) | 0;
+  putU32(out, at, headerChecksum);
+  out.set(body, at + CHECKSUM_BYTES);
+  return headerChecksum;
 }
 
 /**

@@ -45,6 +45,11 @@ export class SpaceBudget {
     return this.#readOnly;
   }
 
+  /** What clients' blocks may still take. */
+  get roomBytes(): number {
+    return this.#config.readOnlyRatio * this.#disk.capacityBytes - this.#filledBytes();
+  }
+
   /** Is there room for a client's block of this charge, which is written at once? */
   admits(chargeBytes: number): boolean {
     if (this.readOnly) return false;

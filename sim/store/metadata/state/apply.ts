@@ -43,6 +43,10 @@ export class MetadataMachine implements StateMachine<Command, CommandResult> {
     restoreRecords(this.state, records);
   }
 
+  isCompact({ kind }: Command): boolean {
+    return kind === 'objects.load';
+  }
+
   #apply(command: Command): CommandResult {
     switch (command.kind) {
       case 'cluster.found':

@@ -1,0 +1,93 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { Rig, type RigOptions } from '../testdata/data-node-rig.ts';
+import { deleteRequest, type TestBlock, testBlock } from '../testdata/test-block.ts';
+
+const blocksOf = (sizes: readonly number[]) => sizes.map((size, i) => testBlock(`c.1.${i}`, Math.min(size, 32), size));
+
+/** Loads the blocks, and returns the ids of those that the node has stored and refused. */
+function load(rig: Rig, blocks: readonly TestBlock[]) {
+  const [stored, refused]: [string[], string[]] = [[], []];
+  rig.processes.get('data-1')?.load(
+    blocks.map(({ ref, bytes }) => ({
+      ...ref,
+      bytes,
+      onLoaded: () => stored.push(ref.id),
+      onRefused: () => refused.push(ref.id),
+    })),
+  );
+  rig.run(1_000);
+  return { stored, refused };
+}
+
+const held = (rig: Rig) => [...(rig.processes.get('data-1')?.inventory() ?? [])];
+
+describe('a bulk load', () => {
+  it.each<[string, RigOptions]>([
+    ['in one segment', {}],
+    ['over the end of a segment', { config: { segmentBytes: 400_000 } }],
+    ['until the disk is full', { disk: { capacityBytes: 300_000 } }],
+  ])('leaves the same blocks and segments as writes of one block each: %s', (_, options) => {
+    const sizes = fc.array(fc.integer({ min: 1, max: 40_000 }), { minLength: 10, maxLength: 20 });
+    fc.assert(
+      fc.property(sizes, (drawn) => {
+        const blocks = blocksOf(drawn);
+        const [loaded, written] = [new Rig(options), new Rig(options)];
+        const { stored, refused } = load(loaded, blocks);
+        const accepted = blocks.filter((block) => written.add(block).kind === 'block.stored');
+        expect(stored).toEqual(accepted.map(({ ref }) => ref.id));
+        expect(stored.length + refused.length).toBe(blocks.length);
+        expect(loaded.segments()).toEqual(written.segments());
+        for (const block of accepted) expect(loaded.read(block)).toMatchObject({ body: { bytes: block.bytes } });
+        loaded.restart();
+        expect(
+          held(loaded)
+            .map(({ id }) => id)
+            .sort(),
+        ).toEqual(stored.sort());
+      }),
+      { seed: 1, numRuns: 20 },
+    );
+  });
+
+  it('keeps blocks in order, also where some are deleted or written between two loads', () => {
+    const rig = new Rig();
+    const blocks = blocksOf([10, 20, 30, 40, 50]);
+    load(rig, blocks.slice(0, 2));
+    rig.ask(deleteRequest(blocks[0] as TestBlock));
+    load(rig, blocks.slice(2, 3));
+    rig.add(blocks[3] as TestBlock);
+    load(rig, blocks.slice(4));
+    expect(held(rig).map(({ sizeBytes }) => sizeBytes)).toEqual([20, 30, 40, 50]);
+  });
+
+  it('takes a few disk operations, however many blocks it has', () => {
+    const eventsFor = (count: number) => {
+      const rig = new Rig();
+      load(rig, blocksOf(Array(count).fill(100)));
+      return rig.kernel.eventCount;
+    };
+    expect(eventsFor(500)).toBe(eventsFor(1));
+  });
+
+  it('is charged for exactly the blocks that survive where it is torn', () => {
+    const rig = new Rig();
+    load(rig, blocksOf([900_000, 100, 100, 100]));
+    rig.world.crash('data-1', { mode: 'machine' });
+    rig.tear((rig.segments()[0]?.lengthBytes ?? 0) - 100);
+    rig.world.restart('data-1');
+    rig.awaitLease('data-1');
+    const [large, small] = held(rig);
+    expect(held(rig)).toHaveLength(2);
+    expect(rig.segments()[0]?.chargedBytes).toBe((large?.diskBytes ?? 0) + (small?.diskBytes ?? 0));
+  });
+
+  it('refuses all blocks of an append that finds the disk filled by others', () => {
+    const rig = new Rig({ disk: { capacityBytes: 1_000_000 } });
+    const { disk } = rig.node();
+    const append = disk.append.bind(disk);
+    disk.append = (file, bytes, _charge, ...rest) => append(file, bytes, 2_000_000, ...rest);
+    expect(load(rig, blocksOf([100, 200]))).toEqual({ stored: [], refused: ['c.1.0', 'c.1.1'] });
+    expect(held(rig)).toEqual([]);
+  });
+});
