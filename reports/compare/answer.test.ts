@@ -65,17 +65,23 @@ describe('the answer', () => {
   });
 
   it.each([
-    ['good', ['good'], /worse than hasty.*; more requests fail under hasty$/],
-    ['slow', ['good'], /worse than good and hasty.*; more requests fail under hasty$/],
-    ['hasty', ['slow', 'good'], /^On availability, hasty takes place 3 of 3/],
-  ])('does not recommend it in a ranking around %s either', (own, best, sentence) => {
-    const p99 = { slow: [800, 820, 790, 840], good: [25, 26.1, 27, 25], hasty: [10, 10.5, 11, 10] };
-    const getP99Ms = { [own]: p99[own as keyof typeof p99], ...p99 };
-    const availability = { slow: [1, 1, 1, 1], good: [1, 1, 1, 1], hasty: [0.95, 0.945, 0.955, 0.95] };
-    expect(answer({ getP99Ms, availability }, { own: [own] })).toMatchObject({
-      best,
-      sentence: expect.stringMatching(sentence),
-    });
+    ['mine is sound', { mine: [25, 0], hasty: [10, 5], slow: [800, 0] }, ['mine'], 'hasty, so use mine'],
+    ['mine is slow', { mine: [800, 0], hasty: [10, 5], good: [25, 0] }, ['good'], 'hasty, so use good'],
+    ['mine fails too', { mine: [800, 5], hasty: [10, 5], good: [25, 0] }, ['good'], 'mine and hasty, so use good'],
+    ['mine fails more', { mine: [800, 10], hasty: [10, 5], good: [25, 0] }, ['good'], 'mine and hasty, so use good'],
+    ['mine is the hasty one', { mine: [10, 5], good: [25, 0], slow: [800, 0] }, ['good'], 'mine, so use good'],
+  ])('does not recommend it in a ranking either: %s', (_, p99AndLoss, best, ending) => {
+    const valuesOf = (value: (figures: number[], noise: number) => number) =>
+      Object.fromEntries(
+        Object.entries(p99AndLoss).map(([name, figures], i) => [
+          name,
+          [0, 1, 2, 3, 4].map((seed) => value(figures, 1 + 0.02 * Math.sin(3 * seed + i))),
+        ]),
+      );
+    const getP99Ms = valuesOf(([ms = 0], noise) => ms * noise);
+    const availability = valuesOf(([, lost = 0], noise) => 1 - (lost * noise) / 100);
+    const found = answer({ getP99Ms, availability }, { own: ['mine'], slo: [{ figure: 'getP99Ms', max: 100 }] });
+    expect([found.best, found.sentence.split('; more requests fail under ')[1]]).toEqual([best, ending]);
   });
 
   it('judges variants that differ in the pace of repairs by redundancy, not by a little latency', () => {

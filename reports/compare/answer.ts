@@ -122,9 +122,15 @@ function failingMore({ figure }: ScorecardRow, card: Scorecard): readonly string
   const availability = unlimitedAvailability(card);
   if (availability?.headline == null || !/P\d+Ms$/.test(figure) || asked.includes(figure)) return [];
   const shareOf = (variant: string) => cellOf(availability, variant)?.rankedBy ?? 0;
-  return availability.apart
-    .filter(({ better, worse }) => contenders.includes(better) && shareOf(better) - shareOf(worse) > SHARE_WITHIN)
-    .map(({ worse }) => worse);
+  const beats = (one: string, other: string) =>
+    availability.apart.some(({ better, worse }) => better === one && worse === other);
+  // A ranking tests only differences to the baseline, so one of those must stand in for a test between two rivals.
+  const isRanking = asksForRank(card);
+  const isSure = (one: string, other: string) =>
+    beats(one, other) || (isRanking && (beats(one, card.baseline) || beats(card.baseline, other)));
+  return card.variants.filter((variant) =>
+    contenders.some((rival) => shareOf(rival) - shareOf(variant) > SHARE_WITHIN && isSure(rival, variant)),
+  );
 }
 
 function describeFailing(variants: readonly string[]): string {
@@ -226,17 +232,29 @@ function rankOfBaseline(rows: readonly ScorecardRow[], row: ScorecardRow, card: 
   const beatBaseline = ranked(row, fitness.fit).filter((variant) =>
     row.apart.some((pair) => pair.better === variant && pair.worse === baseline),
   );
-  const better = beatBaseline.filter((variant) => !failing.includes(variant));
-  const isAhead =
-    fitness.fit.includes(baseline) && !failing.includes(baseline) && row.apart.some((pair) => pair.better === baseline);
-  const best =
-    better.length > 0 ? better.slice(0, FEW) : isAhead ? [...closeRivals(row, card).slice(0, FEW - 1), baseline] : [];
+  const best = recommendedInRanking(beatBaseline, failing, row, card);
   const passedOver = [baseline, ...beatBaseline].filter((variant) => failing.includes(variant));
+  const instead = passedOver.length > 0 && best.length > 0 ? `, so use ${namesOf(best, 'or')}` : '';
   return {
-    sentence: `${standingOfBaseline(card, [row])[0] ?? ''}${describeUnfitRunning(card)}${describeFailing(passedOver)}${failureWarning(row, best, card)}${movesWarning([baseline, ...best], card)}`,
+    sentence: `${standingOfBaseline(card, [row])[0] ?? ''}${describeUnfitRunning(card)}${describeFailing(passedOver)}${instead}${failureWarning(row, best, card)}${movesWarning([baseline, ...best], card)}`,
     best,
     claims: rows.flatMap(({ figure, apart }) => apart.map((pair) => ({ figure, ...pair }))),
   };
+}
+
+/** The variants that beat the baseline. Without any, the baseline if it beats another, or its best rival if the baseline fails more requests. */
+function recommendedInRanking(
+  beatBaseline: readonly string[],
+  failing: readonly string[],
+  row: ScorecardRow,
+  card: Scorecard,
+): readonly string[] {
+  const { baseline, fitness } = card;
+  const isSound = (variant: string) => !failing.includes(variant);
+  if (beatBaseline.some(isSound)) return beatBaseline.filter(isSound).slice(0, FEW);
+  if (!isSound(baseline)) return ranked(row, fitness.fit).filter(isSound).slice(0, 1);
+  const isAhead = fitness.fit.includes(baseline) && row.apart.some((pair) => pair.better === baseline);
+  return isAhead ? [...closeRivals(row, card).slice(0, FEW - 1), baseline] : [];
 }
 
 /** Unbeaten variants with a better mean than the baseline, over an exact sample on every seed. They may be as good or better. */
