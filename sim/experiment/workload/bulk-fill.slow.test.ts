@@ -44,6 +44,22 @@ describe('a bulk fill', () => {
     expect(violations(loaded.record)).toEqual([]);
   });
 
+  it('makes metadata take no snapshot, though later puts do', async () => {
+    const scenario = smallScenario({
+      fill: 'bulk',
+      cluster: { ...cluster, settings: { metadata: { snapshotBytes: 16_384 } } },
+      traffic: { ...keysOf(1_000), rate: 300, mix: { get: 0, put: 1 } },
+    });
+    const hasSnapshot: Record<string, boolean> = {};
+    await runTrial(trialOf(variantOf(scenario, 'only'), 1), {
+      onStage(stage, state) {
+        const files = state.cluster.world.node('metadata-1').disk.files();
+        hasSnapshot[stage] = files.some(({ name }) => name.includes('snapshot'));
+      },
+    });
+    expect(hasSnapshot).toMatchObject({ filled: false, ended: true });
+  });
+
   it('survives a power cut of all nodes', async () => {
     const targets = ['metadata-1', ...[1, 2, 3, 4, 5, 6].map((n) => `data-${n}`)];
     const faults = targets.map((target) => ({ kind: 'crash', mode: 'machine', target, at: 0, duration: '1s' }));

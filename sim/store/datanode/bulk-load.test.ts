@@ -6,7 +6,7 @@ import { deleteRequest, type TestBlock, testBlock } from '../testdata/test-block
 const blocksOf = (sizes: readonly number[]) => sizes.map((size, i) => testBlock(`c.1.${i}`, Math.min(size, 32), size));
 
 /** Loads the blocks, and returns the ids of those that the node has stored and refused. */
-function load(rig: Rig, blocks: readonly TestBlock[]) {
+function load(rig: Rig, blocks: readonly TestBlock[], forMs = 1_000) {
   const [stored, refused]: [string[], string[]] = [[], []];
   rig.processes.get('data-1')?.load(
     blocks.map(({ ref, bytes }) => ({
@@ -16,7 +16,7 @@ function load(rig: Rig, blocks: readonly TestBlock[]) {
       onRefused: () => refused.push(ref.id),
     })),
   );
-  rig.run(1_000);
+  rig.run(forMs);
   return { stored, refused };
 }
 
@@ -61,13 +61,21 @@ describe('a bulk load', () => {
     expect(held(rig).map(({ sizeBytes }) => sizeBytes)).toEqual([20, 30, 40, 50]);
   });
 
-  it('takes a few disk operations, however many blocks it has', () => {
+  it('takes as many disk operations for 500 blocks of one segment as for one', () => {
     const eventsFor = (count: number) => {
       const rig = new Rig();
       load(rig, blocksOf(Array(count).fill(100)));
       return rig.kernel.eventCount;
     };
     expect(eventsFor(500)).toBe(eventsFor(1));
+  });
+
+  it('counts as durable only after its sync', () => {
+    const rig = new Rig({ disk: { syncMs: 50 } });
+    const { stored } = load(rig, blocksOf([10, 20]), 10);
+    expect([stored, held(rig).map(({ durable }) => durable)]).toEqual([[], [false, false]]);
+    rig.run(200);
+    expect([stored.length, held(rig).map(({ durable }) => durable)]).toEqual([2, [true, true]]);
   });
 
   it('is charged for exactly the blocks that survive where it is torn', () => {

@@ -27,7 +27,7 @@ export interface StateMachine<Command, Result> {
   snapshot(): Iterable<string>;
   restore(records: Iterable<string>): void;
   /** Whether a command only adds to the state, and is no longer than what it adds to a snapshot. */
-  isCompact?(command: Command): boolean;
+  onlyAdds?(command: Command): boolean;
 }
 
 /** Observes the log, except for entries that are replayed at start. */

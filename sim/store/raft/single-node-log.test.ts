@@ -18,7 +18,7 @@ class Journal implements StateMachine<string, number> {
     return this.entries.length;
   }
 
-  isCompact(command: string): boolean {
+  onlyAdds(command: string): boolean {
     return command.startsWith('loaded');
   }
 

@@ -42,7 +42,7 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
   #fileBytes = 0;
   #snapshotBytes = 0;
   /** The part of the log that a snapshot could not shorten. */
-  #compactBytes = 0;
+  #addedBytes = 0;
   /** Files that the next snapshot makes obsolete. */
   #files: string[] = [];
   #snapshotting = false;
@@ -107,7 +107,7 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
     const command: Command = JSON.parse(text);
     this.#machine.apply(revision, command);
     this.#revision = revision;
-    this.#countIfCompact(command, text.length);
+    this.#countIfOnlyAdds(command, text.length);
     this.#reportApplied(checksum);
   }
 
@@ -161,7 +161,7 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
       for (const { command, handler, tag, checksum, textLength } of batch) {
         this.#revision += 1;
         const result = this.#machine.apply(this.#revision, command);
-        this.#countIfCompact(command, textLength);
+        this.#countIfOnlyAdds(command, textLength);
         this.#reportApplied(checksum);
         this.#observer.onCommitted(this.#revision, command, result);
         handler.onApplied(tag, result);
@@ -178,13 +178,13 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
     this.#host.trace.emit(event);
   }
 
-  #countIfCompact(command: Command, textLength: number): void {
-    if (this.#machine.isCompact?.(command)) this.#compactBytes += textLength;
+  #countIfOnlyAdds(command: Command, textLength: number): void {
+    if (this.#machine.onlyAdds?.(command)) this.#addedBytes += textLength;
   }
 
   #snapshotIfLong(): void {
-    const mostBytes = Math.max(this.#minSnapshotBytes, this.#snapshotBytes + this.#compactBytes);
-    if (this.#snapshotting || this.#fileBytes - this.#compactBytes < mostBytes) return;
+    const mostBytes = Math.max(this.#minSnapshotBytes, this.#snapshotBytes + this.#addedBytes);
+    if (this.#snapshotting || this.#fileBytes - this.#addedBytes < mostBytes) return;
     // If a snapshot does not fit, the log grows until the disk is full.
     const { capacityBytes, usedBytes } = this.#host.disk;
     if (capacityBytes - usedBytes < 2 * (this.#fileBytes + this.#snapshotBytes)) return;
@@ -195,7 +195,7 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
     this.#snapshotBytes = bytes.length;
     this.#file = singleFiles.log(revision);
     this.#fileBytes = 0;
-    this.#compactBytes = 0;
+    this.#addedBytes = 0;
     this.#files.push(file, this.#file);
     this.#host.disk.append(file, bytes, bytes.length, this, tagSnapshotAppend);
     this.#host.disk.sync(file, this, tagSnapshotSync);

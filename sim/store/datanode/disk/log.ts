@@ -82,7 +82,10 @@ export class BlockLog {
     return entry;
   }
 
-  /** Appends blocks with new ids in one append: the one at `first`, and those after it that fit into the segment and onto the disk. */
+  /**
+   * Appends blocks with new ids in one append: the one at `first`, and those after it that fit into the segment and onto the disk. A
+   * full segment that may not end yet takes one block at a time.
+   */
   putNew(blocks: readonly BlockWithBody[], first: number, write: LogWrite): BlockEntry[] {
     const segment = this.#activeSegment();
     const roomBytes = Math.min(this.config.segmentBytes - segment.chargedBytes, this.space.roomBytes);

@@ -43,7 +43,7 @@ export class MetadataMachine implements StateMachine<Command, CommandResult> {
     restoreRecords(this.state, records);
   }
 
-  isCompact({ kind }: Command): boolean {
+  onlyAdds({ kind }: Command): boolean {
     return kind === 'objects.load';
   }
 
