@@ -126,6 +126,11 @@ describe('the linter', () => {
       /^cluster\.data\.standby: these nodes are never started; add add-nodes/,
     ],
     [
+      'a node that is added though it runs',
+      { faults: [{ kind: 'add-nodes', target: ['data-3'], at: '1s' }] },
+      /^faults\.0\.target: data-3 runs from the start.*add data-7 or later$/,
+    ],
+    [
       'a latency below that of a disk',
       { slo: { getP99Ms: { max: 3 } } },
       /^slo\.getP99Ms\.max: 3 ms is less than the 4 ms that the disk alone takes for a get/,
@@ -162,6 +167,14 @@ describe('the linter', () => {
     ['a single seed', { seeds: 1 }, /^seeds: one seed cannot show a significant difference/],
   ])('warns of %s, and of nothing else', async (_what, changes, warning) => {
     expect(await warningsOf(changes)).toEqual([expect.stringMatching(warning)]);
+  });
+
+  it.each(['data-3', 'zone:a'])('lets add-nodes start a node again after a crash of %s', async (target) => {
+    const faults = [
+      { kind: 'crash', target, at: '1s' },
+      { kind: 'add-nodes', target: 'data-3', at: '2s' },
+    ];
+    expect(await warningsOf({ faults })).toEqual([]);
   });
 
   it.each<[string, object, RegExp]>([

@@ -18,6 +18,7 @@ import {
 import { tooFewSamples, unreachable } from './objective-rules.ts';
 import type { Scenario, TrialScenario } from './scenario.ts';
 import {
+  addedNodeRuns,
   equalVariants,
   faultInWarmup,
   fewPartitions,
@@ -60,6 +61,7 @@ const RULES: readonly Rule[] = [
   fillAsHeat,
   faultInWarmup,
   unusedStandby,
+  addedNodeRuns,
   fewPartitions,
   unreachable,
   tooFewSamples,

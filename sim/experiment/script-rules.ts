@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { FaultSpec } from '../simulator/faults/fault.ts';
 import { MAX_PARTITIONS } from '../store/metadata/config.ts';
 import { faultSpecs } from './faults/faults.ts';
 import type { Rule } from './lint.ts';
@@ -44,6 +45,27 @@ export const unusedStandby: Rule = ({ cluster, faults }) =>
           },
         ],
   );
+
+/** `add-nodes` for a node that runs from the start. It is no mistake if an earlier fault may have stopped the node. */
+export const addedNodeRuns: Rule = ({ faults }, variants) => {
+  const specs = faultSpecs(faults);
+  const count = Math.min(...variants.map(({ scenario }) => scenario.cluster.data.count));
+  const runsFromStart = (name: unknown) => Number(/^data-(\d+)$/.exec(String(name))?.[1]) <= count;
+  return specs.flatMap(({ kind, target, atMs }, position) => {
+    const running = [target].flat().find(runsFromStart);
+    const mayBeStopped = specs.some(
+      (other) => other.kind !== 'add-nodes' && other.atMs <= atMs && mayStop(other, running),
+    );
+    if (kind !== 'add-nodes' || running === undefined || mayBeStopped) return [];
+    const message = `${String(running)} runs from the start, so add-nodes can't add it; set cluster.data.standby, and add data-${count + 1} or later`;
+    return [{ path: `faults.${position}.target`, message }];
+  });
+};
+
+/** False only if the fault surely spares the node: it names other data nodes. */
+function mayStop({ target }: FaultSpec, node: unknown): boolean {
+  return [target].flat().some((name) => name === node || !/^data-\d+$/.test(String(name)));
+}
 
 /** With fewer replicas a node, a placement by hashing gives the fullest node about twice its share, and may leave some empty. */
 const FEW_REPLICAS = 10;

@@ -145,7 +145,7 @@ describe('a standby', () => {
   ])('that %s lacks is refused with the field that adds it', async (kind, target, field) => {
     const variant = variantOf(smallScenario({ faults: [{ kind, target, at: 100 }] }), 'only');
     await expect(runTrial(trialOf(variant, 1))).rejects.toThrow(
-      `target "${target}" matches no node; accepted: the nodes that ${field} adds`,
+      `target "${target}" matches no node; accepted: standby nodes, which are numbered after the others; raise ${field}`,
     );
   });
 

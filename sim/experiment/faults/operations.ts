@@ -23,7 +23,7 @@ function operations(cluster: ClusterSource) {
         'starts standby nodes (`cluster.data.standby`, numbered after the others), which register and receive their share of the data',
       counts: 'nodes started',
       target: 'nodes',
-      acceptedTargets: 'the nodes that cluster.data.standby adds, numbered after the others',
+      acceptedTargets: 'standby nodes, which are numbered after the others; raise cluster.data.standby to have more',
       duration: 'none',
       params: {},
       describe: ({ target }) => `add ${target}`,
@@ -92,7 +92,8 @@ function operations(cluster: ClusterSource) {
       kind: 'add-metadata-member',
       summary: 'starts standby metadata nodes (`cluster.metadata.standby`) and adds them to the group, one at a time',
       ...NODE_ORDER,
-      acceptedTargets: 'the nodes that cluster.metadata.standby adds, numbered after the others',
+      acceptedTargets:
+        'standby nodes, which are numbered after the others; raise cluster.metadata.standby to have more',
       describe: ({ target }) => `add ${target} to metadata`,
       start: ({ world, targets }) => {
         for (const { id } of targets) world.start(id);
