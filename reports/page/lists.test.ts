@@ -2,6 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { runTrial } from '../../sim/experiment/trial.ts';
 import type { RunRecord } from '../../sim/record/schema.ts';
 import { smallScenario, trialOf, variantOf } from '../../sim/testdata/trials.ts';
+import { syntheticRecord } from '../testdata/synthetic.ts';
 import { decisionBehind, decisionTable, movesTable } from './lists.ts';
 
 /** A node is to hold more, another is lost for good: the store itself says what it decided. */
@@ -47,4 +48,18 @@ describe('the decision behind a move', () => {
     expect(placed).toEqual(expect.arrayContaining(linked));
     expect(new Set(placed).size).toBe(placed.length);
   });
+});
+
+it.each([
+  ['load', 1, 1.4, '"good">yes: 1.5 → 1.4'],
+  ['load', 1, 1.6, '"bad">no: 1.5 → 1.6'],
+  ['repair', 1, 1.6, '"muted">no: 1.5 → 1.6'],
+  ['load', 1, 1.4999, '"muted">unchanged: 1.5'],
+  ['repair', 0, 1.4, '"muted">–'],
+] as const)('shows a move for %s of %i bytes that leaves an imbalance of %f as %s', (cause, bytes, after, shown) => {
+  const record = syntheticRecord('a', 1);
+  const entries = record.ledger.entries
+    .slice(0, 1)
+    .map((move) => ({ ...move, cause, bytes, helped: { before: 1.5, after } }));
+  expect(movesTable({ ...record, ledger: { ...record.ledger, entries } }, 1, 1).text).toContain(`${shown}</span>`);
 });

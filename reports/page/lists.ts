@@ -8,16 +8,16 @@ import { type Html, html } from './html.ts';
 const MOST_HOTSPOTS = 30;
 const MOST_DECISIONS = 30;
 
-/** Moves of the page's n-th variant, `most` of them: what, from where to where, why, and whether it helped. */
+/** Moves of the page's n-th variant, `most` of them: what, from where to where, why, and whether disk usage became more even. */
 export function movesTable(record: RunRecord, variant: number, most: number): Html {
   const { entries, omitted } = record.ledger;
   if (entries.length === 0) return html`<p class="muted">No moves.</p>`;
   const shown = sample(entries, most);
   const hidden = entries.length - shown.length + omitted;
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="Moves"><table class="tiles"><thead><tr><th>Start</th><th class="text">Cause</th><th>Partition</th><th class="text">From → to</th><th>Size</th><th>Took</th><th class="text">Outcome</th><th class="text">Why</th><th class="text">Helped</th></tr></thead><tbody>
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="Moves"><table class="tiles"><thead><tr><th>Start</th><th class="text">Cause</th><th>Partition</th><th class="text">From → to</th><th>Size</th><th>Took</th><th class="text">Outcome</th><th class="text">Why</th><th class="text">Disks more even</th></tr></thead><tbody>
 ${shown.map(
   (move) =>
-    html`<tr><td data-of="Start">${formatMs(move.startMs)}</td><td data-of="Cause" class="text">${move.cause}</td><td data-of="Partition">${move.partition}</td><td data-of="Nodes" class="text name">${shorten(move.from, 24)} → ${shorten(move.to, 24)}</td><td data-of="Size">${formatBytes(move.bytes)}</td><td data-of="Took">${move.endMs === null ? '–' : formatMs(move.endMs - move.startMs)}</td><td data-of="Outcome" class="text ${move.outcome === 'failed' ? 'bad' : ''}">${move.outcome}</td><td data-of="Why" class="long">${shorten(move.why, 160)}${decisionLink(record, variant, move)}</td><td data-of="Helped" class="text">${helped(move.helped)}</td></tr>`,
+    html`<tr><td data-of="Start">${formatMs(move.startMs)}</td><td data-of="Cause" class="text">${move.cause}</td><td data-of="Partition">${move.partition}</td><td data-of="Nodes" class="text name">${shorten(move.from, 24)} → ${shorten(move.to, 24)}</td><td data-of="Size">${formatBytes(move.bytes)}</td><td data-of="Took">${move.endMs === null ? '–' : formatMs(move.endMs - move.startMs)}</td><td data-of="Outcome" class="text ${move.outcome === 'failed' ? 'bad' : ''}">${move.outcome}</td><td data-of="Why" class="long">${shorten(move.why, 160)}${decisionLink(record, variant, move)}</td><td data-of="More even" class="text">${evenedOut(move)}</td></tr>`,
 )}</tbody></table></div>${hidden > 0 ? html`<p class="muted">${hidden} more moves are in the record or counted there; the totals above take all.</p>` : null}`;
 }
 
@@ -43,10 +43,13 @@ function decisionId({ entries }: RunRecord['decisions'], variant: number, decisi
   return `decision-${variant}-${entries.indexOf(decision)}`;
 }
 
-function helped(change: { before: number; after: number } | null): Html {
-  if (change === null) return html`<span class="muted">–</span>`;
-  const better = change.after < change.before;
-  return html`<span class="${better ? 'good' : 'bad'}">${better ? 'yes' : 'no'}: ${formatNumber(change.before)} → ${formatNumber(change.after)}</span>`;
+/** Only a join or a move for load aims at even disks, so a repair that leaves them less even has not failed. */
+function evenedOut({ helped, bytes, cause }: LedgerEntry): Html {
+  if (helped === null || bytes === 0) return html`<span class="muted">–</span>`;
+  const [before, after] = [formatNumber(helped.before), formatNumber(helped.after)];
+  if (before === after) return html`<span class="muted">unchanged: ${after}</span>`;
+  if (helped.after < helped.before) return html`<span class="good">yes: ${before} → ${after}</span>`;
+  return html`<span class="${cause === 'join' || cause === 'load' ? 'bad' : 'muted'}">no: ${before} → ${after}</span>`;
 }
 
 /** Hotspots of one variant, with the keys behind them. */
