@@ -15,7 +15,7 @@ export function describeReplay({ trace, fromMs, lengthMs, playedMs, times, timeS
 }
 
 /**
- * What was played, and the load that the results hold for: `at 1 000 requests/s, 91 × your recorded rate, with data nodes busy for 40 % of the time`.
+ * What was played, and the load that the results hold for: `at 1 000 requests/s, 91 × your recorded rate, with data nodes busy for about 40 % of the time`.
  *
  * @param variant - The one for which the busy time was estimated, if others have clusters of other sizes.
  */
@@ -23,7 +23,7 @@ export function describeLoad(replay: Replay, variant?: string): { readonly repla
   const { requestsPerS, recordedPerS, busyShare } = replay;
   const factor = requestsPerS / recordedPerS;
   const recorded = Math.abs(factor - 1) < 0.01 ? 'your' : `${formatNumber(factor, 2)} × your`;
-  const holds = `at ${formatNumber(requestsPerS)} requests/s, ${recorded} recorded rate, with data nodes busy for ${formatPercent(busyShare)} of the time`;
+  const holds = `at ${formatNumber(requestsPerS)} requests/s, ${recorded} recorded rate, with data nodes busy for about ${formatPercent(busyShare)} of the time`;
   return {
     replayed: describeReplay(replay),
     holds: variant === undefined ? holds : `${holds} under ${shorten(variant)}`,

@@ -25,7 +25,7 @@ it('names the load that the verdict holds for, where a trace was played', () => 
   };
   expect(opening(scorecard(comparison, records), record).text).not.toContain('Load.');
   expect(opening(scorecard({ ...comparison, replay }, records), record).text).toContain(
-    '<b>Load.</b> 61 min of &lt;a&gt;.log replayed in 40 s, 91 × faster. The results hold at 1\u202f000 requests/s, 91 × your recorded rate, with data nodes busy for 40 % of the time.</p>',
+    '<b>Load.</b> 61 min of &lt;a&gt;.log replayed in 40 s, 91 × faster. The results hold at 1\u202f000 requests/s, 91 × your recorded rate, with data nodes busy for about 40 % of the time.</p>',
   );
 });
 

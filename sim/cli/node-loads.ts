@@ -27,13 +27,13 @@ export function nodeLoads(records: readonly RunRecord[]): string {
   const byNode = (show: (node: NodeLoad) => string | number) =>
     ids.map((id) => [id, ...all.map(({ nodes }) => nodes.filter((node) => node.id === id).map(show)[0] ?? '')]);
   if (ids.length <= MOST_NODES && all.length <= MOST_VARIANTS)
-    return `${title}\n${compactTable(['requests, bytes, busy', ...variants], byNode(describeLoad))}\n`;
+    return `${title}\n${compactTable(['requests, bytes, busy while up', ...variants], byNode(describeLoad))}\n`;
   const ranges = all.map(({ variant, nodes }) => [
     variant,
     range(nodes, 'requests', (value) => formatNumber(value, 9)),
     range(nodes, 'busyShare', formatPercent),
   ]);
-  const summary = `${title}\n${compactTable(['least and most', 'requests', 'busy'], ranges)}\n`;
+  const summary = `${title}\n${compactTable(['least and most', 'requests', 'busy while up'], ranges)}\n`;
   if (ids.length > MOST_LISTED || all.length > MOST_SIDE_BY_SIDE) return summary;
   const rows = byNode(({ requests }) => requests);
   return `${summary}${ruledTable(['requests', ...variants], rows, { style: { compact: true, 'padding-left': 0 } })}\n`;
