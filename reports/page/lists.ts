@@ -18,7 +18,7 @@ export function movesTable(record: RunRecord, variant: number, most: number): Ht
 ${shown.map(
   (move) =>
     html`<tr><td data-of="Start">${formatMs(move.startMs)}</td><td data-of="Cause" class="text">${move.cause}</td><td data-of="Partition">${move.partition}</td><td data-of="Nodes" class="text name">${shorten(move.from, 24)} → ${shorten(move.to, 24)}</td><td data-of="Size">${formatBytes(move.bytes)}</td><td data-of="Took">${move.endMs === null ? '–' : formatMs(move.endMs - move.startMs)}</td><td data-of="Outcome" class="text ${move.outcome === 'failed' ? 'bad' : ''}">${move.outcome}</td><td data-of="Why" class="long">${shorten(move.why, 160)}${decisionLink(record, variant, move)}</td><td data-of="More even" class="text">${evenedOut(move)}</td></tr>`,
-)}</tbody></table></div>${hidden > 0 ? html`<p class="muted">${hidden} more moves are in the record or counted there; the totals above take all.</p>` : null}`;
+)}</tbody></table></div><p class="muted">Evenness is the peak to mean of stored bytes at a move's start and end, so it includes other moves of that time.</p>${hidden > 0 ? html`<p class="muted">${hidden} more moves are in the record or counted there; the totals above take all.</p>` : null}`;
 }
 
 /** For each node, the rule that kept the rebalancer from moving more. */
