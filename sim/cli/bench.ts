@@ -83,7 +83,7 @@ const GROUPS: readonly BenchmarkGroup[] = [
     },
   },
   scaleGroup('scale', 100_000, 500_000, 5),
-  // Memory rises and falls in a cycle of about 8 million requests, and the rows must show a whole one.
+  // Memory rises and falls over millions of requests, so it takes a row for each.
   scaleGroup('scale-full', 1_000_000, 12_000_000, 12),
   {
     name: 'traces',
