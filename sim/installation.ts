@@ -44,7 +44,7 @@ export function commandLine(command: string, script?: string): string {
   return script === undefined ? `npm run evenkeel -- ${command}` : `npm run ${script} --`;
 }
 
-/** The built file of an entry point that `cli/build.mjs` lists, by its source's path from {@link HOME}. */
+/** The built file of an entry point that `cli/package/build.mjs` lists, by its source's path from {@link HOME}. */
 export function builtEntry(entry: string): string | undefined {
   return programFolder && join(programFolder, entry.replaceAll('/', '-').replace(/\.\w+$/, '.mjs'));
 }

@@ -5,8 +5,8 @@ import { firstSeeds } from '../experiment/sweep/sweep-plan.ts';
 import { UserError } from '../experiment/user-error.ts';
 import { writeWhole } from '../files.ts';
 import { exitCodeOfRuns } from './failure.ts';
+import { plainResult } from './output/tables.ts';
 import { planSession, sweepSession, writeReports } from './session.ts';
-import { plainResult } from './tables.ts';
 
 /**
  * Options of {@link compare}. Each field is the option of `evenkeel compare` with that name.

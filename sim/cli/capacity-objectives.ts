@@ -1,9 +1,9 @@
-import type { Reading } from '../../reports/studies/capacity-estimate.ts';
 import type { Scenario } from '../experiment/scenario.ts';
 import { UserError } from '../experiment/user-error.ts';
+import { parseDuration } from '../input/units.ts';
 import { didYouMean } from '../names.ts';
 import type { RunRecord } from '../record/schema.ts';
-import { parseDuration } from '../traffic/units.ts';
+import type { Reading } from '../studies/capacity/estimate.ts';
 import { refuse } from './options.ts';
 
 export interface Objective {

@@ -1,12 +1,12 @@
-import type { CapacityResult } from '../../reports/studies/capacity.ts';
 import { demandOf } from '../experiment/demand.ts';
 import { type LoadedScenario, type ResolvedVariant, resolveVariant } from '../experiment/load.ts';
 import type { Scenario } from '../experiment/scenario.ts';
 import { trafficOf } from '../experiment/trial.ts';
 import { UserError } from '../experiment/user-error.ts';
-import { levelsBetween } from '../search/load-limit.ts';
 import { Kernel } from '../simulator/kernel/kernel.ts';
-import { sizesOf } from './capacity-sizes.ts';
+import type { CapacityResult } from '../studies/capacity/answer.ts';
+import { levelsBetween } from '../studies/capacity/load-limit.ts';
+import { sizesOf } from '../studies/capacity/sizes.ts';
 import type { RunOptions } from './options.ts';
 import { loadSession, type PlannedSession, planSession } from './session.ts';
 

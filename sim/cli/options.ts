@@ -4,11 +4,11 @@ import { listNames } from '../experiment/scenario-file/algorithm-list.ts';
 import { firstSeeds } from '../experiment/sweep/sweep-plan.ts';
 import { UserError } from '../experiment/user-error.ts';
 import type { TimeUnit } from '../input/moments.ts';
+import { byteSize, parseDuration, TIME_UNITS, timeUnit } from '../input/units.ts';
 import { didYouMean } from '../names.ts';
 import type { Shard } from '../record/shard.ts';
 import { traceMoment } from '../traffic/log-clock.ts';
-import { byteSize, parseDuration, TIME_UNITS, timeUnit } from '../traffic/units.ts';
-import { openOption } from './open-report.ts';
+import { openOption } from './output/open-report.ts';
 
 /** Options that every command which runs trials understands. */
 export interface RunOptions

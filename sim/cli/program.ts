@@ -1,6 +1,6 @@
 import { Command, type CommanderError } from 'commander';
 import { commandLine, isPackaged, version } from '../installation.ts';
-import { COMMANDS } from './commands.ts';
+import { COMMANDS } from './command-list.ts';
 
 /** Exit code for wrong usage, as for all bad input. */
 const BAD_USAGE = 2;
@@ -17,7 +17,7 @@ export async function program(words: readonly string[]): Promise<Command> {
     .hook('preAction', async (_root, command) => {
       await (await import('./configured.ts')).applyConfig(command);
       const { quiet, json } = command.opts<{ readonly quiet?: true; readonly json?: true }>();
-      if (quiet !== true && json !== true) (await import('./progress.ts')).showReadings();
+      if (quiet !== true && json !== true) (await import('./output/progress.ts')).showReadings();
     });
   showExamples(root, ['compare web-day --open', 'init', 'compare --help']);
   for (const [name, { summary, examples, needsSources, load }] of Object.entries(COMMANDS)) {

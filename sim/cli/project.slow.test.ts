@@ -6,7 +6,7 @@ import 'esbuild';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { writeWhole } from '../files.ts';
 import { evenkeel, shell } from '../testdata/command-line.ts';
-import { COMMANDS } from './commands.ts';
+import { COMMANDS } from './command-list.ts';
 
 /** The command line in a user's project. `installed.suite.ts` installs it there for real. */
 

@@ -5,9 +5,8 @@ import { describeReplay } from '../../reports/compare/load.ts';
 import { nextRound } from '../../reports/compare/race.ts';
 import { scorecard } from '../../reports/compare/scorecard.ts';
 import { hasCustomAlgorithms } from '../experiment/custom/load-parts.ts';
-import { lint } from '../experiment/lint.ts';
+import { lint } from '../experiment/lint/lint.ts';
 import { type LoadedScenario, resolveVariant } from '../experiment/load.ts';
-import { resemblanceOf } from '../experiment/resemblance.ts';
 import { DEFAULT_SEEDS } from '../experiment/scenario.ts';
 import { listNames } from '../experiment/scenario-file/algorithm-list.ts';
 import { firstSeeds, type Round, type SweepPlan } from '../experiment/sweep/sweep-plan.ts';
@@ -18,10 +17,11 @@ import type { Warning } from '../experiment/warning.ts';
 import { didYouMean } from '../names.ts';
 import { readComparison } from '../record/comparison-file.ts';
 import type { Comparison, RunRecord } from '../record/schema.ts';
+import { resemblanceOf } from '../studies/compare/resemblance.ts';
 import { BAD_INPUT, exitCodeOfRuns, worseOf } from './failure.ts';
 import { interruptedCode, interruptible } from './interrupt.ts';
 import { fileSettings, type RunOptions } from './options.ts';
-import { progressLines, progressOf } from './progress.ts';
+import { progressLines, progressOf } from './output/progress.ts';
 import { loadWithTraffic } from './traffic.ts';
 
 export interface SessionTrials extends SweepResult {

@@ -32,7 +32,7 @@ function stamp() {
 }
 
 async function build(folder) {
-  const { buildProgram } = await import('./build.mjs');
+  const { buildProgram } = await import('./package/build.mjs');
   mkdirSync(PROGRAMS, { recursive: true });
   for (const other of readdirSync(PROGRAMS).map((name) => join(PROGRAMS, name)))
     if (statSync(other, { throwIfNoEntry: false })?.mtimeMs < Date.now() - KEPT_MS)

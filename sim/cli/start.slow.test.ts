@@ -30,10 +30,10 @@ it(
     const [first, ...others] = await programs();
     expect(others).toEqual([]);
 
-    const file = join(copy, 'sim/cli/list.ts');
+    const file = join(copy, 'sim/cli/commands/list.ts');
     await writeFile(file, 'export { nothing } from "./no-such-file.ts";');
     expect((await shell(version)).code).not.toBe(0);
-    await cp(join(ROOT, 'sim/cli/list.ts'), file);
+    await cp(join(ROOT, 'sim/cli/commands/list.ts'), file);
     await utimes(file, new Date(0), new Date(0));
     expect((await shell(version)).code).toBe(0);
     expect((await programs()).filter((name) => name !== first && !name.includes('.'))).toHaveLength(1);

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { accepted, strict, text } from '../traffic/fields.ts';
+import { accepted, strict, text } from '../input/fields.ts';
 
 export const importSchema = strict({
   file: text.describe(

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
+import { issueText } from '../input/readable-issues.ts';
 import type { Mutant } from '../mutants/mutant.ts';
 import { MUTANTS } from '../mutants/mutants.ts';
 import { didYouMean } from '../names.ts';
-import { issueText } from '../simulator/readable-issues.ts';
 import { withImportedCluster } from './cluster/expand.ts';
 import { withCustomParts } from './custom/load-parts.ts';
 import { withFailureLogs } from './faults/expand.ts';

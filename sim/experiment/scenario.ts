@@ -3,15 +3,6 @@ import { algorithmChoice } from '../algorithms/algorithm.ts';
 import type { BalancerDefinition } from '../algorithms/balancers/balancer.ts';
 import type { PlacementDefinition } from '../algorithms/placements/placement.ts';
 import type { RebalancerDefinition } from '../algorithms/rebalancers/rebalancer.ts';
-import { RUN_STATES } from '../record/schema.ts';
-import {
-  cpuSpecSchema,
-  type Distribution,
-  diskSpecSchema,
-  distributionSchema,
-  hostSpecSchema,
-  serviceTimeSchema,
-} from '../simulator/spec.ts';
 import {
   accepted,
   fraction,
@@ -21,9 +12,18 @@ import {
   text,
   wholeFromOne,
   wholeFromZero,
-} from '../traffic/fields.ts';
+} from '../input/fields.ts';
+import { byteSize, duration } from '../input/units.ts';
+import { RUN_STATES } from '../record/schema.ts';
+import {
+  cpuSpecSchema,
+  type Distribution,
+  diskSpecSchema,
+  distributionSchema,
+  hostSpecSchema,
+  serviceTimeSchema,
+} from '../simulator/spec.ts';
 import { trafficSchema } from '../traffic/schema.ts';
-import { byteSize, duration } from '../traffic/units.ts';
 import type { CustomCheck, CustomFigure } from './custom-parts.ts';
 import { gatePolicySchema } from './gate-policy.ts';
 

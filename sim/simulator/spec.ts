@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { readableIssues } from './readable-issues.ts';
+import { readableIssues } from '../input/readable-issues.ts';
 
 /**
  * The hardware of a simulated cluster: machines, their CPUs and disks, and the network between them. Plain data, so that a scenario

@@ -2,8 +2,8 @@ import { type IncomingHttpHeaders, request } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { onTestFinished } from 'vitest';
 import { WholeStore } from '../store/testdata/whole-store.ts';
-import { type S3Options, startS3Endpoint } from '../s3/endpoint.ts';
-import { Store } from '../s3/store.ts';
+import { type S3Options, startS3Endpoint } from '../live/s3/endpoint.ts';
+import { Store } from '../live/s3/store.ts';
 
 interface Answer {
   readonly status: number | undefined;

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { RandomStream } from '../host.ts';
+import { numberField, strict } from '../input/fields.ts';
+import { positiveDuration } from '../input/units.ts';
 import { closedLoopSchema } from './closed-loop.ts';
-import { numberField, strict } from './fields.ts';
 import { kindsFor } from './kinds.ts';
-import { positiveDuration } from './units.ts';
 
 /**
  * When requests arrive, at unit rate: a rate curve then stretches this time, so that any arrivals follow any

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { strict, wholeFromOne } from './fields.ts';
-import { duration } from './units.ts';
+import { strict, wholeFromOne } from '../input/fields.ts';
+import { duration } from '../input/units.ts';
 
 /**
  * Users who wait for each answer, think, and send the next request. While the store is slow they send fewer requests, so slow periods

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { kindsOf } from './fields.ts';
+import { kindsOf } from '../input/fields.ts';
 
 type KindSchema = z.ZodObject<{ readonly kind: z.ZodLiteral<string> }>;
 

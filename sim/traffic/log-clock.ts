@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import { datesLike } from '../input/dates.ts';
 import { InputError } from '../input/input-error.ts';
+import { parseDuration, quantity } from '../input/units.ts';
 import { readLines } from './readers/lines.ts';
 import { TrafficError } from './traffic-error.ts';
-import { parseDuration, quantity } from './units.ts';
 
 const DAY_MS = 86_400_000;
 const TIME_OF_DAY = /^(\d{1,2}):(\d{2})(?::(\d{2}))?$/;

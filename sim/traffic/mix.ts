@@ -1,5 +1,5 @@
 import type { RandomStream } from '../host.ts';
-import { notNegative, strict } from './fields.ts';
+import { notNegative, strict } from '../input/fields.ts';
 import { type RequestShape, type ShapeName, shapeNames, shapes } from './shapes.ts';
 
 type Weights = { readonly [name in ShapeName]?: number | undefined };

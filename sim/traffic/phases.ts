@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { fraction, notNegative, strict, wholeFromOne } from './fields.ts';
+import { fraction, notNegative, strict, wholeFromOne } from '../input/fields.ts';
+import { duration, positiveDuration } from '../input/units.ts';
 import { kindsFor } from './kinds.ts';
 import { TrafficError } from './traffic-error.ts';
-import { duration, positiveDuration } from './units.ts';
 
 /** One knot of a rate factor over time; between knots the factor is linear. Two knots at one time make a step. */
 export interface FactorKnot {

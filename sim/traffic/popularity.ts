@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { RandomStream } from '../host.ts';
-import { fraction, notNegative, numberField, strict } from './fields.ts';
+import { fraction, notNegative, numberField, strict } from '../input/fields.ts';
 import { mix32 } from './hash.ts';
 import { kindsFor } from './kinds.ts';
 import { ZipfPopularity } from './zipf.ts';

@@ -1,9 +1,9 @@
 import bytes from 'bytes';
 import { z } from 'zod';
-import { fraction, notNegative, numberField, positive, strict } from './fields.ts';
+import { fraction, notNegative, numberField, positive, strict } from '../input/fields.ts';
+import { byteSize } from '../input/units.ts';
 import { mix32, mixPair, toUnit } from './hash.ts';
 import { kindsFor } from './kinds.ts';
-import { byteSize } from './units.ts';
 
 export interface SizeModel {
   /**

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { isObject, show } from './fields.ts';
+import { isObject, show } from '../input/fields.ts';
 import type { shapedMixSchema } from './mix.ts';
 import type { popularityKinds } from './popularity.ts';
 

@@ -3,7 +3,7 @@ import type { Measurement } from '../../../reports/gate/measurement.ts';
 import { resultOf } from '../../../reports/gate/result.ts';
 import { judgeSuite } from '../../../reports/gate/suite.ts';
 import { isCheckout } from '../../installation.ts';
-import { progressLines } from '../progress.ts';
+import { progressLines } from '../output/progress.ts';
 import type { Judged } from './against-baselines.ts';
 import { measureBase } from './base-revision.ts';
 import { explain } from './first-divergence.ts';

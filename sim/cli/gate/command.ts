@@ -7,7 +7,7 @@ import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { isPackaged } from '../../installation.ts';
 import { BAD_INPUT, CORRECTNESS_VIOLATED, LIVENESS_VIOLATED, REGRESSED } from '../failure.ts';
 import { jobsOption, parseNames, withCacheOptions } from '../options.ts';
-import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../result-files.ts';
+import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../output/result-files.ts';
 import { writeReports } from '../session.ts';
 import { shardOption } from '../shard-option.ts';
 import { acceptCommand } from './accept.ts';

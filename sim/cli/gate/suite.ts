@@ -14,8 +14,8 @@ import { mergeShards } from '../../experiment/sweep/merge-shards.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { isViolated, type RunRecord } from '../../record/schema.ts';
 import { type RunOptions, requireKnown } from '../options.ts';
+import { printShard } from '../output/tables.ts';
 import { type PlannedSession, planSession, runTrials, type SessionTrials } from '../session.ts';
-import { printShard } from '../tables.ts';
 
 export const DEFAULT_FOLDERS = { suite: 'scenarios/gate', baselines: 'reports/baseline' };
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { isObject } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
-import { isObject } from '../../traffic/fields.ts';
 import { messageOf } from '../user-error.ts';
 import type { Bucket } from './bucket-tree.ts';
 

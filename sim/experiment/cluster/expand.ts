@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { z } from 'zod';
+import { isObject } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import { readText } from '../../input/text.ts';
-import { isObject } from '../../traffic/fields.ts';
 import { importSchema } from '../cluster-import.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';

@@ -1,8 +1,8 @@
 import { createContext, runInContext } from 'node:vm';
 import { z } from 'zod';
 import { foundAndAccepted } from '../../algorithms/algorithm.ts';
+import { isObject, strict } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
-import { isObject, strict } from '../../traffic/fields.ts';
 import type { TraceFormat, TraceRecord } from '../../traffic/readers/format.ts';
 import { operations } from '../../traffic/request.ts';
 import { TrafficError } from '../../traffic/traffic-error.ts';

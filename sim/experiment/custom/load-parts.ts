@@ -4,7 +4,7 @@ import { type Custom, completed, isDefinition } from '../../algorithms/algorithm
 import type { BalancerDefinition } from '../../algorithms/balancers/balancer.ts';
 import type { PlacementDefinition } from '../../algorithms/placements/placement.ts';
 import type { RebalancerDefinition } from '../../algorithms/rebalancers/rebalancer.ts';
-import { isObject } from '../../traffic/fields.ts';
+import { isObject } from '../../input/fields.ts';
 import type { TraceFormat } from '../../traffic/readers/format.ts';
 import type { CustomLayer, CustomLogFormat } from '../custom-parts.ts';
 import { families, type TrialScenario } from '../scenario.ts';

@@ -1,7 +1,7 @@
+import { show } from '../../input/fields.ts';
+import { parseDuration } from '../../input/units.ts';
 import type { FaultSpec } from '../../simulator/faults/fault.ts';
 import { faultSchema } from '../../simulator/faults/registry.ts';
-import { show } from '../../traffic/fields.ts';
-import { parseDuration } from '../../traffic/units.ts';
 import type { FaultInput } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 import { faultRegistry } from './operations.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { accepted, positive, strict, text } from '../../traffic/fields.ts';
-import { duration } from '../../traffic/units.ts';
+import { accepted, positive, strict, text } from '../../input/fields.ts';
+import { duration } from '../../input/units.ts';
 import { FAILURE_FORMATS } from './formats.ts';
 
 const formats = Object.keys(FAILURE_FORMATS);

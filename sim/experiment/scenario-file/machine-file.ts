@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { z } from 'zod';
+import { isObject, strict, text } from '../../input/fields.ts';
+import { issueText } from '../../input/readable-issues.ts';
 import { decode, foreignFile, whyUnreadable } from '../../input/text.ts';
-import { issueText } from '../../simulator/readable-issues.ts';
 import { distributionSchema } from '../../simulator/spec.ts';
-import { isObject, strict, text } from '../../traffic/fields.ts';
 import { inputFiles } from '../import-module.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';

@@ -1,4 +1,4 @@
-import { isObject } from '../../traffic/fields.ts';
+import { isObject } from '../../input/fields.ts';
 import { UserError } from '../user-error.ts';
 
 /** One `--set path=value`, or an entry of a variant's `set`. */

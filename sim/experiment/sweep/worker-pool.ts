@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { Piscina } from 'piscina';
-import { describeOutOfMemory } from '../heap-limit.ts';
+import { describeOutOfMemory } from '../lint/heap-limit.ts';
 import { programOf } from './program.ts';
 
 /** The entry point of trial workers. It imports all code that affects a record. */

@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import type { NodeId, RandomStream } from '../../host.ts';
+import { readableIssues } from '../../input/readable-issues.ts';
 import type { EventHandler } from '../kernel/kernel.ts';
 import type { SimulatedNode } from '../node.ts';
-import { readableIssues } from '../readable-issues.ts';
 import type { World } from '../world.ts';
 import type { ActiveFault, BoundFault, FaultSpec } from './fault.ts';
 import type { FaultRegistry } from './registry.ts';

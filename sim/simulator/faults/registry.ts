@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { knownNames, readableIssues } from '../readable-issues.ts';
+import { knownNames, readableIssues } from '../../input/readable-issues.ts';
 import { bandwidthLimit } from './bandwidth-limit.ts';
 import { bitRot } from './bit-rot.ts';
 import { clockDrift, clockJump } from './clock.ts';

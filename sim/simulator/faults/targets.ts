@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { NodeId, RandomStream } from '../../host.ts';
+import { knownNames } from '../../input/readable-issues.ts';
 import type { SimulatedNode } from '../node.ts';
-import { knownNames } from '../readable-issues.ts';
 import type { NodeSpec } from '../spec.ts';
 import type { World } from '../world.ts';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { fraction, notNegative, positive, strict, wholeFromOne, wholeFromZero } from '../fields.ts';
+import { fraction, notNegative, positive, strict, wholeFromOne, wholeFromZero } from '../../input/fields.ts';
 import { mixSchema } from '../mix.ts';
 import { probabilities } from './quantiles.ts';
 

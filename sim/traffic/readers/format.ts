@@ -1,6 +1,6 @@
+import { show } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { TimeUnit } from '../../input/moments.ts';
-import { show } from '../fields.ts';
 import type { RecordedOperation } from '../request.ts';
 
 /**

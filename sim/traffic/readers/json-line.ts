@@ -1,4 +1,4 @@
-import { show } from '../fields.ts';
+import { show } from '../../input/fields.ts';
 import { BadField } from './format.ts';
 
 /** The fields of a line that is a JSON object. @throws BadField if it is none */

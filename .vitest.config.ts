@@ -1,0 +1,29 @@
+import { defineConfig } from 'vitest/config';
+
+const files = (ending: string) => [`{sim,reports,scenarios}/**/*.${ending}.ts`];
+const INSTALLED = ['sim/cli/package/*.suite.ts'];
+
+/** Test files share their workers, which saves loading the store again for each. */
+const SHARED = { isolate: false, testTimeout: 60_000 };
+/** Real processes keep their time-outs only with the cores to themselves. */
+const ALONE = { fileParallelism: false, maxConcurrency: 2, testTimeout: 600_000, hookTimeout: 600_000 };
+
+/** `npm test` runs `quick`, and `npm run test:NAME` each of the others. */
+const SUITES = {
+  quick: { ...SHARED, include: files('test'), exclude: files('{slow,data}.test') },
+  slow: { ...SHARED, include: files('slow.test') },
+  data: { ...SHARED, include: files('data.test') },
+  theory: { include: files('theory') },
+  pages: { include: files('pages'), testTimeout: 180_000, hookTimeout: 180_000 },
+  live: { ...ALONE, include: files('suite'), exclude: INSTALLED },
+  installed: { ...ALONE, include: INSTALLED },
+};
+
+export default defineConfig({
+  test: {
+    maxWorkers: '100%',
+    projects: Object.entries(SUITES).map(([name, suite], groupOrder) => ({
+      test: { name, ...suite, sequence: { groupOrder } },
+    })),
+  },
+});

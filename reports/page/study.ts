@@ -1,0 +1,46 @@
+import type { TopLevelSpec } from 'vega-lite';
+import { html, raw } from './html.ts';
+import { staticPage } from './style.ts';
+
+/** The result of a command that answers one question by a search: `capacity`, `durability`, `duel`. */
+export interface Study {
+  readonly question: string;
+  /** The answer, without a full stop. */
+  readonly sentence: string;
+  /** The first cell of each row names it. */
+  readonly table: { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
+  readonly picture: {
+    readonly title: string;
+    readonly caption: string;
+    /** A single or layered view with inline data, which is fitted into this width. Colours are the page's: `var(--v0)` to `var(--v7)`, `var(--muted)`. */
+    spec(widthPx: number): TopLevelSpec;
+  };
+  /** Method, assumptions and limits, in whole sentences. */
+  readonly notes: readonly string[];
+  /** The command line that repeats it. */
+  readonly command: string;
+}
+
+/** The picture is drawn twice, so that its labels stay legible on a phone. */
+const WIDTHS_PX = { desktop: 900, phone: 368 };
+
+/** A study as a self-contained page, without scripts. */
+export async function studyPage({ question, sentence, table, picture, notes, command }: Study): Promise<string> {
+  // The chart libraries take half a second to load, which must not delay the start of a command.
+  const { drawFitted } = await import('./draw.ts');
+  const drawn = await Promise.all(
+    Object.entries(WIDTHS_PX).map(
+      async ([name, px]) =>
+        html`<div class="${name}">${raw(await drawFitted(picture.spec(px), px, picture.title))}</div>`,
+    ),
+  );
+  return staticPage(
+    question,
+    html`<p class="answer">${sentence}.</p>
+<div class="scroll" tabindex="0"><table class="study"><thead><tr>${table.head.map((cell) => html`<th>${cell}</th>`)}</tr></thead>
+<tbody>${table.rows.map(([name, ...cells]) => html`<tr><th>${name}</th>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`)}</tbody></table></div>
+<figure class="study"><h2>${picture.title}</h2><p class="look">${picture.caption}</p>${drawn}</figure>
+<h2>Method and limits</h2>${notes.map((note) => html`<p>${note}</p>`)}
+<h2>Repeat it</h2><pre class="study">${command}</pre>`,
+  );
+}

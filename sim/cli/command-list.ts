@@ -1,0 +1,122 @@
+import type { Command } from 'commander';
+
+/** A command as `--help` lists it. Its code is loaded only when it is called. */
+interface Listed {
+  readonly summary: string;
+  /** Command lines, without the program's name. A subcommand shows those that begin with its name. */
+  readonly examples: readonly string[];
+  /** It changes evenkeel's own sources, which a package does not have. */
+  readonly needsSources?: true;
+  load(): Promise<Command>;
+}
+
+export const COMMANDS: Readonly<Record<string, Listed>> = {
+  init: {
+    summary: 'write a scenario, a balancer, its test and a CI workflow',
+    examples: ['init'],
+    load: async () => (await import('./commands/init.ts')).initCommand(),
+  },
+  list: {
+    summary: 'list scenarios or algorithms',
+    examples: ['list', 'list algorithms'],
+    load: async () => (await import('./commands/list.ts')).listCommand(),
+  },
+  run: {
+    summary: 'run scenarios on one seed, for a first look',
+    examples: ['run node-loss --open', 'run web-day --variants power-of-two --seeds 7,'],
+    load: async () => (await import('./commands/run.ts')).runCommand(),
+  },
+  compare: {
+    summary: "compare a scenario's variants, and write the report",
+    examples: [
+      'compare web-day --trace access.log.gz',
+      'compare web-day --balancers power-of-two,./my-balancer.ts --watch',
+      'compare node-loss --seeds 10 --junit junit.xml --markdown result.md',
+    ],
+    load: async () => (await import('./commands/compare.ts')).compareCommand(),
+  },
+  duel: {
+    summary: 'find where each of two algorithms loses to the other',
+    examples: ['duel power-of-two ./my-balancer.ts', 'duel ring weighted-rendezvous --figure bytesMoved'],
+    load: async () => (await import('./commands/duel.ts')).duelCommand(),
+  },
+  durability: {
+    summary: 'estimate the probability to lose data within a year',
+    examples: [
+      'durability',
+      'durability --failures outages.csv --machines 200',
+      'durability --cluster osd-df.json --placements crush --repair-time 12h,2h',
+    ],
+    load: async () => (await import('./commands/durability.ts')).durabilityCommand(),
+  },
+  gate: {
+    summary: 'fail if a change made a figure worse',
+    examples: ['gate', 'gate --against main', "gate accept --reason 'The first version'"],
+    load: async () => (await import('./gate/command.ts')).gateCommand(),
+  },
+  capacity: {
+    summary: 'find the load that a cluster carries, or the nodes that a load takes',
+    examples: [
+      'capacity web-day --slo getP99Ms=50',
+      'capacity web-day --variants power-of-two --lose zone:a --growth 5%/month',
+      'capacity web-day --variants power-of-two --rate 2000',
+    ],
+    load: async () => (await import('./commands/capacity.ts')).capacityCommand(),
+  },
+  live: {
+    summary: 'play a scenario on real processes, beside its simulation',
+    examples: ['live web-day --variants round-robin,power-of-two', 'live drain --machine this-machine.yaml --rounds 5'],
+    load: async () => (await import('./commands/live.ts')).liveCommand(),
+  },
+  calibrate: {
+    summary: 'measure this machine, for --machine',
+    examples: ['calibrate', 'calibrate --data /mnt/ssd --out ssd.yaml'],
+    load: async () => (await import('./commands/calibrate.ts')).calibrateCommand(),
+  },
+  trace: {
+    summary: 'describe a log, or fit a profile to it',
+    examples: ['trace describe access.log.gz', 'trace profile access.log.gz --out scenarios/profiles/mine.json'],
+    load: async () => (await import('./commands/trace.ts')).traceCommand(),
+  },
+  scenarios: {
+    summary: 'run every scenario on a few seeds',
+    examples: ['scenarios', 'scenarios --only drain,scale-out'],
+    load: async () => (await import('./commands/scenarios.ts')).scenariosCommand(),
+  },
+  merge: {
+    summary: 'merge the shards of a comparison',
+    examples: ['merge shard-1/web-day shard-2/web-day'],
+    load: async () => (await import('./commands/merge.ts')).mergeCommand(),
+  },
+  report: {
+    summary: 'write a report again from its records',
+    examples: ['report reports/out/web-day --open'],
+    load: async () => (await import('./commands/report.ts')).reportCommand(),
+  },
+  export: {
+    summary: "write a report's tables as CSV or JSON",
+    examples: ['export reports/out/web-day', 'export reports/out/web-day --perfetto trace.json'],
+    load: async () => (await import('./commands/export.ts')).exportCommand(),
+  },
+  serve: {
+    summary: 'run the store on real processes, with an S3 endpoint',
+    examples: ['serve', 'serve cluster.yaml --port 9000'],
+    load: async () => (await import('./commands/serve.ts')).serveCommand(),
+  },
+  fuzz: {
+    summary: 'search for faults under which the store fails a check',
+    examples: ['fuzz --trials 200', 'fuzz --focus elections --seed 1000 --keep-going'],
+    load: async () => (await import('./commands/fuzz.ts')).fuzzCommand(),
+  },
+  mutants: {
+    summary: 'prove that the checks find planted defects',
+    examples: ['mutants --only raft-leads-alone'],
+    needsSources: true,
+    load: async () => (await import('./commands/mutants.ts')).mutantsCommand(),
+  },
+  completion: {
+    summary: 'print the completion script for bash or zsh',
+    examples: ['completion bash >> ~/.bashrc', 'completion zsh >> ~/.zshrc'],
+    load: async () => (await import('./commands/completion.ts')).completionCommand(),
+  },
+};

@@ -1,0 +1,95 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { resolveVariant } from '../../experiment/load.ts';
+import { capacityOf, monthsUntil, type Probe } from '../../studies/capacity/estimate.ts';
+import { evenkeel } from '../../testdata/command-line.ts';
+import { parseObjectives } from '../capacity-objectives.ts';
+import { peakRateOf, planCapacity } from '../capacity-plan.ts';
+import { monthlyGrowth } from './capacity.ts';
+
+/** `capacity.theory.ts` holds whole searches to queueing theory. */
+
+it('reads objectives and growth as people write them', () => {
+  expect(parseObjectives('getP99Ms <= 0.5s, availability=99.9%')).toEqual([
+    { figure: 'getP99Ms', limit: 500, bound: 'max' },
+    { figure: 'availability', limit: 0.999 },
+  ]);
+  expect(monthlyGrowth('5 %/month')).toBeCloseTo(0.05, 12);
+  expect(monthsUntil(400, { fromRate: 100, perMonth: monthlyGrowth('100% a year') })).toBeCloseTo(24, 9);
+});
+
+const probe = (level: number, value: number): Probe => {
+  const isMet = value <= 50;
+  return { level, isMet, readings: [{ label: 'p99', unit: 'ms', bound: 'max', limit: 50, value, isMet }] };
+};
+
+it('claims no more precision than the levels have, and no capacity that a seed never reached', () => {
+  const limit = { met: probe(1_000, 40), missed: probe(1_050, 90) };
+  expect(capacityOf({ variant: 'a', limits: [limit, limit] }, 'rate').estimate).toEqual({
+    value: 1_010,
+    low: 1_000,
+    high: 1_050,
+  });
+  expect(capacityOf({ variant: 'a', limits: [limit, { ...limit, met: undefined }] }, 'rate').estimate).toBeNull();
+});
+
+it('keeps a limit between its two rates if a time never ended', () => {
+  const { readings } = probe(1_050, 39);
+  const missed = { level: 1_050, isMet: false, readings: readings.map((each) => ({ ...each, isMet: false })) };
+  expect(capacityOf({ variant: 'a', limits: [{ met: probe(1_000, 40), missed }] }, 'rate').bySeed).toEqual([1_000]);
+});
+
+it('names the data nodes of each variant', async () => {
+  const variants = ['random', 'round-robin'];
+  const set = ['variants.random.set={"cluster.data.count":18}'];
+  const { given } = await planCapacity(process.cwd(), 'web-day', { variants, set, cache: false, out: '' });
+  expect(variants.map(given)).toEqual([18, 12]);
+});
+
+const SHORT = { variants: ['random'], set: ['duration=8s'], cache: false, out: '' } as const;
+
+it('searches over the mean rate, and finds the peak that goes with it', async () => {
+  const traffic = {
+    rate: 50,
+    keys: { count: 9 },
+    arrivals: { kind: 'constant' },
+    phases: [{ kind: 'step', at: '6s', rate: 250 }],
+  };
+  const set = [...SHORT.set, `traffic=${JSON.stringify(traffic)}`];
+  const plan = await planCapacity(process.cwd(), 'web-day', { ...SHORT, set });
+  expect(plan).toMatchObject({ currentRate: expect.closeTo(100), condition: 'without faults' });
+  expect(await peakRateOf(process.cwd(), resolveVariant(await plan.scenarioAt(200), 'random'), 2)).toBeCloseTo(500, -1);
+});
+
+it('resizes an imported cluster by whole hosts, evenly over its zones', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'evenkeel-capacity-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const cluster = join(folder, 'disks.csv');
+  const disks = ['a1', 'a2', 'b1', 'b2', 'c1', 'c2'].map((host) => `${host},${host[0]},4\n${host},${host[0]},8\n`);
+  writeFileSync(cluster, `host,zone,weight\n${disks.join('')}`);
+  const plan = await planCapacity(process.cwd(), 'web-day', { ...SHORT, cluster, rate: 500 });
+  const disksAt = async (count: number) =>
+    Object.values((await plan.scenarioAt(count)).scenario.cluster.data.overrides).map(
+      ({ host, weight }) => `${host}:${weight}`,
+    );
+  expect(plan.levels.slice(-5)).toEqual([14, 12, 10, 8, 6]);
+  expect(await disksAt(6)).toEqual(['a1:4', 'a1:8', 'b1:4', 'b1:8', 'c1:4', 'c1:8']);
+  expect((await disksAt(16)).slice(11)).toEqual(['c2:8', 'a1-copy-1:4', 'a1-copy-1:8', 'b1-copy-1:4', 'b1-copy-1:8']);
+  const limits = [8, 10].map((count) => ({ met: probe(count, 40), missed: probe(count - 2, 90) }));
+  expect(capacityOf({ variant: 'a', limits }, 'nodes', plan.levels).estimate?.value).toBe(10);
+});
+
+it.each([
+  [['--current-rate', '5'], /found no --growth/],
+  [['--slo', 'getP99Ms=5%'], /accepted: figure=limit/],
+  [['--growth', '5'], /--growth: found '5'/],
+  [['--seeds', '1'], /gives no interval/],
+  [['--lose', 'zone:z'], /zone:z/],
+  [['--rate', '1e9'], /accepted: a rate for up to 1000/],
+  [['--set', 'variants.random.set={"traffic.rate":5}'], /random sets traffic.rate/],
+])('refuses %j before any trial', async (words, message) => {
+  const ended = await evenkeel('capacity', 'web-day', '--variants', 'random', ...words);
+  expect(ended).toEqual({ code: 2, stdout: '', stderr: expect.stringMatching(message) });
+});

@@ -1,0 +1,59 @@
+import { Command, Option } from 'commander';
+import { scorecard } from '../../../reports/compare/scorecard.ts';
+import { comparisonMarkdown } from '../../../reports/export/markdown.ts';
+import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { type RunOptions, withRunOptions } from '../options.ts';
+import { openReport } from '../output/open-report.ts';
+import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../output/result-files.ts';
+import { printJson, printScorecard, printShard } from '../output/tables.ts';
+import { planSession, runSession, runTrials, type SessionResult } from '../session.ts';
+import { shardOption } from '../shard-option.ts';
+import { reportInputFiles, watch } from './watch.ts';
+
+interface CompareOptions extends RunOptions, ResultFiles {
+  readonly against?: string;
+}
+
+export function compareCommand(): Command {
+  const command = new Command('compare')
+    .description("compare a scenario's variants over several seeds, and write the report")
+    .argument('<scenario>', 'a name that `list` shows, or the path of a file')
+    .addOption(shardOption().conflicts(['watch', 'open']))
+    .addOption(
+      new Option(
+        '--against <revision>',
+        'compare one variant with itself at another revision instead, down to the first event that differs',
+      ).conflicts(['shard', 'trace']),
+    );
+  return withResultFiles(withRunOptions(command, 'reports/out')).action(compare);
+}
+
+async function compare(reference: string, options: CompareOptions): Promise<void> {
+  const root = process.cwd();
+  if (options.watch) return watch(root);
+  reportInputFiles([options.trace, options.cluster, options.failures]);
+  await claimResultFiles(root, options);
+  const session = await planSession(root, reference, { ...options, isFixed: options.against !== undefined });
+  if (options.shard !== undefined) return printShard(root, await runTrials(root, session, options));
+  const result =
+    options.against === undefined
+      ? await runSession(root, session, options)
+      : await (await import('./compare-revisions.ts')).compareRevisions(root, options.against, session, options);
+  if (result !== undefined) await present(root, [result], options);
+}
+
+/** Prints comparisons, and writes them wherever else they were asked for. */
+export async function present(
+  root: string,
+  results: readonly SessionResult[],
+  options: ResultFiles & Pick<RunOptions, 'json' | 'open'>,
+): Promise<void> {
+  if (options.json === true) printJson(root, results);
+  else for (const result of results) printScorecard(root, result);
+  const cardOf = ({ comparison, records }: SessionResult) => scorecard(comparison, records);
+  await writeResultFiles(root, options, {
+    junit: async () => (await import('../../../reports/export/junit.ts')).comparisonJunit(results.map(cardOf)),
+    markdown: () => results.map((each) => comparisonMarkdown(cardOf(each), placeOf(root, each.report))).join('\n'),
+  });
+  if (options.open) for (const { report } of results) await openReport(report);
+}

@@ -1,0 +1,104 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { evenkeel } from '../../testdata/command-line.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'evenkeel-durability-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+const log = join(folder, 'log.csv');
+writeFileSync(log, 'node,start,duration,cause\na,2024-01-01 10:00,1h,disk\nb,2024-03-01 10:00,5m,reboot\n');
+
+function durability(words: string) {
+  const given = words.split(' ').map((word) => (word === 'LOG' ? log : word));
+  return evenkeel('durability', '--years', '200', '--json', '--out', folder, ...given);
+}
+
+const PAIR = '--nodes 2 --zones 1 --replicas 2 --placements modulo --repair-time 1d --outages none';
+const YEAR = '--failures LOG --machines 100 --period 1y';
+
+/** The failures among 100 machines in a year at which the pair has this risk, 2λ²T. */
+const failuresAt = (probability: number) => 100 * Math.sqrt((probability * 365.25) / 2);
+
+describe('evenkeel durability', () => {
+  it('widens the interval by what one logged failure leaves open', async () => {
+    const result = JSON.parse((await durability(`${PAIR} ${YEAR}`)).stdout);
+    const [{ probability, low, high }] = result.durability;
+    expect(failuresAt(probability)).toBeCloseTo(1, 2);
+    expect(failuresAt(low)).toBeCloseTo(0.0253, 3);
+    expect(failuresAt(high)).toBeCloseTo(5.6, 1);
+    expect(result.sentence).toContain('5.5e-7 (3.4e-10 to 1.8e-5), if 1 of the log’s 2 outages destroyed data');
+    expect(result.sentence).not.toContain('--machines');
+    expect(readFileSync(result.report, 'utf8')).toContain('<svg');
+  });
+
+  it('says what it guessed: the number of machines, and the causes that destroy data', async () => {
+    const { sentence, notes } = JSON.parse((await durability(`${PAIR} --failures LOG`)).stdout);
+    expect(sentence).toMatch(/only the 2 machines named in the log.*--machines/);
+    expect(notes[0]).toMatch(/^Warning: .*“disk” \(1\)/);
+  });
+
+  it('gives an upper bound, not 0, where the log shows no destructive outage', async () => {
+    const result = JSON.parse((await durability(`${PAIR} ${YEAR} --destroys no-end`)).stdout);
+    expect(result.durability[0]).toMatchObject({ probability: null, low: null });
+    expect(failuresAt(result.durability[0].high)).toBeCloseTo(3.7, 1);
+    expect(result.sentence).toContain('at most 7.6e-6');
+  });
+
+  it.each(['--afr 2%', '--each disk --age 3'])('counts the logged drives once with %s', async (rate) => {
+    const result = JSON.parse((await durability(`${PAIR} ${YEAR} ${rate}`)).stdout);
+    const [{ probability, afr }] = result.durability;
+    expect(failuresAt(probability)).toBeCloseTo(100 * afr, 1);
+    expect(result.notes.join()).toContain('failure rate of 1 % is replaced');
+  });
+
+  it('credits published rates, and repairs more slowly where a node has fewer peers', async () => {
+    const result = JSON.parse(
+      (await durability('--nodes 24 --zones 3 --replicas 3 --repair-speed 1mb --node-data 16gb')).stdout,
+    );
+    const [scattered, copysets] = result.durability;
+    expect(scattered.repairMs).toBe(600_000 + 1_024_000);
+    expect(copysets.repairMs).toBeGreaterThan(1.3 * scattered.repairMs);
+    expect(result.notes.join()).toContain('1.69 % (--afr; Backblaze');
+  });
+
+  it.each([
+    ['osd.', { machines: 6, unit: 'node' }, null],
+    ['h', { machines: 3, unit: 'host' }, { perYear: expect.closeTo(0.0169, 4) }],
+  ])('counts the cluster’s disks or hosts behind a log of %s1', async (name, counted, drives) => {
+    const [cluster, failures] = [join(folder, 'disks.csv'), join(folder, 'named.csv')];
+    writeFileSync(cluster, 'host,weight\nh1,4\nh1,4\nh2,4\nh2,4\nh3,4\nh3,4\n');
+    writeFileSync(failures, `node,start,end\n${name}1,2024-01-01 10:00,\n${name}2,2024-09-01 10:00,\n`);
+    const { assumptions } = JSON.parse(
+      (
+        await durability(
+          `--cluster ${cluster} --failures ${failures} --replicas 2 --placements modulo --repair-time 1h`,
+        )
+      ).stdout,
+    );
+    expect(assumptions).toMatchObject({ log: { ...counted, machinesFrom: 'cluster' }, drives });
+  });
+
+  it('gives older drives the risk of their higher failure rate', async () => {
+    const [young, old] = JSON.parse((await durability(`${PAIR} --age 0,4y`)).stdout).durability;
+    expect(old.afr).toBeGreaterThan(1.3 * young.afr);
+    expect(failuresAt(old.probability)).toBeCloseTo(100 * old.afr, 1);
+  });
+
+  it.each([
+    ['--age 30', 'years from 0 to 10'],
+    ['--survival LOG', 'has no column model'],
+    ['--afr 0.02', 'accepted: a percentage'],
+    ['--afr 0% --outages none', 'nothing fails'],
+    ['--outages rack:1', 'such as rack:0.01:100%'],
+    ['--nodes 2 --replicas 3', 'at most the 2 nodes'],
+    ['--machines 9', 'found no --failures'],
+    ['--failures LOG --machines 1', 'at least the 2 that the log names'],
+    ['--failures LOG --period 7d', '60d or more'],
+    ['--failures LOG --only a', 'less than a day'],
+    ['--failures LOG --destroys 2days', 'a time such as 24h'],
+  ])('refuses %s', async (words, complaint) => {
+    expect(await durability(words)).toMatchObject({ code: 2, stderr: expect.stringContaining(complaint) });
+  });
+});

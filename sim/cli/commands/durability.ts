@@ -1,0 +1,186 @@
+import { resolve } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { Command, Option } from 'commander';
+import { stringify } from 'yaml';
+import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { quoted } from '../../experiment/sweep/command.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { writeWhole } from '../../files.ts';
+import { byteSize, parseDuration } from '../../input/units.ts';
+import { commandLine } from '../../installation.ts';
+import { durabilityStudy } from '../../studies/durability/answer.ts';
+import { assessDurability } from '../../studies/durability/durability.ts';
+import type { DomainOutage } from '../../studies/durability/hazards.ts';
+import { DESTROYS } from '../../studies/durability/log-fit.ts';
+import { DAY_MS, LEVELS, YEAR_MS } from '../../studies/durability/model.ts';
+import { type DurabilityOptions, MOST_PARTITIONS, questionOf } from '../../studies/durability/question.ts';
+import { numberBetween, parseCount, parseNames, parseWhole, refuse, wholeBetween } from '../options.ts';
+import { progressLines } from '../output/progress.ts';
+import { presentStudy, repeatCommand, type StudyOptions, withStudyOptions } from '../output/study.ts';
+
+interface Options extends DurabilityOptions, StudyOptions {
+  readonly years: number;
+  readonly seed: number;
+}
+
+/** Options that mean nothing without another one. */
+const NEEDS: readonly (readonly [keyof Options, keyof Options])[] = [
+  ...(['destroys', 'share', 'machines', 'period', 'only', 'each'] as const).map(
+    (option) => [option, 'failures'] as const,
+  ),
+  ['model', 'survival'],
+  ['class', 'cluster'],
+  ['repairSpeed', 'nodeData'],
+  ['nodeData', 'repairSpeed'],
+];
+
+/** The causes of a loss grow exponentially with both. */
+const MOST_REPLICAS = 5;
+const MOST_OUTAGES = 6;
+
+const MIB = 1024 * 1024;
+
+export function durabilityCommand(): Command {
+  const size = numberBetween(bytesOf, MIB / 16, Number.MAX_SAFE_INTEGER, 'a size from 64kb, such as 20mb or 8tb');
+  const command = new Command('durability')
+    .description(
+      'estimate the probability to lose data within a year. The first value of each list is the base design; each further value adds a row',
+    )
+    .addOption(
+      new Option('--cluster <file>', 'your cluster: what `ceph osd df tree -f json` prints, or a table').conflicts([
+        'nodes',
+        'zones',
+        'racks',
+      ]),
+    )
+    .option('--class <name>', 'only its disks of this device class')
+    .option('--nodes <n>', "data nodes (default: 120, or the log's machines up to 1000)", wholeBetween(1, 20_000))
+    .option('--zones <list>', 'numbers of zones (default: 3,1)', listOf(wholeBetween(1, 1_000)))
+    .option('--racks <n>', 'racks in each zone (default: 4)', parseCount)
+    .option('--partitions <n>', 'a power of two (default: about 32 a node)', parsePartitions)
+    .option('--replicas <list>', 'numbers of replicas (default: 3,2,4)', listOf(wholeBetween(1, MOST_REPLICAS)))
+    .option('--placements <list>', 'all, names, and paths of your own (default: weighted-rendezvous,copysets)')
+    .option(
+      '--repair-time <list>',
+      'from a failure to full redundancy (default: 6h,1h,24h)',
+      listOf(numberBetween(parseDuration, 1_000, 365 * DAY_MS, 'a time from 1s to 365d, such as 6h')),
+    )
+    .addOption(
+      new Option('--repair-speed <list>', 'bytes a second that each peer of a lost node copies, such as 20mb')
+        .argParser(listOf(size))
+        .conflicts('repairTime'),
+    )
+    .option('--node-data <size>', 'data on a node, such as 8tb, for --repair-speed', size)
+    .option(
+      '--afr <percent>',
+      "annual failure rate of a node (default: Backblaze's 1.69%, or the log's)",
+      numberBetween(shareOf, 0, 10, 'a percentage up to 1000%, such as 2%'),
+    )
+    .addOption(
+      new Option('--age <list>', "ages of the drives in years, such as 2,0,5: rates follow Backblaze's survival curve")
+        .argParser(listOf(numberBetween(yearsOf, 0, 10, 'years from 0 to 10, such as 3')))
+        .conflicts('afr'),
+    )
+    .addOption(new Option('--survival <file>', 'fit the survival curve to this table of drive models').conflicts('afr'))
+    .option('--model <name>', 'only this model of the table')
+    .option(
+      '--outages <list>',
+      'correlated outages as domain:per-year:hosts-destroyed, or none (default: rack:0.44:1%,zone:1:1%)',
+      parseOutages,
+    )
+    .option('--failures <file>', 'fit the failure rate and bursts to this log of outages')
+    .option(
+      '--destroys <list>',
+      `outages that destroy data: all, no-end, a minimum duration, words in the cause (default: ${DESTROYS.join()})`,
+      listOf(parseRule),
+    )
+    .option(
+      '--share <percent>',
+      'the chance that such an outage destroys data (default: 100%)',
+      numberBetween(shareOf, 1e-6, 1, 'a percentage above 0, such as 1%'),
+    )
+    .option('--machines <n>', 'number of machines that the log covers, including those that never failed', parseCount)
+    .option(
+      '--period <time>',
+      'time that the log covers, such as 90d or 1y (default: first to last outage)',
+      numberBetween(periodOf, DAY_MS, 100 * YEAR_MS, 'a time from 1d, such as 90d or 1y'),
+    )
+    .option('--only <prefix>', 'only logged machines with this name prefix')
+    .addOption(
+      new Option('--each <unit>', 'what a name in the log stands for (default: host; disk for osd.N)').choices([
+        'disk',
+        'host',
+      ]),
+    )
+    .option('--years <n>', 'years to simulate for each estimate', wholeBetween(200, 1_000_000), 2_000)
+    .option('--seed <n>', 'seed of the simulation', parseWhole, 1);
+  return withStudyOptions(command).action(answer);
+}
+
+async function answer(options: Options, command: Command): Promise<void> {
+  const flag = (name: string) => command.options.find((option) => option.attributeName() === name)?.long;
+  for (const [option, needed] of NEEDS)
+    if (options[option] !== undefined && options[needed] === undefined)
+      throw new UserError(`${flag(option)}: found no ${flag(needed)}; accepted: both together`);
+  const root = process.cwd();
+  const { years, seed } = options;
+  const question = await questionOf(options, root);
+  const { result, scenario } = await assessDurability(question, { years, seed }, root, async (number, of) => {
+    progressLines('durability', options)(`design ${number}/${of}`);
+    // Signals are handled only when the event loop turns.
+    await setImmediate();
+  });
+  const file = resolve(root, options.out, 'data-loss.yaml');
+  await writeWhole(file, stringify(scenario));
+  const study = durabilityStudy(result, repeatCommand(command), commandLine(`run ${quoted(placeOf(root, file))}`));
+  await presentStudy(root, '.', study, { ...result, scenario: placeOf(root, file) }, options);
+}
+
+function listOf<T>(parse: (text: string) => T) {
+  return (text: string): readonly T[] => [...new Set(parseNames(text).map(parse))];
+}
+
+function yearsOf(text: string): number {
+  return Number(/^([\d.]+) ?(y|years?)?$/.exec(text)?.[1]);
+}
+
+function periodOf(text: string): number {
+  return parseDuration(text) ?? Number(/^([\d.]+) ?(y|years?)$/.exec(text)?.[1]) * YEAR_MS;
+}
+
+function bytesOf(text: string): number | undefined {
+  return byteSize.safeParse(text.replace(/\/s$/, '')).data;
+}
+
+/** The sign is required: 0.5 could mean a half, or half a percent. */
+function shareOf(text: string): number {
+  return Number(/^(\d*\.?\d{1,9}) ?%$/.exec(text)?.[1]) / 100;
+}
+
+function parsePartitions(text: string): number {
+  const count = wholeBetween(1, MOST_PARTITIONS)(text);
+  return (count & (count - 1)) === 0 ? count : refuse(text, 'a power of two');
+}
+
+/** A mistyped duration must not pass for a word that no cause contains. */
+function parseRule(text: string): string {
+  return /^[\d<>]/.test(text) && parseDuration(text) === undefined
+    ? refuse(text, 'all, no-end, a time such as 24h or 7d, or a word')
+    : text;
+}
+
+function parseOutages(text: string): readonly DomainOutage[] {
+  const items = text === 'none' ? [] : parseNames(text);
+  if (items.length > MOST_OUTAGES) refuse(text, `at most ${MOST_OUTAGES} kinds`);
+  return items.map((item) => {
+    const [domain, rate, destroyed = '', ...rest] = item.split(':');
+    const scope = LEVELS.slice(1).find((level) => level === domain);
+    const [perYear, share] = [Number(rate), shareOf(destroyed)];
+    if (scope && perYear >= 1e-9 && perYear <= 365 && share > 0 && share <= 1 && rest.length === 0)
+      return { scope, perYear, share };
+    return refuse(
+      item,
+      'none, or such as rack:0.01:100%: host, rack, zone or cluster; outages a year of each, 1e-9 to 365; the share of its hosts that one destroys',
+    );
+  });
+}

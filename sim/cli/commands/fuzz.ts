@@ -1,0 +1,129 @@
+import { availableParallelism } from 'node:os';
+import { resolve } from 'node:path';
+import { Command, InvalidArgumentError } from 'commander';
+import pc from 'picocolors';
+import { ruledTable, wrapWords } from '../../../reports/export/terminal.ts';
+import { FOUND, placeOf } from '../../experiment/scenario-file/find.ts';
+import { commandLine } from '../../installation.ts';
+import type { FocusName } from '../../mutants/mutant.ts';
+import { didYouMean } from '../../names.ts';
+import { FAILED_TRIALS } from '../../search/failed-trials.ts';
+import { FOCI, isFocus } from '../../search/focus.ts';
+import type { TrialKey } from '../../search/fuzz-trial.ts';
+import { replayCommand } from '../../search/scenario-file.ts';
+import { type Counts, type Finding, type SearchResult, search } from '../../search/search.ts';
+import { exitCodeOf } from '../failure.ts';
+import { interruptedCode, interruptible } from '../interrupt.ts';
+import { jobsOption, parseCount, parseTime, parseWhole } from '../options.ts';
+import { fuzzProgress } from '../output/progress.ts';
+
+interface FuzzOptions {
+  readonly trials: number;
+  readonly seed: number;
+  readonly jobs?: number;
+  readonly focus?: readonly FocusName[];
+  readonly failedBefore?: true;
+  readonly timeLimit?: number;
+  readonly trialLimit: number;
+  readonly shrinkRuns: number;
+  readonly out: string;
+  readonly keepGoing?: true;
+  readonly quiet?: true;
+}
+
+export function fuzzCommand(): Command {
+  return new Command('fuzz')
+    .description('search for faults under which the store fails a check; failures are shrunk and written as scenarios')
+    .option('--trials <n>', 'trials to run', parseCount, 200)
+    .option('--seed <n>', 'seed of the first trial; later trials count up from it', parseWhole, 1)
+    .option(
+      '--focus <names>',
+      `as many trials of each of these kinds, or of all: ${Object.keys(FOCI).join(', ')}`,
+      parseFoci,
+    )
+    .option('--failed-before', 'also run the trials that failed in the past')
+    .addOption(jobsOption())
+    .option('--time-limit <time>', 'begin no trial after this time, such as 90s or 10m', parseTime)
+    .option('--trial-limit <time>', 'a trial that takes longer counts as hung', parseTime, 60_000)
+    .option('--shrink-runs <n>', 'maximum trials for shrinking one failure; 0: no shrinking', parseWhole, 200)
+    .option('--out <dir>', 'folder for the scenarios of failures', FOUND)
+    .option('--keep-going', 'go on after the first failure')
+    .option('--quiet', 'print nothing but the result and errors')
+    .action((options: FuzzOptions) =>
+      interruptible(async (interrupt) => {
+        const root = process.cwd();
+        const startedMs = Date.now();
+        const trials = trialsOf(options);
+        const result = await search(
+          {
+            root,
+            trials,
+            jobs: Math.min(options.jobs ?? availableParallelism(), trials.length),
+            timeLimitMs: options.timeLimit ?? Number.POSITIVE_INFINITY,
+            trialLimitMs: options.trialLimit,
+            outDir: resolve(root, options.out),
+            keepGoing: options.keepGoing === true,
+            shrinkRuns: options.shrinkRuns,
+          },
+          fuzzProgress(options.quiet === true),
+          interrupt,
+        );
+        printTallies(result, (Date.now() - startedMs) / 1_000);
+        for (const finding of result.findings) printFinding(root, finding);
+        if (result.findings.length > 0)
+          process.exitCode = exitCodeOf(result.findings.flatMap(({ failures }) => failures));
+        else if (interrupt.aborted) process.exitCode = interruptedCode();
+      }),
+    );
+}
+
+function trialsOf({ trials, seed, focus, failedBefore }: FuzzOptions): readonly TrialKey[] {
+  const drawn = (focus ?? [undefined]).flatMap((each) =>
+    Array.from({ length: trials }, (_, i) => ({ seed: seed + i, focus: each })),
+  );
+  return failedBefore ? [...FAILED_TRIALS, ...drawn] : drawn;
+}
+
+function printTallies({ tallies, complete }: SearchResult, seconds: number): void {
+  const rows = [
+    ['trials', `${tallies.trials}${complete ? '' : ' (ended early)'}, ${tallies.failed} failed`],
+    ['requests', String(tallies.requests)],
+    ['faults that struck', words(tallies.faults)],
+    ['checks judged', words(tallies.judged)],
+    ['checks violated', tallies.violated.size === 0 ? 'none' : words(tallies.violated)],
+    ['seconds', seconds.toFixed(1)],
+  ];
+  process.stdout.write(`${ruledTable([], rows)}\n`);
+}
+
+function words(counts: Counts): string {
+  const entries = Array.from(counts, ([name, count]) => `${name} ${count}`);
+  return wrapWords(entries, 90, '', ', ');
+}
+
+function printFinding(root: string, { key, alike, failures, trial, runs, minimal, file }: Finding): void {
+  for (const { check, detail } of failures) process.stdout.write(`${pc.red('violated')} ${check}: ${detail}\n`);
+  const { faults = [] } = trial.input;
+  const how = minimal ? 'nothing more can be left out' : 'no more runs were allowed';
+  const lines = [
+    `trial ${key.seed}, replay: ${searchCommand(key)}`,
+    `shrunk in ${runs} runs (${how}) to ${faults.length} faults: ${placeOf(root, file)}`,
+    `replay: ${replayCommand(root, file, trial)}`,
+    ...alike.map((other) => `failed by the same check: ${searchCommand(other)}`),
+  ];
+  for (const line of lines) process.stdout.write(`  ${line}\n`);
+}
+
+function searchCommand({ seed, focus }: TrialKey): string {
+  return `${commandLine('fuzz', 'fuzz')} --seed ${seed} --trials 1${focus === undefined ? '' : ` --focus ${focus}`}`;
+}
+
+function parseFoci(text: string): FocusName[] {
+  return (text === 'all' ? Object.keys(FOCI) : text.split(',')).map((name) => parseFocus(name.trim()));
+}
+
+function parseFocus(text: string): FocusName {
+  const names = Object.keys(FOCI);
+  if (isFocus(text)) return text;
+  throw new InvalidArgumentError(`found '${text}'; accepted: ${names.join(', ')}${didYouMean(text, names)}`);
+}

@@ -1,0 +1,47 @@
+import { Argument, Command } from 'commander';
+import { z } from 'zod';
+import { ruledTable } from '../../../reports/export/terminal.ts';
+import { importToList } from '../../experiment/import-module.ts';
+import { findScenario, placeOf, scenarioFolders, scenarioNames } from '../../experiment/scenario-file/find.ts';
+import { readScenario, unlessOtherModule } from '../../experiment/scenario-file/read.ts';
+import { isUserError } from '../../experiment/user-error.ts';
+
+export function listCommand(): Command {
+  return new Command('list')
+    .description('list scenarios or algorithms')
+    .addArgument(new Argument('[what]', 'what to list').choices(['scenarios', 'algorithms']).default('scenarios'))
+    .option('--names', 'print only the names of the scenario files, without loading them')
+    .action(async (what: string, { names }: { readonly names?: true }) => {
+      const root = process.cwd();
+      if (what === 'algorithms')
+        process.stdout.write((await import('../output/catalogue.ts')).catalogue(process.stdout.columns));
+      else process.stdout.write(names ? `${(await scenarioNames(root)).join('\n')}\n` : await listScenarios(root));
+    });
+}
+
+async function listScenarios(root: string): Promise<string> {
+  const rows = await Promise.all((await scenarioNames(root)).map((name) => rowOf(root, name)));
+  const present = rows.filter((row) => row !== undefined);
+  const table = ruledTable(['scenario', 'question', 'variants'], present, { colWidths: [null, 62, 36] });
+  const { project, found, shipped } = await scenarioFolders(root);
+  const folders = [...project, found, ...shipped].map((folder) => `${placeOf(root, folder) || '.'}/`);
+  return `${table}\nNames are looked up in ${folders.join(', ')}. Any other scenario runs by its path.\n`;
+}
+
+/** The rest of a scenario is checked when it runs, which takes ten times as long. */
+const listed = z.object({ question: z.string(), variants: z.record(z.string(), z.unknown()) });
+
+/** A file that can't be read is listed with its mistake. A module that holds no scenario is left out. */
+async function rowOf(root: string, name: string): Promise<string[] | undefined> {
+  try {
+    const path = await findScenario(root, name);
+    const written = await readScenario(path, placeOf(root, path), importToList).catch(unlessOtherModule);
+    if (written === undefined) return undefined;
+    const { data } = listed.safeParse(written.raw);
+    if (data === undefined) return [name, `${written.file}: found no question or no variants`, ''];
+    return [name, data.question, Object.keys(data.variants).join(', ')];
+  } catch (error) {
+    if (!isUserError(error)) throw error;
+    return [name, error.message, ''];
+  }
+}

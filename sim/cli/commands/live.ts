@@ -1,0 +1,104 @@
+import { join, resolve } from 'node:path';
+import Table from 'cli-table3';
+import { Command, Option } from 'commander';
+import pc from 'picocolors';
+import { type LiveSummary, liveSummary } from '../../../reports/compare/live.ts';
+import { resolveVariant } from '../../experiment/load.ts';
+import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { readMachineFile } from '../../experiment/scenario-file/machine-file.ts';
+import { quoted } from '../../experiment/sweep/command.ts';
+import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
+import { UserError, withErrorPrefix } from '../../experiment/user-error.ts';
+import { commandLine } from '../../installation.ts';
+import { calibrationFor } from '../../live/fidelity/calibrate.ts';
+import { checkPlayable, type LiveSetup } from '../../live/fidelity/live-trial.ts';
+import { compareLive } from '../../live/fidelity/rounds.ts';
+import { writeComparison } from '../../record/comparison-file.ts';
+import { interruptedCode } from '../interrupt.ts';
+import { MAX_SEEDS, type RunOptions, wholeBetween, withRunOptions } from '../options.ts';
+import { openReport } from '../output/open-report.ts';
+import { progressOf } from '../output/progress.ts';
+import { claimFile } from '../output/result-files.ts';
+import { wrapped } from '../output/tables.ts';
+import { planSession, runTrials, sweepSession, writeReports } from '../session.ts';
+import { MACHINE_FILE, type SetupOptions, withSetup, withSetupOptions, writeCalibration } from './calibrate.ts';
+
+interface LiveOptions extends RunOptions, SetupOptions {
+  readonly rounds?: number;
+}
+
+const ROUNDS = 3;
+
+/** `evenkeel live <scenario>`: the same trials in the simulator and on real processes, side by side. */
+export function liveCommand(): Command {
+  const command = new Command('live')
+    .description('play a scenario on real processes in real time, and show how far the simulation is off')
+    .argument('<scenario>', 'a name that `list` shows, or the path of a file')
+    .addOption(
+      new Option('--rounds <n>', `how often each variant is played, each time with the next seed (default: ${ROUNDS})`)
+        .argParser(wholeBetween(1, MAX_SEEDS))
+        .conflicts('seeds'),
+    );
+  withRunOptions(withSetupOptions(command), 'reports/out/live');
+  command.options.find(({ long }) => long === '--watch')?.hideHelp();
+  return command.action((reference: string, options: LiveOptions) =>
+    withSetup(options, (setup) => live(reference, options, setup, command.parent?.args.slice(1) ?? [])),
+  );
+}
+
+async function live(reference: string, given: LiveOptions, setup: LiveSetup, words: readonly string[]): Promise<void> {
+  const { root, folder, interrupt } = setup;
+  const options = await prepare(reference, given, setup);
+  const session = await planSession(root, reference, options, ROUNDS);
+  // Into the temporary folder, so that an earlier result stays until there is a new one.
+  const { records, complete } = await runTrials(root, session, { ...options, out: join(folder, 'simulated') });
+  if (!complete || records.length === 0) return;
+  const machine = readMachineFile(root, options.machine);
+  const rounds = await compareLive({ ...session, machine, records }, setup);
+  const result = { ...rounds, command: [commandLine('live'), ...words.map(quoted)].join(' ') };
+  const summary = liveSummary(result);
+  if (interrupt.aborted) process.exitCode = interruptedCode();
+  if (!options.json) printSummary(summary);
+
+  const cached = await sweepSession(root, session, options, progressOf('', true), new AbortController().signal);
+  const comparison = { ...cached.comparison, live: result };
+  await writeComparison(cached.folder, comparison);
+  const report = placeOf(root, await writeReports(root, { ...cached, comparison }, options));
+  if (options.json) process.stdout.write(`${JSON.stringify({ ...summary, live: result, report }, null, 2)}\n`);
+  else process.stdout.write(`machine ${options.machine}\nreport  ${report}\n`);
+  if (options.open) await openReport(resolve(root, report));
+}
+
+/** Finds mistakes before minutes are spent, calibrates unless a machine file is given, and gives the options of the simulation. */
+async function prepare(reference: string, given: LiveOptions, setup: LiveSetup) {
+  if (given.watch) throw new UserError('--watch: found with live; accepted with run and compare');
+  if (given.seeds === 'auto') throw new UserError("--seeds: found 'auto' with live; accepted: a number or a list");
+  const { loaded, variants } = await planSession(setup.root, reference, given, ROUNDS);
+  for (const name of variants)
+    await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkPlayable(resolveVariant(loaded, name), setup));
+  const calibrated = join(given.out, MACHINE_FILE);
+  await claimFile(resolve(calibrated), `--out: '${given.out}'`);
+  if (given.machine === undefined) await writeCalibration(setup, calibrated, calibrationFor(loaded.scenario.cluster));
+  return {
+    ...given,
+    ...(given.rounds === undefined ? {} : { seeds: firstSeeds(given.rounds) }),
+    machine: given.machine ?? calibrated,
+    // Real processes are always filled by puts.
+    set: [...given.set, 'fill=clients', 'cluster.hosts.single=true'],
+    cache: given.cache || join(setup.folder, 'cache'),
+  };
+}
+
+function printSummary({ answer, order, tables, notes }: LiveSummary): void {
+  const lines = [pc.bold(wrapped(`${answer}.`)), ...(order === null ? [] : [wrapped(`${order}.`)])];
+  for (const { variant, rows } of tables) {
+    const table = new Table({
+      head: [variant, 'Simulated', 'Live', 'Error', 'Target'],
+      ...{ style: { head: [], border: [], compact: true }, colWidths: [28], wordWrap: true },
+    });
+    for (const { label, simulated, live, error, interval, isWithin, verdict } of rows)
+      table.push([label, simulated, live, `${error} ${interval}`.trim(), (isWithin ? pc.green : pc.red)(verdict)]);
+    lines.push(table.toString());
+  }
+  process.stdout.write(`${[...lines, ...notes.map((note) => wrapped(`- ${note}.`))].join('\n')}\n`);
+}

@@ -1,0 +1,85 @@
+import { join } from 'node:path';
+import { Command, Option } from 'commander';
+import pc from 'picocolors';
+import { ruledTable } from '../../../reports/export/terminal.ts';
+import type { Mutant } from '../../mutants/mutant.ts';
+import { MUTANTS } from '../../mutants/mutants.ts';
+import { mutantProgram } from '../../mutants/mutate.ts';
+import { type HuntLimits, hunt, TRIAL_LIMIT_MS } from '../../search/mutation/hunt.ts';
+import { Ledger } from '../../search/mutation/ledger.ts';
+import { MutantProcess } from '../../search/mutation/mutant-process.ts';
+import { type Row, tableOf, writeTable } from '../../search/mutation/report.ts';
+import { LIVENESS_VIOLATED } from '../failure.ts';
+import { parseCount, parseNames, parseTime, parseWhole, requireKnown } from '../options.ts';
+
+interface MutantOptions {
+  readonly only?: readonly string[];
+  readonly trials: number;
+  readonly seed: number;
+  readonly timeLimit: number;
+  readonly shrinkRuns: number;
+  readonly fresh?: true;
+  readonly write?: true;
+}
+
+const README = 'sim/search/README.md';
+const LEDGER = 'reports/out/mutants.json';
+
+export function mutantsCommand(): Command {
+  return new Command('mutants')
+    .description('prove the checks: search stores with one known defect each until a check finds it')
+    .option('--only <ids>', 'only these mutants, comma-separated', parseNames)
+    .option('--trials <n>', 'maximum trials per mutant', parseCount, 200)
+    .option('--seed <n>', 'seed of the first trial', parseWhole, 1)
+    .option('--time-limit <time>', 'time limit per mutant, such as 90s', parseTime, 600_000)
+    .option('--shrink-runs <n>', 'maximum trials for shrinking a finding; 0: no shrinking', parseWhole, 0)
+    .option('--fresh', 'forget what earlier runs have found')
+    .addOption(new Option('--write', `put the results into ${README}; they are about all mutants`).conflicts('only'))
+    .action(async ({ only, trials, seed, timeLimit, shrinkRuns, fresh, write }: MutantOptions) => {
+      const root = process.cwd();
+      const limits = { firstSeed: seed, trials, timeLimitMs: timeLimit, shrinkRuns };
+      const ids = MUTANTS.map(({ id }) => id);
+      requireKnown('--only', only, ids);
+      const chosen = MUTANTS.filter(({ id }) => only?.includes(id) ?? true);
+      const rows = await huntAll(root, chosen, limits, fresh === true);
+      printTable(rows, trials);
+      if (write) await writeTable(join(root, README), tableOf(rows, limits));
+      if (rows.some(({ hunt: { violated } }) => violated.length === 0)) process.exitCode = LIVENESS_VIOLATED;
+    });
+}
+
+async function huntAll(root: string, mutants: readonly Mutant[], limits: HuntLimits, fresh: boolean): Promise<Row[]> {
+  const ledger = await Ledger.open(root, join(root, LEDGER), fresh);
+  const program = await mutantProgram(root);
+  const healthy = new MutantProcess(root, program.script, TRIAL_LIMIT_MS);
+  const rows: Row[] = [];
+  try {
+    for (const mutant of mutants) {
+      const known = await ledger.find(mutant, limits);
+      const result = known ?? (await hunt(root, healthy, mutant, limits));
+      if (known === undefined) await ledger.note(mutant, limits, result);
+      rows.push({ mutant, hunt: result });
+      process.stderr.write(`mutants: ${rows.length}/${mutants.length} ${mutant.id}: ${describeHunt(result)}\n`);
+    }
+  } finally {
+    healthy.close();
+    await program.remove();
+  }
+  return rows;
+}
+
+function describeHunt({ trials, seconds, violated, unsound }: Row['hunt']): string {
+  const by = violated.map(({ check }) => check).join(' ') || 'NOT FOUND';
+  const unsoundly = unsound.length === 0 ? '' : `; violated without it too: seeds ${unsound.join(' ')}`;
+  return `${by} at trial ${trials}, ${seconds} s${unsoundly}`;
+}
+
+function printTable(rows: readonly Row[], trials: number): void {
+  const lines = rows.map(({ mutant, hunt: result }) => {
+    const by = result.violated.map(({ check }) => check).join(' ');
+    const foundBy = by === '' ? pc.red(`nothing (${mutant.expects.join(' ')})`) : by;
+    return [mutant.id, mutant.description, foundBy, `${result.trials} of ${trials}`, result.seconds];
+  });
+  const head = ['mutant', 'defect', 'found by', 'at trial', 'seconds'];
+  process.stdout.write(`${ruledTable(head, lines, { colWidths: [36, 50, 30, 12, 9] })}\n`);
+}

@@ -1,0 +1,38 @@
+import { Command, InvalidArgumentError } from 'commander';
+import pc from 'picocolors';
+import { portSchema } from '../../live/serve/cluster-file.ts';
+import type { ServeOptions } from '../../live/serve/machine.ts';
+import { serve } from '../../live/serve/serve.ts';
+
+/** `evenkeel serve [file]`: the store on real processes. */
+export function serveCommand(): Command {
+  return new Command('serve')
+    .description(
+      "run a real cluster, or this machine's part of one, until Ctrl-C; changes of the file are applied while it runs",
+    )
+    .argument('[file]', 'cluster file, YAML or JSON; without one: 3 metadata nodes, 3 data nodes and a gateway')
+    .option('--port <number>', "S3 port of this machine's first gateway; the file's s3.port or 9000 by default", portOf)
+    .option('--data <dir>', "folder for the nodes' data; evenkeel-data beside the file by default")
+    .option('--listen <address>', 'listen here and run the nodes of this address; loopback by default')
+    .option('--only <names>', 'run these nodes, separated by commas', (names) =>
+      names.split(',').map((name) => name.trim()),
+    )
+    .action(async (file: string | undefined, options: ServeOptions) => {
+      const stop = new AbortController();
+      // A second signal changes nothing: under npm each Ctrl-C arrives twice.
+      for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => stop.abort());
+      // Node undoes what `nohup` sets, so a server that has no terminal ignores the hangup itself.
+      if (!process.stdout.isTTY && !process.stderr.isTTY) process.on('SIGHUP', () => {});
+      await serve({ ...options, file }, log, stop.signal);
+    });
+}
+
+function log(source: string, line: string): void {
+  process.stdout.write(`${pc.dim(new Date().toISOString())} ${pc.bold(source.padEnd(10))} ${line}\n`);
+}
+
+function portOf(text: string): number {
+  const { data } = portSchema.safeParse(Number(text));
+  if (data === undefined) throw new InvalidArgumentError('Accepted: a port from 1 to 65535.');
+  return data;
+}

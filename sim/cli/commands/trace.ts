@@ -1,0 +1,71 @@
+import { relative, resolve } from 'node:path';
+import { Command } from 'commander';
+import { logFormatOf } from '../../experiment/custom/load-parts.ts';
+import { writeWhole } from '../../files.ts';
+import { msFromStart } from '../../traffic/log-clock.ts';
+import { profileFile, serializeProfile } from '../../traffic/profile/profile-file.ts';
+import { describeTrace } from '../../traffic/trace/describe-trace.ts';
+import { type ReadOptions, readTrace } from '../../traffic/trace/read-trace.ts';
+import { surveyTrace } from '../../traffic/trace/survey-trace.ts';
+import { type TraceOptions, withTraceOptions } from '../options.ts';
+import { CHART_WIDTH, traceDescription } from '../output/trace-description.ts';
+
+interface ProfileCommandOptions extends TraceOptions {
+  readonly name?: string;
+  readonly source?: string;
+  readonly licence?: string;
+  readonly date?: string;
+  readonly out?: string;
+}
+
+export function traceCommand(): Command {
+  return new Command('trace')
+    .description('work with recorded traces')
+    .addCommand(describeCommand())
+    .addCommand(profileCommand());
+}
+
+function describeCommand(): Command {
+  return readingCommand('describe')
+    .description(
+      'show what is in a recorded trace: requests, keys, operations, sizes, skew, hottest keys, rate over time',
+    )
+    .option('--json', 'print everything as JSON')
+    .action(async (file: string, { json, ...options }: TraceOptions & { readonly json?: true }) => {
+      const description = describeTrace(await readTrace(file, await reading(file, options)), CHART_WIDTH);
+      process.stdout.write(json ? `${JSON.stringify(description, null, 2)}\n` : traceDescription(description));
+    });
+}
+
+function profileCommand(): Command {
+  return readingCommand('profile')
+    .description('fit a profile to a recorded trace: rate over time, popularity, sizes, mix, re-reference')
+    .option('--name <name>', 'name of the profile; by default the name of the file')
+    .option('--source <text>', 'where the trace comes from')
+    .option('--licence <text>', "the trace's licence")
+    .option('--date <text>', 'when it was recorded')
+    .option('--out <file>', 'file to write, such as scenarios/profiles/mine.json; by default it is printed')
+    .action(async (file: string, { out, ...options }: ProfileCommandOptions) => {
+      const text = serializeProfile(await profileFile(file, { ...options, ...(await reading(file, options)) }));
+      if (out === undefined) process.stdout.write(text);
+      else {
+        const file = resolve(out);
+        await writeWhole(file, text);
+        process.stdout.write(`${relative(process.cwd(), file)}  ${text.length} bytes\n`);
+      }
+    });
+}
+
+function readingCommand(name: string): Command {
+  return withTraceOptions(new Command(name).argument('<file>', 'the trace, plain or gzip'));
+}
+
+async function reading(file: string, { unknownSize, from, until, ...options }: TraceOptions): Promise<ReadOptions> {
+  const format = options.format && (await logFormatOf(options.format, process.cwd(), '--format'));
+  const how = { ...options, format, unknownSizeBytes: unknownSize };
+  if (typeof from !== 'string' && typeof until !== 'string') return { ...how, fromMs: from, untilMs: until };
+  const recording = { path: file, ...(await surveyTrace(file, how)) };
+  const place = async (flag: string, moment: number | string | undefined) =>
+    moment === undefined ? undefined : msFromStart(flag, moment, recording);
+  return { ...how, fromMs: await place('--from', from), untilMs: await place('--until', until) };
+}

@@ -1,0 +1,83 @@
+import { z } from 'zod';
+import { wrapWords } from '../../../reports/export/terminal.ts';
+import type { AlgorithmDefinition, AlgorithmInfo } from '../../algorithms/algorithm.ts';
+import { balancers } from '../../algorithms/balancers/registry.ts';
+import { placements } from '../../algorithms/placements/registry.ts';
+import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
+import { policies } from '../../store/policies.ts';
+
+type Options = Pick<AlgorithmDefinition<unknown, never, unknown>, 'options'>;
+
+/** The columns of a catalogue that is not printed to a terminal. */
+const DEFAULT_WIDTH = 100;
+const LABEL_WIDTH = 12;
+const MARGIN = '  ';
+
+/**
+ * Every algorithm that a scenario can choose, and every policy that it can turn on: summary, source, complexity, weakness and options.
+ *
+ * @param width - Columns of a line.
+ */
+export function catalogue(width = DEFAULT_WIDTH): string {
+  const families: readonly (readonly [string, Iterable<AlgorithmInfo & Partial<Options>>])[] = [
+    ['balancers: which replica answers a read', balancers.values()],
+    ['placements: which nodes hold a partition', placements.values()],
+    ['rebalancers: which partitions move', rebalancers.values()],
+  ];
+  const chapters = families.map(([title, members]) =>
+    chapter(title, [...members], ({ options }) => optionLines(options), width),
+  );
+  const title = 'policies: around any balancer, turned on by a setting';
+  const settings = ({ component, setting, kind }: (typeof policies)[number]): readonly Line[] => {
+    const path: Line = ['setting', `cluster.settings.${component}.${setting}`];
+    return kind === undefined ? [path] : [path, ['kind', kind]];
+  };
+  return [...chapters, chapter(title, policies, settings, width)].join('\n');
+}
+
+/** Lists all names, then describes each. */
+function chapter<Member extends AlgorithmInfo>(
+  title: string,
+  members: readonly Member[],
+  more: (member: Member) => readonly Line[],
+  width: number,
+): string {
+  const names = wrapped([undefined, members.map(({ name }) => name).join(', ')], width);
+  const entries = members.map((member) => entry(member, more(member), width));
+  return `${title}\n${'='.repeat(title.length)}\n${names}\n${entries.join('\n')}`;
+}
+
+/** Without a label, the text starts at the margin. */
+type Line = readonly [label: string | undefined, text: string];
+
+function entry({ name, summary, source, complexity, weakness }: AlgorithmInfo, more: readonly Line[], width: number) {
+  const lines: readonly Line[] = [
+    [undefined, summary],
+    ['source', source],
+    ['cost', complexity],
+    ['weakness', weakness],
+    ...more,
+  ];
+  return `${name}\n${lines.map((line) => wrapped(line, width)).join('')}`;
+}
+
+function optionLines(options: z.ZodType | undefined): readonly Line[] {
+  if (!(options instanceof z.ZodObject)) return [];
+  return Object.entries(options.shape).map(([name, option], i): Line => {
+    const fallback = option instanceof z.ZodDefault ? ` (${inWords(option.def.defaultValue)})` : '';
+    const about = option instanceof z.ZodType ? (option.description ?? '') : '';
+    return [i === 0 ? 'options' : '', `${name}${fallback}: ${about}`];
+  });
+}
+
+/** A label and a text beside it, on as many lines as it takes. */
+function wrapped([label, text]: Line, width: number): string {
+  const indent = label === undefined ? MARGIN : MARGIN + ' '.repeat(LABEL_WIDTH);
+  const [first, ...words] = text.split(' ');
+  return `${wrapWords([`${MARGIN}${label?.padEnd(LABEL_WIDTH) ?? ''}${first}`, ...words], width, indent)}\n`;
+}
+
+/** As JSON, but a list with spaces in it, where lines can break. */
+function inWords(value: unknown): string {
+  return Array.isArray(value) ? `[${value.map((each) => inWords(each)).join(', ')}]` : JSON.stringify(value);
+}

@@ -1,0 +1,64 @@
+import { formatBytes, formatNumber, formatPercent } from '../../../reports/compare/format.ts';
+import { MOST_SIDE_BY_SIDE } from '../../../reports/compare/scorecard.ts';
+import { compactTable, ruledTable } from '../../../reports/export/terminal.ts';
+import { NODE_STATES, type RunRecord } from '../../record/schema.ts';
+
+/** With more nodes or variants, only the minimum and maximum of each variant are shown. */
+const MOST_NODES = 12;
+const MOST_VARIANTS = 3;
+/** Up to this many nodes, their requests are listed below that. */
+const MOST_LISTED = 100;
+
+type Loads = ReturnType<typeof loadsOf>;
+
+type NodeLoad = Loads['nodes'][number];
+
+/**
+ * The load of each data node on the first seed, after warm-up; a mean over seeds would hide that another node is ahead on each. Empty
+ * for records without totals.
+ */
+export function nodeLoads(records: readonly RunRecord[]): string {
+  const seed = records[0]?.seed;
+  const all = records.filter((record) => record.seed === seed).map(loadsOf);
+  const ids = [...new Set(all.flatMap(({ nodes }) => nodes.map(({ id }) => id)))];
+  if (ids.length === 0) return '';
+  const title = `Data nodes, seed ${seed}, after warm-up:`;
+  const variants = all.map(({ variant }) => variant);
+  const byNode = (show: (node: NodeLoad) => string | number) =>
+    ids.map((id) => [id, ...all.map(({ nodes }) => nodes.filter((node) => node.id === id).map(show)[0] ?? '')]);
+  if (ids.length <= MOST_NODES && all.length <= MOST_VARIANTS)
+    return `${title}\n${compactTable(['requests, bytes, busy while up', ...variants], byNode(describeLoad))}\n`;
+  const ranges = all.map(({ variant, nodes }) => [
+    variant,
+    range(nodes, 'requests', (value) => formatNumber(value, 9)),
+    range(nodes, 'busyShare', formatPercent),
+  ]);
+  const summary = `${title}\n${compactTable(['least and most', 'requests', 'busy while up'], ranges)}\n`;
+  if (ids.length > MOST_LISTED || all.length > MOST_SIDE_BY_SIDE) return summary;
+  const rows = byNode(({ requests }) => requests);
+  return `${summary}${ruledTable(['requests', ...variants], rows, { style: { compact: true, 'padding-left': 0 } })}\n`;
+}
+
+function describeLoad({ requests, bytes, busyShare }: NodeLoad): string {
+  return `${formatNumber(requests, 9)}, ${formatBytes(bytes)}, ${formatPercent(busyShare)}`;
+}
+
+function loadsOf({ variant, nodes }: RunRecord) {
+  const absent = NODE_STATES.indexOf('absent');
+  const present = nodes.filter(({ role, series }) => role === 'data' && series.state.some((state) => state !== absent));
+  return {
+    variant: variant.name,
+    nodes: present.flatMap(({ id, total }) => (total === undefined ? [] : [{ id, ...total }])),
+  };
+}
+
+function range(
+  nodes: readonly NodeLoad[],
+  figure: 'requests' | 'busyShare',
+  format: (value: number) => string,
+): string {
+  const sorted = [...nodes].sort((a, b) => a[figure] - b[figure]);
+  const [least, most] = [sorted[0], sorted.at(-1)];
+  if (least === undefined || most === undefined) return '';
+  return `${format(least[figure])} (${least.id}) to ${format(most[figure])} (${most.id})`;
+}

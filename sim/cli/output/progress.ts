@@ -1,0 +1,129 @@
+import { Presets, SingleBar } from 'cli-progress';
+import { counted } from '../../../reports/compare/format.ts';
+import type { TrialProgress } from '../../experiment/sweep/trial-progress.ts';
+import type { TrialReport } from '../../experiment/sweep/trial-report.ts';
+import type { SweepProgress } from '../../experiment/sweep.ts';
+import type { SearchProgress } from '../../search/search.ts';
+import { type ReadShare, readings } from '../../traffic/trace/reading.ts';
+
+/** Shows a sweep as it runs: a bar on a terminal, lines elsewhere, nothing if quiet. To stderr, so that stdout is the result alone. */
+export function progressOf(label: string, quiet: boolean): SweepProgress {
+  if (quiet) return { onStart: () => {}, onTrial: () => {} };
+  return process.stderr.isTTY ? sweepBar(label) : sweepLines(label);
+}
+
+/** Writes labelled lines to stderr, unless the options ask for the result alone. */
+export function progressLines(label: string, options: { readonly quiet?: boolean; readonly json?: boolean } = {}) {
+  return (text: string): void => {
+    if (!options.quiet && !options.json) process.stderr.write(`${label}: ${text}\n`);
+  };
+}
+
+function sweepBar(label: string): SweepProgress {
+  const bar = createBar(`${label} {bar} {value}/{total} · {duration_formatted} · {last}`);
+  return {
+    onStart: (trials) => (bar.isActive ? bar.setTotal(trials) : bar.start(trials, 0, { last: 'starting' })),
+    onTrial: (report, finished) => bar.update(finished, { last: describe(report) }),
+    onProgress: (trial) => bar.update({ last: describeRunning(trial) }),
+    onNote: (text) => process.stderr.write(`${text}\n`),
+    onEnd: () => bar.stop(),
+  };
+}
+
+const LONGEST_SILENCE_MS = 10_000;
+
+/** Writes a line every tenth of the way, and between them if trials take long. */
+function sweepLines(label: string): SweepProgress {
+  const write = progressLines(label);
+  let [total, done, saidMs] = [0, 0, 0];
+  const say = (text: string) => {
+    write(text);
+    saidMs = performance.now();
+  };
+  return {
+    onStart: (trials) => {
+      say(total === 0 ? counted(trials, 'trial') : `not decided yet: ${counted(trials - total, 'more trial')}`);
+      total = trials;
+    },
+    onTrial: (report, finished) => {
+      done = finished;
+      const step = Math.max(1, Math.floor(total / 10));
+      if (done % step === 0 || done === total) say(`${done}/${total} ${describe(report)}`);
+    },
+    onProgress: (trial) => {
+      if (performance.now() - saidMs >= LONGEST_SILENCE_MS) say(`${done}/${total} ${describeRunning(trial)}`);
+    },
+    onNote: say,
+  };
+}
+
+/** The name comes last, since a narrow terminal cuts the line. */
+function describeRunning({ variant, seed, activity, percent }: TrialProgress): string {
+  return `${activity}${percent === 0 ? '' : `, ${percent} %`}: ${variant} seed ${seed}`;
+}
+
+function describe({ variant, seed, requests, violated }: TrialReport): string {
+  return `${variant} seed ${seed}, ${requests} requests${violated.length === 0 ? '' : `, VIOLATED ${violated.join(' ')}`}`;
+}
+
+/** A trace that is read within this time needs no bar. */
+const SHOWN_AFTER_MS = 500;
+
+/** Shows on a terminal how far a large trace is read, for as long as this process runs. */
+export function showReadings(): void {
+  if (!process.stderr.isTTY) return;
+  const bar = createBar('reading the trace {bar} {percentage} % · {eta_formatted} left');
+  let startMs: number | undefined;
+  readings.subscribe((message) => {
+    const share = message as ReadShare;
+    if (share === undefined) {
+      bar.stop();
+      startMs = undefined;
+      return;
+    }
+    startMs ??= performance.now();
+    if (!bar.isActive && share < 1 && performance.now() - startMs > SHOWN_AFTER_MS) bar.start(100, 0);
+    bar.update(Math.floor(100 * share));
+  });
+}
+
+/** Shows a search as it runs: a bar on a terminal, a line every tenth of the way elsewhere, nothing if quiet. To stderr. */
+export function fuzzProgress(quiet: boolean): SearchProgress {
+  if (quiet) return { onStart: () => {}, onTrial: () => {}, onShrink: () => {}, onEnd: () => {} };
+  return process.stderr.isTTY ? fuzzBar() : fuzzLines();
+}
+
+function fuzzBar(): SearchProgress {
+  const bar = createBar('fuzz {bar} {value}/{total} trials · {failed} failed · {doing} · {duration_formatted}');
+  let failed = 0;
+  return {
+    onStart: (trials) => bar.start(trials, 0, { failed, doing: 'starting' }),
+    onTrial: (seed, { failures }, done) => {
+      if (failures.length > 0) failed += 1;
+      bar.update(done, { failed, doing: `seed ${seed}` });
+    },
+    onShrink: (seed, { check }) => bar.update({ failed, doing: `shrinking seed ${seed} (${check})` }),
+    onEnd: () => bar.stop(),
+  };
+}
+
+function fuzzLines(): SearchProgress {
+  let total = 0;
+  const say = progressLines('fuzz');
+  return {
+    onStart: (trials) => {
+      total = trials;
+      say(counted(trials, 'trial'));
+    },
+    onTrial: (seed, { failures }, done) => {
+      for (const { check, detail } of failures) say(`seed ${seed} VIOLATED ${check}: ${detail}`);
+      if (done % Math.max(1, Math.floor(total / 10)) === 0) say(`${done}/${total}`);
+    },
+    onShrink: (seed, { check }) => say(`shrinking seed ${seed} (${check})`),
+    onEnd: () => {},
+  };
+}
+
+function createBar(format: string): SingleBar {
+  return new SingleBar({ format, barsize: 12, hideCursor: true, clearOnComplete: true }, Presets.shades_classic);
+}

@@ -1,0 +1,64 @@
+import { appendFile, stat, unlink, writeFile } from 'node:fs/promises';
+import { dirname, relative, resolve } from 'node:path';
+import type { Command } from 'commander';
+import { messageOf, UserError } from '../../experiment/user-error.ts';
+import { makeFolder, writeWhole } from '../../files.ts';
+
+/** Additional output files for CI. */
+export interface ResultFiles {
+  readonly junit?: string;
+  readonly markdown?: string;
+}
+
+export function withResultFiles(command: Command): Command {
+  return command
+    .option('--junit <file>', 'write the result as JUnit XML, too')
+    .option('--markdown <file>', 'write the result as Markdown, too');
+}
+
+/**
+ * Checks, before anything runs, that the files can be written.
+ *
+ * @param baselines - A folder whose files no result may replace.
+ * @throws UserError if one can't
+ */
+export async function claimResultFiles(root: string, files: ResultFiles, baselines?: string): Promise<void> {
+  const claimed = new Set<string>();
+  for (const option of ['junit', 'markdown'] as const) {
+    const file = files[option];
+    if (file === undefined) continue;
+    const path = resolve(root, file);
+    if (baselines !== undefined && dirname(path) === resolve(root, baselines))
+      throw new UserError(`--${option}: found '${file}', among the baselines; accepted: a file elsewhere`);
+    if (claimed.has(path)) throw new UserError(`--${option}: found '${file}' twice; accepted: a file for each output`);
+    claimed.add(path);
+    await claimFile(path, `--${option}: '${file}'`);
+  }
+}
+
+/** Writes a result to the files that were asked for; on GitHub also to the job's summary. */
+export async function writeResultFiles(
+  root: string,
+  files: ResultFiles,
+  { junit, markdown }: Readonly<Record<keyof ResultFiles, () => Promise<string> | string>>,
+): Promise<void> {
+  if (files.junit !== undefined) await writeWhole(resolve(root, files.junit), `${await junit()}\n`);
+  if (files.markdown !== undefined) await writeWhole(resolve(root, files.markdown), await markdown());
+  const summary = process.env['GITHUB_STEP_SUMMARY'];
+  if (summary) await appendFile(summary, await markdown());
+}
+
+/** @throws UserError if the file can't be written. */
+export async function claimFile(file: string, place: string): Promise<void> {
+  try {
+    const isNew = (await stat(file).catch(() => undefined)) === undefined;
+    await makeFolder(dirname(file));
+    await writeFile(file, '', { flag: 'a' });
+    if (isNew) await unlink(file);
+  } catch (error) {
+    const why = messageOf(error);
+    throw new UserError(
+      `${place} can't be written (${why}); accepted: a file in ${relative('.', dirname(file)) || '.'}`,
+    );
+  }
+}

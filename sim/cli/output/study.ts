@@ -1,0 +1,72 @@
+import { join, resolve } from 'node:path';
+import type { Command } from 'commander';
+import pc from 'picocolors';
+import { compactTable } from '../../../reports/export/terminal.ts';
+import { type Study, studyPage } from '../../../reports/page/study.ts';
+import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { quoted } from '../../experiment/sweep/command.ts';
+import { writeWhole } from '../../files.ts';
+import { commandLine } from '../../installation.ts';
+import { openOption, openReport } from './open-report.ts';
+import { wrapped } from './tables.ts';
+
+export interface StudyOptions {
+  readonly out: string;
+  readonly json?: true;
+  readonly open?: true;
+  readonly quiet?: true;
+}
+
+export function withStudyOptions(command: Command): Command {
+  return command
+    .option('--out <dir>', 'folder for the page and its files', `reports/out/${command.name()}`)
+    .option('--json', 'print the result as JSON')
+    .addOption(openOption())
+    .option('--quiet', 'print nothing but the result, warnings and errors');
+}
+
+/** Options that change no result, and whether each takes a value. */
+const INCIDENTAL = new Map([
+  ...['--out', '--jobs', '--cache'].map((flag) => [flag, true] as const),
+  ...['--json', '--open', '--quiet', '--no-cache'].map((flag) => [flag, false] as const),
+]);
+
+/** The command line that the user typed, without the options that change no result. */
+export function repeatCommand(command: Command): string {
+  const words = command.parent?.args ?? [];
+  const kept = words.filter(
+    (word, i) => !INCIDENTAL.has(word.replace(/=.*/s, '')) && !INCIDENTAL.get(words[i - 1] ?? ''),
+  );
+  return commandLine(kept.map(quoted).join(' '));
+}
+
+/**
+ * Writes `report.html` and `result.json` of a study, and prints it.
+ *
+ * @param name - The name of its folder within `--out`.
+ * @param figures - Fields of the JSON beside sentence, notes and command.
+ */
+export async function presentStudy(
+  root: string,
+  name: string,
+  study: Study,
+  figures: object,
+  options: StudyOptions,
+): Promise<void> {
+  const { sentence, notes, command } = study;
+  const folder = resolve(root, options.out, name);
+  const page = join(folder, 'report.html');
+  const result = { sentence, ...figures, notes, command };
+  await writeWhole(page, await studyPage(study));
+  await writeWhole(join(folder, 'result.json'), `${JSON.stringify(result, null, 2)}\n`);
+  const report = placeOf(root, page);
+  const lines = [
+    pc.bold(wrapped(sentence)),
+    compactTable(study.table.head, study.table.rows),
+    ...notes.map((note) => wrapped(`- ${note}`)),
+    `report  ${report}`,
+    `repeat  ${command}`,
+  ];
+  process.stdout.write(`${options.json ? JSON.stringify({ ...result, report }, null, 2) : lines.join('\n')}\n`);
+  if (options.open) await openReport(page);
+}

@@ -1,0 +1,106 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it, vi } from 'vitest';
+import { HOME, version } from '../../installation.ts';
+import { shell } from '../../testdata/command-line.ts';
+import { BALANCER } from '../commands/init-files.ts';
+
+/** evenkeel as users get it, in new projects outside the checkout. The git address gives the last commit, the packed file the working tree. */
+
+const scratch = mkdtempSync(join(tmpdir(), 'evenkeel-installed-'));
+afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+
+const EVENKEEL = 'npx --no-install evenkeel';
+const COMMIT = 'git add -A && git -c user.name=test -c user.email=test@example.com commit -qm test';
+const WORSE = BALANCER.replace('each.inFlight < best.inFlight', 'each.inFlight > best.inFlight');
+
+/** Installs evenkeel and runs what `init` writes. */
+async function newProject(type: 'commonjs' | 'module', address: string) {
+  const root = join(scratch, `${type} project`);
+  mkdirSync(root);
+  const write = (file: string, text: string) => writeFileSync(join(root, file), text);
+  const run = async (line: string, code = 0) => {
+    const ended = await shell(`cd '${root}' && ${line}`);
+    expect(ended.code, `${line}\n${ended.stdout}${ended.stderr}`).toBe(code);
+    return ended.stdout + ended.stderr;
+  };
+  write('package.json', JSON.stringify({ type }));
+  write('.gitignore', 'node_modules');
+  await run(
+    `npm install --save-dev --prefer-offline --no-audit --no-fund '${address}' && git init -qb main && ${COMMIT}`,
+  );
+  expect(await run(`${EVENKEEL} --version`)).toBe(`${version()}\n`);
+  await run(`${EVENKEEL} init`);
+  await run('npx --no-install vitest run scenarios');
+  expect(await run(`${EVENKEEL} compare my-cluster --junit junit.xml`)).toMatch(/mine .*better than.*round-robin/);
+  expect(readFileSync(join(root, 'junit.xml'), 'utf8')).toContain('classname="my-cluster.mine"');
+  expect(await run(`${EVENKEEL} gate`, 2)).toContain(`${EVENKEEL} gate accept`);
+  // The pull request that brings the workflow must pass it.
+  expect(await run(`${EVENKEEL} gate --against main`)).toContain('new since that revision');
+
+  const scenario = `defineScenario({ name: 'two', question: 'q', hypothesis: 'h', duration: '2s', cluster: { data: { count: 3 } },
+    traffic: { rate: 50, keys: { count: 20 } }, faults: [at('1s').crash('data-1').for('1s')], variants: { a: {} }, seeds: z.number().parse(2) })`;
+  for (const file of ['two.ts', 'three.mjs'])
+    write(`scenarios/${file}`, `import { at, defineScenario, z } from 'evenkeel';\nexport default ${scenario};`);
+  write('scenarios/four.cjs', `const { at, defineScenario, z } = require('evenkeel');\nmodule.exports = ${scenario};`);
+  write(
+    'program.ts',
+    "import { compare } from 'evenkeel/compare';\ncompare('two', { jobs: 1 }).then(({ answer }) => console.log(answer.sentence));",
+  );
+  write('tsconfig.json', JSON.stringify({ compilerOptions: { strict: true, module: 'node16', declaration: true } }));
+  await run(join(HOME, 'node_modules/.bin/tsc'));
+  await run(`${EVENKEEL} run two three four scenarios/two.js --jobs 1`);
+  expect(await run('node program.js')).toMatch(/^a: /);
+  expect(await run('npx --no-install tsx program.ts')).toMatch(/^a: /);
+  await run('rm scenarios/two.* scenarios/three.* scenarios/four.*');
+  return { root, run, write };
+}
+
+it.concurrent('works from a packed file, in a CommonJS project', async () => {
+  const packed = await shell(`npm pack --silent --json --pack-destination '${scratch}'`);
+  const [{ filename, unpackedSize, files }] = JSON.parse(packed.stdout);
+  expect(unpackedSize).toBeLessThan(4_000_000);
+  expect(files.filter(({ path }: { path: string }) => /\.test\.|testdata|\.(png|svg)$/.test(path))).toEqual([]);
+  expect(['.built', 'sim/index.js', 'sim/cli/api.js'].filter((path) => existsSync(path))).toEqual([]);
+  const { run, write } = await newProject('commonjs', join(scratch, filename));
+
+  await run(`${EVENKEEL} gate accept --reason first && ${COMMIT}`);
+  write('scenarios/my-balancer.ts', WORSE);
+  expect(await run(`${EVENKEEL} gate`, 1)).toContain('has changed since the baseline');
+  const { figures, divergences } = JSON.parse(await run(`${EVENKEEL} gate --against main --json --quiet`, 1));
+  expect(figures).toContainEqual(
+    expect.objectContaining({ variant: 'mine', figure: 'getP99Ms', judgement: 'regressed' }),
+  );
+  expect(divergences).toMatchObject([{ variant: 'mine' }]);
+});
+
+it.concurrent('works from a git address, in a module project', async () => {
+  const { root, run, write } = await newProject('module', `git+file://${HOME}`);
+  // One shipped scenario needs a shipped profile, the other a defect planted in the store's sources.
+  await run(`${EVENKEEL} run web-day --variants power-of-two && ${EVENKEEL} run lost-registrations --jobs 1`);
+
+  const watching = spawn('node_modules/.bin/evenkeel', ['run', 'my-cluster', '--watch'], { cwd: root });
+  let printed = '';
+  watching.stderr.on('data', (text) => {
+    printed += text;
+  });
+  const nextRun = async () => {
+    printed = '';
+    await vi.waitUntil(() => printed.includes('Waiting for changes'), { timeout: 200_000 });
+    return printed;
+  };
+  try {
+    await nextRun();
+    write('scenarios/part.ts', 'export const = ;');
+    write('scenarios/my-balancer.ts', `import './part.ts';\n${BALANCER}`);
+    expect(await nextRun()).toContain("can't be loaded");
+    write('scenarios/part.ts', 'export {};');
+    expect(await nextRun()).toMatch(/part\.ts changed.*2 of 3 trials ran before/s);
+  } finally {
+    watching.kill('SIGINT');
+  }
+  expect(await once(watching, 'exit')).toEqual([130, null]);
+});

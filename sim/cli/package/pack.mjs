@@ -1,0 +1,106 @@
+// Adds what a package needs in place of the sources, and removes it again. npm runs this as prepack, postpack and prepare.
+import { execFileSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
+import { brotliCompressSync } from 'node:zlib';
+import { build } from 'esbuild';
+import { keepPageScripts } from '../../../reports/page/bundle.ts';
+import { PACKED_SOURCES } from '../../experiment/sweep/packed-sources.ts';
+import { WORKER } from '../../experiment/sweep/worker-pool.ts';
+import { HOME, PACKAGED_PROGRAM } from '../../installation.ts';
+import { buildProgram } from './build.mjs';
+
+/** What `exports` in package.json names, without the ending. */
+const LIBRARIES = ['sim/index', 'sim/conformance'];
+const COMPARE = 'sim/cli/api';
+const EXPORTS = [...LIBRARIES, COMPARE];
+
+/** Too large for the package: npm installs them. Other packages are bundled, which makes commands start faster. */
+const INSTALLED = ['vega', 'vega-lite', 'junit-report-builder', 'fast-xml-parser'];
+
+const LIBRARY = { absWorkingDir: HOME, bundle: true, packages: 'external', platform: 'node', format: 'esm' };
+
+async function add() {
+  const { inputs } = await buildProgram(HOME, PACKAGED_PROGRAM, { external: INSTALLED, minify: true });
+  writeLicences([...Object.keys(inputs), ...(await keepPageScripts(PACKAGED_PROGRAM))]);
+  await writeSources();
+  writeDeclarations();
+  // These would shadow the sources, so they come last.
+  await build({
+    ...LIBRARY,
+    entryPoints: LIBRARIES.map((name) => `${name}.ts`),
+    outdir: 'sim',
+    minify: true,
+  });
+  writeFileSync(join(HOME, `${COMPARE}.js`), "export * from '../../.built/sim-cli-api.mjs';\n");
+}
+
+function remove() {
+  for (const path of [PACKAGED_PROGRAM, ...EXPORTS.map((name) => join(HOME, `${name}.js`))])
+    rmSync(path, { recursive: true, force: true });
+}
+
+/** Shipped incidents plant their defects in the text of the store. */
+async function writeSources() {
+  const { metafile } = await build({ ...LIBRARY, entryPoints: [WORKER], write: false, metafile: true });
+  const files = [...Object.keys(metafile.inputs), 'tsconfig.json'].sort();
+  const texts = files.map((file) => [file, readFileSync(join(HOME, file), 'utf8')]);
+  writeFileSync(PACKED_SOURCES, brotliCompressSync(JSON.stringify(texts)));
+}
+
+/** Declarations of the exports, and of nothing that they do not refer to. */
+function writeDeclarations() {
+  const folder = join(PACKAGED_PROGRAM, 'types');
+  const config = join(PACKAGED_PROGRAM, 'tsconfig.json');
+  const compilerOptions = {
+    noEmit: false,
+    declaration: true,
+    emitDeclarationOnly: true,
+    rootDir: HOME,
+    outDir: folder,
+  };
+  const files = EXPORTS.map((name) => join(HOME, `${name}.ts`));
+  writeFileSync(config, JSON.stringify({ extends: '../tsconfig.json', compilerOptions, files, include: [] }));
+  execFileSync(process.execPath, [join(HOME, 'node_modules/typescript/bin/tsc'), '-p', config], { stdio: [0, 2, 2] });
+  rmSync(config);
+  const needed = new Set(EXPORTS.map((name) => join(folder, `${name}.d.ts`)));
+  for (const file of needed) {
+    const text = readFileSync(file, 'utf8').replace(/^( {4})+/gm, '');
+    writeFileSync(file, text);
+    for (const [, path] of text.replace(/\/\*.*?\*\//gs, '').matchAll(/(?:from |import\()['"](\.[^'"]*)\.ts['"]/g))
+      needed.add(join(dirname(file), `${path}.d.ts`));
+  }
+  for (const file of readdirSync(folder, { recursive: true }))
+    if (file.endsWith('.d.ts') && !needed.has(join(folder, file))) rmSync(join(folder, file));
+  // TypeScript lets both CommonJS and module projects import CommonJS declarations, whatever their `module` setting.
+  writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }\n');
+}
+
+function writeLicences(bundled) {
+  const folders = new Set(bundled.flatMap((file) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0] ?? []));
+  const namesByText = new Map();
+  for (const folder of [...folders].sort().map((each) => join(HOME, each))) {
+    const { name, license, author } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+    const file = readdirSync(folder).find((each) => /^licen[cs]e/i.test(each));
+    const text = file ? readFileSync(join(folder, file), 'utf8') : `${license} licence, ${author?.name ?? author}\n`;
+    namesByText.set(text, [...(namesByText.get(text) ?? []), name]);
+  }
+  const sections = [...namesByText].map(([text, names]) => `== ${names.join(', ')}\n\n${text}`);
+  writeFileSync(join(PACKAGED_PROGRAM, 'THIRD-PARTY-LICENCES.txt'), sections.join('\n'));
+}
+
+/** For a git address npm runs only `prepare`, in a clone within its cache. It also runs it after `npm ci` in a checkout, which needs no build. */
+function isGitInstall() {
+  const cache = process.env.npm_config_cache;
+  return cache !== undefined && existsSync(cache) && !relative(realpathSync(cache), HOME).startsWith('..');
+}
+
+const step = process.env.npm_lifecycle_event;
+if (step === 'postpack') remove();
+else if (step === 'prepack' || (isGitInstall() && !existsSync(PACKAGED_PROGRAM))) {
+  remove();
+  await add().catch((error) => {
+    remove();
+    throw error;
+  });
+}

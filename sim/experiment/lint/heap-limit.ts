@@ -1,0 +1,46 @@
+import { getHeapStatistics } from 'node:v8';
+import type { TrafficPlan } from '../../traffic/plan.ts';
+import { UserError } from '../user-error.ts';
+
+/** Heap that a key takes in metadata and checks, and that each replica of its first block takes. Both are a little below what was measured. */
+const KEY_BYTES = 250;
+const REPLICA_BYTES = 230;
+
+/**
+ * Refuses a store that surely does not fit into the heap. The fill would run for minutes before it failed.
+ *
+ * @throws UserError
+ */
+export function checkHeap(
+  plan: Pick<TrafficPlan, 'keyCount' | 'keySpace'>,
+  replication: number,
+  limitBytes = heapLimitBytes(),
+): void {
+  const bytesOfKey = KEY_BYTES + replication * REPLICA_BYTES;
+  if (plan.keyCount * bytesOfKey <= limitBytes) return;
+  let bytes = plan.keyCount * KEY_BYTES;
+  for (const { sizeBytes } of plan.keySpace) {
+    // An empty object has no block.
+    if (sizeBytes > 0) bytes += replication * REPLICA_BYTES;
+    if (bytes > limitBytes)
+      throw new UserError(
+        `traffic: found ${plan.keyCount} keys, too many for ${describeLimit(limitBytes, 3 * plan.keyCount * bytesOfKey, 'fewer keys')}`,
+      );
+  }
+}
+
+/** Explains the error of a thread that ran out of memory; undefined for any other. */
+export function describeOutOfMemory(error: unknown): string | undefined {
+  if (!(error instanceof Error && 'code' in error && error.code === 'ERR_WORKER_OUT_OF_MEMORY')) return undefined;
+  const limitBytes = heapLimitBytes();
+  return `out of memory at ${describeLimit(limitBytes, 2 * limitBytes, 'fewer or smaller objects, fewer puts')}`;
+}
+
+function heapLimitBytes(): number {
+  return getHeapStatistics().heap_size_limit;
+}
+
+function describeLimit(limitBytes: number, wantedBytes: number, less: string): string {
+  const mebibytes = (bytes: number) => Math.round(bytes / (1024 * 1024));
+  return `Node's heap limit of ${mebibytes(limitBytes)} MiB; accepted: ${less}, or NODE_OPTIONS=--max-old-space-size=${mebibytes(wantedBytes)} if the machine has that many MiB for each of --jobs`;
+}

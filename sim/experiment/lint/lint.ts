@@ -1,0 +1,121 @@
+import type { Comparison } from '../../record/schema.ts';
+import type { TrafficPlan } from '../../traffic/plan.ts';
+import { type Demand, demandOf } from '../demand.ts';
+import { type LoadedScenario, type ResolvedVariant, resolveVariant } from '../load.ts';
+import type { Scenario, TrialScenario } from '../scenario.ts';
+import { trafficOf } from '../trial.ts';
+import { withErrorPrefix } from '../user-error.ts';
+import type { Warning } from '../warning.ts';
+import { checkHeap } from './heap-limit.ts';
+import {
+  assumed,
+  fewRequests,
+  fillAsHeat,
+  idle,
+  mixedFill,
+  noReserve,
+  overfull,
+  overload,
+  slowedDown,
+  traceEndsEarly,
+} from './load-rules.ts';
+import { tooFewSamples, unreachable } from './objective-rules.ts';
+import {
+  addedNodeRuns,
+  equalVariants,
+  faultInWarmup,
+  fewPartitions,
+  oneSeed,
+  subSecondDuration,
+  unusedStandby,
+} from './script-rules.ts';
+import { slowStartWithoutWeight } from './weight-rules.ts';
+
+/** A variant with its estimated load. */
+export interface LintedVariant extends ResolvedVariant {
+  readonly demand: Demand;
+  readonly keyCount: number;
+  /** Set if the traffic is a single recorded trace. */
+  readonly replay?: Comparison['replay'];
+  /** Assumptions about its recorded traffic. */
+  readonly notes: readonly string[];
+}
+
+/**
+ * Detects one kind of mistake. A rule stays silent if the setting may be intended, because false warnings get ignored. `written` is
+ * the scenario before defaults.
+ */
+export type Rule = (scenario: Scenario, variants: readonly LintedVariant[], written: unknown) => readonly Warning[];
+
+const RULES: readonly Rule[] = [
+  subSecondDuration,
+  idle,
+  overload,
+  noReserve,
+  slowedDown,
+  overfull,
+  traceEndsEarly,
+  assumed,
+  fewRequests,
+  mixedFill,
+  fillAsHeat,
+  faultInWarmup,
+  unusedStandby,
+  addedNodeRuns,
+  fewPartitions,
+  unreachable,
+  tooFewSamples,
+  equalVariants,
+  slowStartWithoutWeight,
+  oneSeed,
+];
+
+export interface Outlook {
+  readonly warnings: readonly Warning[];
+  /** How the first variant replays its trace. */
+  readonly replay?: Comparison['replay'];
+}
+
+/**
+ * Looks for settings that are valid but unlikely to answer the scenario's question. It counts the traffic without running the cluster.
+ *
+ * @param names - The variants that are to run.
+ * @param seeds - How many are to run.
+ * @throws UserError if the traffic of a variant can't be opened, or has more keys than the heap holds.
+ */
+export async function lint(
+  root: string,
+  loaded: LoadedScenario,
+  names: readonly string[],
+  seeds = loaded.scenario.seeds,
+): Promise<Outlook> {
+  const variants: LintedVariant[] = [];
+  const loads = new Map<string, Omit<LintedVariant, keyof ResolvedVariant>>();
+  for (const name of names) {
+    const variant = resolveVariant(loaded, name);
+    const { traffic, cluster, duration, warmup } = variant.scenario;
+    // Most variants share traffic and hardware, so the demand is cached.
+    const asked = JSON.stringify([traffic, cluster.data, cluster.replication, duration, warmup]);
+    const load =
+      loads.get(asked) ??
+      (await withErrorPrefix(`${loaded.file}, variant ${name}`, async () =>
+        loadOf(variant.scenario, await trafficOf(root, variant, 1)),
+      ));
+    loads.set(asked, load);
+    variants.push({ ...variant, ...load });
+  }
+  const scenario = { ...loaded.scenario, seeds };
+  return {
+    warnings: [...(loaded.warnings ?? []), ...RULES.flatMap((rule) => rule(scenario, variants, loaded.raw))],
+    replay: variants[0]?.replay,
+  };
+}
+
+function loadOf(scenario: TrialScenario, plan: TrafficPlan): Omit<LintedVariant, keyof ResolvedVariant> {
+  checkHeap(plan, scenario.cluster.replication);
+  const demand = demandOf(scenario, plan);
+  const { replay, notes, keyCount, durationMs: playedMs, expectedRequests } = plan;
+  if (replay === undefined) return { demand, keyCount, notes };
+  const requestsPerS = (expectedRequests * 1_000) / playedMs;
+  return { demand, keyCount, notes, replay: { ...replay, playedMs, requestsPerS, busyShare: demand.mean } };
+}

@@ -1,0 +1,120 @@
+import { z } from 'zod';
+import type { FaultSpec } from '../../simulator/faults/fault.ts';
+import { MAX_PARTITIONS } from '../../store/metadata/config.ts';
+import { faultSpecs } from '../faults/faults.ts';
+import type { Rule } from './lint.ts';
+
+/**
+ * Faults whose beginning, or whole duration, is cut from the figures. A fault from the start to the end is a condition of the
+ * scenario and no mistake.
+ */
+export const faultInWarmup: Rule = ({ faults, warmup }) =>
+  faultSpecs(faults).flatMap(({ kind, atMs, durationMs = Number.POSITIVE_INFINITY }, position) => {
+    const isOver = atMs + durationMs <= warmup;
+    if (atMs >= warmup || kind.startsWith('ask-') || (atMs === 0 && !isOver)) return [];
+    const what = isOver
+      ? 'ends within the warm-up: no figure shows it'
+      : 'strikes within the warm-up: no figure shows the state before it';
+    return [{ path: `faults.${position}.at`, message: `${kind} ${what}; let it strike after ${warmup} ms` }];
+  });
+
+const SECOND_MS = 1_000;
+
+/** A duration under a second, given as a plain number, was probably meant in seconds. */
+export const subSecondDuration: Rule = ({ duration }, _variants, written) => {
+  const isNumber = z.object({ duration: z.number() }).safeParse(written).success;
+  if (duration >= SECOND_MS || !isNumber) return [];
+  const message = `the run lasts ${duration} ms: a plain number is milliseconds; write '${duration}s' for seconds`;
+  return [{ path: 'duration', message }];
+};
+
+/** Standby nodes that are never started. */
+export const unusedStandby: Rule = ({ cluster, faults }) =>
+  (
+    [
+      ['data', 'add-nodes'],
+      ['metadata', 'add-metadata-member'],
+    ] as const
+  ).flatMap(([role, kind]) =>
+    cluster[role].standby === 0 || faults.some((fault) => fault.kind === kind)
+      ? []
+      : [
+          {
+            path: `cluster.${role}.standby`,
+            message: `these nodes are never started; add ${kind} to faults, or leave them out`,
+          },
+        ],
+  );
+
+/** `add-nodes` for a node that runs from the start. It is no mistake if an earlier fault may have stopped the node. */
+export const addedNodeRuns: Rule = ({ faults }, variants) => {
+  const specs = faultSpecs(faults);
+  const count = Math.min(...variants.map(({ scenario }) => scenario.cluster.data.count));
+  const runsFromStart = (name: unknown) => Number(/^data-(\d+)$/.exec(String(name))?.[1]) <= count;
+  return specs.flatMap(({ kind, target, atMs }, position) => {
+    const running = [target].flat().find(runsFromStart);
+    const mayBeStopped = specs.some(
+      (other) => other.kind !== 'add-nodes' && other.atMs <= atMs && mayStop(other, running),
+    );
+    if (kind !== 'add-nodes' || running === undefined || mayBeStopped) return [];
+    const message = `${String(running)} runs from the start, so add-nodes can't add it; set cluster.data.standby, and add data-${count + 1} or later`;
+    return [{ path: `faults.${position}.target`, message }];
+  });
+};
+
+/** False only if the fault surely spares the node: it names other data nodes. */
+function mayStop({ target }: FaultSpec, node: unknown): boolean {
+  return [target].flat().some((name) => name === node || !/^data-\d+$/.test(String(name)));
+}
+
+/** With fewer replicas a node, a placement by hashing gives the fullest node about twice its share, and may leave some empty. */
+const FEW_REPLICAS = 10;
+/** A scenario may state few partitions on purpose. With fewer than this, it was probably written for a smaller cluster. */
+const FEW_CHOSEN_REPLICAS = 3;
+/** The warning suggests at least so many. */
+const ENOUGH_REPLICAS = 24;
+
+/** The number of partitions does not grow with the cluster. */
+export const fewPartitions: Rule = (_scenario, variants, written) => {
+  const isChosen = z.object({ cluster: z.object({ partitions: z.number() }) }).safeParse(written).success;
+  const [sparse] = variants
+    .filter(({ settings }) => !('cluster.partitions' in settings))
+    .map(({ scenario: { cluster } }) => ({
+      ...cluster,
+      replicas: (cluster.partitions * cluster.replication) / (cluster.data.count + cluster.data.standby),
+    }))
+    .sort((a, b) => a.replicas - b.replicas);
+  if (sparse === undefined || sparse.replicas >= (isChosen ? FEW_CHOSEN_REPLICAS : FEW_REPLICAS)) return [];
+  const { partitions, data, replicas } = sparse;
+  const enough = partitions << Math.ceil(Math.log2(ENOUGH_REPLICAS / replicas));
+  const message = `${data.count + data.standby} data nodes share ${partitions} partitions, ${Number(replicas.toPrecision(2))} replicas a node: the load is uneven under any balancer; use --set cluster.partitions=${Math.min(enough, MAX_PARTITIONS)}`;
+  return [{ path: 'cluster.partitions', message }];
+};
+
+/** Variants that run the same trials. */
+export const equalVariants: Rule = (_scenario, variants) => {
+  const first = new Map<string, string>();
+  return variants.flatMap(({ name, scenario, defect }) => {
+    const same = JSON.stringify([scenario, defect?.id]);
+    const other = first.get(same);
+    if (other === undefined) first.set(same, name);
+    return other === undefined
+      ? []
+      : [
+          {
+            path: `variants.${name}`,
+            message: `is identical to ${other}: its settings change nothing; set something else, or leave one out`,
+          },
+        ];
+  });
+};
+
+export const oneSeed: Rule = ({ seeds }, variants) =>
+  seeds !== 1 || variants.length < 2
+    ? []
+    : [
+        {
+          path: 'seeds',
+          message: 'one seed cannot show a significant difference, so no variant can win; use 5 or more',
+        },
+      ];

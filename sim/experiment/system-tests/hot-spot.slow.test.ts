@@ -1,0 +1,45 @@
+import { describe, expect, it } from 'vitest';
+import type { RunRecord } from '../../record/schema.ts';
+import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
+import type { ScenarioInput } from '../scenario.ts';
+import { runTrial } from '../trial.ts';
+
+type Cluster = Partial<ScenarioInput['cluster']>;
+
+/** A few hot keys on nine nodes. Figures cover the last seconds, after the moves. */
+function run(cluster: Cluster): Promise<RunRecord> {
+  const scenario = smallScenario({
+    duration: '20s',
+    warmup: '12s',
+    cluster: { data: { count: 9 }, partitions: 128, placement: 'ranges', rebalancer: 'none', ...cluster },
+    traffic: {
+      rate: 200,
+      keys: { count: 600, popularity: { kind: 'zipf', exponent: 1.1 } },
+      sizes: { kind: 'fixed', bytes: '4kb' },
+      mix: { get: 0.98, put: 0.02 },
+    },
+  });
+  return runTrial(trialOf(variantOf(scenario, 'only'), 1));
+}
+
+const peakToMean = ({ figures }: RunRecord) => figures['peakToMean']?.value ?? Number.NaN;
+const violated = ({ checks }: RunRecord) => checks.filter(({ verdict }) => verdict === 'violated');
+
+describe('a hot spot', { timeout: 60_000 }, () => {
+  it('is relieved by rebalancers that move or copy hot data', async () => {
+    const still = peakToMean(await run({}));
+    expect(still).toBeGreaterThan(1.5);
+    for (const rebalancer of ['heat-split', { name: 'hot-keys', options: { over: 'none' } }]) {
+      const record = await run({ rebalancer });
+      expect([rebalancer, peakToMean(record) < 0.95 * still]).toEqual([rebalancer, true]);
+      expect(violated(record)).toEqual([]);
+    }
+  });
+
+  it('is relieved by handing leases over where reads go to one replica', async () => {
+    const still = peakToMean(await run({ balancer: 'primary-first' }));
+    const record = await run({ balancer: 'primary-first', rebalancer: 'leaseholders' });
+    expect(peakToMean(record)).toBeLessThan(0.85 * still);
+    expect(violated(record)).toEqual([]);
+  });
+});

@@ -1,0 +1,86 @@
+import { machineOf, type Role } from '../../experiment/cluster/machines.ts';
+import type { TrialWatcher } from '../../experiment/observation/watcher.ts';
+import type { ClusterSpec, FaultInput, TrialScenario } from '../../experiment/scenario.ts';
+import { runTrial } from '../../experiment/trial.ts';
+import type { Trial } from '../../experiment/trial-input.ts';
+import type { RunRecord } from '../../record/schema.ts';
+import { meanOf, scaled } from '../../simulator/sampler.ts';
+import type { Distribution, HostSpec } from '../../simulator/spec.ts';
+import { driftOf, type Pace, type Reference } from './drift.ts';
+
+/**
+ * Simulates a trial at the speed that the machine had in its live run. All hardware takes the drift of the whole run, and the
+ * processors also follow that of each stretch: queues grow faster in a slow spell than they shrink in a fast one.
+ */
+export function runDriftedTrial(trial: Trial, pace: Pace, usual: Reference): Promise<RunRecord> {
+  const { variant } = trial;
+  const drift = driftOf(pace, usual);
+  const onStage: TrialWatcher['onStage'] = (stage, { kernel, cluster }) => {
+    if (stage !== 'filled') return;
+    for (const stretch of pace.stretches) {
+      const onEvent = () => {
+        for (const { cpu, spec } of cluster.world.nodes())
+          cpu.speed = (spec.cpu.speed * drift) / driftOf(stretch, usual);
+      };
+      kernel.post(stretch.fromMs, { onEvent }, 0);
+    }
+  };
+  return runTrial({ ...trial, variant: { ...variant, scenario: withDrift(variant.scenario, drift) } }, { onStage });
+}
+
+/** The scenario on hardware that takes `drift` times as long. */
+export function withDrift(scenario: TrialScenario, drift: number): TrialScenario {
+  const { cluster, faults } = scenario;
+  const { network, hosts } = cluster;
+  const local = network.latency?.local;
+  return {
+    ...scenario,
+    faults: faults.map((fault) => withSameDelay(fault, drift)),
+    cluster: {
+      ...cluster,
+      network: local ? { ...network, latency: { ...network.latency, local: scaled(local, drift) } } : network,
+      ...(hosts ? { hosts: withSlowerDiskWork(hosts, drift) } : {}),
+      data: slowed('data', cluster.data, drift),
+      gateways: slowed('gateway', cluster.gateways, drift),
+      metadata: slowed('metadata', cluster.metadata, drift),
+      clients: slowed('client', cluster.clients, drift),
+    },
+  };
+}
+
+function withSlowerDiskWork<Hosts extends HostSpec>(hosts: Hosts, drift: number): Hosts {
+  const { diskWorkMs = 0, diskWriteWorkMs = diskWorkMs } = hosts;
+  return { ...hosts, diskWorkMs: diskWorkMs * drift, diskWriteWorkMs: diskWriteWorkMs * drift };
+}
+
+/** Up to this time a disk operation is mostly the work of kernel and threads. The rest is the device's, which does not drift. */
+const SOFTWARE_MS = 1;
+
+function slowed<Nodes extends Pick<ClusterSpec['data'], 'cpu' | 'disk'>>(
+  role: Role,
+  nodes: Nodes,
+  drift: number,
+): Nodes {
+  const { cpu, disk } = machineOf(role, nodes);
+  const { speed, stalls } = cpu;
+  const access = (time: number | Distribution = 0) => {
+    const factor = 1 + (drift - 1) * Math.min(1, SOFTWARE_MS / meanOf(time));
+    return typeof time === 'number' ? time * factor : scaled(time, factor);
+  };
+  return {
+    ...nodes,
+    cpu: { ...cpu, speed: speed / drift, stalls: stalls && { ...stalls, length: scaled(stalls.length, drift) } },
+    disk: {
+      ...nodes.disk,
+      seek: access(disk.seekMs),
+      append: access(disk.appendMs),
+      sync: access(disk.syncMs),
+      bandwidthPerS: disk.bandwidthBytesPerS / drift,
+    },
+  };
+}
+
+/** A live slow disk adds a multiple of the calibrated times, whatever the drift. */
+function withSameDelay(fault: FaultInput, drift: number): FaultInput {
+  return fault.kind === 'slow-disk' ? { ...fault, factor: 1 + (Number(fault['factor']) - 1) / drift } : fault;
+}

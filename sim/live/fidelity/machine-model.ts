@@ -1,0 +1,227 @@
+import { median, quantileSorted, sum } from 'simple-statistics';
+import type { Role } from '../../experiment/cluster/machines.ts';
+import type { MachineFile } from '../../experiment/scenario-file/machine-file.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { scaled } from '../../simulator/sampler.ts';
+import type { Distribution, ServiceTime } from '../../simulator/spec.ts';
+import { factorAfter, type Warmth } from '../../simulator/warm-caches.ts';
+import type { Sample } from './protocol.ts';
+import { warmthOf } from './warmth.ts';
+
+/** What one process measured. */
+export interface Measurement {
+  readonly role: Role;
+  /** The run with all probes. It gives the costs of messages, timers and disk operations on the processor. */
+  readonly probed: Run;
+  /** The same load without probes on messages. It gives disk times and the use of the cores. */
+  readonly light: Run;
+  /** The run under heavy load. It gives stalls. */
+  readonly heavy: Run;
+}
+
+export interface Run {
+  readonly samples: readonly Sample[];
+  readonly processorMs: number;
+  /** Requests that the whole store got. */
+  readonly requests: number;
+  /** How many times as long work took as the model shall say. */
+  readonly slowdown: number;
+}
+
+/** Factors on measured times, where the hops don't add up to the whole request. */
+export interface Corrections {
+  /** Factor on the time per message, timer and disk read, and on the median latency. Probes add nothing to the time per byte. */
+  readonly messages: number;
+  /** Factor on appends and syncs. Their measured times include waits for a core, which the model adds itself. */
+  readonly writes: number;
+  /** Factor on the part of a hop's latency beyond the median, which is the wait for a core. */
+  readonly waits: number;
+  /** Shares of the processor time that no probe saw: for `hosts.background`, and for `hosts.wakeUp`. */
+  readonly background: number;
+  readonly wakeUp: number;
+  /** Factor on `hosts.diskWriteWorkMs`, which also stands for the other work of a write that no probe sees. */
+  readonly diskWork: number;
+}
+
+/** Not measured. With these values the model gave the latencies of gets and puts at full load on Linux. */
+const SCHEDULER = { sliceMs: 3, jitter: 0.6 };
+const PERCENTILES = [0, 10, 25, 50, 75, 90, 95, 98, 99, 99.5, 99.9];
+const LEAST_SAMPLES = 10;
+const KIB = 1_024;
+/** Node runs file operations on four threads. */
+const QUEUE_DEPTH = 4;
+/** Bandwidth assumed if large reads were no slower than small ones. */
+const MOST_BYTES_PER_S = 1e10;
+
+/** Turns the samples of a calibration into the simulator's terms. */
+export function machineModel(processes: readonly Measurement[], cores: number, corrections: Corrections): MachineFile {
+  const all = processes.flatMap(probedSamples);
+  const warmth = warmthOf(only(all, 'request', 'reply'));
+  // A hop is timed from before its send, which is charged as processor time.
+  const sendMs = median(unbatched(only(all, 'send')).map(({ ms }) => ms));
+  const hops = unbatched(only(all, 'hop')).map(({ ms }) => Math.max(0, ms - sendMs));
+  const of = (wanted: Role) => processes.filter(({ role }) => role === wanted);
+  const cpu = (role: Role) => cpuOf(of(role), warmth, corrections);
+  const samplesOf = (role: Role) => of(role).flatMap(({ light }) => samplesIn(light));
+  const disk = (role: Role) => diskOf(samplesOf(role), only(samplesOf('data'), 'read'), corrections);
+  return {
+    hosts: { cores, ...overheadOf(processes, corrections), ...SCHEDULER },
+    network: { latency: { local: latencyOf(hops, corrections) } },
+    data: { cpu: withCopies(cpu('data')), disk: disk('data') },
+    gateways: { cpu: cpu('gateway') },
+    metadata: { cpu: cpu('metadata'), disk: disk('metadata') },
+    clients: { cpu: cpu('client') },
+  };
+}
+
+function probedSamples({ probed }: Measurement): Sample[] {
+  return samplesIn(probed);
+}
+
+/** The samples of a run, without its slowdown. */
+function samplesIn({ samples, slowdown }: Run): Sample[] {
+  return outsideStalls(samples).map((sample) => ({ ...sample, ms: sample.ms / slowdown }));
+}
+
+/** Divides what the light run used beyond messages and timers: first among disk operations, the rest is background work and waking up. */
+function overheadOf(processes: readonly Measurement[], corrections: Corrections) {
+  const total = (of: (process: Measurement) => number) => sum(processes.map(of));
+  const workMs = total((each) => workMsOf(each, each.light, corrections));
+  const messagesMs = workMs - total((each) => workMsOf(each, each.light, { messages: 0 }));
+  const diskWork = only(processes.flatMap(probedSamples), 'disk-work');
+  const medianOf = (isRead: boolean) =>
+    median(diskWork.filter(({ kind }) => (kind === 'read') === isRead).map(({ ms }) => ms));
+  const [readMs, writeMs] = [medianOf(true) * corrections.messages, medianOf(false)];
+  const diskMs = total(
+    ({ light: { samples } }) =>
+      only(samples, 'read').length * readMs + only(samples, 'append', 'sync').length * writeMs,
+  );
+  const restMs = Math.max(0, total(({ light }) => light.processorMs / light.slowdown) - workMs - diskMs);
+  return {
+    background: rounded((corrections.background * restMs) / messagesMs),
+    wakeUp: rounded((corrections.wakeUp * restMs) / messagesMs),
+    diskWorkMs: rounded(readMs),
+    diskWriteWorkMs: rounded(corrections.diskWork * writeMs),
+  };
+}
+
+/** The processor time of the messages and timers in `run`, at their cost in the probed run. */
+function workMsOf(process: Measurement, run: Run, { messages }: Pick<Corrections, 'messages'>): number {
+  const all = probedSamples(process);
+  const scale = run.requests / process.probed.requests;
+  return (
+    scale *
+    sum(
+      [only(all, 'request', 'reply'), only(all, 'send'), only(all, 'timer')].map((samples) => {
+        const bytesMs = slopeOf(unbatched(samples)) * sum(samples.map(({ sizeBytes }) => sizeBytes));
+        return bytesMs + (sum(samples.map(({ ms }) => ms)) - bytesMs) * messages;
+      }),
+    )
+  );
+}
+
+function latencyOf(hops: readonly number[], { messages, waits }: Corrections): Distribution {
+  const usualMs = median([...hops]);
+  return quantilesOf(hops.map((ms) => Math.min(ms, usualMs) * messages + Math.max(0, ms - usualMs) * waits));
+}
+
+function cpuOf(processes: readonly Measurement[], warmth: Warmth, corrections: Corrections) {
+  const samples = processes.flatMap(probedSamples);
+  const stalls = processes.flatMap(({ heavy }) => only(heavy.samples, 'stall').map(({ ms }) => ms / heavy.slowdown));
+  const timers = only(samples, 'timer').map(({ ms }) => ms * corrections.messages);
+  const handled = only(samples, 'request', 'reply');
+  const costOf = (messages: readonly Sample[]) => serviceTimeOf(messages, warmth, corrections);
+  const costs: Record<string, ServiceTime> = { default: costOf(handled) };
+  for (const name of [...new Set(handled.map(({ kind = '' }) => kind))].sort()) {
+    const ofKind = handled.filter(({ kind }) => kind === name);
+    if (ofKind.length >= LEAST_SAMPLES) costs[name] = costOf(ofKind);
+  }
+  const everyMs = rounded(sum(processes.map((each) => workMsOf(each, each.heavy, corrections))) / stalls.length);
+  return {
+    // The store's code runs on one thread.
+    ...{ cores: 1, speed: 1, ...warmth, costs, send: costOf(only(samples, 'send')) },
+    ...(timers.length === 0 ? {} : { timer: quantilesOf(timers) }),
+    ...(stalls.length === 0
+      ? {}
+      : { stalls: { everyMs: Math.max(1, everyMs), whileBusy: true, length: quantilesOf(stalls) } }),
+  };
+}
+
+/** Calibration moves no data. A node that fetches a block does the work of one that is sent a block. */
+function withCopies(cpu: ReturnType<typeof cpuOf>) {
+  const { 'block.read': read, 'block.add': add } = cpu.costs;
+  return read && add ? { ...cpu, costs: { ...cpu.costs, 'block.copy': read, 'block.data': add } } : cpu;
+}
+
+function diskOf(samples: readonly Sample[], reads: readonly Sample[], corrections: Corrections) {
+  const msPerByte = Math.max(slopeOf(reads), 1_000 / MOST_BYTES_PER_S);
+  return {
+    seek: baseOf(reads, msPerByte),
+    append: scaled(baseOf(only(samples, 'append'), msPerByte), corrections.writes),
+    sync: scaled(baseOf(only(samples, 'sync'), 0), corrections.writes),
+    bandwidthPerS: rounded(1_000 / msPerByte),
+    queueDepth: QUEUE_DEPTH,
+    // As in `LiveFile`.
+    serialWrites: true,
+  };
+}
+
+/** The messages that woke their process; all, if those are too few. */
+function unbatched(messages: readonly Sample[]): readonly Sample[] {
+  const waking = messages.filter(({ sleptMs = 0 }) => sleptMs > 0);
+  return waking.length < LEAST_SAMPLES ? messages : waking;
+}
+
+/** The time after a long sleep. */
+function serviceTimeOf(messages: readonly Sample[], warmth: Warmth, corrections: Corrections): ServiceTime {
+  const samples = unbatched(messages);
+  const msPerByte = slopeOf(samples);
+  const cold = samples.map(
+    ({ ms, sizeBytes, sleptMs = 0 }) => Math.max(0, ms - msPerByte * sizeBytes) / factorAfter(sleptMs, warmth),
+  );
+  return {
+    ...scaled(quantilesOf(cold), corrections.messages),
+    ...(msPerByte === 0 ? {} : { perKiBMs: rounded(msPerByte * KIB) }),
+  };
+}
+
+/** Time per byte, from the medians of small and large samples: outliers would tilt a least-squares line. */
+function slopeOf(samples: readonly Sample[]): number {
+  const small = samples.filter(({ sizeBytes }) => sizeBytes < 16 * KIB);
+  const large = samples.filter(({ sizeBytes }) => sizeBytes > 48 * KIB);
+  if (Math.min(small.length, large.length) < LEAST_SAMPLES) return 0;
+  const rise = (field: 'ms' | 'sizeBytes') =>
+    median(large.map((each) => each[field])) - median(small.map((each) => each[field]));
+  return Math.max(0, rise('ms') / rise('sizeBytes'));
+}
+
+/** The part of the times that does not grow with size. */
+function baseOf(samples: readonly Sample[], msPerByte: number): Distribution {
+  return quantilesOf(samples.map(({ ms, sizeBytes }) => Math.max(0, ms - msPerByte * sizeBytes)));
+}
+
+/** Leaves out the percentiles that a single sample would decide. */
+function quantilesOf(times: readonly number[]): Distribution {
+  if (times.length === 0)
+    throw new UserError('calibrate: a kind of operation never ended; accepted: a longer --duration');
+  const sorted = times.toSorted((a, b) => a - b);
+  const known = PERCENTILES.filter((percent) => percent <= 50 || sorted.length * (100 - percent) >= 200);
+  const points = known.map((percent) => [`p${percent}`, rounded(quantileSorted(sorted, percent / 100))]);
+  return { kind: 'quantiles', ms: Object.fromEntries(points) };
+}
+
+/** The model adds stalls itself, so a sample that contains one would count it twice. */
+function outsideStalls(samples: readonly Sample[]): Sample[] {
+  const stalls = only(samples, 'stall');
+  return samples.filter(
+    ({ ms, endMs }) => !stalls.some((stall) => stall.endMs > endMs - ms && stall.endMs - stall.ms < endMs),
+  );
+}
+
+function only(samples: readonly Sample[], ...wanted: readonly Sample['of'][]): Sample[] {
+  return samples.filter(({ of }) => wanted.includes(of));
+}
+
+function rounded(value: number): number {
+  return Number(value.toPrecision(3));
+}

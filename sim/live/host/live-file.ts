@@ -1,0 +1,230 @@
+import { constants, read as readAt } from 'node:fs';
+import { type FileHandle, open, unlink } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { DiskError, DiskResult } from '../../host.ts';
+
+const OK: DiskResult = { ok: true };
+const { O_RDWR, O_CREAT } = constants;
+
+/**
+ * One file and the operations under way on it. Changes run one after the other in the order in which they were
+ * issued; a read waits only for changes of its own bytes, so that a slow sync does not hold it up.
+ */
+export class LiveFile {
+  /** With all operations issued so far carried out. */
+  lengthBytes = 0;
+  chargedBytes = 0;
+  exists = false;
+  readonly #directory: string;
+  readonly #path: string;
+  #handle: FileHandle | undefined;
+  /** Shared by reads that run side by side. */
+  #opening: Promise<FileHandle> | undefined;
+  /** True once the name is known to be durable. */
+  #named = false;
+  #lastChange: Promise<unknown> = Promise.resolve();
+  /** Changes of content that are under way, oldest first, with the first byte that each affects. */
+  readonly #rewrites: { readonly fromBytes: number; readonly done: Promise<unknown> }[] = [];
+  #reads = new Set<Promise<unknown>>();
+  #waitingAppends = 0;
+  /** An append failed here: those issued behind it, at offsets that now don't exist, fail too. */
+  #brokenAtBytes: number | undefined;
+
+  constructor(directory: string, entry: string) {
+    this.#directory = directory;
+    this.#path = join(directory, entry);
+  }
+
+  /** It was there before, with this length, and has been synced with its directory. */
+  found(lengthBytes: number): void {
+    this.lengthBytes = lengthBytes;
+    this.chargedBytes = lengthBytes;
+    this.exists = true;
+    this.#named = true;
+  }
+
+  append(bytes: Uint8Array, chargedBytes: number): Promise<DiskResult> {
+    const offset = this.lengthBytes;
+    // The caller may go on to use its buffer before the write begins.
+    const copy = new Uint8Array(bytes);
+    this.exists = true;
+    this.lengthBytes += copy.length;
+    this.chargedBytes += chargedBytes;
+    this.#waitingAppends++;
+    return this.#rewrite(offset, async () => {
+      try {
+        if (this.#brokenAtBytes !== undefined) return failed('io-error');
+        await writeFully(await this.#open(), copy, offset);
+        return OK;
+      } catch (error) {
+        this.#brokenAtBytes = offset;
+        // What was written of it is cut off again; a later append would overwrite it anyway.
+        await this.#handle?.truncate(offset).catch(() => {});
+        return failed(diskErrorOf(error));
+      } finally {
+        this.#waitingAppends--;
+        if (this.#brokenAtBytes !== undefined) {
+          this.chargedBytes -= chargedBytes;
+          if (this.#waitingAppends === 0) {
+            this.lengthBytes = this.#brokenAtBytes;
+            this.#brokenAtBytes = undefined;
+          }
+        }
+      }
+    });
+  }
+
+  read(offset: number, lengthBytes: number): Promise<DiskResult> {
+    if (offset + lengthBytes > this.lengthBytes) return Promise.resolve(failed('out-of-range'));
+    const rewrite = this.#rewrites.findLast(({ fromBytes }) => fromBytes < offset + lengthBytes || fromBytes === 0);
+    const read = new Promise<DiskResult>((resolve) => {
+      const end = (result: DiskResult) => {
+        this.#reads.delete(read);
+        resolve(result);
+      };
+      const begin = ({ fd }: FileHandle) => readFully(fd, new Uint8Array(lengthBytes), offset, 0, end);
+      if (rewrite === undefined && this.#handle !== undefined) return begin(this.#handle);
+      Promise.resolve(rewrite?.done)
+        .then(() => this.#open())
+        .then(begin)
+        .catch((error) => end(failed(diskErrorOf(error))));
+    });
+    this.#reads.add(read);
+    return read;
+  }
+
+  sync(): Promise<DiskResult> {
+    return this.#change(() =>
+      attempt(async () => {
+        await (await this.#open()).sync();
+        if (!this.#named) await syncDirectory(this.#directory);
+        this.#named = true;
+        return OK;
+      }),
+    );
+  }
+
+  truncate(lengthBytes: number): Promise<DiskResult> {
+    if (lengthBytes > this.lengthBytes) return Promise.resolve(failed('out-of-range'));
+    if (this.lengthBytes > 0) this.chargedBytes = Math.round((this.chargedBytes * lengthBytes) / this.lengthBytes);
+    this.lengthBytes = lengthBytes;
+    return this.#rewrite(lengthBytes, () =>
+      attempt(async () => {
+        const handle = await this.#open();
+        await handle.truncate(lengthBytes);
+        await handle.sync();
+        return OK;
+      }),
+    );
+  }
+
+  remove(): Promise<DiskResult> {
+    const existed = this.exists;
+    this.exists = false;
+    this.lengthBytes = 0;
+    this.chargedBytes = 0;
+    return this.#rewrite(0, () =>
+      attempt(async () => {
+        if (!existed) return OK;
+        // It may never have come to be: the file is made by its first operation.
+        await this.#open();
+        await this.#release();
+        await unlink(this.#path);
+        await syncDirectory(this.#directory);
+        this.#named = false;
+        return OK;
+      }),
+    );
+  }
+
+  /** Waits for the operations under way, then lets go of the file. */
+  async close(): Promise<void> {
+    await this.#change(() => this.#release());
+  }
+
+  #rewrite<T>(fromBytes: number, operate: () => Promise<T>): Promise<T> {
+    const done = this.#change(operate);
+    this.#rewrites.push({ fromBytes, done });
+    void done.then(() => this.#rewrites.shift());
+    return done;
+  }
+
+  /** Runs `operate` after all that was issued before it. It must not reject. */
+  #change<T>(operate: () => Promise<T>): Promise<T> {
+    const before = [this.#lastChange, ...this.#reads];
+    const change = Promise.all(before).then(operate);
+    this.#lastChange = change;
+    return change;
+  }
+
+  async #open(): Promise<FileHandle> {
+    if (this.#handle !== undefined) return this.#handle;
+    // Created if missing, never truncated; writes go to the given offset.
+    this.#opening ??= open(this.#path, O_RDWR | O_CREAT, 0o644);
+    try {
+      this.#handle = await this.#opening;
+    } finally {
+      this.#opening = undefined;
+    }
+    return this.#handle;
+  }
+
+  async #release(): Promise<void> {
+    const handle = this.#handle;
+    this.#handle = undefined;
+    await handle?.close();
+  }
+}
+
+async function attempt(operate: () => Promise<DiskResult>): Promise<DiskResult> {
+  try {
+    return await operate();
+  } catch (error) {
+    return failed(diskErrorOf(error));
+  }
+}
+
+function failed(error: DiskError): DiskResult {
+  return { ok: false, error };
+}
+
+/** Writes all of `bytes` at `offset`; the system may take it in pieces. */
+export async function writeFully(file: FileHandle, bytes: Uint8Array, offset: number): Promise<void> {
+  let done = 0;
+  while (done < bytes.length) {
+    const { bytesWritten } = await file.write(bytes, done, bytes.length - done, offset + done);
+    done += bytesWritten;
+  }
+}
+
+/** Fills `bytes` from `offset` on, of which `doneBytes` are there. A `FileHandle`'s own read costs more processor time. */
+function readFully(
+  fd: number,
+  bytes: Uint8Array,
+  offset: number,
+  doneBytes: number,
+  end: (result: DiskResult) => void,
+): void {
+  readAt(fd, bytes, doneBytes, bytes.length - doneBytes, offset + doneBytes, (error, readBytes) => {
+    if (error) end(failed(diskErrorOf(error)));
+    else if (doneBytes + readBytes === bytes.length) end({ ok: true, bytes });
+    else if (readBytes === 0) end(failed('out-of-range'));
+    else readFully(fd, bytes, offset, doneBytes + readBytes, end);
+  });
+}
+
+/** Makes the names in a directory durable: a new file, or a removal. */
+export async function syncDirectory(path: string): Promise<void> {
+  const directory = await open(path, 'r');
+  try {
+    await directory.sync();
+  } finally {
+    await directory.close();
+  }
+}
+
+/** The port's error for an error of the file system. */
+function diskErrorOf(error: unknown): DiskError {
+  const code = error instanceof Error && 'code' in error ? error.code : undefined;
+  return code === 'ENOSPC' || code === 'EDQUOT' || code === 'EFBIG' ? 'no-space' : 'io-error';
+}

@@ -1,0 +1,86 @@
+import { resolve } from 'node:path';
+import type { ClusterMap } from '../../algorithms/cluster-map.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { type Difference, differences } from '../../store/change-settings.ts';
+import type { MetadataRequest } from '../../store/messages/metadata.ts';
+import { type ClusterConfig, checkFixed, shown, withRole } from './config.ts';
+import { isClaimed } from './folders.ts';
+import { localNodes, type Machine } from './machine.ts';
+
+/** Which changes of the cluster file are safe, and what metadata must be asked to carry them out. */
+
+/** @throws UserError if the file would cut nodes off from their data. */
+export function checkChange(stored: ClusterConfig, machine: Machine): void {
+  checkFixed(stored, machine.config);
+  for (const { name, role, folder } of localNodes(machine, machine.config)) {
+    const before = stored.nodes.find((node) => node.name === name);
+    if (before === undefined) continue;
+    if (before.role !== role)
+      throw new UserError(`${name}: found a ${role} node; accepted: another name, since this is a ${before.role} node`);
+    const [from, to] = [resolve(machine.data, before.folder), resolve(machine.data, folder)];
+    if (isClaimed(from) && !isClaimed(to))
+      throw new UserError(`${name} has its data in ${from}: stop evenkeel serve and move that folder to ${to}`);
+  }
+}
+
+/** @throws UserError if `next` changes what running processes need to find their data and each other. */
+export function checkWhileRunning(current: Machine, next: Machine): void {
+  const basis = ({ data, secret, config }: Machine) => ({
+    data,
+    secretFile: secret,
+    metadata: withRole(config, 'metadata').map(({ address, port }) => [address, port]),
+  });
+  const [change] = differences(basis(current), basis(next));
+  if (change !== undefined) throw new UserError(`${change.path}: this change needs a restart of evenkeel serve`);
+}
+
+/** @throws UserError if a data node is removed that still holds replicas. */
+export function checkRemovals(map: ClusterMap, next: ClusterConfig): void {
+  const names = withRole(next, 'data').map(({ name }) => name);
+  const missing = map.nodes.find(({ id, membership }) => membership !== 'left' && !names.includes(id));
+  if (missing !== undefined)
+    throw new UserError(
+      `dataNodes: ${missing.id} is missing and has not left the cluster: give it drain: true, and remove it once it has left`,
+    );
+}
+
+/** The requests that bring weights and membership in the map to those of the configuration. */
+export function* corrections(
+  { nodes }: ClusterMap,
+  config: ClusterConfig,
+): Generator<MetadataRequest & { node: string }> {
+  for (const { name: node, weight, drain } of withRole(config, 'data')) {
+    const known = nodes.find(({ id }) => id === node);
+    if (known === undefined || known.membership === 'left') continue;
+    if (known.weight !== weight) yield { kind: 'admin.weight', node, weight, epoch: 'any' };
+    if (drain !== (known.membership === 'draining'))
+      yield { kind: drain ? 'admin.drain' : 'admin.undrain', node, epoch: 'any' };
+  }
+}
+
+/** @throws UserError if `next`, an edit of `original`, would undo or overwrite what another machine has stored since. */
+export function checkUpToDate(stored: ClusterConfig, original: ClusterConfig, next: ClusterConfig): void {
+  const originalAt = (path: string) =>
+    path.split('.').reduce<unknown>((group, field) => Reflect.get(Object(group), field), byName(original));
+  const lacking = differences(byName(next), byName(stored)).filter(
+    ({ path, after }) => differences(originalAt(path), after).length > 0,
+  );
+  if (lacking.length > 0)
+    throw new UserError(
+      `it would undo changes from another machine; apply this file with them first: ${lacking.map(described).join('; ')}`,
+    );
+}
+
+export function describeChanges(from: ClusterConfig, to: ClusterConfig): string {
+  return differences(byName(from), byName(to)).map(described).join('; ');
+}
+
+function byName({ nodes, ...rest }: ClusterConfig) {
+  return { ...rest, nodes: Object.fromEntries(nodes.map((node) => [node.name, node])) };
+}
+
+function described({ path, before, after }: Difference): string {
+  const place = path.replace(/^nodes\./, '');
+  if (/^nodes\.[^.]+$/.test(path)) return `${place} ${before === undefined ? 'added' : 'removed'}`;
+  return `${place}: ${shown(before)} → ${shown(after)}`;
+}

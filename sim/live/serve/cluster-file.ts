@@ -1,0 +1,182 @@
+import { isIP } from 'node:net';
+import { z } from 'zod';
+import { scenarioSchema } from '../../experiment/scenario.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { accepted, numberField, positive, strict, text, wholeFromOne } from '../../input/fields.ts';
+import { issueText } from '../../input/readable-issues.ts';
+import { byteSize } from '../../input/units.ts';
+import { isLoopback } from '../host/transport.ts';
+import { type ClusterConfig, componentFor, type NodeConfig, withRole } from './config.ts';
+
+/** The cluster file as people write it, and its defaults. */
+
+export const portSchema = numberField(
+  'a port from 1 to 65535',
+  (value) => Number.isInteger(value) && value >= 1 && value <= 65_535,
+);
+
+export function isAddress(value: string): boolean {
+  return isIP(value) !== 0 || /^[a-z][\w.-]*$/i.test(value);
+}
+
+export function isWildcard(address: string): boolean {
+  return address === '0.0.0.0' || address === '::';
+}
+
+const capacity = byteSize.refine((bytes) => bytes >= 1024 * 1024, accepted("at least 1 MiB, such as '500gb'"));
+const dataNode = strict({
+  name: text.regex(/^[a-z0-9][\w-]{0,31}$/i, accepted('up to 32 letters, digits, - and _')).optional(),
+  address: text
+    .refine(
+      (value) => isAddress(value) && !isWildcard(value),
+      accepted('the IP address or host name of one machine, without a port'),
+    )
+    .optional(),
+  port: portSchema.optional(),
+  zone: text.optional(),
+  folder: text.optional(),
+  rack: text.optional(),
+  capacity: capacity.optional(),
+  weight: positive.optional(),
+  drain: z.boolean(accepted('true or false')).optional(),
+});
+type WrittenNode = z.output<typeof dataNode>;
+const { name, address, port, zone, folder } = dataNode.shape;
+const anyNode = { name, address, port, zone, folder };
+
+function nodes(node: z.ZodType<WrittenNode>, count: number) {
+  const what = accepted('a number from 1 to 1000, or a list of nodes');
+  const listed = (value: unknown) =>
+    z.int().min(1).max(1_000).safeParse(value).success ? Array(value).fill({}) : value;
+  return z.preprocess(listed, z.array(node, what).min(1, what)).prefault(count);
+}
+
+const { partitions, balancer, placement, rebalancer, settings } = scenarioSchema.shape.cluster.shape;
+
+const fileSchema = strict({
+  metadata: nodes(strict({ ...anyNode, capacity: capacity.optional() }), 3),
+  dataNodes: nodes(dataNode, 3),
+  gateways: nodes(strict(anyNode), 1),
+  basePort: portSchema.default(7_100),
+  replication: wholeFromOne.optional(),
+  writeQuorum: wholeFromOne.optional(),
+  partitions,
+  balancer,
+  placement,
+  rebalancer,
+  settings,
+  data: text.default('evenkeel-data'),
+  secretFile: text.optional(),
+  s3: strict({
+    port: portSchema.default(9_000),
+    region: text.optional(),
+    // The message must not show what was found.
+    keys: z
+      .custom<Record<string, string>>(
+        (keys) => z.record(text, text).safeParse(keys).success,
+        'found something else; accepted: { ACCESS_KEY: "secret key" }',
+      )
+      .optional(),
+    tls: strict({ certFile: text, keyFile: text }).optional(),
+  }).prefault({}),
+});
+export type ClusterFile = z.output<typeof fileSchema>;
+
+const GROUPS = [
+  { field: 'metadata', role: 'metadata', portOffset: 0 },
+  { field: 'dataNodes', role: 'data', portOffset: 100 },
+  { field: 'gateways', role: 'gateway', portOffset: 10 },
+] as const;
+const DEFAULT_CAPACITY = 64 * 1024 * 1024 * 1024;
+
+/** @throws UserError with one line a mistake */
+export function parseClusterFile(raw: unknown): ClusterFile {
+  const { data, error } = fileSchema.safeParse(raw ?? {}, { reportInput: true });
+  if (data !== undefined) return data;
+  throw new UserError(
+    error.issues.map((issue) => `${issue.path.join('.') || 'the file'}: ${issueText(issue)}`).join('\n'),
+  );
+}
+
+/** @param ownAddress - Of nodes that name none. @throws UserError or AlgorithmError */
+export async function configOf(written: ClusterFile, ownAddress: string, file: string): Promise<ClusterConfig> {
+  const { partitions, balancer, placement, rebalancer, settings, dataNodes } = written;
+  const { replication = Math.min(3, dataNodes.length), writeQuorum = Math.floor(replication / 2) + 1 } = written;
+  const config = {
+    nodes: nodesOf(written, ownAddress),
+    replication,
+    writeQuorum,
+    partitions,
+    balancer,
+    placement,
+    rebalancer,
+    settings,
+  };
+  const found = [...mistakes(config)];
+  if (found.length > 0) throw new UserError(found.join('\n'));
+  for (const node of config.nodes.slice(0, 1)) {
+    for (const role of ['data', 'gateway'] as const) await componentFor(role, node, config, file);
+    const { graceMs } = (await componentFor('metadata', node, config, file)).config.orphans;
+    const { deadlineMs } = (await componentFor('client', node, config, file)).config;
+    if (deadlineMs >= graceMs)
+      throw new UserError(
+        `settings.client.deadlineMs: found ${deadlineMs}; accepted: less than settings.metadata.orphans.graceMs, ${graceMs}`,
+      );
+  }
+  return config;
+}
+
+function nodesOf(written: ClusterFile, ownAddress: string): NodeConfig[] {
+  const smallest = Math.min(...written.dataNodes.map(({ capacity = DEFAULT_CAPACITY }) => capacity));
+  return GROUPS.flatMap(({ field, role, portOffset }) =>
+    written[field].map((node, position) => {
+      const { name = `${role}-${position + 1}`, capacity = DEFAULT_CAPACITY } = node;
+      // By its name, so that a node keeps port and zone when one before it is removed.
+      const number = Number(new RegExp(`^${role}-([1-9]\\d*)$`).exec(name)?.[1] ?? position + 1);
+      const machine = node.address === undefined || isLoopback(node.address) ? undefined : node.address;
+      return {
+        name,
+        role,
+        address: node.address ?? ownAddress,
+        port: node.port ?? written.basePort + portOffset + number,
+        zone: node.zone ?? machine ?? 'abc'.charAt((number - 1) % 3),
+        rack: node.rack ?? 'r1',
+        host: machine ?? name,
+        capacity,
+        weight: node.weight ?? (role === 'data' ? capacity / smallest : 1),
+        drain: node.drain ?? false,
+        folder: node.folder ?? name,
+      };
+    }),
+  );
+}
+
+function* mistakes(config: ClusterConfig): Generator<string> {
+  const { nodes, replication, writeQuorum, partitions } = config;
+  const members = withRole(config, 'metadata').length;
+  const staying = withRole(config, 'data').filter(({ drain }) => !drain).length;
+  if (![1, 3, 5].includes(members)) yield `metadata: found ${members} nodes; accepted: 1, 3 or 5`;
+  if (replication > staying)
+    yield `replication: found ${replication}; accepted: at most the data nodes without drain, ${staying}`;
+  if (writeQuorum > replication)
+    yield `writeQuorum: found ${writeQuorum}; accepted: at most replication, ${replication}`;
+  if (!Number.isInteger(Math.log2(partitions)) || partitions > 65_536)
+    yield `partitions: found ${partitions}; accepted: a power of two up to 65536`;
+  const remote = nodes.find(({ address }) => !isLoopback(address));
+  for (const { field, role } of GROUPS) {
+    for (const [position, node] of withRole(config, role).entries()) {
+      const place = `${field}.${position}`;
+      for (const key of ['name', 'port', 'folder'] as const) {
+        const first = nodes.find(
+          (other) => other[key] === node[key] && (key === 'name' || other.address === node.address),
+        );
+        if (first === node) continue;
+        yield `${place}.${key}: found ${node[key]} a second time; accepted: a ${key} of its own`;
+        break;
+      }
+      if (node.port > 65_535) yield `${place}.port: found ${node.port}; accepted: at most 65535: lower basePort`;
+      if (remote !== undefined && isLoopback(node.address))
+        yield `${place}.address: found ${node.address}; accepted: an address that ${remote.name} at ${remote.address} can reach`;
+    }
+  }
+}

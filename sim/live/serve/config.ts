@@ -1,0 +1,130 @@
+import { resolve } from 'node:path';
+import { bootOf, type Component, componentOf } from '../../experiment/cluster/components.ts';
+import type { Role } from '../../experiment/cluster/machines.ts';
+import { withCustomParts } from '../../experiment/custom/load-parts.ts';
+import { scenarioSchema } from '../../experiment/scenario.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { differences, isAmong } from '../../store/change-settings.ts';
+import { dataNodeConfigSchema } from '../../store/datanode/config.ts';
+import { FIXED_SETTINGS, metadataConfigSchema } from '../../store/metadata/config.ts';
+import type { Address } from '../host/connection.ts';
+
+export interface NodeConfig {
+  readonly name: string;
+  readonly role: Exclude<Role, 'client'>;
+  readonly address: string;
+  readonly port: number;
+  readonly zone: string;
+  readonly rack: string;
+  /** The failure domain below the rack. */
+  readonly host: string;
+  readonly capacity: number;
+  readonly weight: number;
+  readonly drain: boolean;
+  /** Relative to the data folder of the node's machine. */
+  readonly folder: string;
+}
+
+interface Choice {
+  readonly name: unknown;
+  readonly options: unknown;
+}
+
+/** What metadata stores and every node follows: the cluster file with its defaults, as JSON. It holds no secrets. */
+export interface ClusterConfig {
+  readonly nodes: readonly NodeConfig[];
+  readonly replication: number;
+  readonly writeQuorum: number;
+  readonly partitions: number;
+  readonly balancer: Choice;
+  readonly placement: Choice;
+  readonly rebalancer: Choice;
+  readonly settings: Readonly<
+    Record<'client' | 'gateway' | 'dataNode' | 'metadata', Readonly<Record<string, unknown>>>
+  >;
+}
+
+/** Small blocks bound the memory of an S3 request. The deadline holds for a few blocks, not for the object. */
+const S3_CLIENT = { blockBytes: 1024 * 1024, deadlineMs: 15_000 };
+
+const SEGMENTS_PER_DISK = 64;
+const LEAST_SEGMENT_BYTES = 64 * 1024;
+
+/** Only a full segment is compacted, and only if its live data fits on the disk once more. So a small disk needs small segments. */
+function segmentBytesFor({ capacity }: NodeConfig): number {
+  const usual = dataNodeConfigSchema.shape.segmentBytes.parse(undefined);
+  return Math.min(usual, Math.max(LEAST_SEGMENT_BYTES, Math.floor(capacity / SEGMENTS_PER_DISK)));
+}
+
+export function withRole({ nodes }: ClusterConfig, role: Role): readonly NodeConfig[] {
+  return nodes.filter((node) => node.role === role);
+}
+
+export function addressIn(nodes: readonly NodeConfig[], name: string): Address | undefined {
+  const node = nodes.find((each) => each.name === name);
+  return node && { host: node.address, port: node.port };
+}
+
+/**
+ * What a node runs in `role`: a gateway also runs the client of its S3 endpoint. Loads only the custom parts of that role.
+ *
+ * @param file - This machine's cluster file, to which their paths are relative.
+ * @throws UserError or AlgorithmError on an invalid setting
+ */
+export async function componentFor<Wanted extends Role>(
+  role: Wanted,
+  node: NodeConfig,
+  config: ClusterConfig,
+  file: string,
+): Promise<Extract<Component, { role: Wanted }>> {
+  const { nodes, balancer, placement, rebalancer, settings, ...numbers } = config;
+  const ofRole = {
+    data: { settings: { dataNode: { segmentBytes: segmentBytesFor(node), ...settings.dataNode } } },
+    gateway: { balancer, settings: { gateway: settings.gateway } },
+    metadata: { placement, rebalancer, settings: { metadata: settings.metadata } },
+    client: { settings: { client: { ...S3_CLIENT, ...settings.client } } },
+  };
+  const written = {
+    ...numbers,
+    ...ofRole[role],
+    metadata: { count: withRole(config, 'metadata').length },
+    data: { count: withRole(config, 'data').length, overrides: { [node.name]: { host: node.host } } },
+  };
+  const laidOut = (each: NodeConfig) => ({ ...each, id: each.name, standby: false });
+  try {
+    const loaded = await withCustomParts({ cluster: written }, resolve(file), process.cwd(), '');
+    const { cluster } = scenarioSchema.pick({ cluster: true }).parse(loaded);
+    const component = componentOf({ ...laidOut(node), role }, nodes.map(laidOut), cluster);
+    // Nodes of new zones may join at any time.
+    if (component.role === 'metadata') component.config.zones = [];
+    if (component.role === 'client') component.config.gateways = [node.name];
+    // Refuses unknown algorithms and options.
+    bootOf(component);
+    return component as Extract<Component, { role: Wanted }>;
+  } catch (error) {
+    // A cluster file has at its top what a scenario has under `cluster`.
+    throw error instanceof UserError ? new UserError(error.message.replace(/^(: )?cluster\./gm, '')) : error;
+  }
+}
+
+/** @throws UserError if `next` changes what the stored data depends on. */
+export function checkFixed(stored: ClusterConfig, next: ClusterConfig): void {
+  const relevant = (config: ClusterConfig) => {
+    const { partitions, replication, writeQuorum, placement, settings } = config;
+    const members = withRole(config, 'metadata').map(({ name }) => name);
+    const metadata = metadataConfigSchema.parse({ ...settings.metadata, members: ['-'] });
+    return { partitions, replication, writeQuorum, placement, metadata: members, settings: { metadata } };
+  };
+  const fixed = FIXED_SETTINGS.map((path) => `settings.metadata.${path}`);
+  const mistakes = differences(relevant(stored), relevant(next))
+    .filter(({ path }) => !path.startsWith('settings.') || isAmong(path, fixed))
+    .map(
+      ({ path, before, after }) =>
+        `${path}: found ${shown(after)}; accepted: ${shown(before)}, with which the cluster was created`,
+    );
+  if (mistakes.length > 0) throw new UserError(mistakes.join('\n'));
+}
+
+export function shown(value: unknown): string {
+  return typeof value === 'string' ? value : (JSON.stringify(value) ?? 'the default');
+}

@@ -1,0 +1,143 @@
+import { hostname, networkInterfaces } from 'node:os';
+import { dirname, resolve } from 'node:path';
+import { createSecureContext } from 'node:tls';
+import { withLines } from '../../experiment/scenario-file/read.ts';
+import { ScenarioText } from '../../experiment/scenario-file/scenario-text.ts';
+import { messageOf, UserError, withErrorPrefix } from '../../experiment/user-error.ts';
+import { readText } from '../../input/text.ts';
+import { didYouMean } from '../../names.ts';
+import { isLoopback } from '../host/transport.ts';
+import type { S3Options } from '../s3/endpoint.ts';
+import { type ClusterFile, configOf, isAddress, isWildcard, parseClusterFile } from './cluster-file.ts';
+import type { ClusterConfig, NodeConfig } from './config.ts';
+import { type Remembered, readJson, STATE_FILE } from './folders.ts';
+
+export interface ServeOptions {
+  /** Without one, everything has its default. */
+  readonly file?: string | undefined;
+  readonly data?: string;
+  readonly listen?: string;
+  readonly port?: number;
+  readonly only?: readonly string[];
+}
+
+/** What file, command line and environment say on this machine. Only `config` is shared with the others. */
+export interface Machine {
+  readonly config: ClusterConfig;
+  readonly file: string;
+  readonly data: string;
+  readonly listen: string | undefined;
+  readonly only: readonly string[] | undefined;
+  readonly secret: string | undefined;
+  readonly s3: Omit<S3Options, 'host' | 'onError'>;
+}
+
+/** Whoever sees a handshake can try secrets offline, so a password is not enough. */
+const LEAST_SECRET_LENGTH = 32;
+const SECRET_HINT = 'set EVENKEEL_SECRET or secretFile, for example to the output of openssl rand -hex 32';
+
+/** Opens no socket and writes no file. @throws UserError */
+export async function readMachine(options: ServeOptions, env = process.env): Promise<Machine> {
+  const { file = 'the default cluster', listen, only } = options;
+  if (listen !== undefined && !isAddress(listen))
+    throw new UserError(`--listen: found '${listen}'; accepted: an IP address or host name, without a port`);
+  const text = new ScenarioText(options.file === undefined ? '' : await contentOf(file), file);
+  const inFile = <T>(work: () => Promise<T>) =>
+    withLines({ file, text, raw: text.raw }, [], () => withErrorPrefix(file, work));
+  const beside = (path: string) => resolve(dirname(file), path);
+  const written = await inFile(async () => parseClusterFile(text.raw));
+  const data = options.data === undefined ? beside(written.data) : resolve(options.data);
+  // The defaults follow the number of data nodes only in a new cluster.
+  const { stored } = readJson<Remembered>(resolve(data, STATE_FILE)) ?? {};
+  written.replication ??= stored?.replication;
+  if (written.replication === stored?.replication) written.writeQuorum ??= stored?.writeQuorum;
+  const config = await inFile(() =>
+    configOf(written, listen === undefined || isWildcard(listen) ? '127.0.0.1' : listen, file),
+  );
+  const secret = (
+    env['EVENKEEL_SECRET'] ||
+    (written.secretFile && (await contentOf(beside(written.secretFile))))
+  )?.trim();
+  const { port, region, keys, tls } = written.s3;
+  const s3 = {
+    port: options.port ?? port,
+    region,
+    keys: { ...keys, ...keysIn(env) },
+    tls: await certificateOf(tls, beside),
+  };
+  const machine = { config, file, data, listen, only, secret, s3 };
+  checkSecrets(machine);
+  checkSelection(machine);
+  return machine;
+}
+
+/** The nodes that this machine runs. */
+export function localNodes({ listen, only }: Machine, { nodes }: ClusterConfig): readonly NodeConfig[] {
+  if (only !== undefined) return nodes.filter(({ name }) => only.includes(name));
+  if (listen === undefined) return nodes.filter(({ address }) => isLoopback(address));
+  if (!isWildcard(listen)) return nodes.filter(({ address }) => address === listen);
+  const own = [
+    hostname(),
+    ...Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address)),
+  ];
+  return nodes.filter(({ address }) => isLoopback(address) || own.includes(address));
+}
+
+/** Where a node's ports are bound: beyond loopback only if the command line says so. */
+export function bindingOf({ listen }: Machine, { address }: NodeConfig): string {
+  return listen ?? (isLoopback(address) ? address : '127.0.0.1');
+}
+
+function checkSecrets(machine: Machine): void {
+  const { config, listen = '127.0.0.1', secret, s3 } = machine;
+  const exposed = [listen, ...config.nodes.map(({ address }) => address)].find((address) => !isLoopback(address));
+  if (secret === undefined && exposed !== undefined)
+    throw new UserError(`${exposed} is beyond loopback, which needs a cluster secret: ${SECRET_HINT}`);
+  if (secret !== undefined && secret.length < LEAST_SECRET_LENGTH)
+    throw new UserError(
+      `the cluster secret: found ${secret.length} characters; accepted: at least ${LEAST_SECRET_LENGTH}: ${SECRET_HINT}`,
+    );
+  const servesS3 = localNodes(machine, config).some(({ role }) => role === 'gateway');
+  if (servesS3 && !isLoopback(listen) && Object.keys(s3.keys ?? {}).length === 0)
+    throw new UserError(
+      `${listen} is beyond loopback, where S3 needs keys: set s3.keys, or EVENKEEL_ACCESS_KEY and EVENKEEL_SECRET_KEY`,
+    );
+}
+
+function checkSelection(machine: Machine): void {
+  const { config, listen, only } = machine;
+  const names = config.nodes.map(({ name }) => name);
+  const unknown = only?.find((name) => !names.includes(name));
+  if (unknown !== undefined)
+    throw new UserError(`--only: found '${unknown}'; accepted: ${names.join(', ')}${didYouMean(unknown, names)}`);
+  const local = localNodes(machine, config);
+  if (local.length > 0 && (listen !== undefined || local.every(({ address }) => isLoopback(address)))) return;
+  const addresses = [...new Set(config.nodes.map(({ address }) => address))].join(', ');
+  throw new UserError(
+    `--listen: found ${listen ?? 'none'}; accepted: the address of this machine's nodes: ${addresses}`,
+  );
+}
+
+function keysIn({ EVENKEEL_ACCESS_KEY: id, EVENKEEL_SECRET_KEY: key }: NodeJS.ProcessEnv): Record<string, string> {
+  if (id && key) return { [id]: key };
+  if (id || key)
+    throw new UserError('found one of EVENKEEL_ACCESS_KEY and EVENKEEL_SECRET_KEY; accepted: both or none');
+  return {};
+}
+
+async function certificateOf(files: ClusterFile['s3']['tls'], beside: (path: string) => string) {
+  if (files === undefined) return undefined;
+  const tls = { cert: await contentOf(beside(files.certFile)), key: await contentOf(beside(files.keyFile)) };
+  try {
+    createSecureContext(tls);
+    return tls;
+  } catch (error) {
+    throw new UserError(`s3.tls: ${messageOf(error)}; accepted: a certificate and its key, as PEM`);
+  }
+}
+
+function contentOf(path: string): Promise<string> {
+  return readText(path).catch((error: unknown) => {
+    throw new UserError(`${path}: ${messageOf(error)}`);
+  });
+}

@@ -1,0 +1,128 @@
+import { EventEmitter, once } from 'node:events';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { PartFailure } from '../../experiment/custom/part-failure.ts';
+import { messageOf } from '../../experiment/user-error.ts';
+import type { StoreEvent } from '../../store/events.ts';
+import type { Address } from '../host/connection.ts';
+import { LiveHost } from '../host/host.ts';
+import type { S3Options } from '../s3/endpoint.ts';
+import { addressIn, type ClusterConfig, type NodeConfig } from './config.ts';
+import { claimFolder, lockFolder } from './folders.ts';
+import { MetadataLink, POLL_MS } from './metadata-link.ts';
+import { type Child, type Parent, runChild } from './node-process.ts';
+import { Notices } from './notices.ts';
+import { ROLES } from './roles.ts';
+
+/** Entry point of a node's process. */
+
+/** What only a node's machine knows, and the way to metadata, which has the rest. */
+export interface NodeStart {
+  readonly name: string;
+  readonly listen: Address;
+  readonly folder: string;
+  readonly file: string;
+  readonly secret: string | undefined;
+  readonly s3: S3Options | undefined;
+  readonly members: readonly NodeConfig[];
+  /** For members of metadata, which must run before anybody can ask them. */
+  readonly bootstrap: ClusterConfig | undefined;
+}
+
+export type NodeReport =
+  | { readonly kind: 'ready' }
+  | { readonly kind: 'log'; readonly line: string }
+  | { readonly kind: 'start-failed'; readonly reason: string };
+
+/** Sent once a file that was edited while the cluster stood still is stored. Before that, metadata has an older configuration. */
+export interface Follow {
+  readonly kind: 'follow';
+}
+
+runChild<NodeStart, NodeReport, Follow>((start, parent) =>
+  runNode(start, parent).catch((error: unknown) => {
+    parent.report({ kind: 'start-failed', reason: messageOf(error) });
+    parent.exit(2);
+    return { close: async () => {} };
+  }),
+);
+
+async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Child<Follow>> {
+  const { name, folder, file, listen, secret, s3 } = start;
+  const log = (line: string) => parent.report({ kind: 'log', line });
+  const link = new MetadataLink(name, start.members, secret);
+  await lockFolder(folder, 'node');
+  let current = assignmentIn(start.bootstrap, name, 0) ?? (await nextAssignment(link, name));
+  claimFolder(folder, name, current.config);
+
+  const notices = new Notices(log);
+  const progress = new EventEmitter();
+  const host = new LiveHost({
+    id: name,
+    listen,
+    secret,
+    directory: folder,
+    capacityBytes: current.node.capacity,
+    addressOf: (peer) => addressIn(current.config.nodes, peer),
+    onListening: () => progress.emit('listening'),
+    onTrace(event) {
+      if (event.kind === 'lease') progress.emit('lease');
+      notices.onEvent(event as StoreEvent);
+    },
+    onAborted(reason) {
+      log(`failed: ${reason}`);
+      parent.exit(1);
+    },
+  });
+  process.on('uncaughtException', (error) =>
+    host.abort(error instanceof PartFailure ? error.message : (error.stack ?? String(error))),
+  );
+  const role = await ROLES[current.node.role](current.node, current.config, {
+    host,
+    file,
+    s3: s3 && { ...s3, onError: (error) => log(`S3: ${messageOf(error)}`) },
+    listening: once(progress, 'listening'),
+    registered: once(progress, 'lease'),
+  });
+  void role.ready.then(() => parent.report({ kind: 'ready' }));
+
+  const follow = async (): Promise<never> => {
+    for (;;) {
+      current = await nextAssignment(link, name, current.config);
+      const { node, config, version } = current;
+      try {
+        const waiting = [
+          ...(await role.reconfigure(node, config)),
+          ...(node.capacity === host.disk.capacityBytes ? [] : ['capacity']),
+        ];
+        const rest = `, except ${waiting.join(', ')}; these need a restart of the node: kill ${process.pid}`;
+        log(`uses configuration ${version}${waiting.length === 0 ? '' : rest}`);
+      } catch (error) {
+        log(`keeps its settings, since configuration ${version} fails here: ${messageOf(error)}`);
+      }
+    }
+  };
+  return {
+    onCommand: follow,
+    async close() {
+      await role.close?.();
+      await host.close();
+      notices.flush();
+    },
+  };
+}
+
+function assignmentIn(config: ClusterConfig | undefined, name: string, version: number) {
+  const node = config?.nodes.find((each) => each.name === name);
+  return config && node && { config, node, version };
+}
+
+/** Waits until metadata has a configuration that names the node and is not `known`. */
+async function nextAssignment(link: MetadataLink, name: string, known?: ClusterConfig) {
+  for (let seen = known; ; await sleep(POLL_MS)) {
+    const stored = await link.stored();
+    if (stored === undefined || stored.config === seen) continue;
+    seen = stored.config;
+    const next = assignmentIn(seen, name, stored.version);
+    if (next !== undefined && JSON.stringify(seen) !== JSON.stringify(known)) return next;
+  }
+}

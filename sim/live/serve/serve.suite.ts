@@ -1,0 +1,287 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { beforeAll, describe, expect, it, type TestContext, vi } from 'vitest';
+import { HOME } from '../../installation.ts';
+import { freePorts } from './free-ports.ts';
+
+const SERVE: readonly [string, ...string[]] = [process.execPath, join(HOME, 'sim/cli/start.mjs'), 'serve'];
+const ports = await freePorts(50);
+const nodes = (count: number) => ports.splice(0, count).map((port) => ({ port }));
+const eventually = <T>(check: () => T | Promise<T>) => vi.waitFor(check, { timeout: 120_000, interval: 50 });
+
+// Builds the program once for all.
+beforeAll(() => new Serving(tmpdir(), ['--help']).ended);
+
+describe.concurrent('evenkeel serve', () => {
+  it.for([
+    ['stops with the npm that started it', 'exec npm run evenkeel -- serve "$@"', true],
+    ['outlives a shell that detached it', 'nohup node sim/cli/start.mjs serve "$@" & wait', false],
+  ] as const)('%s', async ([, script, stops], context) => {
+    const project = new Project(context, { metadata: nodes(1), dataNodes: nodes(1) });
+    const serving = project.serveByShell(script);
+    await serving.prints(/supervisor pid \d+;/);
+    const supervisor = Number(/supervisor pid (\d+)/.exec(serving.output)?.[1]);
+    try {
+      await serving.prints(/capacity 64 GiB.*no authentication/s);
+      serving.child.kill('SIGTERM');
+      if (stops) await eventually(() => expect([supervisor, ...serving.pids()].filter(isRunning)).toEqual([]));
+      else {
+        process.kill(supervisor, 'SIGHUP');
+        await sleep(1_000);
+        expect(isRunning(supervisor)).toBe(true);
+      }
+      await eventually(() => expect(serving.output.includes('stopping')).toBe(stops));
+    } finally {
+      if (isRunning(supervisor)) process.kill(supervisor, 'SIGTERM');
+    }
+  });
+
+  it('loses nothing acknowledged when its processes are killed under writes', async (context) => {
+    const project = new Project(context, { metadata: nodes(3), dataNodes: nodes(3) });
+    const first = project.serve();
+    await first.prints(/ready; S3/);
+    await project.answers(200, 'PUT', '');
+    const acknowledged: number[] = [];
+    let [next, writing] = [0, true];
+    const write = async () => {
+      while (writing && !context.signal.aborted) {
+        const number = next++;
+        const answer = await project.s3('PUT', `/${number}`, bodyOf(number)).catch(() => undefined);
+        if (answer?.status === 200) acknowledged.push(number);
+        else await sleep(100);
+      }
+    };
+    const writers = [write(), write(), write()];
+    const moreWrites = (count = acknowledged.length) =>
+      eventually(() => expect(acknowledged.length).toBeGreaterThan(count + 20));
+    try {
+      await moreWrites();
+      const leader = [...first.output.matchAll(/(metadata-\d) leads/g)].at(-1)?.[1];
+      const victims = [String(leader), 'data-2', 'gateway-1'];
+      for (const name of victims) for (const pid of first.pids(name)) process.kill(pid, 'SIGKILL');
+      await eventually(() => expect(victims.map((name) => first.pids(name).length)).toEqual([2, 2, 2]));
+      await moreWrites();
+      // The gateway is left to notice that its supervisor is gone.
+      for (const pid of first.pids('data-\\d').filter(isRunning)) process.kill(pid, 'SIGKILL');
+      first.child.kill('SIGKILL');
+    } finally {
+      writing = false;
+    }
+    await Promise.all(writers);
+    await eventually(() => expect(first.pids().filter(isRunning)).toEqual([]));
+
+    rmSync(join(project.folder, 'evenkeel-data/gateway-1'), { recursive: true });
+    const second = project.serve();
+    await second.prints(/ready; S3/);
+    await project.answers(200, 'PUT', `/${next}`, bodyOf(next));
+    for (const number of [...acknowledged, next])
+      expect((await project.answers(200, 'GET', `/${number}`)) === bodyOf(number), `object ${number}`).toBe(true);
+    expect(await second.stop('SIGINT')).toBe(0);
+    expect(second.pids().filter(isRunning)).toEqual([]);
+  });
+
+  it('has nothing to repair after a clean stop right behind a write', async (context) => {
+    const project = new Project(context, { metadata: nodes(1), dataNodes: nodes(3) });
+    const first = project.serve();
+    await first.prints(/ready; S3/);
+    await project.answers(200, 'PUT', '');
+    await project.answers(200, 'PUT', '/last', 'last');
+    await first.stop('SIGTERM');
+    const second = project.serve();
+    await second.prints(/safe-mode \(cluster\): off/);
+    await sleep(2_500);
+    await second.stop('SIGTERM');
+    expect(second.output).not.toContain('repair');
+  });
+
+  it('frees the space of deleted objects on a small disk', async (context) => {
+    const dataNodes = nodes(1).map((node) => ({ ...node, capacity: '8mb' }));
+    const settings = { metadata: { garbageGraceMs: 500 } };
+    const project = new Project(context, { metadata: nodes(1), dataNodes, settings });
+    await project.serve().prints(/ready; S3/);
+    await project.answers(200, 'PUT', '');
+    const body = 'x'.repeat(5_000_000);
+    await project.answers(200, 'PUT', '/first', body);
+    await project.answers(204, 'DELETE', '/first');
+    await project.answers(200, 'PUT', '/second', body);
+  });
+
+  it('refuses an edit to a port that another program has', async (context) => {
+    const project = new Project(context, { metadata: nodes(1), dataNodes: nodes(1) });
+    const taken = nodes(1);
+    const other = createServer().listen(taken[0]?.port, '127.0.0.1');
+    context.onTestFinished(() => void other.close());
+    const serving = project.serve();
+    await serving.prints(/ready; S3/);
+    project.save({ dataNodes: taken });
+    await serving.prints(/not applied: .*data-1 cannot listen .* the port is in use/);
+    expect(serving.pids('data-1').filter(isRunning)).toHaveLength(1);
+  });
+
+  it('carries an edit over TLS to nodes that another supervisor runs, and drains a node', async (context) => {
+    const [one, two] = nodes(2);
+    const project = new Project(context, {
+      metadata: nodes(1),
+      dataNodes: [one],
+      secretFile: 'secret',
+    });
+    writeFileSync(join(project.folder, 'secret'), `${'s'.repeat(32)}\n`);
+    writeFileSync(join(project.folder, 'closed.mjs'), CLOSED_LAYER);
+    project.save({}, 'copy.yaml');
+    const here = project.serve('cluster.yaml', '--only', 'metadata-1');
+    const serveCopy = () => project.serve('copy.yaml', '--data', 'there', '--only', 'data-1,gateway-1');
+    const there = serveCopy();
+    await there.prints(/TLS.*ready; S3/s);
+    await here.prints(/ready/);
+    const duplicate = project.serve();
+    await project.answers(200, 'PUT', '');
+    await project.answers(200, 'PUT', '/kept', bodyOf(1));
+
+    const settings = {
+      client: { blockBytes: 2_000 },
+      dataNode: { maxBlockBytes: 1_000, fsync: 'never' },
+      gateway: { middleware: ['./closed.mjs'] },
+    };
+    project.save({ rebalancer: 'none', settings });
+    await there.prints(/data-1 +uses configuration 2, except fsync;/);
+    await there.prints(/gateway-1 +uses configuration 2\n/);
+    await here.prints(/metadata-1 +uses configuration 2\n/);
+    await eventually(async () => expect((await project.s3('GET', '/kept')).status).toBeGreaterThanOrEqual(400));
+    await project.answers(200, 'PUT', '/small', 'small');
+    expect((await project.s3('PUT', '/large', bodyOf(1))).status).toBeGreaterThanOrEqual(400);
+    expect(there.pids()).toHaveLength(2);
+    expect([await duplicate.ended, duplicate.output]).toEqual([
+      2,
+      expect.stringContaining('in use by another evenkeel'),
+    ]);
+    await there.stop('SIGTERM');
+    const outdated = serveCopy();
+    await outdated.prints(/copy.yaml differs from configuration 2, which is used/);
+    project.save({ balancer: 'random' }, 'copy.yaml');
+    await outdated.prints(/not applied: .*would undo changes from another machine.*maxBlockBytes/);
+    project.save({ rebalancer: 'none', settings: { ...settings, client: { blockBytes: 3_000 } } }, 'copy.yaml');
+    await outdated.prints(/not applied: .*first: settings.client.blockBytes: 3000 → 2000\n/);
+    expect([await here.stop('SIGTERM'), await outdated.stop('SIGTERM')]).toEqual([0, 0]);
+
+    const old = { ...one, folder: '../there/data-1' };
+    project.save({ dataNodes: [old] });
+    const whole = project.serve();
+    await whole.prints(/configuration 3.*ready; S3/s);
+    const onlyNew = { dataNodes: [{ ...two, name: 'data-2' }] };
+    project.save(onlyNew);
+    await whole.prints(/not applied: .*data-1 is missing/);
+    project.save({
+      dataNodes: [{ ...old, drain: true }, two],
+      settings: { metadata: { settleMs: 100, dropGraceMs: 100, transfers: { perNode: 8 } } },
+    });
+    await whole.prints(/data-1 is \w+, left/);
+    project.save(onlyNew);
+    await whole.prints(/data-1 +stopped/);
+    expect(await project.answers(200, 'GET', '/kept')).toBe(bodyOf(1));
+  });
+});
+
+const CLOSED_LAYER = `export default { name: 'closed', create: () => ({
+  handle: (context, next) => context.request.kind === 'gateway.get' ? context.refuse('overloaded', 0, 0, 1) : next(context),
+}) };`;
+
+/** Every tenth has several blocks. */
+function bodyOf(number: number): string {
+  return `object ${number};`.repeat(number % 10 === 0 ? 150_000 : 2_000);
+}
+
+/** An orphan that has ended stays a zombie where no process collects it. */
+function isRunning(pid: number): boolean {
+  try {
+    process.kill(pid, 0);
+    return process.platform !== 'linux' || !readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') Z');
+  } catch {
+    return false;
+  }
+}
+
+class Project {
+  readonly folder = mkdtempSync(join(tmpdir(), 'evenkeel-serve-'));
+  readonly #port = ports.pop();
+  readonly #cluster: object;
+  readonly #started: Serving[] = [];
+
+  constructor({ onTestFinished }: TestContext, cluster: object) {
+    this.#cluster = { gateways: nodes(1), partitions: 4, ...cluster };
+    this.save({});
+    onTestFinished(async ({ task }) => {
+      await Promise.all(this.#started.map((each) => each.stop('SIGTERM')));
+      if (task.result?.state === 'fail') for (const { output } of this.#started) process.stderr.write(`${output}\n`);
+      rmSync(this.folder, { recursive: true });
+    });
+  }
+
+  save(changes: object, file = 'cluster.yaml'): void {
+    writeFileSync(join(this.folder, file), JSON.stringify({ ...this.#cluster, ...changes }));
+  }
+
+  serve(file = 'cluster.yaml', ...options: string[]): Serving {
+    const serving = new Serving(this.folder, [file, '--port', String(this.#port), ...options]);
+    this.#started.push(serving);
+    return serving;
+  }
+
+  serveByShell(script: string): Serving {
+    const options = [join(this.folder, 'cluster.yaml'), '--port', String(this.#port)];
+    const serving = new Serving(HOME, options, ['sh', '-c', script, 'sh']);
+    this.#started.push(serving);
+    return serving;
+  }
+
+  async s3(method: string, path: string, body: string | null = null) {
+    const response = await fetch(`http://127.0.0.1:${this.#port}/bucket${path}`, { method, body });
+    return { status: response.status, text: await response.text() };
+  }
+
+  /** Repeats after a 5xx, as S3 clients do: on a busy machine leases run out. */
+  async answers(status: number, ...request: Parameters<Project['s3']>): Promise<string> {
+    const answer = await eventually(async () => {
+      const each = await this.s3(...request);
+      expect(each.status).toBeLessThan(500);
+      return each;
+    });
+    expect(answer.status, request[1]).toBe(status);
+    return answer.text;
+  }
+}
+
+class Serving {
+  readonly child;
+  readonly ended: Promise<unknown>;
+  output = '';
+
+  constructor(cwd: string, options: readonly string[], [program, ...words] = SERVE) {
+    this.child = spawn(program, [...words, ...options], {
+      cwd,
+      env: { PATH: process.env['PATH'], npm_config_update_notifier: 'false' },
+    });
+    this.ended = once(this.child, 'close').then(([code]) => code);
+    for (const stream of [this.child.stdout, this.child.stderr]) stream.on('data', (text) => (this.output += text));
+  }
+
+  async prints(pattern: RegExp): Promise<void> {
+    await eventually(() => this.child.exitCode ?? expect(this.output).toMatch(pattern));
+    expect(this.output).toMatch(pattern);
+  }
+
+  pids(name = '\\S+'): number[] {
+    return [...this.output.matchAll(new RegExp(` ${name} +serves at \\S+ pid (\\d+)`, 'g'))].map(([, pid]) =>
+      Number(pid),
+    );
+  }
+
+  stop(signal: NodeJS.Signals): Promise<unknown> {
+    this.child.kill(signal);
+    return this.ended;
+  }
+}

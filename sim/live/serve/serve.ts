@@ -1,0 +1,230 @@
+import { existsSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { messageOf, UserError, withErrorPrefix } from '../../experiment/user-error.ts';
+import { writeDurably } from '../host/durable.ts';
+import {
+  checkChange,
+  checkRemovals,
+  checkUpToDate,
+  checkWhileRunning,
+  corrections,
+  describeChanges,
+} from './changes.ts';
+import { type ClusterConfig, withRole } from './config.ts';
+import { lockFolder, type Remembered, readJson, STATE_FILE } from './folders.ts';
+import { type Machine, readMachine, type ServeOptions } from './machine.ts';
+import { MetadataLink, POLL_MS, type Stored } from './metadata-link.ts';
+import { hostAndPort, type Log, Supervisor } from './supervisor.ts';
+
+const WAITING_NOTICE_MS = 10_000;
+
+/** Runs this machine's nodes until `stop`. @throws UserError if they can't start. */
+export async function serve(options: ServeOptions, log: Log, stop: AbortSignal): Promise<void> {
+  const wasSaved = watchFile(options.file);
+  const machine = await readMachine(options);
+  const lock = await lockFolder(machine.data, 'serve');
+  const server = new Server(machine, log);
+  try {
+    await server.bootstrap();
+    while (!stop.aborted) {
+      if (server.joined && wasSaved()) await server.reread(options);
+      await server.round();
+      await sleep(POLL_MS, undefined, { signal: stop }).catch(() => {});
+    }
+    log('serve', 'stopping');
+  } finally {
+    await server.close();
+    lock.close();
+  }
+  log('serve', 'stopped');
+}
+
+/** Carries edits of the file to metadata, and keeps this machine's processes in line with what metadata stores. */
+class Server {
+  /** Whether metadata has given it a configuration. */
+  joined = false;
+  readonly #log: (line: string) => void;
+  readonly #supervisor: Supervisor;
+  readonly #link: MetadataLink;
+  readonly #refusals = new Set<string>();
+  #machine: Machine;
+  #remembered: Remembered | undefined;
+  /** The file as it was edited, until metadata has stored it. */
+  #edit: Machine | undefined;
+  /** The configuration that the processes run. */
+  #config: ClusterConfig;
+  #hasMap = false;
+  #wasReady = false;
+  #noticedMs = performance.now();
+
+  constructor(machine: Machine, log: Log) {
+    const remembered = readJson<Remembered>(join(machine.data, STATE_FILE));
+    this.#machine = machine;
+    this.#remembered = remembered;
+    this.#edit = remembered && describeChanges(remembered.file, machine.config) !== '' ? machine : undefined;
+    this.#config = this.#edit?.config ?? remembered?.stored ?? machine.config;
+    this.#log = (line) => log('serve', line);
+    this.#supervisor = new Supervisor(log);
+    this.#link = new MetadataLink('serve', withRole(this.#config, 'metadata'), machine.secret);
+  }
+
+  async bootstrap(): Promise<void> {
+    const [edit, remembered] = [this.#edit, this.#remembered];
+    if (edit && remembered) await withErrorPrefix(edit.file, async () => checkChange(remembered.stored, edit));
+    await this.#supervisor.bootstrap(this.#machine, this.#config);
+    this.#log(
+      `starting; supervisor pid ${process.pid}; nodes talk over ${this.#machine.secret === undefined ? 'TCP on loopback' : 'TLS'}`,
+    );
+  }
+
+  async reread(options: ServeOptions): Promise<void> {
+    this.#edit = undefined;
+    try {
+      const edit = await readMachine(options);
+      await withErrorPrefix(edit.file, async () => {
+        checkChange(this.#config, edit);
+        checkWhileRunning(this.#machine, edit);
+        await this.#supervisor.checkNewPorts(edit, edit.config);
+      });
+      this.#edit = edit;
+    } catch (error) {
+      this.#refuse(error);
+    }
+  }
+
+  async round(): Promise<void> {
+    let stored = await this.#link.stored();
+    const edit = this.#edit ?? (stored?.config === undefined ? this.#machine : undefined);
+    if (stored !== undefined && edit !== undefined) {
+      const before = stored;
+      await withErrorPrefix(edit.file, () => this.#publish(edit, before)).catch((error: unknown) =>
+        this.#refuse(error),
+      );
+      stored = await this.#link.stored();
+    }
+    if (stored?.config !== undefined && this.#edit === undefined) await this.#adopt(stored.config, stored.version);
+    this.#reportProgress(stored !== undefined);
+  }
+
+  async close(): Promise<void> {
+    await this.#link.close();
+    await this.#supervisor.stop();
+  }
+
+  /** If metadata does not answer, or another machine was faster, the next round tries again. */
+  async #publish(edit: Machine, { config, version }: Stored): Promise<void> {
+    const original = this.#remembered?.file ?? config;
+    // An outdated copy that is saved unchanged, or with new S3 keys only, has nothing to store.
+    const differs = (other: ClusterConfig | undefined) =>
+      other === undefined || describeChanges(other, edit.config) !== '';
+    if (config === undefined || (differs(config) && differs(original))) {
+      if (config !== undefined) {
+        checkUpToDate(config, original ?? config, edit.config);
+        checkChange(config, edit);
+      }
+      const status = await this.#link.ask({ kind: 'admin.status' });
+      if (status?.kind !== 'admin.state') return;
+      checkRemovals(status.map, edit.config);
+      const reply = await this.#link.ask({ kind: 'admin.configure', text: JSON.stringify(edit.config), version });
+      if (reply?.kind !== 'admin.done') return;
+    }
+    this.#machine = edit;
+    this.#edit = undefined;
+  }
+
+  /** A mistake ends a start, but never a cluster that runs. */
+  #refuse(error: unknown): void {
+    if (!this.joined) throw error;
+    this.#edit = undefined;
+    for (const line of messageOf(error).split('\n')) this.#log(`not applied: ${line}`);
+  }
+
+  async #adopt(config: ClusterConfig, version: number): Promise<void> {
+    const machine = this.#machine;
+    if (this.#remembered?.stored !== config || this.#remembered.file !== machine.config) {
+      const changes = describeChanges(this.#remembered?.stored ?? config, config);
+      if (changes !== '') this.#log(`configuration ${version}: ${changes}`);
+      const lacking = describeChanges(machine.config, config);
+      if (lacking !== '')
+        this.#log(`${machine.file} differs from configuration ${version}, which is used. The file lacks: ${lacking}`);
+      this.#remember({ file: machine.config, stored: config });
+    }
+    this.joined = true;
+    this.#config = config;
+    await this.#supervisor.match(machine, config);
+    await this.#correctMap(config);
+  }
+
+  #remember(remembered: Remembered): void {
+    this.#remembered = remembered;
+    try {
+      writeDurably(join(this.#machine.data, STATE_FILE), JSON.stringify(remembered));
+    } catch (error) {
+      // A cluster with a full disk must keep running, so that objects can be deleted.
+      this.#log(`${STATE_FILE} can't be written: ${messageOf(error)}`);
+    }
+  }
+
+  /** Each machine does this for all nodes: the machine of a node that is to be drained may be gone. */
+  async #correctMap(config: ClusterConfig): Promise<void> {
+    const status = await this.#link.ask({ kind: 'admin.status' });
+    if (status?.kind !== 'admin.state') return;
+    this.#hasMap = status.map.epoch > 0;
+    for (const request of corrections(status.map, config)) {
+      // The map may already follow a newer configuration.
+      if ((await this.#link.stored())?.config !== config) return;
+      const reply = await this.#link.ask(request);
+      if (reply?.kind !== 'admin.refused' || this.#refusals.has(reply.detail)) continue;
+      this.#refusals.add(reply.detail);
+      this.#log(`metadata refuses the change of ${request.node}: ${reply.detail}`);
+    }
+  }
+
+  #reportProgress(answered: boolean): void {
+    const { nodes } = this.#supervisor;
+    const waiting = nodes.filter(({ ready }) => !ready).map(({ planned }) => planned.node.name);
+    const failed = nodes.find(({ failure }) => failure !== undefined);
+    if (!this.#wasReady && failed !== undefined) throw new UserError(`${failed.planned.node.name}: ${failed.failure}`);
+    if (answered && this.joined && waiting.length === 0) {
+      if (!this.#wasReady)
+        this.#log(['ready', ...this.#endpoints(), `replication ${this.#config.replication}`].join('; '));
+      this.#wasReady = true;
+    } else if (performance.now() - this.#noticedMs < WAITING_NOTICE_MS) return;
+    else if (answered)
+      this.#log(`waiting for ${waiting.join(', ')}${this.#hasMap ? '' : '; a new cluster needs all its data nodes'}`);
+    else {
+      const members = withRole(this.#config, 'metadata').map(({ address, port }) =>
+        hostAndPort({ host: address, port }),
+      );
+      this.#log(
+        `waiting for a majority of metadata (${members.join(', ')}): they must run, and have the same cluster secret`,
+      );
+    }
+    this.#noticedMs = performance.now();
+  }
+
+  #endpoints(): readonly string[] {
+    return this.#supervisor.nodes.flatMap(({ planned }) => {
+      const { s3 } = planned.start;
+      if (s3 === undefined) return [];
+      const keys = Object.keys(s3.keys ?? {}).length === 0 ? ' (no authentication)' : '';
+      return `S3 at ${s3.tls === undefined ? 'http' : 'https'}://${hostAndPort(s3)}${keys}`;
+    });
+  }
+}
+
+/** Gives a function that is true once after each save. The file must look the same twice, since editors write in steps. */
+function watchFile(file: string | undefined): () => boolean {
+  const stamp = () =>
+    file !== undefined && existsSync(file) ? statSync(file, { throwIfNoEntry: false })?.mtimeMs : undefined;
+  let read = stamp();
+  let seen = read;
+  return () => {
+    const before = seen;
+    seen = stamp();
+    if (seen !== before || seen === read) return false;
+    read = seen;
+    return true;
+  };
+}

@@ -1,0 +1,61 @@
+import { readFile } from 'node:fs/promises';
+import { writeWhole } from '../../files.ts';
+import type { Mutant } from '../../mutants/mutant.ts';
+import type { Hunt, HuntLimits } from './hunt.ts';
+import { inWords } from './hunt.ts';
+
+const BEGIN = '<!-- written by npm run mutants -- --write -->';
+const END = '<!-- end -->';
+
+export interface Row {
+  readonly mutant: Mutant;
+  readonly hunt: Hunt;
+}
+
+/** The results as a table of Markdown. */
+export function tableOf(rows: readonly Row[], { firstSeed, trials }: HuntLimits): string {
+  const found = rows.filter(({ hunt }) => hunt.violated.length > 0).length;
+  const lines = rows.map(({ mutant, hunt }) => {
+    const by = hunt.violated.map(({ check }) => check).join(', ');
+    const cells = [
+      mutant.id,
+      mutant.description,
+      mutant.focus ?? '',
+      by || 'nothing',
+      by ? hunt.trials : `> ${hunt.trials}`,
+    ];
+    return `| ${cells.join(' | ')} |`;
+  });
+  const shrunk = rows.flatMap(({ mutant: { id }, hunt }) => {
+    if (hunt.shrunk === undefined) return [];
+    const { before, after, runs } = hunt.shrunk;
+    return [`| ${id} | ${hunt.violated[0]?.check} | ${inWords(before)} | ${inWords(after)} | ${runs} |`];
+  });
+  const proof = [
+    '',
+    '| shrunk | still violates | before | after | runs |',
+    '| --- | --- | --- | --- | --- |',
+    ...shrunk,
+  ];
+  return [
+    `${found} of ${rows.length} found, within ${trials} trials each from seed ${firstSeed} on.`,
+    '',
+    '| mutant | does wrong | focus | found by | at trial |',
+    '| --- | --- | --- | --- | --- |',
+    ...lines,
+    ...(shrunk.length > 0 ? proof : []),
+  ].join('\n');
+}
+
+/**
+ * Puts a table in the place of the last one, between `begin` and the next end.
+ *
+ * @throws Error if the file has no place for it.
+ */
+export async function writeTable(path: string, table: string, begin = BEGIN): Promise<void> {
+  const text = await readFile(path, 'utf8');
+  const from = text.indexOf(begin);
+  const to = text.indexOf(END, from);
+  if (from < 0 || to < 0) throw new Error(`${path}: found no place for the results, accepted: ${begin} … ${END}`);
+  await writeWhole(path, `${text.slice(0, from)}${begin}\n\n${table}\n\n${text.slice(to)}`);
+}

@@ -1,0 +1,110 @@
+import { meanWithInterval } from '../../../reports/compare/paired.ts';
+import type { Figure } from '../../record/schema.ts';
+
+/** From the limits that single seeds had to each variant's capacity, and whether more seeds are needed. */
+
+/** What is searched for: the most requests per second, or the fewest data nodes. */
+export type Sought = 'rate' | 'nodes';
+
+/** An objective, and what one run measured. */
+export interface Reading extends Pick<Figure, 'label' | 'unit' | 'value'> {
+  readonly bound: 'min' | 'max';
+  readonly limit: number;
+  readonly isMet: boolean;
+}
+
+/** One run at one rate, or with one number of nodes. */
+export interface Probe {
+  readonly level: number;
+  readonly readings: readonly Reading[];
+  readonly isMet: boolean;
+}
+
+/** A variant's last probe that met the objectives and its first that did not, for each seed. */
+export interface Searched {
+  readonly variant: string;
+  readonly limits: readonly { readonly met: Probe | undefined; readonly missed: Probe | undefined }[];
+}
+
+export interface Capacity {
+  readonly variant: string;
+  /** The limit of each seed; null where not even the easiest level met the objectives. */
+  readonly bySeed: readonly (number | null)[];
+  /** Their mean with its 95 % interval; null if a seed has no limit. */
+  readonly estimate: { readonly value: number; readonly low: number; readonly high: number } | null;
+  /** On some seed even the hardest level met the objectives. */
+  readonly isOpen: boolean;
+  /** Labels of the objectives that are missed first. */
+  readonly limitedBy: readonly string[];
+}
+
+/** Numbers of seeds after which the search may stop. */
+export const SEED_COUNTS: readonly number[] = [4, 6, 10];
+
+/** An interval within this share of the mean is narrow enough. */
+const PRECISION = 0.1;
+
+/** @param sizes - The numbers of nodes that can be built, the largest first. An estimate of nodes is rounded up to one of them. */
+export function capacityOf({ variant, limits }: Searched, sought: Sought, sizes: readonly number[] = []): Capacity {
+  const bySeed = limits.map(({ met, missed }) => {
+    if (met === undefined) return null;
+    return sought === 'nodes' || missed === undefined ? met.level : crossing(met, missed);
+  });
+  const missedLabels = limits.flatMap(({ missed }) => missed?.readings.filter(({ isMet }) => !isMet) ?? []);
+  const known = {
+    variant,
+    bySeed,
+    isOpen: limits.some(({ missed }) => missed === undefined),
+    limitedBy: [...new Set(missedLabels.map(({ label }) => label))],
+  };
+  if (!bySeed.every((limit) => limit !== null)) return { ...known, estimate: null };
+  const { value, low, high } = meanWithInterval(bySeed);
+  // Seeds may agree more closely than the levels lie, so the interval is at least as wide as the brackets.
+  const meanLevel = (side: 'met' | 'missed') =>
+    meanWithInterval(limits.map((each) => each[side]?.level ?? value)).value;
+  const ends = [low ?? value, high ?? value, ...(sought === 'rate' ? [meanLevel('met'), meanLevel('missed')] : [])];
+  const round =
+    sought === 'rate'
+      ? (rate: number) => Number(rate.toPrecision(3))
+      : (nodes: number) => sizes.findLast((size) => size >= nodes) ?? Math.max(1, Math.ceil(nodes));
+  return {
+    ...known,
+    estimate: { value: round(value), low: round(Math.max(0, Math.min(...ends))), high: round(Math.max(...ends)) },
+  };
+}
+
+/** Where the first objective reaches its limit between two rates. Latency is convex in load, so a straight line errs on the safe side. */
+function crossing(met: Probe, missed: Probe): number {
+  const shares = missed.readings.map(({ isMet, value, limit }, i) => {
+    const before = met.readings[i]?.value ?? null;
+    if (isMet) return 1;
+    const share = value === null || before === null ? 0 : (limit - before) / (value - before);
+    // A time that never ended misses its objective even with a value within the limit.
+    return share >= 0 && share <= 1 ? share : 0;
+  });
+  return met.level + Math.min(...shares) * (missed.level - met.level);
+}
+
+/** The best first. */
+export function ranked(capacities: readonly Capacity[], sought: Sought): readonly Capacity[] {
+  const merit = ({ estimate, bySeed }: Capacity) =>
+    estimate === null ? -Number.MAX_VALUE : (sought === 'rate' ? 1 : -1) * meanWithInterval(bySeed.map(Number)).value;
+  return [...capacities].sort((a, b) => merit(b) - merit(a));
+}
+
+/** Whether the leader's capacity is known closely enough. All variants run the same seeds, so that their means can be compared. */
+export function isPrecise([leader]: readonly Capacity[], sought: Sought): boolean {
+  if (!leader?.estimate) return true;
+  const { value, low, high } = leader.estimate;
+  return (high - low) / 2 <= Math.max(PRECISION * value, sought === 'nodes' ? 1 : 0);
+}
+
+/** Months until a load that grows by a share each month reaches a capacity; 0 if it has already. */
+export function monthsUntil(capacity: number, { fromRate, perMonth }: Growth): number {
+  return Math.max(0, Math.log(capacity / fromRate) / Math.log1p(perMonth));
+}
+
+export interface Growth {
+  readonly fromRate: number;
+  readonly perMonth: number;
+}

@@ -1,0 +1,81 @@
+import { groupBy } from '../../collections.ts';
+import { type ClusterNode, layOut } from '../../experiment/cluster/components.ts';
+import type { Scenario } from '../../experiment/scenario.ts';
+import { levelsBetween } from './load-limit.ts';
+
+/** The sizes in which a scenario's cluster can be built. */
+interface Sizes {
+  /** Numbers of data nodes, ascending. */
+  readonly counts: readonly number[];
+  /** As `--set` takes them. */
+  settingsFor(count: number): readonly string[];
+  readonly note: string;
+}
+
+const UNCHANGED = 'Gateways, metadata and the number of partitions stay as in the scenario.';
+
+export function sizesOf(scenario: Scenario, most: number): Sizes {
+  const { cluster, faults } = scenario;
+  if (Object.keys(cluster.data.overrides).length >= cluster.data.count) return byHosts(scenario, most);
+  // Each replica and rack needs a node, and the nodes that the scenario names must exist.
+  const named = [...JSON.stringify([faults, cluster.data.overrides]).matchAll(/"data-(\d+)"/g)];
+  const racks = cluster.zones.length * cluster.racksPerZone;
+  return {
+    counts: levelsBetween(Math.max(cluster.replication, racks, ...named.map(([, number]) => Number(number))), most),
+    settingsFor: (count) => [`cluster.data.count=${count}`],
+    note: `Only the number of data nodes varies. ${UNCHANGED}`,
+  };
+}
+
+/** A cluster that describes each node, as an imported one does, loses whole hosts or gains copies of them. */
+function byHosts({ cluster, faults }: Scenario, most: number): Sizes {
+  const { zones, replication, writeQuorum, data } = cluster;
+  const nodes = layOut(cluster).filter(({ role, standby }) => role === 'data' && !standby);
+  const hostOf = ({ id }: ClusterNode) => data.overrides[id]?.host ?? id;
+  const split = (all: readonly ClusterNode[], by: (node: ClusterNode) => string) => [...groupBy(all, by).values()];
+  const byZone = split(nodes, ({ zone }) => zone);
+  const hosts = interleaved(
+    byZone.map((zone) => interleaved(split(zone, ({ rack }) => rack).map((rack) => split(rack, hostOf)))),
+  );
+  const order = hosts.flat();
+  // A fault may name a node, host or rack that a smaller cluster lacks.
+  const mayShrink = !/"(data-\d|host:|rack:)/.test(JSON.stringify(faults));
+  const fewest = mayShrink ? hosts.slice(0, Math.max(replication, byZone.length)).flat().length : nodes.length;
+  const inWholeHosts = (least: number) => {
+    let count = 0;
+    for (let i = 0; count < least; i++) count += hosts[i % hosts.length]?.length ?? 1;
+    return count;
+  };
+  const overridesFor = (count: number) =>
+    Array.from({ length: Math.ceil(count / nodes.length) }, (_, copy) => {
+      const taken = new Set(order.slice(0, count - copy * nodes.length));
+      return nodes
+        .filter((node) => taken.has(node))
+        .map((node) => ({
+          ...data.overrides[node.id],
+          zone: node.zone,
+          rack: node.rack,
+          host: copy === 0 ? hostOf(node) : `${hostOf(node)}-copy-${copy}`,
+        }));
+    }).flat();
+  return {
+    counts: [...new Set([nodes.length, ...levelsBetween(fewest, most).map(inWholeHosts)])].sort((a, b) => a - b),
+    settingsFor: (count) => {
+      const overrides = Object.fromEntries(overridesFor(count).map((each, i) => [`data-${i + 1}`, each]));
+      const fields = { import: null, zones, replication, writeQuorum, data: { ...data, count, overrides } };
+      return [
+        ...Object.entries(fields).map(([name, value]) => `cluster.${name}=${JSON.stringify(value)}`),
+        `faults=${JSON.stringify(faults)}`,
+      ];
+    },
+    note: `The cluster has ${nodes.length} data nodes on ${hosts.length} hosts today. The search ${mayShrink ? 'removes whole hosts or adds copies of them' : 'adds copies of its hosts'}, in proportion over zones and racks. It does not check that your data fits on fewer disks. ${UNCHANGED}`,
+  };
+}
+
+/** Merges lists so that each beginning of the result holds about the same share of each. */
+function interleaved<T>(lists: readonly (readonly T[])[]): readonly T[] {
+  return lists
+    .flatMap((list) => list.map((item, i) => ({ item, share: i / list.length })))
+    .sort((a, b) => a.share - b.share)
+    .map(({ item }) => item);
+}

@@ -1,0 +1,134 @@
+import { machineOf } from '../../experiment/cluster/machines.ts';
+import type { ClusterSpec } from '../../experiment/scenario.ts';
+import { quoted } from '../../experiment/sweep/command.ts';
+import type { Resemblance } from '../../record/schema.ts';
+import { meanOf, withMean } from '../../simulator/sampler.ts';
+import { type ComparedTime, FACTOR, misfit } from './resemblance-times.ts';
+
+type Remedy = Resemblance['remedies'][number];
+
+/** Compares the times again, with one more `--set`. */
+export type Attempt = (set: string) => Promise<readonly ComparedTime[]>;
+
+/** A setting on which latency depends linearly while queues are short. */
+interface MachineSetting {
+  readonly path: string;
+  /** The scenario's value, in a unit in which higher is slower. */
+  readonly now: number;
+  /** The range of current hardware. */
+  readonly least: number;
+  readonly most: number;
+  /** As `--set` takes it. */
+  write(value: number): string;
+}
+
+/** The simulated times for one value, in the order of the logged ones. */
+interface Tried {
+  readonly value: number;
+  readonly simulatedMs: readonly number[];
+}
+
+const MIB = 1024 * 1024;
+
+/** Times match if the worst is off by at most 1.4 ×: half of {@link FACTOR} on a log scale. */
+const MATCH = Math.log(FACTOR) / 2;
+
+const MAX_TRIES = 4;
+
+/** Grid points in the search for the best value. */
+const STEPS = 200;
+
+/** Errors within 10 % count as equal. */
+const SAME = Math.log(1.1);
+
+/**
+ * Finds single settings that bring the simulated times to the logged ones: the best, and those that the log cannot distinguish from
+ * it. Each was tried in a run. Empty if no single setting does.
+ */
+export async function remediesOf(
+  cluster: ClusterSpec,
+  times: readonly ComparedTime[],
+  attempt: Attempt,
+): Promise<Remedy[]> {
+  const found: Remedy[] = [];
+  for (const setting of machineSettings(cluster)) {
+    const remedy = await remedyOf(setting, times, attempt);
+    if (remedy !== undefined) found.push(remedy);
+  }
+  const off = ({ simulatedMs }: Remedy) => misfit(times, simulatedMs);
+  const least = Math.min(...found.map(off));
+  return found.filter((each) => off(each) <= least + SAME).sort((one, other) => off(one) - off(other));
+}
+
+/** Disk access time, network latency and disk bandwidth. */
+function machineSettings({ data, network, zones, racksPerZone }: ClusterSpec): readonly MachineSetting[] {
+  const { disk } = machineOf('data', data);
+  const distance = zones.length > 1 ? 'cross-zone' : racksPerZone > 1 ? 'zone' : 'rack';
+  const latency = network.latency[distance];
+  return [
+    {
+      path: 'cluster.data.disk.seek',
+      now: meanOf(disk.seekMs),
+      least: 0.05,
+      most: 30,
+      write: (ms) => `${readable(ms)}ms`,
+    },
+    {
+      ...{ path: `cluster.network.latency.${distance}`, now: meanOf(latency), least: 0.02, most: 2 },
+      write: (ms) => JSON.stringify(withMean(latency, readable(ms))),
+    },
+    {
+      ...{
+        path: 'cluster.data.disk.bandwidthPerS',
+        now: MIB / disk.bandwidthBytesPerS,
+        least: 1 / 8_000,
+        most: 1 / 20,
+      },
+      write: (sPerMiB) => `${readable(1 / sPerMiB)}mb`,
+    },
+  ];
+}
+
+function readable(value: number): number {
+  return Number(value.toPrecision(2));
+}
+
+async function remedyOf(
+  setting: MachineSetting,
+  times: readonly ComparedTime[],
+  attempt: Attempt,
+): Promise<Remedy | undefined> {
+  const setOf = (value: number) => `${setting.path}=${setting.write(value)}`;
+  const off = ({ simulatedMs }: Tried) => misfit(times, simulatedMs);
+  const isSlower = times.every(({ loggedMs, simulatedMs }) => loggedMs > simulatedMs);
+  let last: Tried = { value: setting.now, simulatedMs: times.map(({ simulatedMs }) => simulatedMs) };
+  let value = isSlower ? Math.min(setting.most, setting.now * 2) : Math.max(setting.least, setting.now / 2);
+  let best = last;
+  for (let tries = 0; tries < MAX_TRIES && setOf(value) !== setOf(last.value); tries++) {
+    const found = await attempt(setOf(value));
+    if (found.length < times.length) break;
+    const next = { value, simulatedMs: found.map(({ simulatedMs }) => simulatedMs) };
+    if (off(next) < off(best)) best = next;
+    const wanted = bestOnLine(setting, times, last, next);
+    // If only the slowest hardware would fit, the cause is elsewhere, such as slow client connections.
+    if (off(next) < SAME || off(wanted) > MATCH || wanted.value >= setting.most) break;
+    last = next;
+    value = wanted.value;
+  }
+  if (best.value >= setting.most || off(best) > MATCH) return undefined;
+  return { option: `--set ${quoted(setOf(best.value))}`, simulatedMs: [...best.simulatedMs] };
+}
+
+/** The best value by linear interpolation between two tried values. */
+function bestOnLine({ least, most }: MachineSetting, times: readonly ComparedTime[], one: Tried, other: Tried): Tried {
+  const at = (value: number): Tried => {
+    const share = (value - one.value) / (other.value - one.value);
+    // Latency must stay positive.
+    const between = (ms: number, i: number) => Math.max(0.01, ms + share * ((other.simulatedMs[i] ?? ms) - ms));
+    return { value, simulatedMs: one.simulatedMs.map(between) };
+  };
+  const steps = Array.from({ length: STEPS + 1 }, (_, i) => at(least * Math.exp((i / STEPS) * Math.log(most / least))));
+  return steps.reduce((best, each) =>
+    misfit(times, each.simulatedMs) < misfit(times, best.simulatedMs) ? each : best,
+  );
+}

@@ -1,0 +1,73 @@
+import { Histogram } from '../../record/histogram.ts';
+import { roundValue } from '../../record/round.ts';
+import type { LoggedTimes, OperationRecord, Resemblance } from '../../record/schema.ts';
+
+type Latency = OperationRecord['latency'];
+
+export type ComparedTime = Resemblance['times'][number];
+
+/**
+ * Simulated and logged times that differ by more than this factor do not describe the same cluster. Disks twice as slow can
+ * multiply the lead of a balancer: see `reports/README.md`.
+ */
+export const FACTOR = 2;
+
+/** With fewer answers the interval of a p99 has no upper end. */
+export const LEAST_ANSWERS = 400;
+
+const OPS = ['get', 'put'];
+const QUANTILES = [0.5, 0.99];
+
+/** Standard errors to either side of a 95 % interval. */
+const ERRORS = 1.96;
+
+/** Median and p99 of the logged answers beside the simulated ones; empty if there are too few. */
+export function compareTimes(
+  logged: Pick<LoggedTimes, 'gridMs' | 'operations'> | undefined,
+  simulated: readonly { readonly op: string; readonly latency: Latency }[],
+): ComparedTime[] {
+  return OPS.flatMap((op) => {
+    const ofLog = logged?.operations.find((each) => each.op === op)?.latency;
+    const ofRun = simulated.find((each) => each.op === op)?.latency;
+    if (ofLog === undefined || ofRun === undefined || Math.min(ofLog.count, ofRun.count) < LEAST_ANSWERS) return [];
+    return QUANTILES.map((quantile) => {
+      const [log, run] = [estimate(ofLog, quantile), estimate(ofRun, quantile)];
+      // A log that writes whole ms gives 0 for 0.9.
+      const gridMs = logged?.gridMs ?? 0;
+      const [lowMs, highMs] = [roundValue(Math.max(0, log.lowMs - gridMs)), roundValue(log.highMs + gridMs)];
+      return {
+        ...{ op, quantile, answers: ofLog.count, loggedMs: log.ms, lowMs, highMs, simulatedMs: run.ms },
+        apart: howFar(run, { ms: log.ms, lowMs, highMs }),
+      };
+    });
+  });
+}
+
+function howFar(one: Estimate, other: Estimate): ComparedTime['apart'] {
+  if (one.lowMs > FACTOR * other.highMs || other.lowMs > FACTOR * one.highMs) return 'surely';
+  return one.ms > FACTOR * other.ms || other.ms > FACTOR * one.ms ? 'perhaps' : 'no';
+}
+
+export function isApart(times: readonly ComparedTime[]): boolean {
+  return times.some(({ apart }) => apart !== 'no');
+}
+
+/** The largest error among the times, on a log scale. */
+export function misfit(times: readonly ComparedTime[], simulatedMs: readonly number[]): number {
+  const off = times.map(({ loggedMs, highMs }, i) => Math.log((simulatedMs[i] ?? 0) / (loggedMs || highMs)));
+  return Math.max(...off.map(Math.abs));
+}
+
+interface Estimate {
+  readonly ms: number;
+  readonly lowMs: number;
+  readonly highMs: number;
+}
+
+/** Estimates a quantile, with a binomial confidence interval. */
+function estimate(latency: Latency, quantile: number): Estimate {
+  const histogram = Histogram.fromSparse(latency.histogram, latency);
+  const spread = ERRORS * Math.sqrt((quantile * (1 - quantile)) / latency.count);
+  const at = (share: number) => roundValue(histogram.quantileMs(Math.min(1, Math.max(0, share))) ?? 0);
+  return { ms: at(quantile), lowMs: at(quantile - spread), highMs: at(quantile + spread) };
+}

@@ -1,0 +1,119 @@
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { loadScenario, resolveVariant } from '../../experiment/load.ts';
+import type { SweepPlan } from '../../experiment/sweep/sweep-plan.ts';
+import { sweep } from '../../experiment/sweep.ts';
+import { trafficOf } from '../../experiment/trial.ts';
+import { isUserError } from '../../experiment/user-error.ts';
+import { readComparison } from '../../record/comparison-file.ts';
+import type { Resemblance, RunRecord } from '../../record/schema.ts';
+import type { TraceSpec } from '../../traffic/schema.ts';
+import { remediesOf } from './remedies.ts';
+import { compareTimes, FACTOR, isApart, LEAST_ANSWERS } from './resemblance-times.ts';
+
+/** The log is played until this many gets were answered, within the two limits below. */
+const ANSWERS = 5 * LEAST_ANSWERS;
+const LONGEST_MS = 600_000;
+/** Queues need some time to form. */
+const SHORTEST_MS = 3_000;
+const WARMUP_MS = 1_000;
+
+/** Utilisation from which data nodes count as overloaded. */
+const OVERLOADED = 0.9;
+
+/** A variant of a scenario, and how it may run. */
+interface Subject extends Pick<SweepPlan, 'root' | 'reference' | 'loaded' | 'jobs' | 'cache' | 'callLimitMs'> {
+  readonly variant: string;
+}
+
+/**
+ * Compares how long answers took in a recorded log with the simulated times. The scenario itself may play the log faster and with
+ * faults, so the variant runs once more at the log's own pace and without faults. If the times are too far apart, settings of the
+ * machines are tried.
+ *
+ * @param onNote - Gets a note on what takes time, and on why a comparison failed.
+ * @returns undefined if the traffic is no log with such times, or has too few of them
+ */
+export async function resemblanceOf(
+  subject: Subject,
+  onNote: (text: string) => void,
+  interrupt: AbortSignal,
+): Promise<Resemblance | undefined> {
+  try {
+    return await compareWithLog(subject, onNote, interrupt);
+  } catch (error) {
+    if (!isUserError(error)) throw error;
+    onNote(`the times in the log can't be compared with simulated ones: ${error.message}`);
+    return undefined;
+  }
+}
+
+async function compareWithLog(
+  subject: Subject,
+  onNote: (text: string) => void,
+  interrupt: AbortSignal,
+): Promise<Resemblance | undefined> {
+  const { root, loaded, variant } = subject;
+  const resolved = resolveVariant(loaded, variant);
+  const { traffic, cluster } = resolved.scenario;
+  if (!('trace' in traffic)) return undefined;
+  const plan = await trafficOf(root, resolved, 1);
+  const { replay } = plan;
+  const gets = plan.logged(0)?.answers.find(({ op }) => op === 'get')?.tookMs.length ?? 0;
+  if (replay === undefined || gets < LEAST_ANSWERS) return undefined;
+  onNote('comparing simulated latencies with those in the log');
+  const enoughMs = Math.min(LONGEST_MS, Math.max(SHORTEST_MS, (ANSWERS * replay.lengthMs) / gets));
+  const duration = Math.floor(Math.min(enoughMs, replay.lengthMs));
+  const warmup = Math.min(WARMUP_MS, Math.floor(duration / 10));
+  const sets = atLoggedPace(loaded.sets, { ...traffic, from: replay.fromMs, duration }, warmup);
+  const compare = ({ scenario, operations }: RunRecord) => compareTimes(scenario.logged, operations);
+  const record = await runOnce(subject, sets, interrupt);
+  const { logged } = record.scenario;
+  const times = compare(record);
+  if (logged === undefined || times.length === 0) return undefined;
+  const attempt = async (set: string) => compare(await runOnce(subject, [...sets, set], interrupt));
+  const requests = record.operations[0]?.requests ?? 0;
+  return {
+    ...{ variant, command: record.command, playedMs: duration },
+    covers: logged.covers,
+    perSecond: Number(((1_000 * requests) / (duration - warmup)).toPrecision(3)),
+    ...{ factor: FACTOR, times },
+    remedies: isApart(times) && !isOverloaded(record) ? await remediesOf(cluster, times, attempt) : [],
+  };
+}
+
+/** With too few nodes for the log's load, no disk or network setting can match its times. */
+function isOverloaded({ nodes }: RunRecord): boolean {
+  const busy = nodes.filter(({ role }) => role === 'data').flatMap(({ series }) => series.utilisation);
+  return busy.reduce((sum, share) => sum + share, 0) > OVERLOADED * busy.length;
+}
+
+/** Settings that play the same part of the log at its recorded pace, without faults. */
+function atLoggedPace(
+  sets: readonly string[],
+  { rate, until, timeScale, loops, ...traffic }: TraceSpec,
+  warmup: number,
+): readonly string[] {
+  const slowed = Object.entries({ traffic, faults: [], duration: traffic.duration, warmup });
+  const others = sets.filter((set) => slowed.every(([field]) => !new RegExp(`^${field}[.=]`).test(set)));
+  return [...others, ...slowed.map(([field, value]) => `${field}=${JSON.stringify(value)}`)];
+}
+
+async function runOnce(
+  { variant, ...subject }: Subject,
+  sets: readonly string[],
+  interrupt: AbortSignal,
+): Promise<RunRecord> {
+  const loaded = await loadScenario(subject.root, subject.reference, sets);
+  const outDir = await mkdtemp(join(tmpdir(), 'evenkeel-log-'));
+  try {
+    const plan = { ...subject, loaded, variants: [variant], seeds: [1], outDir };
+    const { folder } = await sweep(plan, { onStart: () => {}, onTrial: () => {} }, interrupt);
+    const [record] = (await readComparison(folder)).records;
+    if (record === undefined) throw new Error(`${variant}: its trial left no record`);
+    return record;
+  } finally {
+    await rm(outDir, { recursive: true, force: true });
+  }
+}

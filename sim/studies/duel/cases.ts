@@ -1,0 +1,185 @@
+import { type Family, type FaultInput, type ScenarioInput, scenarioSchema } from '../../experiment/scenario.ts';
+import { type Setting, withSetting } from '../../experiment/scenario-file/set-path.ts';
+import { byName } from '../../names.ts';
+import type { Draws } from '../../search/draws.ts';
+import { FAULT_SOURCES } from '../../search/fault-sources.ts';
+import { Tolerance, withinTolerance } from '../../search/tolerance.ts';
+
+/** One difference from a healthy cluster under even, light traffic. */
+export interface Ingredient {
+  /** A case has at most one of each kind. */
+  readonly kind: string;
+  /** Fits after "with". It identifies the ingredient. */
+  readonly text: string;
+  readonly set?: Setting;
+  readonly phase?: object;
+  readonly fault?: FaultInput;
+}
+
+/** What a duel searches for: ingredients, in the order of their kinds. */
+export type Case = readonly Ingredient[];
+
+/** The cluster and traffic without ingredients. */
+interface Base {
+  readonly nodes: number;
+  readonly seconds: number;
+  readonly rate: number;
+  /** How many cases two cores try in about a minute. */
+  readonly cases: number;
+  /** Half of all faults are drawn from these kinds, to which algorithms of the family react. */
+  readonly favoured: readonly string[];
+}
+
+/** Moves take more time to show than queues, and fewer requests. */
+const OF_MOVES: Base = { nodes: 9, seconds: 24, rate: 50, cases: 40, favoured: ['add-nodes', 'drain', 'set-weight'] };
+
+export const BASES: Readonly<Record<Family, Base>> = {
+  balancer: {
+    nodes: 6,
+    seconds: 7,
+    rate: 200,
+    cases: 80,
+    favoured: ['slow-disk', 'slow-cpu', 'disk-stalls', 'pause', 'crash', 'delay', 'fast-errors'],
+  },
+  placement: OF_MOVES,
+  rebalancer: OF_MOVES,
+};
+
+/** The scenario of a case, still without contestants. */
+export function scenarioOf(family: Family, ingredients: Case): ScenarioInput {
+  const { nodes, seconds, rate } = BASES[family];
+  const faults = ingredients.flatMap(({ fault }) => fault ?? []);
+  const phases = ingredients.flatMap(({ phase }) => phase ?? []);
+  const standby = faults.some(({ kind }) => kind === 'add-nodes') ? { standby: 1 } : {};
+  const base = {
+    name: 'duel',
+    question: 'Which algorithm does worse?',
+    hypothesis: 'None.',
+    duration: `${seconds}s`,
+    warmup: '1s',
+    // Slow disks form queues with few requests, which keeps trials cheap.
+    cluster: { data: { count: nodes, ...standby, disk: { seek: '8ms' } }, partitions: 64 },
+    traffic: { rate, keys: { count: 200, popularity: { kind: 'uniform' } }, phases },
+    faults,
+    variants: { none: {} },
+  };
+  return ingredients.flatMap(({ set }) => set ?? []).reduce<unknown>(withSetting, base) as ScenarioInput;
+}
+
+type Drawn = Omit<Ingredient, 'kind'>;
+
+const setting = (text: string, path: string, value: unknown): Drawn => ({ text, set: { path, value } });
+
+/** Ingredients other than faults. The traffic that `fuzz` draws is made for conflicts, and is too thin for queues. */
+const CONDITIONS: Readonly<Record<string, (draws: Draws, base: Base) => Drawn>> = {
+  load(draws, { rate }) {
+    const raised = rate * draws.pick([1.5, 2, 2.5]);
+    return setting(`${raised} requests/s`, 'traffic.rate', raised);
+  },
+  skew(draws) {
+    const exponent = draws.pick([0.9, 1.3, 1.8]);
+    return setting(`skewed keys (Zipf ${exponent})`, 'traffic.keys.popularity', { kind: 'zipf', exponent });
+  },
+  arrivals(draws) {
+    if (draws.coin(0.4)) return setting('evenly paced requests', 'traffic.arrivals', { kind: 'constant' });
+    const factor = draws.pick([3, 8]);
+    return setting(`bursts of ${factor} × the rate`, 'traffic.arrivals', { kind: 'mmpp', factor, burst: 100 });
+  },
+  sizes(draws) {
+    const percent = draws.pick([3, 10]);
+    const sizes = { kind: 'bimodal', smallBytes: '16kb', largeBytes: '4mb', largeShare: percent / 100 };
+    return setting(`${percent} % large objects`, 'traffic.sizes', sizes);
+  },
+  writes(draws) {
+    const put = draws.pick([10, 25]);
+    return setting(`${put} % writes`, 'traffic.mix', { get: 100 - put, put });
+  },
+  'hot-key'(draws, { seconds }) {
+    const percent = draws.pick([20, 40, 70]);
+    const moves = draws.coin(0.3);
+    return {
+      text: `${percent} % of requests for one ${moves ? 'changing ' : ''}key`,
+      phase: { kind: 'hot-key', at: 0, share: percent / 100, ...(moves ? { moveEvery: seconds * 200 } : {}) },
+    };
+  },
+  herd(draws) {
+    const duration = draws.pick([200, 500]);
+    return {
+      text: `a thundering herd after a pause of ${duration} ms`,
+      phase: { kind: 'thundering-herd', at: '3s', duration, within: 100 },
+    };
+  },
+  gateways(draws) {
+    const count = draws.pick([1, 6, 12]);
+    return setting(count === 1 ? 'one gateway' : `${count} gateways`, 'cluster.gateways.count', count);
+  },
+  weights(draws) {
+    const weight = draws.pick([0.3, 3]);
+    return setting(`one node of weight ${weight}`, 'cluster.data.overrides.data-1.weight', weight);
+  },
+  distance(draws) {
+    const meanMs = draws.pick([3, 15]);
+    const latency = { kind: 'lognormal', meanMs, sigma: 0.3 };
+    return setting(`${meanMs} ms between zones`, 'cluster.network.latency.cross-zone', latency);
+  },
+};
+
+/** A fault as `fuzz` draws it, but long enough to show in a figure. Only data nodes are struck: algorithms choose among those. */
+function drawFault(draws: Draws, family: Family, kind: string): Drawn | undefined {
+  const { nodes, seconds } = BASES[family];
+  const cluster = scenarioSchema.shape.cluster.parse({ data: { count: nodes, standby: 1 } });
+  const source = FAULT_SOURCES.find((each) => each.kind === kind);
+  const at = draws.whole(1, Math.floor(seconds / 3));
+  const lasts = draws.whole(1, seconds - at - 1);
+  for (let attempt = 0; attempt < 20; attempt++) {
+    const context = { draws, cluster, tolerance: new Tolerance(cluster, 'promise'), leftMs: lasts * 1_000 };
+    const [fault, next] = [source?.draw({ ...context, mayLast: false }) ?? []].flat();
+    if (fault === undefined || next !== undefined) continue;
+    const { kind: _kind, target, duration, ...fields } = fault;
+    const targets = [target].flat().map(String);
+    if (!targets.every((name) => /^(data-|role:data)/.test(name))) continue;
+    const how = Object.entries(fields).map(([field, value]) => `${field} ${value}`);
+    const when = duration === undefined ? `at ${at} s` : `from ${at} to ${at + lasts} s`;
+    return {
+      text: `${kind} (${[...targets, ...how].join(', ')}) ${when}`,
+      fault: { ...fault, at: `${at}s`, ...(duration === undefined ? {} : { duration: `${lasts}s` }) },
+    };
+  }
+  return undefined;
+}
+
+function drawKind(draws: Draws, family: Family): string {
+  const faults = draws.coin() ? BASES[family].favoured : FAULT_SOURCES.map(({ kind }) => kind);
+  return draws.take(draws.coin(0.55) ? Object.keys(CONDITIONS) : faults, 1).join();
+}
+
+/** The case with an ingredient in place of any of its kind; unchanged if the store need not survive the result. */
+function including(family: Family, ingredients: Case, added: Ingredient): Case {
+  const others = ingredients.filter(({ kind }) => kind !== added.kind);
+  const all = [...others, added].sort((a, b) => byName(a.kind, b.kind));
+  return withinTolerance(scenarioOf(family, all)) ? all : ingredients;
+}
+
+function withDrawn(draws: Draws, family: Family, ingredients: Case, kind = drawKind(draws, family)): Case {
+  const drawn = CONDITIONS[kind]?.(draws, BASES[family]) ?? drawFault(draws, family, kind);
+  return drawn === undefined ? ingredients : including(family, ingredients, { kind, ...drawn });
+}
+
+/** Up to four ingredients: more would mask each other. */
+export function drawCase(draws: Draws, family: Family): Case {
+  let ingredients: Case = [];
+  for (let left = draws.whole(2, 4); left > 0; left--) ingredients = withDrawn(draws, family, ingredients);
+  return ingredients;
+}
+
+/** A neighbour of a case: one ingredient is added, drawn again, or taken from another good case. */
+export function mutated(draws: Draws, family: Family, ingredients: Case, other: Case): Case {
+  const [borrowed] = draws.take(other, 1);
+  if (borrowed !== undefined && draws.coin(0.3)) return including(family, ingredients, borrowed);
+  return withDrawn(draws, family, ingredients, draws.coin(0.4) ? draws.take(ingredients, 1)[0]?.kind : undefined);
+}
+
+/** Equal for equal cases. */
+export function keyOf(ingredients: Case): string {
+  return ingredients.map(({ text }) => text).join('; ');
+}

@@ -1,0 +1,70 @@
+import { describe, expect, it } from 'vitest';
+import { families } from '../../experiment/scenario.ts';
+import { Draws } from '../../search/draws.ts';
+import { resolveTrial } from '../../search/fuzz-trial.ts';
+import { drawCase, scenarioOf } from './cases.ts';
+import { contestantsOf, familyOf } from './contestants.ts';
+import { duel, type Outcome, type Pair } from './duel.ts';
+
+const p99 = (value: number, availability = 1): Outcome => ({
+  figure: { label: 'p99', unit: 'ms', better: 'lower', value },
+  availability,
+  violated: [],
+});
+
+/** The kinds of ingredients that a duel finds, where a model stands for the simulator. */
+async function found(model: (has: (kind: string) => boolean, seed: number) => Pair<Outcome>) {
+  const { worst } = await duel(
+    { family: 'balancer', seed: 1, cases: 80, seeds: 3 },
+    async (ingredients, seed) => model((wanted) => ingredients.some(({ kind }) => kind === wanted), seed),
+    () => {},
+  );
+  return worst.map(({ ingredients }) => ingredients.map(({ kind }) => kind));
+}
+
+describe('the search of a duel', () => {
+  it('finds the planted weakness of each side, and nothing else', async () => {
+    const kinds = await found((has) => [
+      p99(20 * (has('skew') ? 3 : 1) * (has('gateways') ? 3 : 1)),
+      p99(has('slow-disk') ? 400 : 20),
+    ]);
+    expect(kinds).toEqual([['gateways', 'skew'], ['slow-disk']]);
+  });
+
+  it('prefers a steady loss to a large one on some seeds', async () => {
+    const [kinds] = await found((has, seed) => [p99(has('load') && seed % 2 ? 900 : has('skew') ? 40 : 20), p99(20)]);
+    expect(kinds).toEqual(['skew']);
+  });
+
+  it('gives no win to an algorithm that is fast because it fails requests', async () => {
+    expect(await found((has) => [p99(20), has('load') ? p99(2, 0.9) : p99(20)])).toEqual([[], []]);
+  });
+
+  it('does not search on the seeds that confirm', async () => {
+    expect(await found((has, seed) => [p99(has('load') && seed <= 3 ? 900 : 20), p99(20)])).toEqual([[], []]);
+  });
+
+  it.each(families)('draws valid scenarios for a %s', (family) => {
+    const draws = new Draws(1, family);
+    for (let i = 0; i < 15; i++) {
+      const input = { ...scenarioOf(family, drawCase(draws, family)), variants: { all: {} } };
+      expect(() => resolveTrial({ seed: 1, mode: 'all', input })).not.toThrow();
+    }
+  });
+});
+
+describe('the contestants of a duel', () => {
+  it('belong to the family that ships their names', () => {
+    expect(familyOf(['rendezvous', './mine.ts'])).toBe('balancer');
+    expect(familyOf(['rendezvous', '{"name":"ring"}'])).toBe('placement');
+    expect(familyOf(['power-of-two', 'hot-keys'])).toBe('rebalancer');
+  });
+
+  it.each([
+    ['all', 'accepted: one algorithm'],
+    ['randon', /^balancer: found 'randon'.*did you mean/],
+    ['./absent.ts', 'an existing file'],
+  ])('do not include %s', async (word, message) => {
+    await expect(contestantsOf('.', 'balancer', ['random', word])).rejects.toThrow(message);
+  });
+});

@@ -1,0 +1,174 @@
+import type { Family } from '../../experiment/scenario.ts';
+import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
+import type { Figure } from '../../record/schema.ts';
+import { Draws } from '../../search/draws.ts';
+import { parts, type Reducer, shrink } from '../../search/shrink.ts';
+import { type Case, drawCase, keyOf, mutated } from './cases.ts';
+
+/** What a duel needs of one trial. */
+export interface Outcome {
+  readonly figure: Figure;
+  readonly availability: number;
+  /** Ids of checks. */
+  readonly violated: readonly string[];
+}
+
+export type Pair<T> = readonly [T, T];
+
+/** Plays both contestants on a case and a seed. */
+export type Play = (ingredients: Case, seed: number) => Promise<Pair<Outcome>>;
+
+export interface DuelPlan {
+  readonly family: Family;
+  /** Of the draws. */
+  readonly seed: number;
+  /** How many cases are tried. */
+  readonly cases: number;
+  /** Seeds 1 to this confirm the findings. The search uses none of them. */
+  readonly seeds: number;
+}
+
+/** The case in which one contestant did worst against the other. */
+export interface Finding {
+  readonly ingredients: Case;
+  /** Number of ingredients before shrinking. */
+  readonly drawn: number;
+  /** On the fresh seeds, in the order of the contestants. */
+  readonly outcomes: readonly Pair<Outcome>[];
+}
+
+export interface DuelResult {
+  /** In the order of the contestants. */
+  readonly worst: Pair<Finding>;
+  /** The case without ingredients, on the fresh seeds. */
+  readonly plain: readonly Pair<Outcome>[];
+  /** Distinct cases that were tried before shrinking. */
+  readonly tried: number;
+}
+
+const SEARCH_SEEDS = [1_000_001, 1_000_002, 1_000_003];
+/** Mutations of each contestant's worst cases in one generation. */
+const OFFSPRING = 5;
+/** Share of its score that a case may lose by shrinking. */
+const SLACK = 0.25;
+/** How much less available the better contestant may be. Latencies leave failed requests out, so failing fast would win otherwise. */
+export const AVAILABILITY_SLACK = 0.005;
+
+/** Added to both values before their ratio is taken, since a figure may be 0. */
+const NEGLIGIBLE: Readonly<Record<Figure['unit'], number>> = {
+  ms: 1,
+  s: 0.1,
+  bytes: 100_000,
+  ratio: 0.01,
+  fraction: 0.01,
+  count: 1,
+  'per-second': 1,
+};
+
+const FEWER: Reducer<Case> = {
+  name: 'ingredients',
+  steps: (ingredients) => [...parts(ingredients)].map(([value, without]) => ({ change: keyOf(without), value })),
+};
+
+/**
+ * Searches for the case in which each contestant does worst against the other: half of the cases are drawn at random, the others are
+ * mutations of the worst so far. The result does not depend on the order in which trials end.
+ */
+export async function duel(plan: DuelPlan, playOnce: Play, onStage: (text: string) => void): Promise<DuelResult> {
+  const { family, cases } = plan;
+  const play = memoized(playOnce);
+  const draws = new Draws(plan.seed, 'duel');
+  const tried = new Map<string, Case>([['', []]]);
+  const add = (count: number, draw: () => Case) => {
+    const wanted = Math.min(cases, tried.size + count);
+    for (let attempt = 0; tried.size < wanted; attempt++) {
+      // A long search may have tried all likely neighbours of a case.
+      const drawn = attempt < 20 * count ? draw() : drawCase(draws, family);
+      tried.set(keyOf(drawn), drawn);
+    }
+  };
+  const rank = () => {
+    onStage(`searching, ${tried.size} of ${cases} cases`);
+    return both((loser) => leaders([...tried.values()], gapOf(play, loser)));
+  };
+  add(Math.ceil(cases / 2) - 1, () => drawCase(draws, family));
+  let leading = await rank();
+  while (tried.size < cases) {
+    for (const [first = [], second = []] of leading.map((side) => side.map(({ ingredients }) => ingredients)))
+      add(OFFSPRING, () =>
+        draws.coin(0.7) ? mutated(draws, family, first, second) : mutated(draws, family, second, first),
+      );
+    leading = await rank();
+  }
+  onStage('shrinking');
+  const found = await both((loser) => shrunk(leading[loser][0], gapOf(play, loser)));
+  onStage(`confirming on ${plan.seeds} fresh seeds`);
+  const confirm = (ingredients: Case) => Promise.all(firstSeeds(plan.seeds).map((seed) => play(ingredients, seed)));
+  const [plain, worst] = await Promise.all([
+    confirm([]),
+    both(async (loser) => ({ ...found[loser], outcomes: await confirm(found[loser].ingredients) })),
+  ]);
+  return { worst, plain, tried: tried.size };
+}
+
+export function both<T>(work: (contestant: 0 | 1) => Promise<T>): Promise<Pair<T>> {
+  return Promise.all([work(0), work(1)]);
+}
+
+/** The logarithm of how many times worse one contestant is; minus infinity where the other has not done its job. */
+type Gap = (ingredients: Case, seed: number) => Promise<number>;
+
+function gapOf(play: Play, side: 0 | 1): Gap {
+  return async (ingredients, seed) => {
+    const [one, other] = await play(ingredients, seed);
+    const [loser, winner] = side === 0 ? [one, other] : [other, one];
+    const { value, atLeast, unit, better } = winner.figure;
+    const isFit = winner.violated.length === 0 && winner.availability >= loser.availability - AVAILABILITY_SLACK;
+    if (!isFit || atLeast || value === null || loser.figure.value === null) return -Infinity;
+    const gap = Math.log((loser.figure.value + NEGLIGIBLE[unit]) / (value + NEGLIGIBLE[unit]));
+    return better === 'lower' ? gap : -gap;
+  };
+}
+
+interface Scored {
+  readonly ingredients: Case;
+  /** The smallest gap over the search's seeds, so that one lucky seed wins nothing. */
+  score: number;
+  readonly seedsLeft: number[];
+}
+
+/** The two cases with the highest score. A further seed can only lower a score, so only cases that lead get one. */
+async function leaders(cases: readonly Case[], gap: Gap): Promise<readonly Scored[]> {
+  const all = cases.map((ingredients): Scored => ({ ingredients, score: Infinity, seedsLeft: [...SEARCH_SEEDS] }));
+  for (let open = all; open.some(({ seedsLeft }) => seedsLeft.length > 0); open = all.slice(0, 2)) {
+    await Promise.all(
+      open.map(async (each) => {
+        const seed = each.seedsLeft.shift();
+        if (seed !== undefined) each.score = Math.min(each.score, await gap(each.ingredients, seed));
+      }),
+    );
+    all.sort((a, b) => b.score - a.score || a.ingredients.length - b.ingredients.length);
+  }
+  return all.slice(0, 2);
+}
+
+async function shrunk(found: Scored | undefined, gap: Gap): Promise<Omit<Finding, 'outcomes'>> {
+  const { ingredients = [], score = 0 } = found ?? {};
+  const least = score - SLACK * Math.abs(score);
+  const keepsGap = async (fewer: Case) => {
+    for (const seed of SEARCH_SEEDS) if ((await gap(fewer, seed)) < least) return false;
+    return true;
+  };
+  const { value } = await shrink(ingredients, [FEWER], keyOf, keepsGap, { budget: Infinity });
+  return { ingredients: value, drawn: ingredients.length };
+}
+
+function memoized(play: Play): Play {
+  const known = new Map<string, ReturnType<Play>>();
+  return (ingredients, seed) => {
+    const key = `${seed} ${keyOf(ingredients)}`;
+    const outcomes = known.get(key) ?? play(ingredients, seed);
+    known.set(key, outcomes);
+    return outcomes;
+  };
+}

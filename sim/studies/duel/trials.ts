@@ -1,0 +1,68 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { availableParallelism, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import { loadScenario } from '../../experiment/load.ts';
+import type { ScenarioInput } from '../../experiment/scenario.ts';
+import { type RunTrials, withTrialRunner } from '../../experiment/sweep/trial-runner.ts';
+import { isUserError, UserError } from '../../experiment/user-error.ts';
+import type { RunRecord } from '../../record/schema.ts';
+
+/** Runs all variants of a scenario on one seed, and gives their records. */
+export type RunScenario = (input: ScenarioInput, seed: number) => Promise<readonly RunRecord[]>;
+
+/** An algorithm threw, hung or broke its contract in this scenario. */
+export class ContestantFailure extends Error {
+  readonly input: ScenarioInput;
+  readonly seed: number;
+
+  constructor(message: string, input: ScenarioInput, seed: number) {
+    super(message);
+    this.input = input;
+    this.seed = seed;
+  }
+}
+
+/**
+ * Lets a search run the scenarios that it draws. Results arrive in the order of the calls, so the first failure is the same with any
+ * number of workers.
+ *
+ * @throws ContestantFailure
+ */
+export async function withScenarioRunner<T>(
+  root: string,
+  { jobs = availableParallelism() }: { readonly jobs?: number },
+  interrupt: AbortSignal,
+  search: (run: RunScenario) => Promise<T>,
+): Promise<T> {
+  const scratch = await mkdtemp(join(tmpdir(), 'evenkeel-duel-'));
+  const turns: Promise<void>[] = [];
+
+  async function play(run: RunTrials, input: ScenarioInput, seed: number, turn: number) {
+    await turns[turn - jobs - 1];
+    // Workers load a scenario from its file, since algorithms are code and can't be sent.
+    const reference = join(scratch, `${turn}.json`);
+    await writeFile(reference, JSON.stringify(input));
+    const loaded = await loadScenario(root, reference, []).catch((error: unknown) => {
+      throw isUserError(error) ? new UserError(error.message.replaceAll(`${reference}: `, '')) : error;
+    });
+    const subject = { root, reference, loaded, variants: Object.keys(input.variants), seeds: [seed] };
+    return run(subject, { runTwice: turn === 0 || seed === 1 }).catch((error: unknown) => {
+      throw isUserError(error) ? new ContestantFailure(error.message, input, seed) : error;
+    });
+  }
+
+  try {
+    return await withTrialRunner({ jobs }, interrupt, (run) =>
+      search(async (input, seed) => {
+        const records = play(run, input, seed, turns.length);
+        const turn = Promise.allSettled([turns.at(-1), records]).then(() => nextTurn());
+        turns.push(turn);
+        await turn;
+        return records;
+      }),
+    );
+  } finally {
+    await rm(scratch, { recursive: true, force: true, maxRetries: 3 });
+  }
+}

@@ -1,0 +1,110 @@
+import { sumSimple } from 'simple-statistics';
+import { groupBy } from '../../collections.ts';
+import type { RandomStream } from '../../host.ts';
+import { domainsOf, LEVELS, type Model, type Strike, YEAR_MS } from './model.ts';
+import { weightedDraw } from './statistics.ts';
+import type { StrikeSource } from './strike-source.ts';
+
+/** A combination of events that destroys a replica set, such as one rack outage and two drive failures. */
+export interface Cause {
+  readonly name: string;
+  /** The exact mean number of such losses in a year, as `Years.losses` counts them. */
+  readonly perYear: number;
+  /** The strikes of one such loss, in order of time. */
+  draw(random: RandomStream): readonly Strike[];
+}
+
+/** The replicas, by their position in the set, that one event destroys. */
+interface Part {
+  readonly source: StrikeSource;
+  readonly positions: readonly number[];
+}
+
+/** One way to divide the replicas among events, for sets that have the same rate of it. */
+interface Way {
+  readonly sets: Model['sets'];
+  readonly parts: readonly Part[];
+  readonly perYear: number;
+}
+
+/** All causes of loss that the hazards allow. */
+export function causesOf(model: Model, sources: readonly StrikeSource[]): readonly Cause[] {
+  const repairYears = model.repairMs / YEAR_MS;
+  const ways = alikeSets(model).flatMap((sets) => {
+    const [set = []] = sets;
+    const rateOf = ({ source, positions }: Part) => source.rateOf(nodesAt(set, positions));
+    return divisions(set.length, sources, (part) => rateOf(part) > 0).map((parts): Way => {
+      // Any of the events may come last, and the others fall into the repair time before it.
+      const together = parts.reduce((chance, part) => chance * rateOf(part) * repairYears, 1);
+      return { sets, parts, perYear: (sets.length * parts.length * together) / repairYears };
+    });
+  });
+  return Array.from(
+    groupBy(ways, ({ parts }) => nameOf(parts, sources)),
+    ([name, group]) => ({
+      name,
+      perYear: sumSimple(group.map(({ perYear }) => perYear)),
+      draw: (random) =>
+        strikesOf(
+          weightedDraw(group, ({ perYear }) => perYear, random),
+          model.repairMs,
+          random,
+        ),
+    }),
+  );
+}
+
+/** The sets, grouped by which of their replicas share a host, a rack or a zone. */
+function alikeSets({ nodes, sets }: Model): readonly Model['sets'][] {
+  const levels = LEVELS.slice(1, -1).map((level) => domainsOf(nodes, level));
+  const patternOf = (set: readonly number[]) => {
+    let pattern = 0;
+    for (const domainOf of levels)
+      for (const node of set)
+        pattern = pattern * set.length + set.findIndex((other) => domainOf[other] === domainOf[node]);
+    return pattern;
+  };
+  return [...groupBy(sets, patternOf).values()];
+}
+
+/** Each replica either shares an event with earlier ones, or has an event of its own. */
+function divisions(
+  replicas: number,
+  sources: readonly StrikeSource[],
+  isPossible: (part: Part) => boolean,
+): readonly (readonly Part[])[] {
+  if (replicas === 0) return [[]];
+  const last = replicas - 1;
+  const alone = sources.map((source) => ({ source, positions: [last] })).filter(isPossible);
+  return divisions(last, sources, isPossible).flatMap((parts) => [
+    ...alone.map((part) => [...parts, part]),
+    ...parts.flatMap((part) => {
+      const joined = { ...part, positions: [...part.positions, last] };
+      return isPossible(joined) ? [parts.map((other) => (other === part ? joined : other))] : [];
+    }),
+  ]);
+}
+
+function nameOf(parts: readonly Part[], sources: readonly StrikeSource[]): string {
+  return sources
+    .flatMap((source) => {
+      const { length } = parts.filter((part) => part.source === source);
+      return length === 0 ? [] : `${length > 1 ? `${length} × ` : ''}${source.hazard.name}`;
+    })
+    .join(' + ');
+}
+
+function strikesOf({ sets, parts }: Way, repairMs: number, random: RandomStream): readonly Strike[] {
+  const set = sets[random.below(sets.length)] ?? [];
+  const lossMs = random.next() * YEAR_MS;
+  const last = random.below(parts.length);
+  return parts
+    .map(({ source, positions }, i) =>
+      source.draw(i === last ? lossMs : lossMs - random.next() * repairMs, random, nodesAt(set, positions)),
+    )
+    .sort((a, b) => a.atMs - b.atMs);
+}
+
+function nodesAt(set: readonly number[], positions: readonly number[]): readonly number[] {
+  return positions.map((position) => set[position] ?? 0);
+}

@@ -1,0 +1,111 @@
+import { join } from 'node:path';
+import { mean } from 'simple-statistics';
+import { z } from 'zod';
+import type { PlacementNode } from '../../algorithms/placements/placement.ts';
+import { createPlacement } from '../../algorithms/placements/registry.ts';
+import { layOut } from '../../experiment/cluster/components.ts';
+import { withImportedCluster } from '../../experiment/cluster/expand.ts';
+import { withCustomParts } from '../../experiment/custom/load-parts.ts';
+import { scenarioSchema } from '../../experiment/scenario.ts';
+import { settingsOf } from '../../experiment/scenario-file/algorithm-list.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import type { Model } from './model.ts';
+
+/** The data nodes, and the fields of a scenario's `cluster` that give them. */
+export interface Hardware {
+  readonly fields: object;
+  readonly nodes: readonly PlacementNode[];
+  readonly warnings: readonly string[];
+}
+
+const choiceSchema = z.object({ name: z.string(), options: z.record(z.string(), z.unknown()).default({}) });
+type PlacementChoice = z.output<typeof choiceSchema> & { readonly label: string };
+
+/** A fixed time, or the bytes of a node and the rate at which each of its peers copies them. */
+export type Repair = { readonly ms: number } | { readonly bytes: number; readonly bytesPerS: number };
+
+/** One way to build the cluster: a row of the answer. */
+export interface Design {
+  readonly hardware: Hardware;
+  readonly partitions: number;
+  readonly replicas: number;
+  readonly placement: PlacementChoice;
+  readonly repair: Repair;
+  /** Of all drives at the start of the year; null if they fail at one rate at any age. */
+  readonly ageYears: number | null;
+}
+
+/** The wait before copying begins, where the repair time follows from a speed. */
+export const DETECTION_MS = 600_000;
+
+/** Placements whose option `replicas` must be the cluster's. */
+const BY_COPYSETS = ['copysets', 'tiered-replication'];
+
+const withCluster = z.object({ cluster: scenarioSchema.shape.cluster });
+
+export function uniformHardware(count: number, zones: number, racksPerZone: number): Hardware {
+  return hardwareOf({ zones: Array.from({ length: zones }, (_, i) => `z${i + 1}`), racksPerZone, data: { count } }, []);
+}
+
+export async function importedHardware(root: string, file: string, deviceClass?: string): Promise<Hardware> {
+  const wanted = { cluster: { import: { file, class: deviceClass }, replication: 1 } };
+  const { raw, warnings } = await withImportedCluster(wanted, join(root, 'durability'), root, '--cluster');
+  return hardwareOf(
+    z.object({ cluster: z.looseObject({}) }).parse(raw).cluster,
+    warnings.map(({ message }) => message),
+  );
+}
+
+function hardwareOf(fields: object, warnings: readonly string[]): Hardware {
+  const { cluster } = withCluster.parse({ cluster: fields });
+  const nodes = layOut(cluster)
+    .filter(({ role }) => role === 'data')
+    .map(({ id, weight, zone, rack }) => ({ id, weight, zone, rack, host: cluster.data.overrides[id]?.host ?? id }));
+  return { fields, nodes, warnings };
+}
+
+/** The placements of a list, as `compare --placements` reads it. */
+export function placementsIn(list: string, root: string): readonly PlacementChoice[] {
+  const [variants] = settingsOf([`placements=${list}`], root);
+  const { data } = z.record(z.string(), z.object({ placement: choiceSchema })).safeParse(variants?.value);
+  if (data === undefined) throw new UserError(`--placements: found ${list}; accepted: options as a JSON object`);
+  return Object.entries(data).map(([label, { placement }]) => ({ label, ...placement }));
+}
+
+/** The design as a scenario's `cluster`. */
+export function clusterOf({ hardware, partitions, replicas, placement: { name, options } }: Design): object {
+  const size = BY_COPYSETS.includes(name) ? { replicas: Math.max(2, replicas) } : {};
+  return {
+    ...hardware.fields,
+    partitions,
+    replication: replicas,
+    writeQuorum: Math.floor(replicas / 2) + 1,
+    placement: { name, options: { ...size, ...options } },
+  };
+}
+
+/** The distinct replica sets that the design's placement gives. @throws AlgorithmError if it refuses the nodes. */
+export async function replicaSets(design: Design, root: string): Promise<Model['sets']> {
+  const { nodes } = design.hardware;
+  const raw = await withCustomParts({ cluster: clusterOf(design) }, join(root, 'durability'), root, '--placements');
+  const { name, options } = withCluster.parse(raw).cluster.placement;
+  const placement = createPlacement(name, options, nodes);
+  const positions = new Map(nodes.map(({ id }, position) => [id, position]));
+  const sets = new Map<string, readonly number[]>();
+  for (let partition = 0; partition < design.partitions; partition++) {
+    const set = placement.replicas(partition, design.replicas).nodes.map((id) => positions.get(id) ?? 0);
+    sets.set(set.sort((a, b) => a - b).join(), set);
+  }
+  return [...sets.values()];
+}
+
+/** A node's peers copy in parallel, so a placement with few replica sets repairs slowly. */
+export function repairMsOf(repair: Repair, sets: Model['sets']): number {
+  if ('ms' in repair) return repair.ms;
+  const sharers = new Map<number, Set<number>>();
+  for (const set of sets)
+    for (const node of set)
+      for (const other of set) sharers.set(node, (sharers.get(node) ?? new Set<number>()).add(other));
+  const peers = Math.max(1, mean(Array.from(sharers.values(), ({ size }) => size - 1)));
+  return DETECTION_MS + (1_000 * repair.bytes) / (peers * repair.bytesPerS);
+}

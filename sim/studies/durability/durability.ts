@@ -1,0 +1,128 @@
+import { AlgorithmError } from '../../algorithms/algorithm.ts';
+import { DETECTION_MS, type Design, repairMsOf, replicaSets } from './designs.ts';
+import { estimateLoss } from './estimate.ts';
+import {
+  DRIVE_FAILURES_A_YEAR,
+  DRIVE_SOURCE,
+  independent,
+  OUTAGE_SOURCE,
+  outageHazards,
+  PUBLISHED_OUTAGES,
+} from './hazards.ts';
+import { BURST_MS, cautiousFit, closePairs, logHazards } from './log-fit.ts';
+import { lossScenario } from './loss-scenario.ts';
+import { countDomains, type Model } from './model.ts';
+import type { Question } from './question.ts';
+import { failuresAtAge } from './survival.ts';
+
+interface Effort {
+  readonly years: number;
+  readonly seed: number;
+}
+
+/** Answers the question for each design, and gives a scenario in which the first one loses data. */
+export async function assessDurability(
+  question: Question,
+  effort: Effort,
+  root: string,
+  onDesign: (number: number, of: number) => Promise<void>,
+) {
+  const { base, alternatives } = question;
+  await onDesign(1, alternatives.length + 1);
+  const baseSets = await replicaSets(base, root);
+  const { row, model } = assess(question, base, baseSets, effort);
+  const others = [];
+  const refused: string[] = [];
+  for (const [i, design] of alternatives.entries()) {
+    await onDesign(i + 2, alternatives.length + 1);
+    try {
+      const hasBaseSets = design.repair !== base.repair || design.ageYears !== base.ageYears;
+      const sets = hasBaseSets ? baseSets : await replicaSets(design, root);
+      others.push(assess(question, design, sets, effort).row);
+    } catch (error) {
+      // A placement that does not suit these nodes must not cost the answers for the others.
+      if (!(error instanceof AlgorithmError) || error.fault.path?.startsWith('options')) throw error;
+      refused.push(error.message);
+    }
+  }
+  return {
+    result: {
+      durability: [row, ...others] as const,
+      refused,
+      assumptions: { ...assumptionsOf(question, row.repairMs), ...effort },
+    },
+    scenario: await lossScenario(base, model, row.cause, effort.seed, root),
+  };
+}
+
+function afrOf({ afr, survival }: Question, { ageYears }: Design, bound?: 'low' | 'high'): number {
+  return ageYears === null ? afr : failuresAtAge(survival, ageYears, bound);
+}
+
+function assess(question: Question, design: Design, sets: Model['sets'], { years, seed }: Effort) {
+  const { outages, log } = question;
+  const { nodes } = design.hardware;
+  const repairMs = repairMsOf(design.repair, sets);
+  const modelAt = (bound?: 'low' | 'high'): Model => {
+    const fit = log && bound === 'high' ? cautiousFit(log, repairMs) : log;
+    const logged = log && fit ? logHazards(fit, log.unit, countDomains(nodes, log.unit), bound) : [];
+    const hazards = [
+      ...(log?.isRateReplaced ? logged.filter(({ scope }) => scope === 'cluster') : logged),
+      independent('drive failure', 'node', afrOf(question, design, bound)),
+      ...outageHazards(outages),
+    ];
+    return { nodes, sets, repairMs, hazards };
+  };
+  const estimate = (model: Model) => estimateLoss(model, years, seed);
+  // A log without a destructive outage bounds the rate from above only.
+  const isBound = log?.destructive.length === 0 && !log.isRateReplaced;
+  const model = modelAt(isBound ? 'high' : undefined);
+  const middle = estimate(model);
+  const hasUncertainRates = log !== undefined || design.ageYears !== null;
+  const [least, most] =
+    hasUncertainRates && !isBound ? [estimate(modelAt('low')), estimate(modelAt('high'))] : [middle, middle];
+  return {
+    model,
+    row: {
+      replicas: design.replicas,
+      placement: design.placement.label,
+      repairMs,
+      repairBytesPerS: 'bytesPerS' in design.repair ? design.repair.bytesPerS : null,
+      zones: countDomains(nodes, 'zone'),
+      ageYears: design.ageYears,
+      afr: afrOf(question, design),
+      replicaSets: sets.length,
+      probability: isBound ? null : middle.probability,
+      low: isBound ? null : Math.min(least.low, middle.low),
+      high: Math.max(most.high, middle.high),
+      cause: middle.cause,
+      method: middle.method,
+    },
+  };
+}
+
+function assumptionsOf(
+  { base: { hardware, partitions, repair, ageYears }, afr, survival, outages, log }: Question,
+  repairMs: number,
+) {
+  const { nodes, warnings } = hardware;
+  return {
+    cluster: {
+      nodes: nodes.length,
+      hosts: countDomains(nodes, 'host'),
+      racks: countDomains(nodes, 'rack'),
+      partitions,
+      warnings,
+    },
+    copying: 'bytes' in repair ? { bytes: repair.bytes, detectionMs: DETECTION_MS } : null,
+    survival: ageYears === null ? null : survival,
+    drives:
+      ageYears !== null || afr === 0
+        ? null
+        : { perYear: afr, source: afr === DRIVE_FAILURES_A_YEAR ? DRIVE_SOURCE : null },
+    outages: { kinds: outages, source: outages === PUBLISHED_OUTAGES ? OUTAGE_SOURCE : null },
+    log: log
+      ? { ...log, destructive: log.destructive.length, burstMs: BURST_MS, closePairs: closePairs(log, repairMs) }
+      : null,
+  };
+}

@@ -1,0 +1,106 @@
+import { describe, expect, it } from 'vitest';
+import { PermutedCopysets } from '../../algorithms/placements/shared/permuted-copysets.ts';
+import { SeededStream } from '../../simulator/kernel/random-stream.ts';
+import { uniformHardware } from './designs.ts';
+import { countLosses, estimateLoss } from './estimate.ts';
+import { independent, outageHazards } from './hazards.ts';
+import { DAY_MS, type Hazard, type Model, YEAR_MS } from './model.ts';
+import { Years } from './years.ts';
+
+function burst(perYear: number, size: number, among: number): Hazard {
+  return { name: 'burst', scope: 'cluster', unit: 'host', severities: [{ perYear, size, among }] };
+}
+
+function triplesOf(count: number): number[][] {
+  const below = (length: number) => Array.from({ length }, (_, i) => i);
+  return below(count).flatMap((c) => below(c).flatMap((b) => below(b).map((a) => [a, b, c])));
+}
+
+/** The interval holds the value, and is narrow enough for that to mean something. */
+function expectWithin(
+  { low, high }: { readonly low: number; readonly high: number },
+  value: number,
+  width: number,
+): void {
+  expect(low).toBeLessThanOrEqual(value);
+  expect(high).toBeGreaterThanOrEqual(value);
+  expect(high / low - 1).toBeLessThan(width);
+}
+
+describe('the probability of a loss', () => {
+  const [l, m] = [0.02, YEAR_MS / DAY_MS];
+
+  // The mean times to absorption of the Markov chains with failure rate l and parallel repairs at rate m.
+  it.each([
+    ['one copy', 1, 1 / l],
+    ['a pair', 2, (3 * l + m) / (2 * l * l)],
+    ['a triple', 3, (11 * l * l + 7 * l * m + 2 * m * m) / (6 * l * l * l)],
+  ])('agrees with the MTTDL of %s', (_, replicas, mttdlYears) => {
+    const { nodes } = uniformHardware(replicas, 1, 1);
+    const model = { nodes, sets: [[...nodes.keys()]], repairMs: DAY_MS, hazards: [independent('drive', 'node', l)] };
+    expectWithin(estimateLoss(model, 2_000, 1), -Math.expm1(-1 / mttdlYears), 0.02);
+  });
+
+  describe('in one power outage, as Cidon et al. published it,', () => {
+    const perOutage = (nodes: Model['nodes'], sets: Model['sets']) => {
+      const perYear = 1e-6;
+      const { low, high } = estimateLoss({ nodes, sets, repairMs: 1, hazards: [burst(perYear, 50, 5_000)] }, 500, 1);
+      return { low: low / perYear, high: high / perYear };
+    };
+
+    // The paper prints 0.15 % for the first; its formula gives 0.157 %.
+    it.each([
+      [0.00157, 1],
+      [0.0078, 5],
+    ])('is %f for copysets from %i permutations', (published, permutations) => {
+      const { nodes } = uniformHardware(5_000, 10, 1);
+      const sets = new PermutedCopysets(nodes, 3, permutations).sets.map(({ members }) => [...members]);
+      expectWithin(perOutage(nodes, sets), published, 0.04);
+    });
+
+    it('is 22.8 % for 275,000 random sets', () => {
+      const random = new SeededStream('sets', 'sets');
+      const sets = Array.from({ length: 275_000 }, () => {
+        const a = random.below(5_000);
+        return [a, (a + 1 + random.below(2_499)) % 5_000, (a + 2_500 + random.below(2_500)) % 5_000];
+      });
+      expectWithin(perOutage(uniformHardware(5_000, 1, 1).nodes, sets), 0.228, 0.08);
+    });
+  });
+
+  it('agrees with plain counting where disks, hosts, racks and bursts fail', () => {
+    const nodes = uniformHardware(12, 2, 2).nodes.map((node, i) => ({ ...node, host: `h${i % 8}` }));
+    const hazards = [
+      independent('drive', 'node', 0.15),
+      burst(1, 3, 16),
+      ...outageHazards([{ scope: 'rack', perYear: 0.2, share: 0.3 }]),
+    ];
+    const model = { nodes, sets: triplesOf(12).filter((_, i) => i % 9 === 0), repairMs: 20 * DAY_MS, hazards };
+    const { probability, method } = estimateLoss(model, 6_000, 1);
+    expect(method).toBe('importance sampling');
+    expectWithin(countLosses(new Years(model, new SeededStream('plain', 'plain')), 20_000), probability, 0.1);
+  });
+
+  it('sees a cause that destroys one set beside one that destroys all', () => {
+    const hazards = [burst(2e-6, 3, 20), ...outageHazards([{ scope: 'zone', perYear: 1e-6, share: 1 }])];
+    const estimate = estimateLoss(
+      { nodes: uniformHardware(20, 1, 1).nodes, sets: triplesOf(20), repairMs: 1, hazards },
+      300,
+      1,
+    );
+    expectWithin(estimate, 3e-6, 0.03);
+    expect(estimate.cause).toBe('burst');
+  });
+
+  it.each([
+    ['rare', 1e-4],
+    ['common', 5],
+  ])('has an interval that holds the exact value of a %s loss for 92 of 100 seeds or more', (_, perYear) => {
+    // Of 5 nodes that fail by a chance of one half, 3 or more do so half of the time.
+    const hazards = outageHazards([{ scope: 'zone', perYear, share: 0.5 }]);
+    const model = { nodes: uniformHardware(5, 1, 1).nodes, sets: triplesOf(5), repairMs: 1, hazards };
+    const exact = -Math.expm1(-perYear / 2);
+    const estimates = Array.from({ length: 100 }, (_, seed) => estimateLoss(model, 200, seed));
+    expect(estimates.filter(({ low, high }) => low <= exact && exact <= high).length).toBeGreaterThanOrEqual(92);
+  });
+});

@@ -1,0 +1,205 @@
+import { max, min, sumSimple } from 'simple-statistics';
+import { groupBy } from '../../collections.ts';
+import type { Failure } from '../../experiment/faults/failure.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { parseDuration } from '../../input/units.ts';
+import { independent } from './hazards.ts';
+import { DAY_MS, type Hazard, YEAR_MS } from './model.ts';
+import { binomialChance, poissonInterval } from './statistics.ts';
+
+const DISK_WORDS = ['disk', 'drive', 'ssd', 'hdd', 'nvme'];
+
+/** A log does not say which outages destroyed data. These rules are an assumption, which the answer states. */
+export const DESTROYS = ['no-end', '24h', ...DISK_WORDS];
+
+/** Causes that name a disk but leave its data intact. "Full disk failure" is not among them. */
+const OUT_OF_SPACE = / (full(?! (disk|drive) \p{L})|space|quota|enospc) /u;
+
+/** For Google's format without its ADD events: in Google's cluster trace of 2011, 97 of 8,957 removals were final. */
+const FINAL_REMOVALS = 97 / 8_957;
+
+/** Sizes of a burst with a smaller chance than this are left out. */
+const LEAST_CHANCE = 1e-15;
+const SMALL_SHARE = 0.1;
+
+/** Failures that begin within this time of the first are one burst. */
+export const BURST_MS = 600_000;
+
+/** What a log does not say of itself. */
+export interface LogOptions {
+  /** Rules: `all`, `no-end`, a minimum duration, or words in the cause. */
+  readonly destroys?: readonly string[];
+  /** The chance that an outage that matches a rule destroys data. */
+  readonly share?: number;
+  readonly machines?: number | undefined;
+  /** In ms. */
+  readonly period?: number;
+}
+
+export interface LogFit {
+  readonly outages: number;
+  readonly machines: number;
+  readonly periodMs: number;
+  readonly hasEnds: boolean;
+  readonly share: number;
+  /** The share is Google's, because the log shows that machines return, but not which. */
+  readonly isShareAssumed: boolean;
+  /** The outages that count as destroying data by that chance, in order of time. */
+  readonly destructive: readonly Failure[];
+  /** How many of them each rule was the first to match. */
+  readonly byRule: readonly { readonly rule: string; readonly count: number }[];
+  /** The causes of those that count only because of a default word, most frequent first. */
+  readonly guessedCauses: readonly { readonly cause: string; readonly count: number }[];
+  readonly perMachineYear: number;
+  readonly singles: number;
+  readonly bursts: readonly { readonly size: number; readonly count: number }[];
+}
+
+/** @throws UserError if the options contradict the log, or it is too short to give a rate. */
+export function fitLog(logged: readonly Failure[], options: LogOptions): LogFit {
+  const hasEnds = logged.some(({ endMs }) => endMs !== null);
+  const earlier = hasEnds
+    ? []
+    : logged.flatMap(({ earlierMs = [], ...last }) => earlierMs.map((startMs) => ({ ...last, startMs })));
+  const failures = [...logged, ...earlier];
+  const isShareAssumed = earlier.length > 0 && options.share === undefined;
+  const { share = isShareAssumed ? FINAL_REMOVALS : 1 } = options;
+  const named = new Set(failures.map(({ node }) => node)).size;
+  const starts = failures.map(({ startMs }) => startMs);
+  const spanMs = max(starts) - min(starts);
+  const { destroys = DESTROYS, machines = named, period: periodMs = spanMs } = options;
+  if (machines < named)
+    throw new UserError(`--machines: found ${machines}; accepted: at least the ${named} that the log names`);
+  if (periodMs < spanMs)
+    throw new UserError(`--period: found less than the log spans; accepted: ${Math.ceil(spanMs / DAY_MS)}d or more`);
+  if (periodMs < DAY_MS)
+    throw new UserError(
+      '--period: the log covers less than a day, which gives no rate; accepted: the time for which it was kept, such as 90d',
+    );
+  const lastMs = max(failures.map(({ startMs, endMs }) => endMs ?? startMs));
+  const ruleOf = (failure: Failure) => destroys.find((rule) => matches(rule, failure, lastMs));
+  const destructive = withoutRepeats(failures.filter((failure) => ruleOf(failure) !== undefined));
+  const byRule = groupBy(destructive, ruleOf);
+  const guessed = options.destroys ? [] : DISK_WORDS.flatMap((word) => byRule.get(word) ?? []);
+  const byCause = groupBy(guessed, ({ cause }) => cause);
+  return {
+    outages: failures.length,
+    machines,
+    periodMs,
+    hasEnds,
+    share,
+    isShareAssumed,
+    destructive,
+    byRule: destroys.map((rule) => ({ rule, count: byRule.get(rule)?.length ?? 0 })),
+    guessedCauses: Array.from(byCause, ([cause, { length }]) => ({ cause, count: length })).sort(
+      (a, b) => b.count - a.count,
+    ),
+    perMachineYear: (share * destructive.length * YEAR_MS) / (machines * periodMs),
+    ...burstsIn(destructive, BURST_MS),
+  };
+}
+
+/** An outage without an end is known to have lasted until `lastMs`, the last time in the log. */
+function matches(rule: string, { startMs, endMs, cause }: Failure, lastMs: number): boolean {
+  if (rule === 'all') return true;
+  if (rule === 'no-end') return endMs === null;
+  const leastMs = parseDuration(rule);
+  if (leastMs !== undefined) return (endMs ?? lastMs) - startMs >= leastMs;
+  const [words, wanted] = [wordsOf(cause), wordsOf(rule)];
+  return words.includes(wanted) && (!OUT_OF_SPACE.test(words) || OUT_OF_SPACE.test(wanted));
+}
+
+/** Whole words without a plural s, so that `drive` matches "2 Drives" and "drive0" but not "driver". */
+function wordsOf(text: string): string {
+  return ` ${(text.toLowerCase().match(/\p{L}+|\d+/gu) ?? [text]).join(' ')} `.replaceAll('s ', ' ');
+}
+
+/** A second line about a machine that is still down is the same failure. */
+function withoutRepeats(failures: readonly Failure[]): readonly Failure[] {
+  const downUntilMs = new Map<string, number>();
+  return [...failures]
+    .sort((a, b) => a.startMs - b.startMs)
+    .filter(({ node, startMs, endMs }) => {
+      const untilMs = downUntilMs.get(node) ?? Number.NEGATIVE_INFINITY;
+      downUntilMs.set(node, Math.max(untilMs, endMs ?? startMs, startMs + BURST_MS));
+      return startMs >= untilMs;
+    });
+}
+
+function burstsIn(failures: readonly Failure[], withinMs: number): Pick<LogFit, 'singles' | 'bursts'> {
+  let firstMs = Number.NEGATIVE_INFINITY;
+  const bursts = groupBy(failures, ({ startMs }) => {
+    if (startMs - firstMs >= withinMs) firstMs = startMs;
+    return firstMs;
+  });
+  const bySize = groupBy(bursts.values(), (burst) => new Set(burst.map(({ node }) => node)).size);
+  return {
+    singles: bySize.get(1)?.length ?? 0,
+    bursts: Array.from(bySize, ([size, { length }]) => ({ size, count: length }))
+      .filter(({ size }) => size > 1)
+      .sort((a, b) => a.size - b.size),
+  };
+}
+
+/**
+ * The log's failures in a cluster of `units` machines, each of which fails as often as a logged one. A smaller cluster is a random
+ * part of the logged machines; a larger one has more bursts of the same sizes.
+ *
+ * @param bound - Takes every count at this end of its 95 % interval.
+ */
+export function logHazards(
+  fit: LogFit,
+  unit: Hazard['unit'],
+  units: number,
+  bound?: 'low' | 'high',
+): readonly Hazard[] {
+  const perCount = YEAR_MS / (fit.machines * fit.periodMs);
+  const atBound = (count: number) => (bound === undefined ? count : poissonInterval(count)[bound]);
+  // One rare size of burst may carry the whole risk, so each has its own interval. Thinned by a small share, similar sizes act alike.
+  const groups = fit.share > SMALL_SHARE ? fit.bursts.map((burst) => [burst]) : classesOf(fit.bursts);
+  const logged = [
+    { size: 1, count: atBound(fit.singles) },
+    ...groups.flatMap((group) => {
+      const total = sumSimple(group.map(({ count }) => count));
+      const factor = atBound(total) / total;
+      return group.map(({ size, count }) => ({ size, count: factor * count }));
+    }),
+  ];
+  // Each outage of a burst destroys data by its own chance, which leaves a smaller burst.
+  const [singles, ...destructive] = Array.from({ length: logged.at(-1)?.size ?? 1 }, (_, i) => ({
+    size: i + 1,
+    count: sumSimple(logged.map(({ size, count }) => count * binomialChance(i + 1, size, fit.share))),
+  }));
+  const among = Math.max(units, fit.machines);
+  const bursts = classesOf(destructive.filter(({ count }) => count > LEAST_CHANCE)).map(
+    (group): Hazard => ({
+      name: `burst of ${[...new Set([group[0]?.size, group.at(-1)?.size])].join(' to ')}`,
+      scope: 'cluster',
+      unit,
+      severities: group.map(({ size, count }) => ({ perYear: among * count * perCount, size, among })),
+    }),
+  );
+  return [independent('independent failure', unit, (singles?.count ?? 0) * perCount), ...bursts];
+}
+
+/** Sizes 2 to 7, 8 to 31 and so on. Each class is a hazard, so that large bursts do not take the samples of small ones. */
+function classesOf(bursts: LogFit['bursts']): readonly LogFit['bursts'][] {
+  return [...groupBy(bursts, ({ size }) => Math.floor(Math.log2(2 * size) / 2)).values()];
+}
+
+/** The fit for an upper bound. If the log clusters more than the model, all failures within one repair time count as a burst. */
+export function cautiousFit(fit: LogFit, repairMs: number): LogFit {
+  return closePairs(fit, repairMs).isTooMany ? { ...fit, ...burstsIn(fit.destructive, repairMs) } : fit;
+}
+
+/** A test of the fit: pairs of machines that failed within one repair time, in the log and by the fitted rates. */
+export function closePairs({ destructive, bursts, machines, periodMs }: LogFit, repairMs: number) {
+  let seen = 0;
+  for (const [i, { node, startMs }] of destructive.entries())
+    for (let j = i + 1; (destructive[j]?.startMs ?? Number.POSITIVE_INFINITY) - startMs < repairMs; j++)
+      if (destructive[j]?.node !== node) seen++;
+  const { length } = destructive;
+  const inBursts = sumSimple(bursts.map(({ size, count }) => (count * size * (size - 1)) / 2));
+  const expected = inBursts + (length * length * (1 - 1 / machines) * repairMs) / periodMs;
+  return { seen, expected, isTooMany: poissonInterval(seen).low > expected };
+}

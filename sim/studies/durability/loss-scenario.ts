@@ -1,0 +1,65 @@
+import { SeededStream } from '../../simulator/kernel/random-stream.ts';
+import { causesOf } from './causes.ts';
+import { clusterOf, type Design, replicaSets } from './designs.ts';
+import type { Model, Strike } from './model.ts';
+import { StrikeSource } from './strike-source.ts';
+
+const FIRST_MS = 1_000;
+/** The repair time on the scenario's clock. The store waits this long before it replaces a node. */
+const REPAIR_MS = 10_000;
+/** Time for the store to notice the last crash. */
+const AFTER_MS = 6_000;
+/** The lost partition is empty with a chance of e^-12. */
+const KEYS_A_PARTITION = 12;
+const FEW_PARTITIONS = 64;
+
+/**
+ * An ordinary scenario in which the real store loses data by this cause. Filling all partitions would take minutes, so it has only
+ * the first ones, as few as the cause allows; their owners do not depend on the number of partitions.
+ */
+export async function lossScenario(
+  design: Design,
+  model: Model,
+  causeName: string,
+  seed: number,
+  root: string,
+): Promise<object> {
+  const sources = model.hazards.map((hazard) => new StrikeSource(hazard, model.nodes));
+  for (let partitions = Math.min(FEW_PARTITIONS, design.partitions); partitions <= design.partitions; partitions *= 2) {
+    const small = { ...design, partitions };
+    const cause = causesOf({ ...model, sets: await replicaSets(small, root) }, sources).find(
+      ({ name }) => name === causeName,
+    );
+    if (cause) return scenarioOf(small, model.repairMs, cause.draw(new SeededStream('loss', `loss/${seed}`)));
+  }
+  throw new RangeError(`no partition can be lost by ${causeName}`);
+}
+
+function scenarioOf(design: Design, repairMs: number, strikes: readonly Strike[]): object {
+  const startMs = strikes[0]?.atMs ?? 0;
+  const gone = new Set<number>();
+  const faults = strikes.flatMap(({ atMs, cause, nodes }) => {
+    // A fault that crashes nothing would fail the run.
+    const target = nodes.filter((node) => !gone.has(node)).map((node) => design.hardware.nodes[node]?.id);
+    for (const node of nodes) gone.add(node);
+    const at = Math.round(FIRST_MS + (REPAIR_MS * (atMs - startMs)) / repairMs);
+    return target.length === 0 ? [] : { kind: 'crash', mode: 'machine', at, target, cause };
+  });
+  return {
+    name: 'data-loss',
+    question: 'What does the store do when these failures fall within one repair time?',
+    hypothesis: `All replicas of a partition are destroyed before it is repaired. ${REPAIR_MS / 1_000} s stand for the repair time.`,
+    duration: (faults.at(-1)?.at ?? 0) + AFTER_MS,
+    faults,
+    variants: { loss: { expect: { figures: { lostPartitions: { min: 1 } } } } },
+    answeredBy: ['lostPartitions'],
+    seeds: 1,
+    traffic: {
+      rate: 100,
+      keys: { count: KEYS_A_PARTITION * design.partitions },
+      sizes: { kind: 'fixed', bytes: '4kb' },
+      mix: { get: 1 },
+    },
+    cluster: { settings: { metadata: { replaceAfterMs: REPAIR_MS } }, ...clusterOf(design) },
+  };
+}

@@ -1,0 +1,72 @@
+import { sumSimple } from 'simple-statistics';
+import { groupBy } from '../../collections.ts';
+import type { RandomStream } from '../../host.ts';
+import { domainsOf, type Hazard, type Model, type Severity, type Strike } from './model.ts';
+import { weightedDraw } from './statistics.ts';
+
+/** The nodes that are destroyed together. */
+type Unit = readonly number[];
+
+/** Draws the events of one hazard in one cluster. */
+export class StrikeSource {
+  readonly hazard: Hazard;
+  /** Events in all domains together. */
+  readonly perYear: number;
+  readonly #domainOf: readonly number[];
+  readonly #unitOf: Unit[] = [];
+  readonly #domains: readonly (readonly Unit[])[];
+
+  constructor(hazard: Hazard, nodes: Model['nodes']) {
+    this.hazard = hazard;
+    this.#domainOf = domainsOf(nodes, hazard.scope);
+    const unitNumbers = domainsOf(nodes, hazard.unit);
+    const units = [...groupBy(nodes.keys(), (node) => unitNumbers[node]).values()];
+    for (const unit of units) for (const node of unit) this.#unitOf[node] = unit;
+    this.#domains = [...groupBy(units, ([node = 0]) => this.#domainOf[node]).values()];
+    this.perYear = this.#domains.length * this.rateOf([]);
+  }
+
+  /** Events a year that destroy all these nodes at once. */
+  rateOf(victims: readonly number[]): number {
+    if (new Set(victims.map((node) => this.#domainOf[node])).size > 1) return 0;
+    const { size } = this.#unitsOf(victims);
+    return sumSimple(this.hazard.severities.map((severity) => rateFor(severity, size)));
+  }
+
+  /** An event, given that it destroys at least these nodes. */
+  draw(atMs: number, random: RandomStream, victims: readonly number[] = []): Strike {
+    const [first] = victims;
+    const domain = first === undefined ? random.below(this.#domains.length) : this.#domainOf[first];
+    const units = this.#domains[domain ?? 0] ?? [];
+    const destroyed = this.#unitsOf(victims);
+    const severity = weightedDraw(this.hazard.severities, (each) => rateFor(each, destroyed.size), random);
+    if ('share' in severity) {
+      // The gaps between destroyed units are geometric, so survivors cost no draw.
+      const meanGap = -1 / Math.log1p(-severity.share);
+      const gap = () => Math.floor(meanGap * random.exponential(1));
+      for (let at = gap(); at < units.length; at += 1 + gap()) destroyed.add(units[at] ?? []);
+    } else {
+      let outside = 0;
+      while (destroyed.size + outside < severity.size) {
+        const unit = units[random.below(severity.among - outside)];
+        if (unit === undefined) outside++;
+        else destroyed.add(unit);
+      }
+    }
+    const nodes: number[] = [];
+    for (const unit of destroyed) nodes.push(...unit);
+    return { atMs, cause: this.hazard.name, nodes };
+  }
+
+  #unitsOf(nodes: readonly number[]): Set<Unit> {
+    return new Set(nodes.map((node) => this.#unitOf[node] ?? []));
+  }
+}
+
+/** Events a year that destroy so many given units of a domain. */
+function rateFor(severity: Severity, units: number): number {
+  let rate = severity.perYear;
+  for (let i = 0; i < units; i++)
+    rate *= 'share' in severity ? severity.share : Math.max(0, severity.size - i) / (severity.among - i);
+  return rate;
+}

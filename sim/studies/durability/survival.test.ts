@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { sharedData } from '../../testdata/traffic.ts';
+import { BACKBLAZE_SURVIVAL, failuresAtAge, fitSurvival, readSurvival } from './survival.ts';
+
+/** The first model has the cumulative hazard 0.01 t², and 0.012 t² at the lower end of its survival. */
+const TABLE = `model,drive_days,failed,years_97pct,surv_5yr_lower,surv_5yr,surv_5yr_upper
+acme x1,1000000,500,${Math.sqrt(-Math.log(0.97) / 0.012)},${Math.exp(-0.3)},${Math.exp(-0.25)},${Math.exp(-0.2)}
+acme x2,100,0,0,0,1,1`;
+
+it('recovers a Weibull curve from its table', () => {
+  const curve = fitSurvival(TABLE, 'X1');
+  expect(failuresAtAge(curve, 0)).toBeCloseTo(0.01, 9);
+  expect(failuresAtAge(curve, 3)).toBeCloseTo(0.07, 9);
+  expect(failuresAtAge(curve, 3, 'high')).toBeCloseTo(0.084, 9);
+});
+
+it('does not take a model without failures for immortal', () => {
+  expect(() => fitSurvival(TABLE, 'x2')).toThrow('too few failures');
+});
+
+it('names a cell that is no number', () => {
+  expect(() => fitSurvival(TABLE.replace(',500,', ',many,'))).toThrow("failed: found 'many'");
+});
+
+it('ships the curve that Backblaze’s table gives', async (context) => {
+  const { shape, hazard } = await readSurvival('.', sharedData(context, 'backblaze-survival/survival.csv'));
+  expect(BACKBLAZE_SURVIVAL.shape).toBeCloseTo(shape, 3);
+  for (const end of ['low', 'middle', 'high'] as const)
+    expect(BACKBLAZE_SURVIVAL.hazard[end]).toBeCloseTo(hazard[end], 4);
+});

@@ -1,0 +1,132 @@
+import { resolve } from 'node:path';
+import { sumSimple } from 'simple-statistics';
+import { UserError } from '../../experiment/user-error.ts';
+import { atLine, InputError, inField } from '../../input/input-error.ts';
+import { numbersLike } from '../../input/numbers.ts';
+import { tableOf } from '../../input/table.ts';
+import { readText } from '../../input/text.ts';
+import { didYouMean } from '../../names.ts';
+
+/** A Weibull survival curve of drives. */
+export interface Survival {
+  readonly source: string;
+  /** Above 1, old drives fail more often than new ones. */
+  readonly shape: number;
+  /** The cumulative hazard (−ln survival) at five years, and at the ends of its 95 % interval. */
+  readonly hazard: { readonly middle: number; readonly low: number; readonly high: number };
+}
+
+/** What `readSurvival` gives for `results/survival.csv` of github.com/zachmayer/backblaze_analysis. */
+export const BACKBLAZE_SURVIVAL: Survival = {
+  source: 'Backblaze’s drives to 2024',
+  shape: 1.248,
+  hazard: { middle: 0.0891, low: 0.0829, high: 0.0964 },
+};
+
+const TABLE_YEARS = 5;
+/** With fewer failures, a model's age at 97 % shows the width of its interval more than the shape of its curve. */
+const FAILURES_FOR_SHAPE = 100;
+
+const COLUMNS = ['model', 'drive_days', 'failed', 'years_97pct', 'surv_5yr_lower', 'surv_5yr', 'surv_5yr_upper'];
+
+/** The mean failure rate of a drive in the year that begins at this age. */
+export function failuresAtAge({ shape, hazard }: Survival, years: number, bound?: 'low' | 'high'): number {
+  const share = (age: number) => Math.exp(shape * Math.log(age / TABLE_YEARS));
+  return hazard[bound ?? 'middle'] * (share(years + 1) - share(years));
+}
+
+/** @throws UserError if the file is no survival table, or lacks the model. */
+export async function readSurvival(root: string, file: string, model?: string): Promise<Survival> {
+  try {
+    return fitSurvival(await readText(resolve(root, file)), model);
+  } catch (error) {
+    throw error instanceof InputError ? new UserError(`--survival: ${error.about(file)}`) : error;
+  }
+}
+
+/** The curve of one model, or of all in proportion to their drive-days. */
+export function fitSurvival(text: string, model?: string): Survival {
+  const all = drivesIn(text);
+  const shape = shapeOf(all);
+  const chosen = model === undefined ? all.filter(hasCurve) : [named(all, model)];
+  const days = sumSimple(chosen.map((drive) => drive.days));
+  const hazardAt = (end: 'lower' | 'survival' | 'upper') =>
+    sumSimple(chosen.map((drive) => -Math.log(drive[end]) * drive.days)) / days;
+  return {
+    source: chosen.length > 1 ? `${chosen.length} drive models` : `${chosen[0]?.name}`,
+    shape,
+    hazard: { middle: hazardAt('survival'), low: hazardAt('upper'), high: hazardAt('lower') },
+  };
+}
+
+type Drive = ReturnType<typeof drivesIn>[number];
+
+function drivesIn(text: string) {
+  const table = tableOf(text, Object.fromEntries(COLUMNS.map((name) => [name, [name]])));
+  const missing = COLUMNS.find((name) => table?.columns[name] === undefined);
+  if (table === undefined || missing !== undefined)
+    throw new InputError(`has no column ${missing}; accepted: ${COLUMNS.join(', ')}`);
+  const parse = numbersLike(
+    COLUMNS.slice(1).flatMap((name) => table.samples(name)),
+    table.separator,
+  );
+  return table.rows.map(({ line, cell }) =>
+    atLine(line, () => {
+      const number = (name: string) => {
+        // R writes an unknown value as NA, or as nothing.
+        const value = /^(NA)?$/.test(cell(name)) ? 0 : inField(name, () => parse(cell(name)));
+        if (Number.isFinite(value) && value >= 0) return value;
+        throw new InputError(`${name}: found '${cell(name)}'; accepted: a number from 0`);
+      };
+      const [lower, survival, upper] = [number('surv_5yr_lower'), number('surv_5yr'), number('surv_5yr_upper')];
+      if (lower > 0 && (lower > survival || survival > upper || upper > 1))
+        throw new InputError(
+          `found a survival of ${survival} (${lower} to ${upper}); accepted: shares from 0 to 1, the lower first`,
+        );
+      const name = cell('model')
+        .toLowerCase()
+        .replace(/[\s\p{Cc}]+/gu, ' ');
+      return {
+        name,
+        days: number('drive_days'),
+        failed: number('failed'),
+        years97: number('years_97pct'),
+        lower,
+        survival,
+        upper,
+      };
+    }),
+  );
+}
+
+function hasCurve({ days, failed, lower, upper }: Drive): boolean {
+  return days > 0 && failed > 0 && lower > 0 && upper < 1;
+}
+
+function named(all: readonly Drive[], model: string): Drive {
+  const wanted = model.trim().toLowerCase();
+  const drive = all.find(({ name }) => ` ${name}`.endsWith(` ${wanted}`));
+  if (drive !== undefined && hasCurve(drive)) return drive;
+  const names = all.filter(hasCurve).map(({ name }) => name);
+  const hint = drive ? ', which has too few failures or survivors for a curve' : didYouMean(wanted, names);
+  throw new UserError(`--model: found '${model}'${hint}; accepted: a model of the table, such as '${names[0]}'`);
+}
+
+/**
+ * The table comes from a Cox model, so all its curves have one shape: the slope of log hazard over log age. `years_97pct` is where the
+ * lower end of a model's interval falls to 97 %, so it is paired with the lower end at five years. Ages below a year are left out: only
+ * whole years are asked for, and on a log scale the first weeks would outweigh them.
+ */
+function shapeOf(all: readonly Drive[]): number {
+  const points = all
+    .filter((drive) => hasCurve(drive) && drive.failed >= FAILURES_FOR_SHAPE && drive.years97 >= 1)
+    .map(({ years97, lower }) => ({
+      x: Math.log(years97 / TABLE_YEARS),
+      y: Math.log(Math.log(0.97) / Math.log(lower)),
+    }));
+  const shape = sumSimple(points.map(({ x, y }) => x * y)) / sumSimple(points.map(({ x }) => x * x));
+  if (shape > 0) return shape;
+  throw new InputError(
+    `gives no falling curve; accepted: at least one model with ${FAILURES_FOR_SHAPE} failures and a years_97pct of 1 or more`,
+  );
+}
