@@ -81,6 +81,7 @@ const disk = strict({
 const machine = { cpu: cpu.optional(), disk: disk.optional() };
 
 const dataNodeOverride = strict({
+  name: text.optional().describe('what its operators call it, such as osd.5; faults may use this name'),
   weight: positive.optional(),
   zone: text.optional(),
   rack: text.optional(),
@@ -102,7 +103,8 @@ const network = strict({
     zone: distributionSchema.default(latency.zone),
     'cross-zone': distributionSchema.default(latency['cross-zone']),
   }).prefault({}),
-  bandwidthPerS: byteSize.default(1.25e9).describe('of each machine, outgoing; 10 Gbit/s by default'),
+  bandwidthPerS: byteSize.default(1.25e9).describe("of each host's link, in each direction; 10 Gbit/s by default"),
+  rackUplinkPerS: byteSize.optional().describe("of each rack's uplink, in each direction; unlimited by default"),
   lossRate: fraction.default(0),
 });
 

@@ -4,13 +4,13 @@ import { z } from 'zod';
 import { isObject } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import { readText } from '../../input/text.ts';
+import type { Device } from '../../topology/device.ts';
+import { readDevices } from '../../topology/read.ts';
 import { importSchema } from '../cluster-import.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 import type { Rewritten, Warning } from '../warning.ts';
-import type { Device } from './device.ts';
 import { layOutDevices } from './layout.ts';
-import { readDevices } from './read.ts';
 import { withStandIns } from './stand-ins.ts';
 
 /**

@@ -1,5 +1,5 @@
+import type { Device } from '../../topology/device.ts';
 import type { Import } from '../cluster-import.ts';
-import type { Device } from './device.ts';
 import { machineOf } from './machines.ts';
 
 const TIB = 1024 * 1024 * 1024 * 1024;
@@ -12,9 +12,10 @@ interface Machine extends Device {
 export function layOutDevices(devices: readonly Device[], each: Import['each']) {
   const machines = each === 'disk' ? devices.map((device) => ({ ...device, disks: 1 })) : hostsOf(devices);
   const overrides = machines.map(
-    ({ weight, zone, rack, host, capacityBytes, usedBytes, disks }, i): [string, object] => [
+    ({ name, weight, zone, rack, host, capacityBytes, usedBytes, disks }, i): [string, object] => [
       `data-${i + 1}`,
       {
+        name,
         weight: rounded(weight),
         ...{ zone: zone || 'all', rack: rack || 'all', host },
         disk: {
@@ -47,6 +48,7 @@ function hostsOf(devices: readonly Device[]): Machine[] {
     const { disks, weight, capacityBytes, usedBytes } = hosts.get(place) ?? { disks: 0, weight: 0 };
     hosts.set(place, {
       ...device,
+      name: device.host,
       disks: disks + 1,
       weight: weight + device.weight,
       capacityBytes: sum(disks === 0 ? 0 : capacityBytes, device.capacityBytes),

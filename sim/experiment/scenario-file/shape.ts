@@ -1,10 +1,11 @@
 import type { Mutant } from '../../mutants/mutant.ts';
 import { customParts } from '../custom/load-parts.ts';
-import type { TrialScenario } from '../scenario.ts';
+import type { ClusterSpec, TrialScenario } from '../scenario.ts';
 
 /** All that shapes the results of a variant: cluster, traffic, faults, times, custom parts, a planted defect. Not prose, seeds, SLOs or budgets. */
 export function shapeOf(scenario: TrialScenario, defect: Mutant | undefined): object {
-  const { cluster, traffic, faults, duration, warmup, convergeWithin, outages, figures, checks } = scenario;
+  const cluster = withoutNames(scenario.cluster);
+  const { traffic, faults, duration, warmup, convergeWithin, outages, figures, checks } = scenario;
   // Without a repair time, `outages` adds nothing to the faults.
   const step =
     outages?.repairTime === undefined ? undefined : [outages.timeScale, outages.repairTime, outages.copySpeed];
@@ -13,4 +14,10 @@ export function shapeOf(scenario: TrialScenario, defect: Mutant | undefined): ob
   // Undefined fields do not change the digest.
   const custom = { figures, checks: checks.custom, formats: formats.length === 0 ? undefined : formats };
   return { cluster, traffic, faults, duration, warmup, convergeWithin, step, defect: defect?.edits, ...custom };
+}
+
+/** The names of disks are labels, which change no result. */
+function withoutNames(cluster: ClusterSpec): ClusterSpec {
+  const overrides = Object.entries(cluster.data.overrides).map(([id, { name, ...rest }]) => [id, rest] as const);
+  return { ...cluster, data: { ...cluster.data, overrides: Object.fromEntries(overrides) } };
 }

@@ -1,6 +1,6 @@
-import { atLine, InputError, inField } from '../../input/input-error.ts';
-import { numbersLike } from '../../input/numbers.ts';
-import { type Row, type Table, tableOf } from '../../input/table.ts';
+import { atLine, InputError, inField } from '../input/input-error.ts';
+import { numbersLike } from '../input/numbers.ts';
+import { type Row, type Table, tableOf } from '../input/table.ts';
 import type { Device } from './device.ts';
 
 /** Accepted titles of each column. */
@@ -37,10 +37,12 @@ export function deviceTable(text: string): Device[] {
       if (share === 0 || capacityBytes === 0) return [];
       if (row.cell('host') === '' && isNamed)
         throw new InputError('host: found nothing; accepted: a name on each line');
+      const host = place(row, 'host') || `host-${row.line - 1}`;
       return {
         ...{ weight: share, capacityBytes, usedBytes, deviceClass: row.cell('deviceClass').toLowerCase() },
         ...{ root: place(row, 'root'), zone: place(row, 'zone'), rack: place(row, 'rack') },
-        host: place(row, 'host') || `host-${row.line - 1}`,
+        host,
+        name: host,
       };
     }),
   );

@@ -1,5 +1,5 @@
 import { InputError } from '../../input/input-error.ts';
-import type { Device } from './device.ts';
+import type { Device } from '../device.ts';
 
 /** A node of a CRUSH hierarchy: a device, or a bucket that holds others. */
 export interface Bucket {
@@ -42,6 +42,7 @@ function deviceOf(device: Bucket, above: readonly Bucket[]): Device {
   const isRack = zone === undefined || RACKS.has(zone.type);
   const rack = isRack ? zone : inner.at(-1);
   return {
+    name: device.name,
     weight: device.weight ?? 0,
     root: root?.name ?? '',
     zone: isRack ? '' : zone.name,

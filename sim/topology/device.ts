@@ -1,4 +1,6 @@
 export interface Device {
+  /** What its operators call it, such as `osd.5`. */
+  readonly name: string;
   /** Its share of the data, in proportion to the others'; Ceph gives TiB. */
   readonly weight: number;
   readonly root: string;

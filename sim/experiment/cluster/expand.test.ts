@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { sharedData } from '../../testdata/traffic.ts';
 import { ROOT, smallScenario } from '../../testdata/trials.ts';
+import { readDevices } from '../../topology/read.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 import { defineScenario } from '../scenario.ts';
 import { checkTrial } from '../trial.ts';
-import { readDevices } from './read.ts';
 
 const MIB = 1_048_576;
 
@@ -71,9 +71,18 @@ describe('the disks of a cluster', () => {
   it('are read with their locations from ceph osd df tree', () => {
     const place = { root: 'default', zone: 'north', rack: 'r1', host: 'h1', deviceClass: '' };
     expect(readDevices(DF_TREE)).toEqual([
-      { ...place, weight: 2, capacityBytes: 2 * MIB, usedBytes: MIB },
-      { ...place, weight: 2, capacityBytes: 2 * MIB, usedBytes: MIB / 2 },
-      { ...place, zone: 'south', rack: 'r2', host: 'h2', weight: 5, capacityBytes: 5 * MIB, usedBytes: 0 },
+      { ...place, name: 'osd.0', weight: 2, capacityBytes: 2 * MIB, usedBytes: MIB },
+      { ...place, name: 'osd.1', weight: 2, capacityBytes: 2 * MIB, usedBytes: MIB / 2 },
+      {
+        ...place,
+        name: 'osd.2',
+        zone: 'south',
+        rack: 'r2',
+        host: 'h2',
+        weight: 5,
+        capacityBytes: 5 * MIB,
+        usedBytes: 0,
+      },
     ]);
   });
 
@@ -194,7 +203,7 @@ describe('cluster.import', () => {
     const { zones, data } = loaded.scenario.cluster;
     expect({ zones, count: data.count }).toEqual({ zones: ['north', 'south'], count: 3 });
     expect(data.overrides['data-1']).toEqual({
-      ...{ weight: 2, zone: 'north', rack: 'r1', host: 'h1' },
+      ...{ name: 'osd.0', weight: 2, zone: 'north', rack: 'r1', host: 'h1' },
       disk: { capacity: 2 * MIB, used: MIB },
     });
     expect(data.overrides['data-2']).toMatchObject({ weight: 9, host: 'h1' });

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { isObject } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
-import { messageOf } from '../user-error.ts';
 import type { Bucket } from './bucket-tree.ts';
 
 /** A node that `ceph osd tree`, `osd df` and `osd df tree` print with `-f json`. */
@@ -48,7 +47,8 @@ export function cephJson(text: string): Map<string, Bucket> {
     const json = text.slice(text.search(/^\s*[[{]/m)).replace(/```\s*$/, '');
     value = JSON.parse(json.replace(/:\s*-?nan\b/g, ':0'));
   } catch (error) {
-    throw new InputError(`is not valid JSON (${messageOf(error)}); ${ACCEPTED}`);
+    if (!(error instanceof SyntaxError)) throw error;
+    throw new InputError(`is not valid JSON (${error.message}); ${ACCEPTED}`);
   }
   const fields = isObject(value) ? value : {};
   const nodes = Array.isArray(value) ? value : fields['nodes'];
