@@ -79,7 +79,11 @@ export class CheckSet {
     this.revival = new RevivalCheck(input.blocksOn ?? (() => []));
     const { model, truth, availability, resurrection } = this;
     this.durability = new DurabilityCheck(model, truth, availability, resurrection, writeQuorum, layout);
-    this.rebalance = new RebalanceProgressCheck(input.sizesBy ?? (() => []), input.hysteresisMs ?? HYSTERESIS_MS);
+    this.rebalance = new RebalanceProgressCheck(
+      input.sizesBy ?? (() => []),
+      input.hysteresisMs ?? HYSTERESIS_MS,
+      input.targetBy,
+    );
     this.watch = new WatchCheck(input.mapWithinMs ?? MAP_WITHIN_MS);
     this.corruption = new CorruptionCheck(input.foundWithinMs ?? (() => Number.POSITIVE_INFINITY));
     this.convergence = new ConvergenceCheck(truth, input.convergeWithinMs);

@@ -7,7 +7,7 @@ import type { GatewayCounts, GatewayLimits } from './gateway.ts';
 import type { Services } from './reachability.ts';
 import type { DiskFill } from './redundancy/capacity.ts';
 import type { Leftovers } from './redundancy/leftovers.ts';
-import type { SizesBy } from './redundancy/rebalance-progress.ts';
+import type { SizesBy, TargetBy } from './redundancy/rebalance-progress.ts';
 import type { Restraint } from './redundancy/restraint.ts';
 import type { BlocksOn } from './redundancy/revival.ts';
 
@@ -30,6 +30,7 @@ export interface CheckerInput {
   readonly mapWithinMs?: number;
   /** The sizes of the partitions as a member of metadata knows them; by default unknown. */
   readonly sizesBy?: SizesBy;
+  readonly targetBy?: TargetBy;
   /** How long a partition that was moved for balance must stay. 10 s by default. */
   readonly hysteresisMs?: number;
   /** False if the rebalancer leaves replicas in one zone where a repair had to put them. */

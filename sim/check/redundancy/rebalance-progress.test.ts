@@ -4,9 +4,13 @@ import { mapOf, verdictLine } from '../../testdata/check-events.ts';
 import { RebalanceProgressCheck } from './rebalance-progress.ts';
 
 /** Four partitions of 100 bytes, one replica each; three of them on a. */
-function stage() {
+function stage(target: readonly string[] = []) {
   const sizes = [100, 100, 100, 100];
-  const check = new RebalanceProgressCheck(() => sizes, 10_000);
+  const check = new RebalanceProgressCheck(
+    () => sizes,
+    10_000,
+    () => target,
+  );
   let transfers = 0;
   const move = (
     startMs: number,
@@ -120,6 +124,16 @@ describe('I12 rebalance progress', () => {
     expect(verdict()).toBe(
       'violated: 1.1 s: moves for balance since 1 s raised the fullest node from 3.000 to 4.000 of its share',
     );
+  });
+
+  it.each([
+    ['a', /^held/],
+    ['c', /^violated/],
+  ])("excuses only a move to the placement's target, here %s", (target, expected) => {
+    const { move, map, verdict } = stage([target]);
+    move(1_000, 3, 'b', 'a');
+    map(1_100, 2, 'aaaa');
+    expect(verdict()).toMatch(expected);
   });
 
   it('expects no data on a replaced node', () => {

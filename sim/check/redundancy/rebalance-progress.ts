@@ -1,5 +1,7 @@
+import { sum } from 'simple-statistics';
 import type { ClusterMap, MapNode } from '../../algorithms/cluster-map.ts';
 import { fairShares } from '../../algorithms/rebalancers/shared/fair-shares.ts';
+import { isToTarget } from '../../algorithms/rebalancers/shared/rising-moves.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import { Check, MAX_CLOCK_DRIFT } from '../check.ts';
@@ -9,6 +11,9 @@ export type MoveEnded = Extract<StoreEvent, { kind: 'move-ended' }>;
 
 /** Bytes by partition as the planning leader counts them, with garbage that is not collected yet. */
 export type SizesBy = (leader: NodeId) => readonly number[];
+
+/** The owners that placement computes for a partition, according to a leader. */
+export type TargetBy = (leader: NodeId, partition: number) => readonly NodeId[];
 
 /** A round of moves has ended if none has been open for so long. */
 const IDLE_MS = 5_000;
@@ -24,6 +29,8 @@ interface Round {
   /** Smallest and largest size of each partition when moves were planned, started and ended. */
   readonly least: number[];
   readonly most: number[];
+  /** Its moves to the placement's target, which may fill a node. */
+  readonly exempt: MoveStarted[];
   lastMs: number;
   /** True if its effect on the balance can't be judged. */
   inconclusive: boolean;
@@ -36,12 +43,14 @@ interface Handover {
   readonly endMs: number;
 }
 
-/** I12: moves for balance do not make it worse, and none reverts a recent one. */
+/** I12: moves for balance do not make it worse unless placement asks for them, and none reverts a recent one. */
 export class RebalanceProgressCheck extends Check {
   readonly id = 'I12';
   readonly statement =
-    'Moves made for balance leave the fullest node no fuller than before, and no replica goes from A to B and back within the hysteresis.';
+    'Moves made for balance leave the fullest node no fuller than before, unless placement asks for them, ' +
+    'and no replica goes from A to B and back within the hysteresis.';
   readonly #sizesBy: SizesBy;
+  readonly #targetBy: TargetBy;
   readonly #hysteresisMs: number;
   readonly #open = new Map<number, MoveStarted>();
   /** By partition: its last move. */
@@ -50,8 +59,9 @@ export class RebalanceProgressCheck extends Check {
   #planned: { readonly atMs: number; readonly map: ClusterMap | undefined; readonly sizes: number[] } | undefined;
   #round: Round | undefined;
 
-  constructor(sizesBy: SizesBy, hysteresisMs: number) {
+  constructor(sizesBy: SizesBy, hysteresisMs: number, targetBy: TargetBy = () => []) {
     super();
+    this.#targetBy = targetBy;
     this.#sizesBy = sizesBy;
     this.#hysteresisMs = hysteresisMs;
   }
@@ -90,7 +100,16 @@ export class RebalanceProgressCheck extends Check {
       );
     } else if (forBalance) this.tally.pass();
     if (this.#map === undefined) return;
-    this.#round ??= { startMs: nowMs, before: this.#map, least: [], most: [], lastMs: nowMs, inconclusive: false };
+    this.#round ??= {
+      startMs: nowMs,
+      before: this.#map,
+      least: [],
+      most: [],
+      exempt: [],
+      lastMs: nowMs,
+      inconclusive: false,
+    };
+    if (isToTarget(move, this.#targetBy(node, partition))) this.#round.exempt.push(move);
     if (cause !== 'load' || shapeOf(this.#planned?.map ?? this.#map) !== shapeOf(this.#map))
       this.#round.inconclusive = true;
     this.#measure(this.#round, node);
@@ -132,13 +151,16 @@ export class RebalanceProgressCheck extends Check {
     this.#round = undefined;
     const map = this.#map;
     if (map === undefined || round.inconclusive) return;
-    const { startMs, lastMs, before, least, most } = round;
-    const total = most.reduce((sum, bytes) => sum + bytes, 0);
+    const { startMs, lastMs, before, least, most, exempt } = round;
+    const total = sum(most);
     if (total === 0) return;
     const [was, is] = [fullest(before, most, total), fullest(map, least, total)];
     const uncertainty = was - fullest(before, least, total) + fullest(map, most, total) - is;
     if (uncertainty > MAX_UNCERTAINTY) return;
-    if (is <= was * (1 + ALLOWANCE)) return this.tally.pass();
+    // An exempt move can raise the fullest node by at most its own size.
+    const shares = sharesOf(map);
+    const excused = sum(exempt.map(({ partition, to }) => (most[partition] ?? 0) / (shares.get(to) ?? 1)));
+    if (is <= was * (1 + ALLOWANCE) + excused / (total * map.replication)) return this.tally.pass();
     this.tally.failAt(
       { timeMs: lastMs, event: 'move-ended' },
       (at) =>

@@ -67,6 +67,7 @@ export function checkerInput(scenario: TrialScenario, running: Cluster): Checker
     foundWithinMs: detectionTime(settings.dataNode, running),
     diskOf: (id) => diskOf(running, id),
     sizesBy: (leader) => running.metadataViews.get(leader)?.partitionBytes() ?? [],
+    targetBy: (leader, partition) => running.metadataViews.get(leader)?.targets()[partition] ?? [],
     blocksOn: (id) => idsOf(running.dataNodes.get(id)?.inventory() ?? []),
     trueMs: (id, localMs) => world.node(id).drift?.trueMs(localMs) ?? localMs,
   };

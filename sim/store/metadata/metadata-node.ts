@@ -134,6 +134,14 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
     return this.#leader?.safeMode.active ? undefined : this.#planner?.hasMovesLeft(isReweighted);
   }
 
+  holdsBackMoves(): boolean {
+    return this.#planner?.holdsBackMoves() === true;
+  }
+
+  targets(): readonly (readonly NodeId[])[] {
+    return this.#planner?.targets.current() ?? [];
+  }
+
   onLeadership(leads: boolean, term: number): void {
     this.#planner?.stop();
     this.#leader = undefined;

@@ -124,6 +124,10 @@ export class Planner implements TimerHandler, ReadHandler, ProposalHandler<Comma
     );
   }
 
+  holdsBackMoves(): boolean {
+    return this.#leader.state.created && this.#rebalancing.holdsBackMoves();
+  }
+
   onApplied(_tag: number, result: CommandResult): void {
     this.#changing = false;
     if (result.kind !== 'moves') return;

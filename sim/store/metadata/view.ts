@@ -34,6 +34,10 @@ export interface MetadataView {
    * in safe mode, when too few nodes have reported for a plan.
    */
   hasMovesLeft(isReweighted: boolean): boolean | undefined;
+  /** Whether the leader holds back a move to a node below its fair share. It asks the rebalancer. */
+  holdsBackMoves(): boolean;
+  /** By partition: the owners that placement computes. Empty unless this member leads. */
+  targets(): readonly (readonly NodeId[])[];
 }
 
 /** The state of one copy of a block, according to metadata. */

@@ -80,6 +80,14 @@ export class Holdings extends Distribution {
     this.add(to, this.#sizeOf(partition));
   }
 
+  /** Whether the receiver would hold at most its fair share after this move alone. */
+  fitsShare(move: PlannedMove): boolean {
+    this.carryOut(move);
+    const reached = this.relative(move.to);
+    this.carryOut({ ...move, from: move.to, to: move.from });
+    return reached <= 1;
+  }
+
   #sizeOf(partition: number): number {
     return this.#sizes[partition] ?? 0;
   }

@@ -49,6 +49,12 @@ describe('moves that raise the fullest node', () => {
     expect(refused(even, [move(0, 'a', 'b', 'drain'), move(4, 'a', 'b', 'drain')])).toEqual([]);
   });
 
+  it.each(['load', 'join'] as const)("never include a move to the placement's target, labelled %s", (cause) => {
+    const partitions = even.partitions.map((partition) => ({ ...partition, target: ['b'] }));
+    const plan = [move(2, 'c', 'd', cause), move(0, 'a', 'b', cause)];
+    expect(refused({ ...even, partitions }, plan)).toEqual([2]);
+  });
+
   it('leave a plan that raises no node above the fullest when removed', () => {
     const owners = fc.array(fc.constantFrom(...ids), { minLength: 8, maxLength: 8 });
     const bytes = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 8, maxLength: 8 });

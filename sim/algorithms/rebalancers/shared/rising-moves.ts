@@ -1,3 +1,4 @@
+import type { NodeId } from '../../../host.ts';
 import type { PlannedMove, RebalanceView } from '../rebalancer.ts';
 import { Holdings, type Prediction, predictBalance, predictHeat } from './balance.ts';
 
@@ -9,16 +10,30 @@ const tolerance = 1e-9;
  * - all load moves, if the fullest node would get fuller;
  * - join moves that overfill their new node.
  *
- * Evacuations are never refused.
+ * Evacuations are never refused. Nor are moves to the placement's target: a placement answers for its own evenness.
  */
 export function risingMoves(view: RebalanceView, plan: readonly PlannedMove[]): ReadonlyMap<PlannedMove, string> {
+  if (plan.every((move) => followsPlacement(view, move))) return new Map();
   const forHeat = plan.filter(({ cause }) => cause === 'heat');
   const others = forHeat.length === 0 ? plan : plan.filter(({ cause }) => cause !== 'heat');
   const rising = new Map<PlannedMove, string>();
   if (others.length > 0) addFilling(view, others, predictBalance(view, others), rising);
   const heat = forHeat.length === 0 ? undefined : predictHeat(view, forHeat);
-  if (heat !== undefined && rises(heat)) for (const move of forHeat) rising.set(move, whyRising('hottest', heat));
+  if (heat !== undefined && rises(heat))
+    for (const move of forHeat) if (!followsPlacement(view, move)) rising.set(move, whyRising('hottest', heat));
   return rising;
+}
+
+/** Whether a move takes a replica from outside the owners that placement computes to one of them, whatever its cause. */
+export function isToTarget(
+  { from, to, asReader }: Pick<PlannedMove, 'from' | 'to' | 'asReader'>,
+  target: readonly NodeId[],
+): boolean {
+  return !asReader && target.includes(to) && !target.includes(from);
+}
+
+function followsPlacement(view: RebalanceView, move: PlannedMove): boolean {
+  return isToTarget(move, view.partitions[move.partition]?.target ?? []);
 }
 
 function addFilling(
@@ -30,6 +45,10 @@ function addFilling(
   if (!rises(prediction)) return;
   const holdings = new Holdings(view);
   for (const move of plan) {
+    if (followsPlacement(view, move)) {
+      holdings.carryOut(move);
+      continue;
+    }
     if (move.cause === 'load') {
       rising.set(move, whyRising('fullest', prediction));
       continue;

@@ -62,8 +62,7 @@ describe('a dry run', () => {
     expect(foreseen).toEqual(expect.arrayContaining(went));
     const rest = planned(made);
     expect(rest.before.max).toBeLessThanOrEqual(after.max);
-    // The rest of the plan would undo some of its benefit.
-    for (const { held } of rest.moves) expect(held).toMatch(/^the plan would raise/);
+    expect(rest.moves).toEqual([]);
     expect(made.map().nodes.find(({ id }) => id === 'data-5')?.membership).toBe('active');
   });
 });

@@ -6,7 +6,12 @@ import type {
   RebalanceView,
 } from '../../../algorithms/rebalancers/rebalancer.ts';
 import { createRebalancer } from '../../../algorithms/rebalancers/registry.ts';
-import { type Prediction, predictBalance, predictHeat } from '../../../algorithms/rebalancers/shared/balance.ts';
+import {
+  Holdings,
+  type Prediction,
+  predictBalance,
+  predictHeat,
+} from '../../../algorithms/rebalancers/shared/balance.ts';
 import { risingMoves } from '../../../algorithms/rebalancers/shared/rising-moves.ts';
 import type { NodeId } from '../../../host.ts';
 import type { AdminPlanned } from '../../messages/admin.ts';
@@ -166,6 +171,15 @@ export class Rebalancing {
     if (!isOffTarget && !nodes.all().some(({ description }) => isJoining(description.id))) return false;
     const { plan } = this.#plan(viewOf(this.#leader, this.#targets), reservations);
     return plan.some(({ to }) => isOffTarget || isJoining(to));
+  }
+
+  /** Whether a move is held back with its plan, though its receiver would stay within its fair share. */
+  holdsBackMoves(): boolean {
+    const view = viewOf(this.#leader, this.#targets);
+    const holdings = new Holdings(view);
+    return [...risingMoves(view, this.#rebalancer().plan(view)).keys()].some(
+      (move) => move.cause !== 'heat' && holdings.fitsShare(move),
+    );
   }
 
   /** A dry run: the moves that would start now, and their benefit. */
