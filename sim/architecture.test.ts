@@ -37,6 +37,7 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
   ['sim/algorithms', ['sim/host.ts', 'sim/names.ts']],
   ['sim/store', ['sim/collections.ts', 'sim/host.ts', 'sim/names.ts', 'sim/algorithms']],
   ['sim/simulator/kernel', []],
+  ['sim/simulator/flows', []],
   ['sim/simulator', ['sim/collections.ts', 'sim/host.ts', 'sim/names.ts', 'sim/input']],
   ['sim/live/host', ['sim/host.ts', 'sim/names.ts']],
   [
