@@ -33,4 +33,5 @@ export const FAILED_TRIALS: readonly (TrialKey & { readonly cause: string })[] =
   { seed: 70_001_306, cause: 'a draining node that was cut off left with the only copy of some blocks' },
   { seed: 70_003_635, cause: 'an extra copy for reads counted as a move back' },
   { seed: 80_003_244, cause: 'orphans were due on a node that metadata still held suspect for flapping' },
+  { seed: 372_652_527, cause: 'a partly written Raft log file cut off the entries of the file before it' },
 ];

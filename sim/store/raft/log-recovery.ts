@@ -37,6 +37,7 @@ export class LogRecovery<Command, Result> implements DiskHandler {
   #snapshotBytes = 0;
   #position = 0;
   #firstLog = 0;
+  #openSyncs = 0;
 
   constructor(host: Host, log: SingleNodeLog<Command, Result>) {
     this.#host = host;
@@ -56,7 +57,7 @@ export class LogRecovery<Command, Result> implements DiskHandler {
     else if (tag === tagSnapshot) this.#onSnapshot(result.bytes ?? new Uint8Array());
     else if (tag === tagLog) this.#onLog(result.bytes ?? new Uint8Array());
     else if (tag === tagTruncate) this.#sync();
-    else if (tag === tagSync) this.#finish();
+    else if (tag === tagSync && --this.#openSyncs === 0) this.#finish();
   }
 
   #onList(files: readonly { readonly name: string; readonly lengthBytes: number }[]): void {
@@ -160,9 +161,12 @@ export class LogRecovery<Command, Result> implements DiskHandler {
   /** The data may not have been durable. It must not vanish in the next crash after the member has acted on it. */
   #sync(): void {
     this.#state = 'syncing';
-    const file = this.#currentFile();
-    if (this.#lengths.has(file)) this.#host.disk.sync(file, this, tagSync);
-    else this.#finish();
+    const files = [this.#currentFile(), singleFiles.snapshot(this.#startRevision)].filter((file) =>
+      this.#lengths.has(file),
+    );
+    this.#openSyncs = files.length;
+    for (const file of files) this.#host.disk.sync(file, this, tagSync);
+    if (files.length === 0) this.#finish();
   }
 
   #finish(): void {

@@ -14,6 +14,7 @@ const tagInstalledSync = 5;
 const tagStartSync = 6;
 const tagRemove = 7;
 const tagBesideAppend = 8;
+const tagTermSync = 9;
 
 /**
  * A member's files. Records go to the end of one log file. A snapshot begins a new file with all records that it does not cover,
@@ -31,6 +32,8 @@ export class RaftDisk<Command, Result> implements DiskHandler {
   #fileIndex: number;
   #fileBytes: number;
   #snapshotBytes: number;
+  /** The index of the snapshot that was found at start. */
+  #startIndex = 0;
   #files: readonly LogFileAt[];
   #cutting: { readonly index: number; syncs: number } | undefined;
   #installing:
@@ -78,18 +81,17 @@ export class RaftDisk<Command, Result> implements DiskHandler {
     this.#host.disk.sync(raftFiles.log(0), this, tagStartSync);
   }
 
-  /** Cleans up after a crash: deletes an incomplete snapshot, and creates a missing log after a complete one. */
-  tidy({ snapshot, hardState, entries }: Pick<Recovered, 'snapshot' | 'hardState' | 'entries'>): void {
+  /** Cleans up after a crash: deletes an incomplete snapshot, and completes the newest log before older ones go. */
+  tidy({ snapshot, hardState, entries, isPartial }: Recovered): void {
     const index = snapshot?.index ?? 0;
+    this.#startIndex = index;
     const half = (file: LogFileAt) => file.index > index && file.name === raftFiles.snapshot(file.index);
     for (const file of this.#files) if (half(file)) this.#host.disk.remove(file.name, this, tagRemove);
     this.#files = this.#files.filter((file) => !half(file));
-    if (index <= this.#fileIndex) {
-      this.#removeBefore(index);
-    } else {
-      this.#begin(index, hardState, entries);
-      this.#host.disk.sync(raftFiles.log(index), this, tagStartSync);
-    }
+    if (index <= this.#fileIndex && !isPartial) return this.#removeBefore(index);
+    const start = Math.max(index, this.#fileIndex);
+    this.#begin(start, hardState, entries.slice(start - index));
+    this.#host.disk.sync(raftFiles.log(start), this, tagStartSync);
   }
 
   /** Whether a snapshot at `index` is due: the log exceeds the limit and the last snapshot, would get shorter, and the disk has space. */
@@ -125,10 +127,15 @@ export class RaftDisk<Command, Result> implements DiskHandler {
     this.#writeSnapshot(snapshot, tagCutSync);
   }
 
-  /** Makes a snapshot durable that replaces the log, then what comes after it. One such call or `write` at a time. */
+  /**
+   * Makes the term durable, then a snapshot that replaces the log, then what comes after it. With the snapshot but an
+   * older term, a member would acknowledge a deposed leader's entries. One such call or `write` at a time.
+   */
   install(snapshot: Snapshot, state: HardState, entries: readonly Entry[]): void {
     this.#installing = { snapshot, state, entries };
-    this.#writeSnapshot(snapshot, tagInstallSync);
+    writeState(this.#frames, { ...state, commit: 0 });
+    this.#appendFrames();
+    this.#host.disk.sync(raftFiles.log(this.#fileIndex), this, tagTermSync);
   }
 
   onDisk(tag: number, result: DiskResult): void {
@@ -143,6 +150,8 @@ export class RaftDisk<Command, Result> implements DiskHandler {
       else this.#member.onWritten();
     } else if (tag === tagCutSync) {
       this.#onCutSync();
+    } else if (tag === tagTermSync && this.#installing !== undefined) {
+      this.#writeSnapshot(this.#installing.snapshot, tagInstallSync);
     } else if (tag === tagInstallSync && this.#installing !== undefined) {
       const { snapshot, state, entries } = this.#installing;
       this.#begin(snapshot.index, state, entries);
@@ -152,7 +161,7 @@ export class RaftDisk<Command, Result> implements DiskHandler {
       this.#removeBefore(this.#fileIndex);
       this.#member.onWritten();
     } else if (tag === tagStartSync) {
-      this.#removeBefore(this.#fileIndex);
+      this.#removeBefore(this.#startIndex);
     }
   }
 
@@ -167,20 +176,40 @@ export class RaftDisk<Command, Result> implements DiskHandler {
     this.#member.onSnapshotDurable(cutting.index);
   }
 
+  /** Writes all that the log after `index` needs to be read without older ones. */
   #begin(index: number, state: HardState | undefined, entries: readonly Entry[]): void {
     const name = raftFiles.log(index);
+    if (!this.#files.some((file) => file.name === name)) {
+      this.#files = [...this.#files, { name, index }];
+      this.#fileIndex = index;
+      this.#fileBytes = 0;
+    }
     writeBootstrap(this.#frames, this.#bootstrap);
     this.#add(state, entries);
-    const bytes = this.#frames.take();
-    this.#fileIndex = index;
-    this.#fileBytes = bytes.length;
-    this.#files = [...this.#files, { name, index }];
-    this.#host.disk.append(name, bytes, bytes.length, this, tagBesideAppend);
+    this.#appendFrames();
   }
 
+  #appendFrames(): void {
+    const bytes = this.#frames.take();
+    this.#fileBytes += bytes.length;
+    this.#host.disk.append(raftFiles.log(this.#fileIndex), bytes, bytes.length, this, tagBesideAppend);
+  }
+
+  /**
+   * A crash may keep any prefix of the records. So the term precedes the entries, and a commit index follows those that
+   * it covers: otherwise the entries that they replace would count as committed. A change of membership follows the
+   * commit of the one before it.
+   */
   #add(state: HardState | undefined, entries: readonly Entry[]): void {
-    if (state !== undefined) writeState(this.#frames, state);
-    for (const entry of entries) this.#checksums.set(entry.index, writeEntry(this.#frames, entry));
+    let unwritten = state;
+    for (const entry of entries) {
+      if (unwritten !== undefined && (entry === entries[0] || entry.payload.kind === 'membership')) {
+        writeState(this.#frames, { ...unwritten, commit: Math.min(unwritten.commit, entry.index - 1) });
+        if (unwritten.commit < entry.index) unwritten = undefined;
+      }
+      this.#checksums.set(entry.index, writeEntry(this.#frames, entry));
+    }
+    if (unwritten !== undefined) writeState(this.#frames, unwritten);
   }
 
   #writeSnapshot(snapshot: Snapshot, tag: number): void {

@@ -9,9 +9,9 @@ export interface Bootstrap {
 }
 
 /**
- * The records in the frames of a member's log (`./log-frame.ts`), in write order: an entry replaces all from its index on, a state
- * replaces the one before. An entry's index is its frame's revision; the text begins with a letter for the kind, and an entry's with
- * its term.
+ * The records in the frames of a member's log (`./log-frame.ts`), in write order. An entry replaces all from its index
+ * on, unless the log already holds it. A state replaces term and vote, and never lowers the commit index. An entry's
+ * index is its frame's revision; the text begins with a letter for the kind, and an entry's with its term.
  *
  * | text | record |
  * | --- | --- |

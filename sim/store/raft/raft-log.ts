@@ -286,6 +286,7 @@ const nothing: Recovered = {
   entries: [],
   checksums: new Map(),
   fileIndex: 0,
+  isPartial: false,
   lengthBytes: 0,
   snapshotBytes: 0,
   files: [],

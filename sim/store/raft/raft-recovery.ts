@@ -16,6 +16,8 @@ export interface Recovered {
   readonly checksums: ReadonlyMap<number, number>;
   /** Index of the log file to append to. */
   readonly fileIndex: number;
+  /** A crash interrupted the start of that file, so only an older one holds some entries, the term or the vote. */
+  readonly isPartial: boolean;
   readonly lengthBytes: number;
   readonly snapshotBytes: number;
   readonly files: readonly LogFileAt[];
@@ -40,9 +42,9 @@ const tagTruncate = 4;
 const tagSync = 5;
 
 /**
- * Reads a member's files back at start: the newest complete snapshot, and every log, oldest first. A torn tail of the last log is
- * cut off, since nothing on it was acknowledged. Anything else that does not fit (a wrong checksum, a gap) is damage. A disk that
- * cannot be read at all ends the process.
+ * Reads a member's files back at start: the newest complete snapshot, and every log, oldest first. A torn tail of the
+ * last log is cut off, since nothing on it was acknowledged. Anything else that does not fit (a wrong checksum, a gap
+ * after the snapshot) is damage. A disk that cannot be read at all ends the process.
  */
 export class RaftRecovery implements DiskHandler {
   readonly #host: Host;
@@ -58,6 +60,9 @@ export class RaftRecovery implements DiskHandler {
   #hardState: HardState = { term: 0, vote: undefined, commit: 0 };
   #entries: Entry[] = [];
   readonly #checksums = new Map<number, number>();
+  /** What the current log file holds by itself. */
+  #inFile = { hasState: false, lastIndex: 0 };
+  #openSyncs = 0;
 
   constructor(host: Host, handler: RecoveryHandler) {
     this.#host = host;
@@ -74,7 +79,7 @@ export class RaftRecovery implements DiskHandler {
     else if (tag === tagSnapshot) this.#onSnapshot(result.bytes ?? new Uint8Array());
     else if (tag === tagLog) this.#onLog(result.bytes ?? new Uint8Array());
     else if (tag === tagTruncate) this.#sync();
-    else this.#finish();
+    else if (--this.#openSyncs === 0) this.#finish();
   }
 
   #onList(files: readonly FileInfo[]): void {
@@ -122,13 +127,17 @@ export class RaftRecovery implements DiskHandler {
   #readLog(): void {
     const start = this.#logs[this.#position];
     if (start === undefined || start >= (this.#snapshot?.index ?? 0)) this.#joinSnapshot();
+    // Logs before the snapshot are removed in any order, so a crash may leave gaps between them.
+    else if (start > this.#lastIndex()) this.#entries = [];
     if (start === undefined) this.#sync();
     else if (start > this.#lastIndex()) this.#damaged(`no entries between ${this.#lastIndex()} and ${start}`);
     else this.#read(raftFiles.log(start), tagLog);
   }
 
   #onLog(bytes: Uint8Array): void {
-    const file = raftFiles.log(this.#logs[this.#position] ?? 0);
+    const start = this.#logs[this.#position] ?? 0;
+    const file = raftFiles.log(start);
+    this.#inFile = { hasState: false, lastIndex: start };
     let offset = 0;
     let read = decodeFrame(bytes, offset);
     for (; read.kind === 'frame'; read = decodeFrame(bytes, offset)) {
@@ -159,13 +168,18 @@ export class RaftRecovery implements DiskHandler {
     if (record === undefined) return 'a record of an unknown kind or format';
     if (record.kind === 'bootstrap') this.#bootstrap = record.bootstrap;
     else if (this.#bootstrap === undefined) return 'no bootstrap before the first record';
-    else if (record.kind === 'state') this.#hardState = record.state;
+    else if (record.kind === 'state') this.#takeState(record.state);
     else if (!this.#take(record.entry)) return `no entries before ${index}`;
     else this.#checksums.set(index, checksum);
     return undefined;
   }
 
-  /** Makes the entry the end of the log. False if that would leave a gap. */
+  #takeState(state: HardState): void {
+    this.#hardState = { ...state, commit: Math.max(state.commit, this.#hardState.commit) };
+    this.#inFile.hasState = true;
+  }
+
+  /** Makes a new entry the end of the log. False if that would leave a gap. */
   #take(entry: Entry): boolean {
     const first = this.#entries[0]?.index ?? entry.index;
     const known = this.#entries.length;
@@ -175,6 +189,9 @@ export class RaftRecovery implements DiskHandler {
       if (entry.index > start + 1) return false;
     }
     if (place < 0 || place > known) return false;
+    if (entry.index <= this.#inFile.lastIndex + 1) this.#inFile.lastIndex = entry.index;
+    // A new file repeats the entries after its snapshot, and a crash may have left only the first of those copies.
+    if (this.#entries[place]?.term === entry.term) return true;
     this.#entries.length = place;
     this.#entries.push(entry);
     return true;
@@ -192,9 +209,11 @@ export class RaftRecovery implements DiskHandler {
   /** The data may not have been durable. It must not vanish in the next crash after the member has acted on it. */
   #sync(): void {
     this.#step = 'sync';
-    const last = this.#logs.at(-1);
-    if (last === undefined) this.#finish();
-    else this.#host.disk.sync(raftFiles.log(last), this, tagSync);
+    const files = this.#logs.slice(-1).map((start) => raftFiles.log(start));
+    if (this.#snapshot !== undefined) files.push(raftFiles.snapshot(this.#snapshot.index));
+    this.#openSyncs = files.length;
+    for (const file of files) this.#host.disk.sync(file, this, tagSync);
+    if (files.length === 0) this.#finish();
   }
 
   #finish(): void {
@@ -216,6 +235,7 @@ export class RaftRecovery implements DiskHandler {
       entries: this.#entries,
       checksums: this.#checksums,
       fileIndex,
+      isPartial: this.#logs.length > 1 && (!this.#inFile.hasState || this.#inFile.lastIndex < this.#lastIndex()),
       lengthBytes: this.#lengths.get(raftFiles.log(fileIndex)) ?? 0,
       snapshotBytes: this.#snapshotBytes,
       files: this.#files(),

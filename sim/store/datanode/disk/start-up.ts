@@ -181,9 +181,10 @@ export class StartUp implements DiskHandler, SegmentVisitor {
   /** What survived a crash may still be only in memory: until it is synced, it must not be taken for stored. */
   #sync(log: BlockLog): void {
     for (const segment of log.segments.slice(0, -1)) segment.state = 'sealed';
-    const unsynced = log.segments.slice(-UNSYNCED_SEGMENTS);
+    const unsynced = log.segments.slice(-UNSYNCED_SEGMENTS).map(({ file }) => file);
+    if (this.#files.some(({ name }) => name === IDENTITY_FILE)) unsynced.push(IDENTITY_FILE);
     this.#syncsOpen = unsynced.length;
-    for (const segment of unsynced) this.#host.disk.sync(segment.file, this, SYNCED);
+    for (const file of unsynced) this.#host.disk.sync(file, this, SYNCED);
     if (unsynced.length === 0) this.#opened();
   }
 
