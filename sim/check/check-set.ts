@@ -14,6 +14,7 @@ import { ConservationCheck } from './conservation.ts';
 import { AvailabilityCheck } from './consistency/availability.ts';
 import { DurabilityCheck } from './consistency/durability.ts';
 import { KeyModel } from './consistency/key-model.ts';
+import { LastCopyCheck } from './consistency/last-copy.ts';
 import { ResurrectionCheck } from './consistency/resurrection.ts';
 import { FaultsFiredCheck } from './faults-fired.ts';
 import { GatewayCheck } from './gateway.ts';
@@ -58,6 +59,7 @@ export class CheckSet {
   readonly restraint: RestraintCheck;
   readonly rebalance: RebalanceProgressCheck;
   readonly revival: RevivalCheck;
+  readonly lastCopy: LastCopyCheck;
   readonly lease: LeaseCheck;
   readonly watch: WatchCheck;
   readonly corruption: CorruptionCheck;
@@ -68,7 +70,7 @@ export class CheckSet {
   readonly operations: OperationChecks;
 
   constructor(input: CheckerInput) {
-    const { writeQuorum } = input;
+    const { writeQuorum, blocksOn = () => [] } = input;
     const layout = new BlockLayout(input.partitionOf, input.blockBytes);
     this.model = new KeyModel(input.mostKeys ?? MAX_KEYS);
     this.stored = new PartitionBytes(layout);
@@ -76,7 +78,8 @@ export class CheckSet {
     this.needlessCopies = new NeedlessCopiesCheck(this.stored, input.placementDisruption, input.followsPlacement);
     this.restraint = new RestraintCheck(input.restraint);
     this.gateway = new GatewayCheck(input.limits ?? {});
-    this.revival = new RevivalCheck(input.blocksOn ?? (() => []));
+    this.revival = new RevivalCheck(blocksOn);
+    this.lastCopy = new LastCopyCheck(blocksOn);
     const { model, truth, availability, resurrection } = this;
     this.durability = new DurabilityCheck(model, truth, availability, resurrection, writeQuorum, layout);
     this.rebalance = new RebalanceProgressCheck(
@@ -118,6 +121,7 @@ export class CheckSet {
       this.zones,
       this.leftovers,
       this.availability,
+      this.lastCopy,
       this.needlessCopies,
       this.restraint,
       this.capacity,

@@ -19,6 +19,7 @@ describe('Checker', () => {
       'I8-zones',
       'I8-leftovers',
       'I8-answers',
+      'I8-last-copy',
       'I9',
       'I9-restraint',
       'I10',

@@ -48,6 +48,7 @@ export class Checker {
         if (event.op === 'write' && event.ok) checks.lease.onWritten(nodeId, nowMs);
         return;
       case 'attempt':
+        if (event.afterMiss) checks.lastCopy.onContinued();
         return checks.gateway.onAttempt(nodeId, event, nowMs);
       case 'operation':
         return checks.operations.onOperation(event, nodeId, nowMs);
@@ -101,6 +102,8 @@ export class Checker {
       case 'move-ended':
         checks.needlessCopies.onEnded(event);
         return checks.rebalance.onEnded(event, nodeId, nowMs);
+      case 'read-missed':
+        return checks.lastCopy.onMissed(nodeId, event, this.#map, nowMs);
       case 'corruption':
         return checks.corruption.onFound(nodeId, nowMs);
       case 'scrub-pass':

@@ -47,7 +47,7 @@ export class GatewayCheck extends Check {
   #newest: ClusterMap | undefined;
   readonly #attempts = new Map<
     NodeId,
-    { first: number; retries: number; processes: number; sinceMs: number; untilMs: number }
+    { first: number; retries: number; afterMiss: number; processes: number; sinceMs: number; untilMs: number }
   >();
   /** The most owners that a partition ever had. */
   #owners = 0;
@@ -65,7 +65,8 @@ export class GatewayCheck extends Check {
     this.#closeCounts(gateways);
     const { retries: budget } = this.#limits;
     if (budget === undefined) return;
-    for (const [node, { first, retries, processes, sinceMs, untilMs }] of this.#attempts) {
+    for (const [node, { first, retries: all, afterMiss, processes, sinceMs, untilMs }] of this.#attempts) {
+      const retries = all - afterMiss;
       // The budget accumulates up to the burst; without one, a single retry can still accumulate.
       const bursts = processes + Math.floor((untilMs - sinceMs) / (budget.everyMs ?? Number.POSITIVE_INFINITY));
       const most = Math.floor(budget.ratio * first + bursts * Math.max(1, budget.burst));
@@ -92,12 +93,13 @@ export class GatewayCheck extends Check {
   onAttempt(gateway: NodeId, event: Attempt, nowMs: number): void {
     let attempts = this.#attempts.get(gateway);
     if (attempts === undefined) {
-      attempts = { first: 0, retries: 0, processes: 1, sinceMs: nowMs, untilMs: nowMs };
+      attempts = { first: 0, retries: 0, afterMiss: 0, processes: 1, sinceMs: nowMs, untilMs: nowMs };
       this.#attempts.set(gateway, attempts);
     }
     attempts.untilMs = nowMs;
     if (event.retry) attempts.retries++;
     else attempts.first++;
+    if (event.afterMiss) attempts.afterMiss++;
     if (this.#newest === undefined) return;
     const { backend, partition } = event;
     if (holds(this.#newest, partition, backend) || this.#heldLately(gateway, event, nowMs)) return this.tally.pass();

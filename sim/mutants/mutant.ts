@@ -26,6 +26,8 @@ export type FocusName =
   | 'power-cuts'
   | 'failing-syncs'
   | 'snapshots'
+  | 'torn-snapshots'
+  | 'last-copies'
   | 'forgotten-deletes'
   | 'listings'
   | 'compaction'

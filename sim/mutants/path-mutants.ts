@@ -36,6 +36,20 @@ export const PATH_MUTANTS: readonly Mutant[] = [
     focus: 'lone-replicas',
   },
   {
+    id: 'gateway-misses-last-copy',
+    description: 'after a replica that lacks the block, a read goes on only if the retry budget allows it',
+    edits: [
+      {
+        file: 'sim/store/gateway/read-proxy.ts',
+        find: 'if (this.#replicasBut(this.#tried).length > 0)',
+        replace: 'if (this.#replicasBut(this.#tried).length > 0 && this.#gateway.budget.spend())',
+      },
+    ],
+    expects: ['I8-last-copy'],
+    because: 'reads fail while a healthy replica holds the block',
+    focus: 'last-copies',
+  },
+  {
     id: 'gateway-retries-without-end',
     description: 'the retry budget never runs out',
     edits: [

@@ -17,6 +17,20 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
     focus: 'elections',
   },
   {
+    id: 'raft-recovery-cuts-log',
+    description: 'recovery ends the log at an entry that it reads a second time',
+    edits: [
+      {
+        file: 'sim/store/raft/raft-recovery.ts',
+        find: 'if (this.#entries[place]?.term === entry.term) return true;',
+        replace: '',
+      },
+    ],
+    expects: [...LOSS, 'I4', 'I5', 'I7', 'exception'],
+    because: 'a new log file that was written in part hides acknowledged entries of the file before it',
+    focus: 'torn-snapshots',
+  },
+  {
     id: 'raft-leads-alone',
     description:
       'a leader needs no quorum: it commits, answers and stays leader while it is cut off, like a primary with asynchronous replicas',

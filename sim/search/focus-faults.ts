@@ -21,6 +21,12 @@ export const POWER_CUT: FaultSource = {
   },
 };
 
+/** All metadata nodes lose power for a moment. */
+export const FLICKERING_POWER: FaultSource = {
+  kind: 'crash',
+  draw: ({ draws }) => ({ kind: 'crash', target: 'role:metadata', duration: draws.whole(5, 20), mode: 'machine' }),
+};
+
 /** Data nodes restart and recover from their disks. */
 export const RESTARTED_NODES: FaultSource = {
   kind: 'crash',

@@ -5,6 +5,7 @@ import { NUDGED_WEIGHT } from './fault-sources.ts';
 import {
   CUT_OFF,
   FAILING_SYNCS,
+  FLICKERING_POWER,
   HUNG_LEADER,
   kinds,
   LOST_ALONE,
@@ -165,6 +166,29 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
       const cut = withSettings(small, 'metadata', { snapshotBytes: 1_024 });
       const mix = { get: 2, put: 2, putIfAbsent: 3, putIfMatch: 2, delete: 3, list: 1, head: 1 };
       return withTraffic(withMix(cut, mix), { rate: 120, keys: { count: 4 } });
+    },
+  },
+  'torn-snapshots': {
+    about: 'metadata loses power again and again while slow disks write its frequent snapshots',
+    faults: [FLICKERING_POWER],
+    shape: (input) => {
+      const slow = withCluster(threeMembers(input), { metadata: { count: 3, disk: { sync: 20 } } });
+      const cut = withSettings(slow, 'metadata', {
+        snapshotBytes: 1_024,
+        tokenRevisions: 16,
+        listHistory: { versions: 0 },
+        garbageGraceMs: 500,
+        raft: { tickMs: 30 },
+      });
+      return withTraffic(cut, { rate: 200, keys: { count: 3 }, mix: { putIfAbsent: 1 } });
+    },
+  },
+  'last-copies': {
+    about: 'reads from nodes that have lost their disks, with a small retry budget',
+    faults: [LOST_DISK],
+    shape: (input) => {
+      const replicated = withCluster(quick(input), { replication: 3, writeQuorum: 3 });
+      return withMix(withSettings(replicated, 'gateway', { retryBudget: { ratio: 0, burst: 1 } }), { get: 10, put: 1 });
     },
   },
   'forgotten-deletes': {

@@ -65,6 +65,18 @@ export type StoreEvent =
       readonly outcome: 'ok' | 'failed' | 'timeout' | 'cancelled';
       readonly latencyMs: number;
       readonly retry: boolean;
+      /** The replica before it lacked the block, so this retry is outside the retry budget. */
+      readonly afterMiss?: boolean;
+    }
+  /** A gateway gave up a read right after a replica lacked the block. */
+  | {
+      readonly kind: 'read-missed';
+      readonly id: string;
+      readonly partition: number;
+      /** Of the map by which it was routed. */
+      readonly epoch: number;
+      /** The replicas that it asked, or whose circuit is open. */
+      readonly ruledOut: readonly NodeId[];
     }
   /** Metadata installed a new epoch. With `inherited`, a new leader found this map. */
   | { readonly kind: 'epoch'; readonly map: ClusterMap; readonly why: string; readonly inherited?: Inherited }

@@ -1,3 +1,5 @@
+import type { NodeId } from '../host.ts';
+
 /** The nouns that all components share. Plain data: they travel in messages and stand in logs. */
 
 /** A stored unit. Its content never changes: a new version of an object has blocks with new ids. */
@@ -19,6 +21,8 @@ export interface ObjectVersion {
   readonly sizeBytes: number;
   readonly blocks: readonly BlockRef[];
   readonly attributes?: Attributes | undefined;
+  /** Only in the answer to a lookup: by block id, the holders that are known to lack the block. */
+  readonly lackedBy?: Readonly<Record<string, readonly NodeId[]>>;
 }
 
 /** What an application keeps with a version, such as its content type. The store does not interpret it. */

@@ -52,8 +52,7 @@ export function checkerInput(scenario: TrialScenario, running: Cluster): Checker
         ofClient.maxAttempts.parse(settings.client['maxAttempts']) +
         ((settings.client['hedge'] ?? client.hedge) === undefined ? 0 : 1),
       retries: retryLimits(ofGateway.retryBudget.parse(gateway['retryBudget']), fastestRate(faults)),
-      gatewayAttempts: (owners) =>
-        mostAttempts('gateway.put', { maxAttempts: ofGateway.maxAttempts.parse(gateway['maxAttempts']) }, owners),
+      gatewayAttempts: mostAttempts,
     },
     mapWithinMs: pollMs + MAP_SLACK_MS,
     ...(typeof holdMs === 'number' ? { hysteresisMs: holdMs } : {}),

@@ -95,7 +95,8 @@ export class GetOperation extends BlockwiseOperation implements MetadataHandler,
   protected callFor(block: BlockRef, position: number): BlockFetch {
     const { client, key, deadlineMs } = this;
     const range = this.#ranges[position];
-    const request = { kind: 'gateway.get', key, block, range, epoch: client.epoch } as const;
+    const lackedBy = this.#version?.lackedBy?.[block.id];
+    const request = { kind: 'gateway.get', key, block, range, lackedBy, epoch: client.epoch } as const;
     return client.hedging === undefined
       ? new BlockCall(client, request, deadlineMs, this, position)
       : new HedgedCall(client, client.hedging, request, deadlineMs, this, position);

@@ -6,21 +6,13 @@ import { mostAttempts } from './attempt-limit.ts';
 const block = testBlock();
 
 describe('the most attempts a request may take', () => {
-  it.each([
-    [3, 3, 6],
-    [2, 3, 4],
-    [9, 3, 6],
-  ])('a read with at most %i attempts among %i replicas: %i', (maxAttempts, replicas, most) => {
-    expect(mostAttempts('gateway.get', { maxAttempts }, replicas)).toBe(most);
-  });
-
   it('is reached by a read that finds nothing by an old map nor by the new one', () => {
     const rig = new Rig({ gateway: { retryBudget: { ratio: 1, burst: 100 } } });
     rig.changeMap({});
     for (const node of rig.data) node.epoch = 2;
     expect(rig.ask(getRequest(block))).toMatchObject({
       error: 'absent',
-      attempts: mostAttempts('gateway.get', { maxAttempts: 3 }, 3),
+      attempts: mostAttempts(3),
     });
   });
 
@@ -34,7 +26,7 @@ describe('the most attempts a request may take', () => {
     for (const node of rig.data) node.script = () => node.refusal('stale-epoch');
     rig.metadata.announce('gateway-1');
     rig.run(2_000);
-    expect(answer.reply).toMatchObject({ attempts: mostAttempts('gateway.put', { maxAttempts: 3 }, 3) });
+    expect(answer.reply).toMatchObject({ attempts: mostAttempts(3) });
   });
 
   it('is never passed, whatever the data nodes answer', () => {
@@ -58,8 +50,9 @@ describe('the most attempts a request may take', () => {
           };
         }
         rig.ask(isRead ? getRequest(block) : putRequest(block));
-        const most = mostAttempts(isRead ? 'gateway.get' : 'gateway.put', { maxAttempts }, 3);
-        expect(rig.tried().length).toBeLessThanOrEqual(most);
+        expect(rig.tried().length).toBeLessThanOrEqual(mostAttempts(3));
+        const failures = script.slice(left.length).filter((answer) => answer !== 'absent');
+        if (isRead) expect(failures.length).toBeLessThanOrEqual(maxAttempts);
       }),
       { seed: 1, numRuns: 60 },
     );

@@ -12,6 +12,8 @@ export interface AttemptPurpose {
   readonly sentMs: number;
   /** Whether those repeat earlier ones. */
   readonly isRetry: boolean;
+  /** Whether the replica before lacked the block. */
+  readonly afterMiss?: boolean;
 }
 
 /** Counts the attempts of reads and writes at data nodes: for limits, metrics, the retry budget, health and the trace. */
@@ -37,7 +39,7 @@ export class Attempts {
 
   /** Called once for each attempt that was sent. Returns how long it took, in ms. */
   ended(backend: PooledBackend, purpose: AttemptPurpose, outcome: AttemptOutcome, verdict: Verdict): number {
-    const { op, partition, sentMs, isRetry } = purpose;
+    const { op, partition, sentMs, isRetry, afterMiss = false } = purpose;
     const { host, metrics, budget, guard, reporter } = this.#gateway;
     backend.inFlight -= 1;
     metrics.attempts += 1;
@@ -51,7 +53,15 @@ export class Attempts {
     const latencyMs = host.clock.nowMs() - sentMs;
     guard.ended(backend, verdict, sentMs);
     reporter.attemptEnded(backend, op, outcome, verdict, latencyMs);
-    const event: StoreEvent = { kind: 'attempt', backend: backend.id, partition, outcome, latencyMs, retry: isRetry };
+    const event: StoreEvent = {
+      kind: 'attempt',
+      backend: backend.id,
+      partition,
+      outcome,
+      latencyMs,
+      retry: isRetry,
+      afterMiss,
+    };
     host.trace.emit(event);
     return latencyMs;
   }

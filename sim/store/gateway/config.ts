@@ -48,7 +48,11 @@ export const gatewayConfigSchema = z.strictObject({
     .describe(
       'silence after which a data node counts as timed out, even if the caller gave up before attemptTimeoutMs or writeTimeoutMs',
     ),
-  maxAttempts: z.int().min(1).default(3).describe('attempts at a read, the first included'),
+  maxAttempts: z
+    .int()
+    .min(1)
+    .default(3)
+    .describe('attempts at a read, the first included; a replica that lacks the block does not count'),
   retryBudget: retryBudgetSchema(0.2).describe('limits retries to data nodes'),
   // No pause by default: the retry goes to another replica, which has not failed.
   retryBackoff: z

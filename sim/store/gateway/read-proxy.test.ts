@@ -47,7 +47,23 @@ describe('a read through the gateway', () => {
     const corrupt = rigWith([]);
     corrupt.node(2).script = () => corrupt.node(2).refusal('corrupt');
     expect(errorOf(corrupt)).toBe('bad-gateway');
-    expect(errorOf(rigWith([], { gateway: { maxAttempts: 2 } }))).toBe('bad-gateway');
+  });
+
+  it.each([{ retryBudget: { ratio: 0, burst: 0 } }, { maxAttempts: 1 }, { backendLimits: { maxRetries: 0 } }])(
+    'finds the last copy in spite of %j',
+    (gateway) => {
+      const rig = rigWith([3], { gateway });
+      for (let i = 0; i < 30; i++) expect(rig.ask(ask)).toMatchObject({ served: 'data-3' });
+      expect(rig.tried().length).toBeGreaterThan(30);
+    },
+  );
+
+  it('asks replicas that are known to lack the block last', () => {
+    const rig = rigWith([3]);
+    const lackedBy = (...nodes: string[]) => ({ ...ask, lackedBy: nodes });
+    for (let i = 0; i < 30; i++) rig.ask(lackedBy('data-1', 'data-2'));
+    expect(rig.tried()).toEqual(Array(30).fill('data-3'));
+    expect(rig.ask(lackedBy('data-3'))).toMatchObject({ served: 'data-3', attempts: 3 });
   });
 
   it('asks replicas that are suspect when those that are up have nothing', () => {

@@ -1,6 +1,7 @@
 import type { AttemptOutcome, Backend, PickRequest } from '../../algorithms/balancers/balancer.ts';
 import { hashKey } from '../../algorithms/hashes/hash.ts';
 import type { AbortHandler, CallFailure, CallHandler, CallId, Message, TimerHandler, TimerId } from '../../host.ts';
+import type { StoreEvent } from '../events.ts';
 import { type DataRequest, isDataReply, type NodeLoad } from '../messages/block.ts';
 import type { GatewayError, GatewayRequest } from '../messages/gateway.ts';
 import type { AttemptPurpose } from './attempts.ts';
@@ -18,11 +19,17 @@ type GetRequest = Extract<GatewayRequest, { kind: 'gateway.get' }>;
 
 const NONE: readonly PooledBackend[] = [];
 
+/** The errors that neither time nor load explains. */
+const MISS_ERRORS: readonly GatewayError[] = ['absent', 'bad-gateway', 'unavailable'];
+
+const isClosed = ({ exclusions }: PooledBackend): boolean => (exclusions & CIRCUIT_OPEN) === 0;
+
 /**
- * A read on its way: one data node at a time, and the next one if that fails, while budget, deadline and untried replicas last. A
- * block never changes, so any replica's verified copy is the right answer, and a retry does no harm.
+ * A read on its way: one data node at a time, and the next one if that fails, while budget, deadline and untried
+ * replicas last. A block never changes, so any replica's verified copy is the right answer, and a retry does no harm.
  *
- * "Absent" must be the answer of every replica, by a map that is not known to be outdated.
+ * A replica that lacks the block is no sign of overload, so only the deadline limits the attempt after it. "Absent"
+ * must be the answer of every replica, by a map that is not known to be outdated.
  */
 export class ReadProxy
   implements CallHandler, AbortHandler, MapAwaiter, TimerHandler, QueuedRequest, PickRequest, AttemptPurpose
@@ -30,6 +37,7 @@ export class ReadProxy
   readonly key: string;
   readonly keyHash: number;
   sentMs = 0;
+  afterMiss = false;
   readonly #gateway: Gateway;
   readonly #context: RequestContext;
   readonly #request: GetRequest;
@@ -44,10 +52,10 @@ export class ReadProxy
   /** When the first attempt was sent. */
   #startedMs = 0;
   #attempts = 0;
-  #mostAttempts: number;
+  /** Attempts that failed for another reason than a missing block. */
+  #failures = 0;
   /** The deadline left the open attempt its full timeout, so a timeout counts against the node. */
   #fullTime = true;
-  #absentOnly = true;
   /** The epoch of the map that gave the current route. */
   #routeEpoch: number;
   /** The newest epoch in any answer. */
@@ -57,7 +65,6 @@ export class ReadProxy
     this.#gateway = gateway;
     this.#context = context;
     this.#request = request;
-    this.#mostAttempts = gateway.config.maxAttempts;
     this.#routeEpoch = gateway.epoch;
     this.key = request.key;
     this.keyHash = hashKey(request.key);
@@ -143,9 +150,7 @@ export class ReadProxy
     this.#state = 'picking';
     this.#routeEpoch = this.#gateway.epoch;
     this.#tried = undefined;
-    this.#mostAttempts = this.#attempts + this.#gateway.config.maxAttempts;
-    if (this.#gateway.budget.spend()) this.#begin();
-    else this.#refuse('unavailable');
+    this.#begin();
   }
 
   onNoMap(): void {
@@ -190,7 +195,7 @@ export class ReadProxy
     }
     const why = this.#whyNoneEligible();
     const queueTimeoutMs = this.#gateway.config.backendLimits?.queueTimeoutMs ?? 0;
-    if (why === 'overloaded' && queueTimeoutMs > 0 && this.#tried === undefined)
+    if (why === 'overloaded' && queueTimeoutMs > 0 && this.#failures === 0)
       this.#queue(Math.max(0, Math.min(queueTimeoutMs, this.#remainingMs(nowMs))));
     else this.#refuse(why);
   }
@@ -199,7 +204,7 @@ export class ReadProxy
   #queue(timeoutMs: number): void {
     const { guard, host } = this.#gateway;
     this.#state = 'queued';
-    this.#queuedFor = this.#route().replicas;
+    this.#queuedFor = this.#replicasBut(this.#leftOut());
     guard.queue.join(this, this.#queuedFor);
     this.#timer = host.timers.after(timeoutMs, this, 0);
   }
@@ -212,7 +217,16 @@ export class ReadProxy
 
   /** The list is reused, and valid only until the next call. */
   #eligible(nowMs: number): readonly PooledBackend[] {
-    return this.#gateway.guard.selection.eligible(this.#route(), this.#tried, nowMs);
+    const followsFailure = this.#failures > 0 && !this.afterMiss;
+    return this.#gateway.guard.selection.eligible(this.#route(), this.#leftOut(), nowMs, followsFailure);
+  }
+
+  /** The replicas that were tried, and those known to lack the block while another may still be asked. */
+  #leftOut(): readonly PooledBackend[] | undefined {
+    const { lackedBy } = this.#request;
+    if (lackedBy === undefined) return this.#tried;
+    const leftOut = this.#route().replicas.filter((each) => lackedBy.includes(each.id) || this.#tried?.includes(each));
+    return this.#replicasBut(leftOut).some(isClosed) ? leftOut : this.#tried;
   }
 
   #attempt(eligible: readonly PooledBackend[], nowMs: number): void {
@@ -252,12 +266,16 @@ export class ReadProxy
 
   /** The open attempt failed: on to the next replica, if one may be tried. */
   #failed(outcome: AttemptOutcome, verdict: Verdict, error: GatewayError): void {
-    if (error !== 'absent') this.#absentOnly = false;
     this.#tried ??= [];
     this.#tried.push(this.#settle(outcome, verdict));
-    if (this.#attempts < this.#mostAttempts && this.#retry()) return;
-    const isLeft = this.#untried().length > 0;
-    if (isLeft || !this.#absentOnly) this.#refuse(error === 'absent' ? 'bad-gateway' : error);
+    this.afterMiss = error === 'absent';
+    if (this.afterMiss) this.#onMiss();
+    else if (++this.#failures >= this.#gateway.config.maxAttempts || !this.#retry()) this.#refuse(error);
+  }
+
+  #onMiss(): void {
+    if (this.#replicasBut(this.#tried).length > 0) this.#begin();
+    else if (this.#failures > 0) this.#refuse('bad-gateway');
     else if (this.#refresh === undefined && this.#announcedEpoch > this.#routeEpoch) this.#awaitMap();
     else this.#refuse('absent');
   }
@@ -268,7 +286,7 @@ export class ReadProxy
     const nowMs = host.clock.nowMs();
     const eligible = this.#eligible(nowMs);
     if (eligible.length === 0 || !budget.spend()) return false;
-    const pauseMs = backoffMs(config.retryBackoff, this.#attempts, jitter);
+    const pauseMs = backoffMs(config.retryBackoff, this.#failures, jitter);
     if (pauseMs === 0) this.#attempt(eligible, nowMs);
     else {
       this.#state = 'pausing';
@@ -285,13 +303,13 @@ export class ReadProxy
     this.#refresh.start();
   }
 
-  #untried(): readonly PooledBackend[] {
-    return this.#route().replicas.filter((backend) => this.#tried?.includes(backend) !== true);
+  #replicasBut(others = NONE): readonly PooledBackend[] {
+    return this.#route().replicas.filter((backend) => !others.includes(backend));
   }
 
   /** There are no replicas, their circuits are open, or they are at their limits. */
   #whyNoneEligible(): GatewayError {
-    return this.#untried().some(({ exclusions }) => (exclusions & CIRCUIT_OPEN) === 0) ? 'overloaded' : 'unavailable';
+    return this.#replicasBut(this.#tried).some(isClosed) ? 'overloaded' : 'unavailable';
   }
 
   /** The caller's deadline came first. The node is at fault only if it had enough time. */
@@ -314,7 +332,17 @@ export class ReadProxy
 
   #refuse(error: GatewayError): void {
     this.#state = 'done';
+    if (this.afterMiss && MISS_ERRORS.includes(error)) this.#reportMiss();
     this.#context.refuse(error, this.#attempts, this.#gateway.epoch, this.#gateway.config.retryAfterMs);
+  }
+
+  #reportMiss(): void {
+    const { id, partition } = this.#request.block;
+    const ruledOut = this.#route()
+      .replicas.filter((backend) => this.#tried?.includes(backend) || !isClosed(backend))
+      .map((backend) => backend.id);
+    const event: StoreEvent = { kind: 'read-missed', id, partition, epoch: this.#routeEpoch, ruledOut };
+    this.#gateway.host.trace.emit(event);
   }
 }
 

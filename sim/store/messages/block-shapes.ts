@@ -145,5 +145,6 @@ export function isValidGatewayRequest(message: Message): message is GatewayReque
     faultInCount('epoch', epoch) ??
     (message.kind === 'gateway.get' ? faultInRange(message.range) : faultInBody(message.body, block));
   if (fault !== undefined) return false;
-  return message.kind === 'gateway.get' || message.base === undefined || faultInBase(message.base, block) === undefined;
+  if (message.kind === 'gateway.get') return message.lackedBy === undefined || Array.isArray(message.lackedBy);
+  return message.base === undefined || faultInBase(message.base, block) === undefined;
 }

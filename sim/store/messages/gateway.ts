@@ -16,6 +16,8 @@ export type GatewayRequest =
       readonly block: BlockRef;
       /** Byte range of the declared size; the whole block where absent. */
       readonly range?: ByteRange | undefined;
+      /** Replicas that metadata knows to lack the block. They are asked last. */
+      readonly lackedBy?: readonly NodeId[] | undefined;
       readonly epoch: number;
     }
   | {

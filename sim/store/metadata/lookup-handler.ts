@@ -6,6 +6,7 @@ import {
   mapBytes,
   type ReadRequest,
 } from '../messages/metadata.ts';
+import type { ObjectVersion } from '../model.ts';
 import type { LogFailure, ReadHandler, ReplicatedLog } from '../raft/replicated-log.ts';
 import type { MetadataSettings } from './config.ts';
 import { PendingRequests } from './pending-requests.ts';
@@ -13,6 +14,7 @@ import { noMap, notLeader, unavailable } from './replies.ts';
 import type { MetadataMachine } from './state/apply.ts';
 import type { Command, CommandResult } from './state/commands.ts';
 import { listPage } from './state/listing.ts';
+import type { MetadataState } from './state/state.ts';
 
 /**
  * Answers reads on any member, leading or not: at once if the caller accepts a stale answer and the state is known to be fresh
@@ -80,7 +82,8 @@ export class LookupHandler implements ReadHandler {
     switch (request.kind) {
       case 'object.lookup': {
         const version = state.objects.get(request.key);
-        return version === undefined ? { kind: 'object.missing', key: request.key } : { kind: 'object.found', version };
+        if (version === undefined) return { kind: 'object.missing', key: request.key };
+        return { kind: 'object.found', version: withMissingCopies(state, version) };
       }
       case 'object.list':
         return listPage(state, request);
@@ -89,4 +92,20 @@ export class LookupHandler implements ReadHandler {
         return { kind: 'map', map: state.map, controlBytes: mapBytes(state.map) };
     }
   }
+}
+
+/** Reads avoid an incomplete replica block by block, so it serves what it has, and its repair needs no new epoch. */
+function withMissingCopies(state: MetadataState, version: ObjectVersion): ObjectVersion {
+  let lackedBy: Record<string, NodeId[]> | undefined;
+  for (const { id, partition } of version.blocks) {
+    const missing = state.partition(partition)?.missing;
+    if (missing === undefined || missing.size === 0) continue;
+    for (const [node, blocks] of missing) {
+      // A straggler of a recent write most likely has the block by now.
+      if ((blocks.get(id) ?? Number.POSITIVE_INFINITY) > state.timeMs) continue;
+      lackedBy ??= {};
+      lackedBy[id] = [...(lackedBy[id] ?? []), node];
+    }
+  }
+  return lackedBy === undefined ? version : { ...version, lackedBy };
 }

@@ -19,6 +19,7 @@ export class Selection {
   readonly #limits: BackendLimitsConfig | undefined;
   /** Used again for each selection: no pick allocates. */
   readonly #kept: PooledBackend[] = [];
+  #isRetry = false;
 
   constructor(health: PassiveHealth<PooledBackend>, limits: BackendLimitsConfig | undefined) {
     this.#health = health;
@@ -28,10 +29,17 @@ export class Selection {
   /**
    * The replicas that may be picked, in map order; none if all were tried or must not be asked. Holds until the next call.
    *
-   * @param tried - Those that this read has tried by the present map.
+   * @param tried - Those that this read has tried by the present map, or leaves for last.
+   * @param isRetry - Whether the limit on retries applies.
    */
-  eligible(route: Route, tried: readonly PooledBackend[] | undefined, nowMs: number): readonly PooledBackend[] {
+  eligible(
+    route: Route,
+    tried: readonly PooledBackend[] | undefined,
+    nowMs: number,
+    isRetry = tried !== undefined,
+  ): readonly PooledBackend[] {
     const { healthy } = route;
+    this.#isRetry = isRetry;
     if (tried !== undefined || this.panic || this.#limits !== undefined) return this.#filter(route, tried, nowMs);
     for (const { fails, exclusions } of healthy)
       if ((fails | exclusions) !== 0) return this.#filter(route, tried, nowMs);
@@ -75,6 +83,6 @@ export class Selection {
   }
 
   #isFree(backend: PooledBackend, tried: readonly PooledBackend[] | undefined): boolean {
-    return tried?.includes(backend) !== true && this.hasRoom(backend, tried !== undefined);
+    return tried?.includes(backend) !== true && this.hasRoom(backend, this.#isRetry);
   }
 }
