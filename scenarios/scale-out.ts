@@ -2,8 +2,7 @@ import { defineScenario } from 'evenkeel';
 
 export default defineScenario({
   name: 'scale-out',
-  question:
-    'Three nodes join a running cluster of nine. How much data moves, how close is that to the least possible, and when is the load even?',
+  question: 'Three nodes join nine. How even is the data afterwards, and how much more moves than must?',
   hypothesis:
     'Rendezvous hashing and the ring both move about what an even spread gives the new nodes, a quarter of the data, and the copies show in p99 while they run. The ring ends less even, because its arcs are uneven. Without a rebalancer nothing moves, p99 stays low, and the old nodes stay as full and as busy as they were.',
   predictions: [
@@ -26,7 +25,7 @@ export default defineScenario({
     ring: { placement: 'ring' },
     'no-rebalancer': { placement: 'weighted-rendezvous', rebalancer: 'none' },
   },
-  answeredBy: ['timeToBalanceMs', 'bytesMovedOverLeast', 'ownedPeakToMean'],
+  answeredBy: ['ownedPeakToMean', 'bytesMovedOverLeast'],
   baseline: 'rendezvous',
   seeds: 5,
 });

@@ -7,7 +7,7 @@ import type { LatencyTrack } from './latency-track.ts';
 import { type AtLeast, timeToRecoverMs } from './recovery.ts';
 import { roundGap } from './round.ts';
 import { type FaultRecord, type Figure, MOVE_CAUSES, type MoveCause, type RunRecord, type RunState } from './schema.ts';
-import { timeToBalanceMs } from './time-to-balance.ts';
+import { balanceCopyingMs, balanceWaitingMs, timeToBalanceMs } from './time-to-balance.ts';
 
 /** Inputs of the figures: most of the finished record, and what it does not hold. */
 export interface Measured extends Pick<RunRecord, 'operations' | 'phases' | 'imbalance' | 'ledger' | 'durability'> {
@@ -26,6 +26,8 @@ export interface Measured extends Pick<RunRecord, 'operations' | 'phases' | 'imb
   readonly migrating: readonly boolean[];
   /** Whether the moves for a change of members or weights were unfinished when the run ended. */
   readonly hasMovesLeft: boolean;
+  /** Whether the rebalancing for such a change came to rest with work undone. */
+  readonly hasStoppedShort: boolean;
   readonly isReweighted: boolean;
   /** Sum over nodes of the measured time in which each was hot. */
   readonly hotNodeMs: number;
@@ -94,6 +96,8 @@ export const FIGURES: readonly FigureRule[] = [
   ),
   rule('bytesMovedOverLeast', 'Bytes moved, over the least needed', 'ratio', 'lower', movedOverLeast),
   rule('timeToBalanceMs', 'Longest time to balance', 'ms', 'lower', timeToBalanceMs),
+  rule('balanceCopyingMs', 'Time to balance, copying', 'ms', 'neither', balanceCopyingMs),
+  rule('balanceWaitingMs', 'Time to balance, waiting', 'ms', 'neither', balanceWaitingMs),
   rule('timeToFullRedundancyMs', 'Loss of redundancy to full again, longest', 'ms', 'lower', ({ redundancy }) =>
     soFar(redundancy.longestUnderReplicatedMs, redundancy.stillUnderReplicated),
   ),
@@ -107,8 +111,6 @@ export const FIGURES: readonly FigureRule[] = [
   rule('elections', 'Metadata leader elections', 'count', 'lower', (run) => run.elections),
   rule('timeToRecoverMs', 'Last fault ended to p99 as before', 'ms', 'lower', timeToRecoverMs),
 ];
-
-const MEMBERSHIP_CAUSES: readonly MoveCause[] = ['repair', 'join', 'leave', 'drain'];
 
 /** Computes {@link FIGURES}, or those of them with these names; null where the run gave no sample. */
 export function figuresOf(run: Measured, names?: readonly string[]): Record<string, Figure> {
@@ -136,8 +138,7 @@ function rule(
 
 /** Null if nothing moved; otherwise a variant that never rebalances would win. */
 function movedOverLeast(run: Measured): number | AtLeast | null {
-  // Moves for new weights have the cause `load`.
-  const moved = run.movedBytes(run.isReweighted ? [...MEMBERSHIP_CAUSES, 'load'] : MEMBERSHIP_CAUSES);
+  const moved = run.movedBytes(MOVE_CAUSES);
   return soFar(moved === 0 ? null : ratio(moved, run.ledger.leastBytes ?? 0), run.hasMovesLeft);
 }
 

@@ -53,6 +53,8 @@ export interface RecorderEnd {
   readonly leastBytes: number | null;
   /** Whether the leader still planned moves for such a change, or for new weights; undefined if no leader could tell. */
   readonly hasMovesLeft?: boolean | undefined;
+  /** Whether the rebalancing for such a change came to rest with work undone. */
+  readonly hasStoppedShort?: boolean;
   /** Until when events were passed on; by default the end of traffic. */
   readonly observedUntilMs?: number;
 }
@@ -194,6 +196,7 @@ export class Recorder {
       ownedPeakToMean: this.#ownedPeakToMean,
       migrating: this.#migrating,
       hasMovesLeft: (end.hasMovesLeft ?? this.#history.isJoining) || this.#history.isHalfway,
+      hasStoppedShort: end.hasStoppedShort === true,
       isReweighted: this.isReweighted,
       hotNodeMs: this.#hotspots.hotNodeMs,
       attempts: this.#attempts,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Buckets } from './buckets.ts';
 import type { LedgerEntry, MoveCause } from './schema.ts';
-import { type BalanceInput, timeToBalanceMs } from './time-to-balance.ts';
+import { type BalanceInput, balanceCopyingMs, balanceWaitingMs, timeToBalanceMs } from './time-to-balance.ts';
 
 const none = Array<null>(10).fill(null);
 
@@ -11,10 +11,11 @@ function waited(
   arrived: number[],
   storedPeakToMean: (number | null)[],
   { move, cause = 'join', ...more }: { move?: Partial<LedgerEntry>; cause?: MoveCause } & Partial<BalanceInput> = {},
+  figure = timeToBalanceMs,
 ) {
   const open = { cause: 'join', partition: 1, from: 'a', to: 'b', bytes: 0, blocks: 1, endMs: null, outcome: 'open' };
   const entries = move === undefined ? [] : [{ ...open, why: '', helped: null, ...move }];
-  return timeToBalanceMs({
+  return figure({
     faults: faultsAtMs.map((startMs) => ({ kind: 'crash', line: '', targets: [], startMs, endMs: null, effects: 1 })),
     imbalance: { peakToMean: none, cov: none, jain: none, gini: none, random: none, storedPeakToMean },
     ledger: {
@@ -32,6 +33,7 @@ function waited(
     durationMs: 10_000,
     migrating: [],
     hasMovesLeft: false,
+    hasStoppedShort: false,
     isReweighted: false,
     ownedPeakToMean: null,
     ...more,
@@ -92,6 +94,7 @@ it.each([
   ['goes on while a move is open', { move: { startMs: 4_500 } }, { atLeast: 8_000 }],
   ['goes on if a wave of moves follows the traffic', { move: late }, { atLeast: 8_000 }],
   ['goes on if the plan has moves left', { hasMovesLeft: true }, { atLeast: 8_000 }],
+  ['goes on if the rebalancer stopped short', { hasStoppedShort: true }, { atLeast: 8_000 }],
   ['ends though the node is not yet known to have its share', { migrating: Array(10).fill(true) }, 3_000],
   ['ends though a repair that copies nothing is under way', { move: idle }, 3_000],
   ['goes on if that repair fails', { move: { ...idle, outcome: 'failed' } }, { atLeast: 8_000 }],
@@ -115,6 +118,7 @@ const during = (...buckets: number[]) => ({ migrating: still.map((_, i) => bucke
 it.each([
   ['the first if its repair was still to come', 'repair', underReplicated([1_000, 8_000, 9]), 7_000],
   ['the first if its join was still to come', 'join', during(1, 2, 3, 4, 5, 6, 7), 7_000],
+  ['the first, whatever the cause of its moves', 'load', during(1, 2, 3, 4, 5, 6, 7), 7_000],
   ['the second if it lost the redundancy', 'repair', underReplicated([4_000, 8_000, 9]), 4_000],
   ['the second if the first needed no repair', 'repair', underReplicated([1_000, 4_500, 9], [6_000, 8_000, 9]), 4_000],
   ['the second if it is the join', 'join', during(4, 5, 6, 7), 4_000],
@@ -153,4 +157,10 @@ it('counts on through a fault that strikes between two waves of moves', () => {
 it('is null without a fault, or without a level before it', () => {
   expect(waited([], still, even)).toBeNull();
   expect(waited([1_000], still, [null, ...even.slice(1)])).toBeNull();
+});
+
+it('is split into the time with an open transfer and the rest', () => {
+  const move = { ...late, startMs: 4_200, endMs: 5_300 };
+  const parts = [balanceCopyingMs, balanceWaitingMs];
+  expect(parts.map((part) => waited([2_000], still.with(4, 5), filled, { move }, part))).toEqual([800, 2_200]);
 });

@@ -268,7 +268,7 @@ export class SimulatedCall implements Work, Exchange {
   private travel(from: SimulatedNode, to: SimulatedNode, message: Message, sizeBytes: number, op: number): void {
     if (this.fabric.overlays.active.length === 0) {
       const delayMs = this.fabric.depart(from, to, sizeBytes);
-      if (delayMs !== undefined) this.kernel.post(delayMs, this, op);
+      if (delayMs !== undefined) this.fabric.links.carry(from.place, to.place, sizeBytes, delayMs, this, op);
       return;
     }
     const delivery = this.fabric.transmit(from, to, message, sizeBytes);
@@ -276,7 +276,7 @@ export class SimulatedCall implements Work, Exchange {
     const arriving = delivery.message ?? message;
     if (op === REQUEST_ARRIVES) this.request = arriving;
     else this.response = arriving;
-    this.kernel.post(delivery.delayMs, this, op);
+    this.fabric.links.carry(from.place, to.place, sizeBytes, delivery.delayMs, this, op);
   }
 
   /** Sends a notice of the transport itself. */

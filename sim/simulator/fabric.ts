@@ -1,5 +1,6 @@
 import type { Message } from '../host.ts';
 import type { Kernel } from './kernel/kernel.ts';
+import { Links } from './links.ts';
 import type { Place, SimulatedNode } from './node.ts';
 import { Overlays } from './overlays.ts';
 import { Sampler } from './sampler.ts';
@@ -51,17 +52,16 @@ export function wireBytes({ body, controlBytes = 0 }: Message): number {
 }
 
 /**
- * The network between the nodes. A message waits for its turn on the sender's line, takes its size over the
- * bandwidth to leave, and then the latency of the link. Nothing keeps two messages between the same nodes in order.
+ * The network between the nodes. A message leaves by the link of its sender's host, takes the latency of the distance,
+ * and passes the other links of its route. Nothing keeps two messages between the same nodes in order.
  */
 export class Fabric {
   readonly overlays = new Overlays<LinkOverlay>();
-  readonly #kernel: Kernel;
+  readonly links: Links;
   readonly #local: Sampler;
   readonly #rack: Sampler;
   readonly #zone: Sampler;
   readonly #crossZone: Sampler;
-  readonly #msPerByte: number;
   readonly #lossRate: number;
   #sent = 0;
   #delivered = 0;
@@ -76,12 +76,11 @@ export class Fabric {
   };
 
   constructor(kernel: Kernel, spec: NetworkSpec) {
-    this.#kernel = kernel;
+    this.links = new Links(kernel, spec);
     this.#local = new Sampler(spec.latency.local);
     this.#rack = new Sampler(spec.latency.rack);
     this.#zone = new Sampler(spec.latency.zone);
     this.#crossZone = new Sampler(spec.latency['cross-zone']);
-    this.#msPerByte = 1000 / spec.bandwidthBytesPerS;
     this.#lossRate = spec.lossRate;
   }
 
@@ -118,10 +117,7 @@ export class Fabric {
     from.messagesOut++;
     from.bytesOut += sizeBytes;
     if (latency !== this.#local) {
-      const nowMs = this.#kernel.nowMs;
-      const startMs = Math.max(from.outgoingFreeMs, nowMs);
-      from.outgoingFreeMs = startMs + sizeBytes * this.#msPerByte;
-      delayMs += from.outgoingFreeMs - nowMs;
+      delayMs += this.links.leave(from.place, sizeBytes);
       if (this.#lossRate > 0 && from.networkStream.next() < this.#lossRate) {
         this.#dropped.loss++;
         return undefined;

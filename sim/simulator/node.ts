@@ -85,8 +85,6 @@ export class SimulatedNode {
   /** Both clocks of the process, where a fault lets them drift; undefined while they have always run true. */
   drift: DriftingClock | undefined = undefined;
 
-  /** When the last message handed to the network will have left. */
-  outgoingFreeMs = 0;
   bytesIn = 0;
   bytesOut = 0;
   messagesIn = 0;

@@ -1,22 +1,35 @@
 import type { Message } from '../host.ts';
 import { Work } from './cpu.ts';
 import { type Fabric, HEADER_BYTES, wireBytes } from './fabric.ts';
-import type { Kernel } from './kernel/kernel.ts';
 import type { SimulatedNode } from './node.ts';
 
 const ARRIVES = 0;
 const WORKED = 1;
 
 /** Sends a one-way message, and the copy that a fault makes of it. */
-export function post(kernel: Kernel, fabric: Fabric, from: SimulatedNode, to: SimulatedNode, message: Message): void {
+export function post(fabric: Fabric, from: SimulatedNode, to: SimulatedNode, message: Message): void {
   const sizeBytes = wireBytes(message);
   const delivery = fabric.transmit(from, to, message, sizeBytes, true);
   if (delivery === undefined) return;
   const { delayMs, copyDelayMs } = delivery;
   const arriving = delivery.message ?? message;
-  kernel.post(delayMs, new Packet(fabric, from, to, arriving, sizeBytes), ARRIVES);
+  fabric.links.carry(
+    from.place,
+    to.place,
+    sizeBytes,
+    delayMs,
+    new Packet(fabric, from, to, arriving, sizeBytes),
+    ARRIVES,
+  );
   if (copyDelayMs < 0) return;
-  kernel.post(copyDelayMs, new Packet(fabric, from, to, arriving, sizeBytes), ARRIVES);
+  fabric.links.carry(
+    from.place,
+    to.place,
+    sizeBytes,
+    copyDelayMs,
+    new Packet(fabric, from, to, arriving, sizeBytes),
+    ARRIVES,
+  );
 }
 
 /** A one-way message on its way and in the receiver's CPU queue. */

@@ -191,8 +191,7 @@ class SimulatedNetwork extends Port implements Network {
 
   send(to: NodeId, message: Message): void {
     if (!this.alive) return;
-    const { kernel, fabric } = this.#world;
-    post(kernel, fabric, this.node, this.#world.find(to), message);
+    post(this.#world.fabric, this.node, this.#world.find(to), message);
   }
 
   call(to: NodeId, request: Message, timeoutMs: number, handler: CallHandler, tag: number): CallId {

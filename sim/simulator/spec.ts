@@ -186,7 +186,8 @@ export const networkSpecSchema = z.strictObject({
   bandwidthBytesPerS: z
     .number()
     .positive()
-    .describe('of each machine, outgoing: messages leave one after the other. Local messages are exempt'),
+    .describe("of each host's link, in each direction. Local messages are exempt"),
+  rackUplinkBytesPerS: z.number().positive().optional().describe('in each direction; unlimited if absent'),
   lossRate: z.number().min(0).max(1).describe('share of messages that vanish, on every link but local ones'),
 });
 export type NetworkSpec = z.infer<typeof networkSpecSchema>;

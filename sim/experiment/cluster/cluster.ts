@@ -38,7 +38,12 @@ export class Cluster {
     const { network } = cluster;
     this.world = new World(
       kernel,
-      { latency: network.latency, bandwidthBytesPerS: network.bandwidthPerS, lossRate: network.lossRate },
+      {
+        latency: network.latency,
+        bandwidthBytesPerS: network.bandwidthPerS,
+        rackUplinkBytesPerS: network.rackUplinkPerS,
+        lossRate: network.lossRate,
+      },
       trace,
       cluster.hosts,
     );

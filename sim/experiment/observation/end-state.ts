@@ -8,6 +8,7 @@ import type { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { World } from '../../simulator/world.ts';
 import type { Backlog, MetadataView } from '../../store/metadata/view.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import type { MembershipBytes } from './membership.ts';
 
 /** The counters and leftovers that the checks inspect after a run. */
 export type EndState = Required<Pick<RunFacts, 'balances' | 'gateways' | 'leftovers'>>;
@@ -40,6 +41,13 @@ export function lacksBlocks(cluster: Cluster, node: NodeId): boolean {
 /** Undefined without a leader that can tell. */
 export function hasMovesLeft(cluster: Cluster, isReweighted: boolean): boolean | undefined {
   return leaderOf(cluster)?.view.hasMovesLeft(isReweighted);
+}
+
+/** Whether the rebalancing for a change of members or weights has left work undone. False without a leader. */
+export function hasStoppedShort(cluster: Cluster, membership: MembershipBytes): boolean {
+  const view = leaderOf(cluster)?.view;
+  if (view === undefined || membership.least() === null) return false;
+  return membership.isShortOfShare(view.targets()) || view.holdsBackMoves();
 }
 
 /** The network's own counters, and those of the nodes. */

@@ -1,7 +1,12 @@
+import { sum } from 'simple-statistics';
 import type { ClusterMap, MapNode } from '../../algorithms/cluster-map.ts';
+import { fairShares } from '../../algorithms/rebalancers/shared/fair-shares.ts';
 import { leastMoveBytes } from '../../algorithms/rebalancers/shared/lower-bound.ts';
 import type { PartitionBytes } from '../../check/redundancy/partition-bytes.ts';
 import type { NodeId } from '../../host.ts';
+
+/** Finished nodes may be this far from their fair share. The HDFS balancer, for one, stops at 10 %. */
+const MAX_SHORTFALL = 0.15;
 
 /**
  * Works out the least bytes that the changes of membership of a run had to move: what a leaving node held when it went, and
@@ -28,7 +33,7 @@ export class MembershipBytes {
     const remain = new Set(remaining.map(({ id }) => id));
     for (const id of stayed) {
       if (remain.has(id)) continue;
-      const heldBytes = this.#ownedBytes(before, id);
+      const heldBytes = this.#ownedBytes(ownersIn(before), id);
       this.#heldAtDeparture.set(id, heldBytes);
       if (this.#first !== undefined) this.#demandedBytes += heldBytes;
     }
@@ -51,7 +56,7 @@ export class MembershipBytes {
     const ids = new Set(after.map(({ id }) => id));
     const left = before
       .filter(({ id }) => !ids.has(id))
-      .reduce((sum, { id }) => sum + (this.#heldAtDeparture.get(id) ?? 0), 0);
+      .reduce((bytes, { id }) => bytes + (this.#heldAtDeparture.get(id) ?? 0), 0);
     const stayed = before.filter(({ id }) => ids.has(id));
     const gained = weightsOf(stayed) === weightsOf(after) ? 0 : this.#gainedBytes(stayed, after, last.replication);
     const least = Math.round(Math.max(left, gained));
@@ -64,17 +69,39 @@ export class MembershipBytes {
     return least === null ? null : Math.max(least, Math.round(this.#demandedBytes));
   }
 
+  /**
+   * Whether the nodes that joined or changed their weight have clearly not reached their fair share. Neither one
+   * replica each counts, nor what they would also miss at the placement's `targets`.
+   */
+  isShortOfShare(targets: readonly (readonly NodeId[])[]): boolean {
+    const [first, last] = [this.#first, this.#map];
+    if (first === undefined || last === undefined) return false;
+    const weights = new Map(members(first).map(({ id, weight }) => [id, weight]));
+    const changed = members(last).filter(({ id, weight }) => weights.get(id) !== weight);
+    const shares = fairShares(members(last), last.replication);
+    const fairBytes = ({ id }: MapNode) => (shares.get(id) ?? 0) * this.#stored.total * last.replication;
+    const shortfall = (owners: typeof targets) =>
+      sum(
+        changed.map((node) => {
+          const direction = Math.sign(node.weight - (weights.get(node.id) ?? 0));
+          return Math.max(0, direction * (fairBytes(node) - this.#ownedBytes(owners, node.id)));
+        }),
+      );
+    const tolerated = Math.max(MAX_SHORTFALL * sum(changed.map(fairBytes)), changed.length * this.#stored.meanBytes);
+    return shortfall(ownersIn(last)) > Math.max(tolerated, shortfall(targets));
+  }
+
   #gainedBytes(before: readonly MapNode[], after: readonly MapNode[], replication: number): number {
     return leastMoveBytes({ before, after, replication, replicaBytes: this.#stored.total * replication });
   }
 
-  #ownedBytes(map: ClusterMap, node: NodeId): number {
-    let sum = 0;
-    for (const [partition, { replicas }] of map.partitions.entries()) {
-      if (replicas.includes(node)) sum += this.#stored.bytes(partition);
-    }
-    return sum;
+  #ownedBytes(owners: readonly (readonly NodeId[])[], node: NodeId): number {
+    return sum(owners.map((replicas, partition) => (replicas.includes(node) ? this.#stored.bytes(partition) : 0)));
   }
+}
+
+function ownersIn({ partitions }: ClusterMap): readonly (readonly NodeId[])[] {
+  return partitions.map(({ replicas }) => replicas);
 }
 
 /** Nodes that keep their data, including joining ones. */

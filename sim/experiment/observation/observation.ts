@@ -20,7 +20,7 @@ import type { LoadedObject } from '../workload/bulk-fill.ts';
 import type { OpenWrite } from '../workload/driver.ts';
 import type { ReadBack } from '../workload/stock.ts';
 import { describeTrial } from './describe-trial.ts';
-import { type EndState, endStateOf, hasMovesLeft, lacksBlocks, switchedOffIn } from './end-state.ts';
+import { type EndState, endStateOf, hasMovesLeft, hasStoppedShort, lacksBlocks, switchedOffIn } from './end-state.ts';
 import { WorldGauges } from './gauges.ts';
 import { LeaderReports } from './leader-reports.ts';
 import { MembershipBytes } from './membership.ts';
@@ -75,6 +75,7 @@ export class Observation implements KernelObserver {
   #stillOpen = 0;
   #isBulkFilled = false;
   #hasMovesLeft: boolean | undefined;
+  #hasStoppedShort = false;
   #originMs = 0;
   #endMs = Number.POSITIVE_INFINITY;
   /** Events after this time are ignored. */
@@ -192,6 +193,7 @@ export class Observation implements KernelObserver {
     this.#closedMs = this.#kernel.nowMs;
     this.#endState = endStateOf(this.#kernel, this.#cluster);
     this.#hasMovesLeft = hasMovesLeft(this.#cluster, this.#recorder?.isReweighted === true);
+    this.#hasStoppedShort = hasStoppedShort(this.#cluster, this.#membership);
     this.#stage = 'closed';
   }
 
@@ -209,6 +211,7 @@ export class Observation implements KernelObserver {
       switchedOff: this.#switchedOff,
       leastBytes: this.#membership.least(),
       hasMovesLeft: this.#hasMovesLeft,
+      hasStoppedShort: this.#hasStoppedShort,
       observedUntilMs: this.#closedMs - this.#originMs,
       notes: this.#notes(end),
       unanswered: this.#unanswered(end, openWrites),

@@ -30,7 +30,7 @@ describe('moves and repairs', () => {
     expect(ledger.movedBytes['load']?.slice(0, 5)).toEqual([0, 0, 100, 50, 0]);
     expect(Object.keys(ledger.movedBytes)).toEqual(['join', 'load']);
     expect(figures['bytesMoved']?.value).toBe(210);
-    expect(figures['bytesMovedOverLeast']?.value).toBe(1.2);
+    expect(figures['bytesMovedOverLeast']?.value).toBe(210 / 50);
   });
 
   it('adds up who sent how much to whom, and what came back to a node that had given it up', () => {

@@ -1,0 +1,124 @@
+import type { EventHandler, Kernel } from './kernel/kernel.ts';
+import type { Place } from './node.ts';
+import type { NetworkSpec } from './spec.ts';
+
+/** Connections share a real link in bursts of about this size, so a message that fits one waits for no whole block. */
+const MAX_BURST_BYTES = 65_536;
+
+/** A message of one Ethernet frame counts only on its sender's link. Most messages are such, and few of the bytes. */
+const MAX_FRAME_BYTES = 1_500;
+
+/** One direction of a link. Messages take turns, but small ones overtake large ones. */
+class Link {
+  readonly msPerByte: number;
+  /** When the last large message will have passed, and the last small one. */
+  #largeEndMs = 0;
+  #smallEndMs = 0;
+  /** Time that small messages took since the last large one. The next makes up for it, unless the link was idle. */
+  #owedMs = 0;
+
+  constructor(bytesPerS: number) {
+    this.msPerByte = 1000 / bytesPerS;
+  }
+
+  /** Books the link for a message whose first byte is there at `readyMs`. Returns how long that byte waits. */
+  book(readyMs: number, sizeBytes: number): number {
+    const busyMs = sizeBytes * this.msPerByte;
+    const isSmall = sizeBytes <= MAX_BURST_BYTES;
+    const startMs = Math.max(readyMs, isSmall ? this.#smallEndMs : this.#largeEndMs + this.#owedMs);
+    if (isSmall) this.#smallEndMs = startMs + busyMs;
+    else this.#largeEndMs = startMs + busyMs;
+    this.#owedMs = isSmall ? this.#owedMs + busyMs : 0;
+    return startMs - readyMs;
+  }
+}
+
+/** Links of one speed, by the number of their host or rack. */
+class LinkSet {
+  readonly #bytesPerS: number;
+  readonly #links: Link[] = [];
+
+  constructor(bytesPerS: number) {
+    this.#bytesPerS = bytesPerS;
+  }
+
+  outOf(place: number): Link {
+    return this.#at(2 * place);
+  }
+
+  into(place: number): Link {
+    return this.#at(2 * place + 1);
+  }
+
+  #at(index: number): Link {
+    this.#links[index] ??= new Link(this.#bytesPerS);
+    return this.#links[index];
+  }
+}
+
+/** The links that messages share: one for each host, and optionally an uplink for each rack. All are full duplex. */
+export class Links {
+  readonly #kernel: Kernel;
+  readonly #hosts: LinkSet;
+  readonly #racks: LinkSet | undefined;
+
+  constructor(kernel: Kernel, { bandwidthBytesPerS, rackUplinkBytesPerS }: NetworkSpec) {
+    this.#kernel = kernel;
+    this.#hosts = new LinkSet(bandwidthBytesPerS);
+    this.#racks = rackUplinkBytesPerS === undefined ? undefined : new LinkSet(rackUplinkBytesPerS);
+  }
+
+  /** Puts a message on the link of its sender's host. Returns the time until its last byte has left. */
+  leave(from: Place, sizeBytes: number): number {
+    const link = this.#hosts.outOf(from.machine);
+    return link.book(this.#kernel.nowMs, sizeBytes) + sizeBytes * link.msPerByte;
+  }
+
+  /** Calls `receiver` with `op` when a message has travelled for `delayMs` and then passed the remaining links. */
+  carry(from: Place, to: Place, sizeBytes: number, delayMs: number, receiver: EventHandler, op: number): void {
+    if (sizeBytes <= MAX_FRAME_BYTES || from.machine === to.machine) {
+      this.#kernel.post(delayMs, receiver, op);
+      return;
+    }
+    const last = this.#hosts.into(to.machine);
+    const racks = from.rack === to.rack ? undefined : this.#racks;
+    const route = racks === undefined ? [last] : [racks.outOf(from.rack), racks.into(to.rack), last];
+    this.#kernel.post(delayMs, new Transit(this.#kernel, route, sizeBytes, sizeBytes * last.msPerByte, receiver), op);
+  }
+}
+
+/**
+ * A message beyond its sender's link. It books each link when it gets there: booked in advance, a link would idle for
+ * a message that is held up elsewhere. Bytes stream through, so an idle route takes as long as its slowest link.
+ */
+class Transit implements EventHandler {
+  readonly #kernel: Kernel;
+  readonly #route: readonly Link[];
+  readonly #sizeBytes: number;
+  readonly #receiver: EventHandler;
+  /** How far its first byte is ahead of its last. */
+  #leadMs: number;
+  #passed = 0;
+
+  constructor(kernel: Kernel, route: readonly Link[], sizeBytes: number, leadMs: number, receiver: EventHandler) {
+    this.#kernel = kernel;
+    this.#route = route;
+    this.#sizeBytes = sizeBytes;
+    this.#leadMs = leadMs;
+    this.#receiver = receiver;
+  }
+
+  onEvent(op: number): void {
+    for (let link = this.#route[this.#passed]; link !== undefined; link = this.#route[this.#passed]) {
+      this.#passed++;
+      const busyMs = this.#sizeBytes * link.msPerByte;
+      const lateMs = link.book(this.#kernel.nowMs - this.#leadMs, this.#sizeBytes) + busyMs - this.#leadMs;
+      this.#leadMs = Math.max(this.#leadMs, busyMs);
+      if (lateMs > 0) {
+        this.#kernel.post(lateMs, this, op);
+        return;
+      }
+    }
+    this.#receiver.onEvent(op, undefined);
+  }
+}
