@@ -18,6 +18,7 @@ const acceptance = z.strictObject({
 const environment = z.strictObject({
   evenkeel: z.string().describe('version that measured it'),
   node: z.string().describe('version of Node'),
+  model: z.int().min(1).optional().describe('version of the model; 1 if absent'),
 });
 
 /** A committed baseline: the last accepted measurement of a scenario, with the reasons. */

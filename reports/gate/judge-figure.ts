@@ -44,6 +44,26 @@ export function judgeFigure(
   return { ...undecided(''), ...means, ...verdictOf(policy, { seeds, before, after, worse }, base.unit, level) };
 }
 
+/** Judges a figure whose baseline is of an older model. Only a budget holds without a baseline. */
+export function judgeAcrossModels(
+  base: MeasuredFigure,
+  head: MeasuredFigure,
+  policy: Policy,
+  seeds: readonly number[],
+): Comparison {
+  const values = {
+    base: meanOf(samplesOf(base) ?? []),
+    head: meanOf(samplesOf(head) ?? []),
+    ...(base.cutShort !== undefined && { baseAtLeast: true as const }),
+    ...(head.cutShort !== undefined && { headAtLeast: true as const }),
+  };
+  if (policy.kind !== 'budget')
+    return { ...undecided('not comparable, accept again'), ...values, judgement: 'not-comparable' };
+  const { judgement, note } = judgeFigure(head, head, policy, seeds, FALSE_ALARMS);
+  const hasMoved = judgement === 'same' && values.base !== values.head;
+  return { ...undecided(note), ...values, judgement: hasMoved ? 'different' : judgement };
+}
+
 /** Values seed by seed. `worse` holds the differences, with the sign that makes a regression positive. */
 type Samples = Readonly<Record<'seeds' | 'before' | 'after' | 'worse', readonly number[]>>;
 

@@ -1,5 +1,5 @@
 import { sum } from 'simple-statistics';
-import { levelOf, tooFewSeeds, undecided } from './judge-figure.ts';
+import { judgeAcrossModels, levelOf, tooFewSeeds, undecided } from './judge-figure.ts';
 import { lengthMismatch, type MeasuredVariant, type Measurement } from './measurement.ts';
 import type { Policies } from './policy.ts';
 import type { JudgedFigure } from './result.ts';
@@ -13,6 +13,8 @@ export interface Case {
   readonly baseline: Measurement | undefined;
   readonly head: Measurement;
   readonly policies: Policies;
+  /** The model of this run minus that of the baseline; 0 if absent. */
+  readonly modelsAhead?: number;
   /** From {@link acceptHint}, if the command needs flags. */
   readonly hint?: string | undefined;
 }
@@ -63,8 +65,9 @@ export function judgeCase(given: Case, level: number): readonly JudgedFigure[] {
   return variants.flatMap((variant) => judgeVariant(given, variant, level));
 }
 
-function incomparable({ baseline, head, policies, hint = DEFAULT_HINT }: Case): string | undefined {
+function incomparable({ baseline, head, policies, modelsAhead = 0, hint = DEFAULT_HINT }: Case): string | undefined {
   if (baseline === undefined) return `no baseline; ${hint}`;
+  if (modelsAhead < 0) return `the baseline is of a newer model; upgrade evenkeel, or ${hint}`;
   if (Object.keys(policies).length === 0) return 'the scenario has no policy; name figures in its `gate`';
   const [base, now] = [baseline.seeds.join(','), head.seeds.join(',')];
   if (base !== now) return `baseline has seeds ${base}, this run ${now}; ${hint}`;
@@ -75,7 +78,7 @@ function incomparable({ baseline, head, policies, hint = DEFAULT_HINT }: Case): 
 }
 
 function judgeVariant(
-  { baseline, head, policies, hint = DEFAULT_HINT }: Case,
+  { baseline, head, policies, modelsAhead = 0, hint = DEFAULT_HINT }: Case,
   name: string,
   level: number,
 ): readonly JudgedFigure[] {
@@ -84,7 +87,9 @@ function judgeVariant(
   const now = head.variants[name];
   if (base === undefined) return [unjudged(scenario, name, '', 'not in the baseline')];
   if (now === undefined) return [unjudged(scenario, name, '', 'in the baseline, but it was not run')];
-  if (base.digest !== now.digest && changedAlgorithms(base.shape, now.shape) === undefined) {
+  // A new model may also change defaults, and which checks apply.
+  const isOutdated = modelsAhead > 0;
+  if (!isOutdated && base.digest !== now.digest && changedAlgorithms(base.shape, now.shape) === undefined) {
     const changed = base.shape && now.shape ? describeChanges(base.shape, now.shape) : '';
     const what = changed || `its file has changed, or a default (digest ${base.digest} → ${now.digest})`;
     return [unjudged(scenario, name, '', `the scenario differs from the baseline's: ${what}; ${hint}`)];
@@ -99,10 +104,12 @@ function judgeVariant(
       if (before === undefined) return unjudged(scenario, name, figure, 'not in the baseline');
       if (after === undefined) return unjudged(scenario, name, figure, 'the run has no such figure');
       const { label, unit } = after;
-      const compared = unlessMovesAreMissing(judgeWithBounds(before, after, policy, seeds, level), figure, base, now);
+      const compared = isOutdated
+        ? judgeAcrossModels(before, after, policy, seeds)
+        : unlessMovesAreMissing(judgeWithBounds(before, after, policy, seeds, level), figure, base, now);
       return { scenario, variant: name, figure, label, unit, policy: policy.kind, sameCourse, ...compared };
     }),
-    ...lostChecks(head, name, base, now),
+    ...(isOutdated ? [] : lostChecks(head, name, base, now)),
   ];
 }
 

@@ -8,9 +8,9 @@ const interval = z.tuple([z.number(), z.number()]).readonly().nullable();
 
 /**
  * `different` is a significant change within the allowance; `unclear` exceeds the allowance, but not significantly, or is a lower bound.
- * Only `regressed` and `cannot-judge` fail a gate.
+ * `not-comparable` has a baseline of an older model. Only `regressed` and `cannot-judge` fail a gate.
  */
-const judgement = z.enum(['same', 'different', 'unclear', 'improved', 'regressed', 'cannot-judge']);
+const judgement = z.enum(['same', 'different', 'unclear', 'improved', 'regressed', 'cannot-judge', 'not-comparable']);
 
 const judgedFigure = z.strictObject({
   scenario: z.string(),

@@ -79,6 +79,36 @@ describe('judging a suite', () => {
   });
 });
 
+describe('a baseline of another model', () => {
+  /** Twice as slow, with other defaults, and without the baseline's check. */
+  const upgraded = (policy: Policy): SuiteRun => {
+    const p99 = { label: 'p99', unit: 'ms' as const, better: 'lower' as const, values: [20, 22] };
+    const v = { digest: 'other', fingerprints: ['x', 'y'], figures: { p99 }, checks: {} };
+    const measurement = { ...measured('one'), variants: { v } };
+    return { measurement, policies: { p99: policy }, environment: { ...environment, model: 2 }, failures: [] };
+  };
+  const judged = async (now: SuiteRun) => judgeSuite(await readBaselines(folder), ['one', 'two'], [now]);
+
+  it.each([
+    [{ kind: 'exact' }, 'not-comparable'],
+    [{ kind: 'ratchet' }, 'not-comparable'],
+    [{ kind: 'band', worsePercent: 1, worseAbsolute: 0 }, 'not-comparable'],
+    [{ kind: 'budget', max: 30 }, 'different'],
+    [{ kind: 'budget', max: 21 }, 'regressed'],
+  ] as const)('leaves only budgets to decide: %o is %s', async (policy, judgement) => {
+    const { figures, notes } = await judged(upgraded(policy));
+    expect(figures).toMatchObject([{ judgement, base: 10.5, head: 21, worse: null }]);
+    expect(notes).toEqual([expect.stringContaining('one: not comparable, accept again')]);
+  });
+
+  it('is compared again once accepted, and refused by an older evenkeel', async () => {
+    const now = upgraded({ kind: 'exact' });
+    await writeBaseline(folder, now, accepted, undefined);
+    expect(await judged(now)).toMatchObject({ figures: [{ judgement: 'same' }], notes: [] });
+    expect((await judged({ ...now, environment })).figures).toMatchObject([{ judgement: 'cannot-judge' }]);
+  });
+});
+
 describe('a baseline file', () => {
   const change = async (edit: (text: string) => string): Promise<unknown> => {
     const file = join(folder, 'one.json');

@@ -1,9 +1,12 @@
+import { formatList } from '../compare/format.ts';
 import type { Baseline, Environment } from './baseline.ts';
 import { type Case, judge, outsideSuite, unjudged } from './judge.ts';
 import type { Measurement } from './measurement.ts';
+import { modelOf } from './model.ts';
 import type { Policies } from './policy.ts';
 import { fails, type JudgedFigure } from './result.ts';
 import { changedAlgorithms } from './shape.ts';
+import { acceptHint } from './words.ts';
 
 /** What a scenario of the suite measured, and what is asked of it. */
 export interface SuiteRun {
@@ -30,18 +33,30 @@ export function judgeSuite(
   runs: readonly SuiteRun[],
   hint?: string,
 ) {
-  const cases = runs.map(({ measurement, policies }): Case => {
-    const baseline = baselines.get(measurement.scenario)?.measurement;
-    return { baseline, head: measurement, policies, hint };
-  });
+  const cases = runs.map((run) => ({ ...caseOf(run, baselines.get(run.measurement.scenario)), hint }));
   const dropped = [...baselines.keys()].filter((scenario) => !suite.includes(scenario));
   return {
     figures: [...runs.flatMap(failedVariants), ...judge(cases), ...dropped.map(outsideSuite)],
-    notes: runs.flatMap(({ measurement, environment }) => [
-      ...differences(baselines.get(measurement.scenario), environment),
-      ...changedFiles(baselines.get(measurement.scenario)?.measurement, measurement),
-    ]),
+    notes: [
+      ...olderModels(cases, hint),
+      ...runs.flatMap(({ measurement, environment }) => [
+        ...differences(baselines.get(measurement.scenario), environment),
+        ...changedFiles(baselines.get(measurement.scenario)?.measurement, measurement),
+      ]),
+    ],
   };
+}
+
+export function caseOf({ measurement, policies, environment }: SuiteRun, base: Base | undefined): Case {
+  const modelsAhead = modelOf(environment) - modelOf(base?.environment ?? environment);
+  return { baseline: base?.measurement, head: measurement, policies, modelsAhead };
+}
+
+function olderModels(cases: readonly Case[], hint = acceptHint()): readonly string[] {
+  const names = cases.filter(({ modelsAhead = 0 }) => modelsAhead > 0).map(({ head }) => head.scenario);
+  if (names.length === 0) return [];
+  const cause = 'An older model measured the baseline, so only budgets and checks are judged';
+  return [`${formatList(names)}: not comparable, accept again. ${cause}; ${hint}`];
 }
 
 /** What fails even against itself: a broken budget, a figure without a sample, too few seeds. No baseline can mend that. */

@@ -47,8 +47,9 @@ export function describeChance({ chance, judgement }: JudgedFigure): string {
 export function describeFigure(row: JudgedFigure): string {
   const what = row.label === '' ? placeOf(row) : `${inSentence(row.label)} of ${placeOf(row)}`;
   if (row.judgement === 'cannot-judge') return `${what} can't be judged: ${row.note}`;
-  if (row.worse === null) return `${what}: ${row.judgement}, ${row.note}`;
   const { before, now } = rowOf(row);
+  if (row.judgement === 'not-comparable') return `${what}: ${before} under an older model, now ${now}`;
+  if (row.worse === null) return `${what}: ${row.judgement}, ${row.note || `${before} → ${now}`}`;
   const values = row.unit === null ? '' : `${before} → ${now}`;
   const details = [values, describeChance(row), `allowed: ${describeAllowed(row)}`, row.note].filter(
     (part) => part !== '',
@@ -93,6 +94,7 @@ export function headline({ verdict, figures, violated, wallClock, against }: Gat
     [count('regressed'), 'regressed'],
     [wallClock.filter(({ judgement }) => judgement === 'regressed').length, 'slower on the wall clock'],
     [count('cannot-judge'), 'cannot be judged'],
+    [count('not-comparable'), 'not comparable'],
     [count('unclear'), 'unclear'],
     [count('improved'), 'improved'],
     [count('different'), 'different within what is allowed'],

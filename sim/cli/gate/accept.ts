@@ -4,7 +4,7 @@ import { Command } from 'commander';
 import { readBaseline, writeBaseline } from '../../../reports/gate/baseline.ts';
 import { judge, lackOfSeeds } from '../../../reports/gate/judge.ts';
 import type { JudgedFigure } from '../../../reports/gate/result.ts';
-import { failingAlone } from '../../../reports/gate/suite.ts';
+import { caseOf, failingAlone } from '../../../reports/gate/suite.ts';
 import { describeFigure, describeViolation } from '../../../reports/gate/words.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
@@ -44,7 +44,7 @@ async function accept(root: string, options: SuiteOptions & { readonly reason: s
   for (const run of runs.map(suiteRun)) {
     // Accepting must also replace an unusable baseline.
     const earlier = await readBaseline(folder, run.measurement.scenario).catch(() => undefined);
-    const rows = judge([{ baseline: earlier?.measurement, head: run.measurement, policies: run.policies }]);
+    const rows = judge([caseOf(run, earlier)]);
     pending.push({ run, earlier, rows });
   }
   enforceRatchets(pending.flatMap(({ rows }) => rows));

@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 import { unmetBy } from '../../../reports/compare/expectations.ts';
 import { type Measurement, measure } from '../../../reports/gate/measurement.ts';
+import { MODEL_VERSION } from '../../../reports/gate/model.ts';
 import type { Violation } from '../../../reports/gate/result.ts';
 import { leavesOf } from '../../../reports/gate/shape.ts';
 import type { SuiteRun } from '../../../reports/gate/suite.ts';
@@ -106,7 +107,12 @@ export async function runShard(root: string, { sessions }: Suite, options: Suite
 export function suiteRun({ session, trials, measurement }: SuiteTrials): SuiteRun {
   const { environment, failures } = trials.comparison;
   const { evenkeel, node } = environment;
-  return { measurement, policies: session.loaded.scenario.gate, environment: { evenkeel, node }, failures };
+  return {
+    measurement,
+    policies: session.loaded.scenario.gate,
+    environment: { evenkeel, node, model: MODEL_VERSION },
+    failures,
+  };
 }
 
 function nameOf({ loaded }: PlannedSession): string {
