@@ -1,8 +1,8 @@
 import type { ListEntry } from '../../store/messages/metadata.ts';
 import type { Attributes } from '../../store/model.ts';
-import { CHECKSUMS } from './checksums.ts';
+import { CHECKSUM_TYPE, CHECKSUMS } from './checksums.ts';
 import { invalid } from './errors.ts';
-import type { Headers, S3Request } from './request.ts';
+import { type Headers, headerValue, type S3Request } from './request.ts';
 
 /**
  * What the endpoint keeps in the attributes of a version: metadata, checksum and `etag` by the names of their headers, the time as
@@ -44,12 +44,9 @@ export function metadataOf(attributes: Attributes | undefined): Attributes {
   return pick(attributes, (name) => CONTENT_HEADERS.includes(name) || name.startsWith(USER_PREFIX));
 }
 
-/** The metadata that a request sets. A presigned URL may carry user metadata in its query. */
-export function metadataIn({ headers, query }: S3Request): Attributes {
-  const inQuery = [...query]
-    .filter(([name]) => /^x-amz-meta-[\w.-]+$/i.test(name))
-    .map(([name, value]) => [name.toLowerCase(), headerValue(name, value)]);
-  const { 'content-encoding': sent, ...metadata } = metadataOf(Object.fromEntries([...inQuery, ...headers]));
+/** The metadata that a request sets. */
+export function metadataIn({ headers }: S3Request): Attributes {
+  const { 'content-encoding': sent, ...metadata } = metadataOf(Object.fromEntries(headers));
   let userBytes = 0;
   for (const [name, value] of Object.entries(metadata))
     if (name.startsWith(USER_PREFIX)) userBytes += name.length - USER_PREFIX.length + value.length;
@@ -72,21 +69,17 @@ export function overridesIn({ query }: S3Request): Headers {
   );
 }
 
+/** The checksum with its type, by the names of their headers. */
 export function checksumOf(attributes: Attributes | undefined): Attributes {
-  return pick(attributes, (name) => name.startsWith('x-amz-checksum-'));
+  const checksum = pick(attributes, (name) => name.startsWith('x-amz-checksum-'));
+  return Object.keys(checksum).length === 0 ? {} : { [CHECKSUM_TYPE]: 'FULL_OBJECT', ...checksum };
 }
 
 /** The checksum as an element of an XML document. */
-export function checksumElement(attributes: Attributes | undefined): object {
+export function checksumElement(attributes: Attributes | undefined): Partial<Attributes> {
   return Object.fromEntries(CHECKSUMS.map(({ element, header }) => [element, attributes?.[header]]));
 }
 
 function pick(attributes: Attributes | undefined, isWanted: (name: string) => boolean): Attributes {
   return Object.fromEntries(Object.entries(attributes ?? {}).filter(([name]) => isWanted(name)));
-}
-
-/** Node writes headers as Latin-1, so this is sent as UTF-8. */
-function headerValue(name: string, text: string): string {
-  if (/\p{Cc}/u.test(text)) throw invalid('InvalidArgument', name, text, 'text without control characters');
-  return Buffer.from(text).toString('latin1');
 }

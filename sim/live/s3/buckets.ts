@@ -1,18 +1,38 @@
-import { LISTED, modifiedOf, OWNER } from './attributes.ts';
+import { z } from 'zod';
+import type { ListEntry } from '../../store/messages/metadata.ts';
+import { attribute, LISTED, modifiedOf, OWNER } from './attributes.ts';
 import { invalid, S3Error } from './errors.ts';
 import { BUCKETS, isBucketName, PARTS, UPLOADS } from './layout.ts';
 import type { Reply } from './request.ts';
 import type { Call } from './router.ts';
 import type { Store } from './store.ts';
-import { xmlReply } from './xml.ts';
+import { element, readXml, xmlReply } from './xml.ts';
 
-export async function requireBucket(store: Store, bucket: string): Promise<void> {
-  if (!isBucketName(bucket) || (await store.find(BUCKETS + bucket)) === undefined)
-    throw new S3Error('NoSuchBucket', `The bucket '${bucket}' does not exist.`);
+const MAX_LISTED_BUCKETS = 10_000;
+
+const configurationSchema = z
+  .object({
+    CreateBucketConfiguration: element({
+      LocationConstraint: z
+        .string()
+        .trim()
+        .regex(/^[\w:.-]{0,64}$/)
+        .optional(),
+      Location: z.unknown().optional(),
+      Bucket: z.unknown().optional(),
+      Tags: z.unknown().optional(),
+    }),
+  })
+  .optional();
+
+export async function requireBucket(store: Store, bucket: string): Promise<ListEntry> {
+  const found = isBucketName(bucket) ? await store.find(BUCKETS + bucket) : undefined;
+  if (found === undefined) throw new S3Error('NoSuchBucket', `The bucket '${bucket}' does not exist.`);
+  return found;
 }
 
 /** Creating a bucket that exists changes nothing and succeeds, as in Amazon's us-east-1. */
-export async function createBucket({ store, request: { bucket } }: Call): Promise<Reply> {
+export async function createBucket({ store, payload, request: { bucket } }: Call): Promise<Reply> {
   if (!isBucketName(bucket))
     throw invalid(
       'InvalidBucketName',
@@ -20,8 +40,32 @@ export async function createBucket({ store, request: { bucket } }: Call): Promis
       bucket,
       'a DNS name of 3 to 63 lower-case letters, digits, dots and hyphens',
     );
-  await store.put(BUCKETS + bucket, new Uint8Array(0), { modified: store.now().toISOString() }, { kind: 'if-absent' });
+  const wanted = (await readXml(payload, configurationSchema))?.CreateBucketConfiguration;
+  if (wanted?.Location || wanted?.Bucket || wanted?.Tags)
+    throw new S3Error('NotImplemented', 'Directory buckets and tags are not supported.');
+  const region = wanted?.LocationConstraint;
+  const attributes = { modified: store.now().toISOString(), ...(region && { region }) };
+  const { kind } = await store.put(BUCKETS + bucket, new Uint8Array(0), attributes, { kind: 'if-absent' });
+  if (kind !== 'stored' && region && regionOf(await requireBucket(store, bucket), region) !== region)
+    throw new S3Error('BucketAlreadyOwnedByYou', `The bucket '${bucket}' exists in another region than ${region}.`);
   return { headers: { location: `/${bucket}` } };
+}
+
+export async function headBucket({ store, request, region }: Call): Promise<Reply> {
+  return { headers: { 'x-amz-bucket-region': regionOf(await requireBucket(store, request.bucket), region) } };
+}
+
+export async function getBucketLocation({ store, request, region }: Call): Promise<Reply> {
+  const location = regionOf(await requireBucket(store, request.bucket), region);
+  return xmlReply('LocationConstraint', { '#text': location === 'us-east-1' ? '' : location });
+}
+
+export function getBucketVersioning(): Reply {
+  return xmlReply('VersioningConfiguration', {});
+}
+
+export function getObjectLockConfiguration(): never {
+  throw new S3Error('ObjectLockConfigurationNotFoundError', 'Buckets have no object lock.');
 }
 
 export async function deleteBucket({ store, request: { bucket } }: Call): Promise<Reply> {
@@ -33,16 +77,29 @@ export async function deleteBucket({ store, request: { bucket } }: Call): Promis
   return { status: 204 };
 }
 
-export async function listBuckets({ store, request }: Call): Promise<Reply> {
+export async function listBuckets({ store, request, region }: Call): Promise<Reply> {
   const prefix = request.parameter('prefix');
-  const all = (await store.entries(BUCKETS + (prefix ?? ''), LISTED))
-    .map((entry) => ({ Name: entry.key.slice(BUCKETS.length), CreationDate: modifiedOf(entry) }))
+  const limit = request.count('max-buckets');
+  if (limit !== undefined && (limit < 1 || limit > MAX_LISTED_BUCKETS))
+    throw invalid('InvalidArgument', 'max-buckets', limit, `1 to ${MAX_LISTED_BUCKETS}`);
+  const all = (await store.entries(BUCKETS + (prefix ?? ''), [...LISTED, 'region']))
+    .map((entry) => ({
+      Name: entry.key.slice(BUCKETS.length),
+      CreationDate: modifiedOf(entry),
+      BucketRegion: regionOf(entry, region),
+    }))
+    .filter(({ BucketRegion }) => BucketRegion === (request.parameter('bucket-region') || BucketRegion))
     .filter(({ Name }) => Name > (request.parameter('continuation-token') ?? ''));
-  const shown = all.slice(0, request.count('max-buckets'));
+  const shown = all.slice(0, limit);
   return xmlReply('ListAllMyBucketsResult', {
     Owner: OWNER,
     Buckets: { Bucket: shown },
     Prefix: prefix,
     ContinuationToken: shown.length < all.length ? shown.at(-1)?.Name : undefined,
   });
+}
+
+/** A region is only a name. It has no effect on where data lies. */
+function regionOf(bucket: ListEntry, otherwise: string): string {
+  return attribute(bucket, 'region') ?? otherwise;
 }

@@ -2,6 +2,10 @@ import { createHash } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import { CRC32_POLYNOMIAL } from '../../algorithms/hashes/crc32.ts';
 import { CRC32C_POLYNOMIAL, crc32c } from '../../algorithms/hashes/hash.ts';
+import { invalid } from './errors.ts';
+
+export const CHECKSUM_ALGORITHM = 'x-amz-checksum-algorithm';
+export const CHECKSUM_TYPE = 'x-amz-checksum-type';
 
 interface Digest {
   update(bytes: Uint8Array): unknown;
@@ -26,7 +30,29 @@ export const CHECKSUMS: readonly ChecksumAlgorithm[] = [
   algorithm('CRC64NVME', crc64nvme, NVME_POLYNOMIAL),
   algorithm('SHA1', () => createHash('sha1')),
   algorithm('SHA256', () => createHash('sha256')),
+  algorithm('SHA512', () => createHash('sha512')),
+  algorithm('MD5', () => createHash('md5')),
 ];
+
+/** The algorithm that a request asks for by its name. */
+export function namedAlgorithm(headers: ReadonlyMap<string, string>): ChecksumAlgorithm | undefined {
+  const name = headers.get(CHECKSUM_ALGORITHM) || headers.get('x-amz-sdk-checksum-algorithm');
+  return name ? requireAlgorithm(name) : undefined;
+}
+
+/** The algorithm of which a request gives a value, in a header or in the trailer. */
+export function declaredAlgorithm(headers: ReadonlyMap<string, string>): ChecksumAlgorithm | undefined {
+  const names = new Set([...headers.keys()].filter((name) => /^x-amz-checksum-(?!(algorithm|mode|type)$)/.test(name)));
+  const inTrailer = headers.get('x-amz-trailer');
+  if (inTrailer) names.add(inTrailer.toLowerCase());
+  return names.size === 0 ? undefined : requireAlgorithm([...names].join(', '));
+}
+
+function requireAlgorithm(text: string): ChecksumAlgorithm {
+  const found = CHECKSUMS.find(({ name, header }) => name === text.toUpperCase() || header === text);
+  if (found !== undefined) return found;
+  throw invalid('InvalidRequest', 'checksum', text, `one of ${CHECKSUMS.map(({ name }) => name).join(', ')}`);
+}
 
 interface SummedPart {
   readonly checksum: Buffer;

@@ -73,9 +73,8 @@ describe('objects', () => {
       ['PUT /box/k', { 'x-amz-server-side-encryption': 'AES256' }, 'NotImplemented'],
       ['PUT /box/k', { 'content-range': 'bytes 0-3499/*' }, 'NotImplemented'],
       ['PUT /box/k', { origin: 'null' }, 'AccessDenied'],
-      ['PUT /box/k', { 'x-amz-copy-source': '.s3/buckets/box' }, 'NoSuchBucket'],
-      ['PUT /box/k?x-amz-copy-source=box/k', {}, 'NotImplemented'],
-      ['PUT /box/k?X-Amz-Write-Offset-Bytes=3', {}, 'NotImplemented'],
+      ['PUT /box/k?x-amz-copy-source=box/k', {}, 'UnexpectedContent'],
+      ['PUT /box/k?X-Amz-Write-Offset-Bytes=2', {}, 'InvalidWriteOffset'],
       ['PUT /box/k?acl', {}, 'NotImplemented'],
       ['PUT /box/%ff', {}, 'InvalidURI'],
       [`PUT /box/${'k'.repeat(1_021)}`, {}, 'KeyTooLongError'],
@@ -83,6 +82,7 @@ describe('objects', () => {
       ['POST /box?delete', {}, 'MalformedXML'],
     ] as const)
       expect((await send(line, headers, TEXT)).code, line).toBe(code);
+    expect((await send('PUT /box/k', { 'x-amz-copy-source': '.s3/buckets/box' })).code).toBe('NoSuchBucket');
     expect((await send('DELETE /box')).code).toBe('BucketNotEmpty');
     expect((await send('GET /box/k')).text).toBe('old');
   });

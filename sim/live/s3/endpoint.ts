@@ -1,16 +1,16 @@
-import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
-import { pipeline } from 'node:stream/promises';
 import type { StoreClient } from '../../store/client/client.ts';
 import { InvalidRequest } from '../../store/client/validate.ts';
+import { type Access, loggedQuery, newAccess } from './access.ts';
 import { S3Error } from './errors.ts';
+import { isLoopback, refuseWebPages } from './hosts.ts';
 import { sweepParts } from './multipart.ts';
 import { Payload } from './payload.ts';
 import { type Reply, S3Request } from './request.ts';
-import { route } from './router.ts';
+import { operationOf, perform } from './router.ts';
 import { authenticate } from './signature.ts';
 import { sweepStaged } from './staging.ts';
 import { Store } from './store.ts';
@@ -22,12 +22,16 @@ export interface S3Options {
   readonly host: string;
   /** 0 for any that is free. */
   readonly port: number;
-  /** The location of all buckets: us-east-1 by default. */
+  /** In lower case. Host names below it, and below localhost, begin with a bucket. */
+  readonly domain?: string | undefined;
+  /** The location of buckets that were created without one: us-east-1 by default. */
   readonly region?: string | undefined;
   /** Key and certificate in PEM, for HTTPS. */
   readonly tls?: { readonly key: string; readonly cert: string } | undefined;
   /** Gets unexpected errors, downloads that were cut off, and failures of the sweep. */
   readonly onError?: ((error: unknown) => void) | undefined;
+  /** Gets each request when it has ended. */
+  readonly onAccess?: ((access: Access) => void) | undefined;
 }
 
 export interface S3Endpoint {
@@ -44,31 +48,57 @@ const SWEEP_EVERY_MS = 600_000;
 
 /** Serves the S3 API over a client of the store. The endpoint has no state of its own, so a cluster may have many. */
 export async function startS3Endpoint(client: StoreClient, options: S3Options): Promise<S3Endpoint> {
-  const { host, port, tls, region = 'us-east-1', onError = () => {} } = options;
+  const { host, port, tls, domain, onAccess, region = 'us-east-1', onError = () => {} } = options;
   const secrets = new Map(Object.entries(options.keys ?? {}));
   if (secrets.size === 0 && !isLoopback(host))
     throw new Error(`The S3 endpoint needs access keys to listen on ${host}. Without keys, use 127.0.0.1.`);
   const store = new Store(client);
 
+  async function replyTo(incoming: IncomingMessage, response: ServerResponse, access: Access): Promise<Reply> {
+    const request = new S3Request(incoming.method ?? '', incoming.url ?? '', incoming.headersDistinct, domain);
+    access.bucket = request.bucket;
+    access.keys = request.key === '' ? [] : [request.key];
+    access.query = loggedQuery(request.query);
+    const signatures = secrets.size > 0 ? authenticate(request, secrets, store.now().getTime()) : undefined;
+    if (signatures === undefined) refuseWebPages(request.headers, domain);
+    const operation = operationOf(request);
+    access.operation = operation.name;
+    const payload = new Payload(request, bodyOf(incoming, response), signatures);
+    const authority = incoming.headers.host ?? `localhost:${incoming.socket.localPort}`;
+    const origin = `${tls === undefined ? 'http' : 'https'}://${authority}`;
+    try {
+      const reply = await perform(operation, { request, payload, store, region, origin });
+      access.keys = reply.keys ?? access.keys;
+      access.objectBytes = reply.objectBytes;
+      return reply;
+    } finally {
+      access.receivedBytes = payload.sizeBytes;
+    }
+  }
+
   async function answer(incoming: IncomingMessage, response: ServerResponse): Promise<void> {
-    const id = randomUUID();
+    const startedMs = performance.now();
+    const access = newAccess(store.now(), incoming.socket.remoteAddress);
+    const { id } = access;
     response.setHeader('x-amz-request-id', id);
     try {
-      const request = new S3Request(incoming.method ?? '', incoming.url ?? '', incoming.headersDistinct);
-      const signatures = secrets.size > 0 ? authenticate(request, secrets, store.now().getTime()) : undefined;
-      if (signatures === undefined) refuseWebPages(request);
-      const payload = new Payload(request, bodyOf(incoming, response), signatures);
-      await send(response, await route({ request, payload, store, region }));
+      await send(response, await replyTo(incoming, response, access), access);
     } catch (error) {
-      if (response.headersSent && error instanceof Error && !('code' in error && isDisconnect(error.code))) {
+      if (response.headersSent && error instanceof Error && !(error instanceof ClientLeft)) {
         // The query may hold a signature.
         const path = incoming.url?.split('?')[0];
         onError(new Error(`the download of ${path} was cut off (request ${id}): ${error.message}`));
       }
+      access.error = 'CutOff';
       // After the head has gone out, only a cut connection tells the client that the body is incomplete.
       if (response.headersSent || incoming.socket.destroyed) return void response.destroy();
       const { code, message, status, headers } = asS3Error(error, onError);
-      await send(response, xmlReply('Error', { Code: code, Message: message, RequestId: id }, { status, headers }));
+      access.error = code;
+      const reply = xmlReply('Error', { Code: code, Message: message, RequestId: id }, { status, headers });
+      await send(response, reply, access);
+    } finally {
+      access.durationMs = performance.now() - startedMs;
+      onAccess?.(access);
     }
     // Many clients read the answer only when they have sent their whole body.
     incoming.resume();
@@ -97,32 +127,20 @@ export async function startS3Endpoint(client: StoreClient, options: S3Options): 
   };
 }
 
-function isDisconnect(code: unknown): boolean {
-  return typeof code === 'string' && /^(ERR_STREAM_|ECONNRESET|EPIPE)/.test(code);
-}
-
-function isLoopback(host: string): boolean {
-  return /^(localhost|127(\.\d+){3}|::1|\[::1\])$/i.test(host);
-}
-
-/** Without keys, any page in the user's browser could reach loopback: directly, or by a name that it resolves to 127.0.0.1. */
-function refuseWebPages({ headers }: S3Request): void {
-  if (headers.has('origin') || !isLoopback(headers.get('host')?.replace(/:\d+$/, '') ?? 'localhost'))
-    throw new S3Error(
-      'AccessDenied',
-      'Without access keys, requests must name a loopback address as Host and have no Origin.',
-    );
-}
-
 /** A client that waits for 100 Continue sends its body only when a handler reads it. */
 async function* bodyOf(incoming: IncomingMessage, response: ServerResponse): AsyncGenerator<Buffer> {
   if (/100-continue/i.test(incoming.headers.expect ?? '')) response.writeContinue();
   yield* incoming.iterator({ destroyOnReturn: false });
 }
 
-async function send(response: ServerResponse, { status = 200, headers = {}, body }: Reply): Promise<void> {
+async function send(
+  response: ServerResponse,
+  { status = 200, headers = {}, body }: Reply,
+  access: Access,
+): Promise<void> {
   const setHead = () => {
     response.statusCode = status;
+    access.status = status;
     // Some clients look for ETag in this spelling only.
     for (const [name, value] of Object.entries(headers))
       if (value !== undefined) response.setHeader(name === 'etag' ? 'ETag' : name, value);
@@ -130,13 +148,32 @@ async function send(response: ServerResponse, { status = 200, headers = {}, body
   if (body === undefined || body instanceof Uint8Array) {
     setHead();
     response.end(body);
+    if (response.req.method !== 'HEAD') access.sentBytes = body?.length ?? 0;
     return;
   }
   // The head waits for the first block, so that an unreadable object gets an error document.
-  const first = await body.next();
+  let block = await body.next();
   setHead();
-  if (!first.done) response.write(first.value);
-  await pipeline(body, response);
+  for (; !block.done; block = await body.next()) {
+    access.sentBytes += block.value.length;
+    // A client may close its connection as soon as it has the last byte.
+    if (!response.write(block.value) && access.sentBytes !== headers['content-length']) await drained(response);
+  }
+  response.end();
+}
+
+class ClientLeft extends Error {}
+
+/** @throws ClientLeft */
+function drained(response: ServerResponse): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const onClose = () => reject(new ClientLeft());
+    if (response.destroyed) return onClose();
+    response.once('close', onClose).once('drain', () => {
+      response.off('close', onClose);
+      resolve();
+    });
+  });
 }
 
 function asS3Error(error: unknown, onError: (error: unknown) => void): S3Error {

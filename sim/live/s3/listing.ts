@@ -1,6 +1,7 @@
 import { MAX_LIST_LIMIT } from '../../store/client/validate.ts';
 import { etagOf, LISTED, modifiedOf, OWNER } from './attributes.ts';
 import { invalid } from './errors.ts';
+import { checkVersionId } from './reads.ts';
 import { type Reply, type S3Request, uriEncodePath } from './request.ts';
 import type { Call } from './router.ts';
 import { nextMarker } from './store.ts';
@@ -23,6 +24,7 @@ export async function listObjects(call: Call): Promise<Reply> {
 
 export async function listObjectsV2(call: Call): Promise<Reply> {
   const { request } = call;
+  if (request.count('list-type') !== 2) throw invalid('InvalidArgument', 'list-type', request.count('list-type'), '2');
   const [token, startAfter] = [request.parameter('continuation-token'), request.parameter('start-after')];
   const after = token ? Buffer.from(token, 'base64url').toString() : (startAfter ?? '');
   if (token && tokenOf(after) !== token)
@@ -35,13 +37,16 @@ export async function listObjectsV2(call: Call): Promise<Reply> {
     ContinuationToken: token,
     NextContinuationToken: next && tokenOf(next),
     Contents:
-      request.parameter('fetch-owner') === 'true' ? objects : objects.map((each) => ({ ...each, Owner: undefined })),
+      request.parameter('fetch-owner')?.toLowerCase() === 'true'
+        ? objects
+        : objects.map((each) => ({ ...each, Owner: undefined })),
   });
 }
 
 /** Buckets have no versioning, so each object has the one version `null`. Tools empty buckets by this listing. */
 export async function listObjectVersions(call: Call): Promise<Reply> {
   const { request } = call;
+  checkVersionId(request.parameter('version-id-marker'));
   const marker = request.parameter('key-marker') ?? '';
   const { common, objects, next } = await list(call, marker);
   return xmlReply('ListVersionsResult', {

@@ -5,26 +5,25 @@ import type { ByteRange } from '../../store/messages/block.ts';
 import type { ListEntry } from '../../store/messages/metadata.ts';
 import { type Attributes, MAX_COMPOSED_BLOCKS, type ObjectVersion } from '../../store/model.ts';
 import { attribute, checksumElement, etagOf, LISTED, metadataIn, metadataOf, modifiedOf, OWNER } from './attributes.ts';
-import { CHECKSUMS, type ChecksumAlgorithm, combinedCrc, compositeChecksum } from './checksums.ts';
+import { CHECKSUM_ALGORITHM, CHECKSUM_TYPE, CHECKSUMS } from './checksums.ts';
 import { retryConflicts, unquoted, writeIfAllowed } from './conditions.ts';
 import { invalid, S3Error } from './errors.ts';
 import { newId, PARTS, storeKey, timeOfId, UPLOADS } from './layout.ts';
 import { encoded, pageLimit } from './listing.ts';
-import { Content, checkDigest, checkSize } from './payload.ts';
+import { Content, checkSize } from './payload.ts';
 import { copySource } from './reads.ts';
 import type { Reply, S3Request } from './request.ts';
 import type { Call } from './router.ts';
 import { MAX_BODY_BYTES, receive } from './staging.ts';
 import type { Store } from './store.ts';
-import { readXml, xmlReply } from './xml.ts';
+import { algorithmOf, checkDeclaredChecksum, checksumOfParts, checksumWanted } from './upload-checksum.ts';
+import { element, readXml, xmlReply } from './xml.ts';
 
 /** Multipart uploads. An upload and its parts are objects of the store (layout.ts), so any endpoint can continue it. */
 
 const MAX_PARTS = 10_000;
 const MIN_PART_BYTES = 5 * 1024 * 1024;
 const PART_ATTRIBUTES = [...LISTED, ...CHECKSUMS.map(({ header }) => header)];
-const ALGORITHM = 'x-amz-checksum-algorithm';
-const TYPE = 'x-amz-checksum-type';
 const OWNERSHIP = { Initiator: OWNER, Owner: OWNER, StorageClass: 'STANDARD' };
 
 export async function createUpload({ store, request }: Call): Promise<Reply> {
@@ -61,7 +60,12 @@ export async function uploadPartCopy(call: Call): Promise<Reply> {
 }
 
 const partSchema = z.looseObject({ PartNumber: z.coerce.number().int(), ETag: z.string() });
-const completionSchema = z.object({ CompleteMultipartUpload: z.object({ Part: z.array(partSchema).max(MAX_PARTS) }) });
+const completionSchema = z.object({ CompleteMultipartUpload: element({ Part: z.array(partSchema).max(MAX_PARTS) }) });
+
+interface Completed {
+  readonly attributes: Attributes;
+  readonly sizeBytes: number;
+}
 
 export async function completeUpload(call: Call): Promise<Reply> {
   const { store, request } = call;
@@ -69,7 +73,7 @@ export async function completeUpload(call: Call): Promise<Reply> {
   const wanted = (await readXml(call.payload, completionSchema)).CompleteMultipartUpload.Part;
   const md5s = Buffer.from(wanted.map(({ ETag }) => unquoted(ETag)).join(''), 'hex');
   const etag = `"${createHash('md5').update(md5s).digest('hex')}-${wanted.length}"`;
-  const completed = await retryConflicts<Attributes>(async () => {
+  const completed = await retryConflicts<Completed>(async () => {
     // The parts are read first: if the upload is still open after that, no other completion has taken them.
     const stored = await store.entries(partsPrefix(request), PART_ATTRIBUTES);
     const upload = await findUpload(call);
@@ -83,27 +87,35 @@ export async function completeUpload(call: Call): Promise<Reply> {
       upload: uploadId(request),
       parts: parts.map(({ sizeBytes }) => sizeBytes).join(','),
     };
+    const object = { attributes, sizeBytes: parts.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) };
+    checkDeclared(request, object);
     // The upload's own empty object is a source too, so the same log entry closes the upload.
     const sources = [upload, ...parts].map(({ key, generation }) => ({ key, generation }));
     const result = await writeIfAllowed(store, request, (condition) =>
       store.compose(key, { sources, consume: true, attributes }, condition),
     );
-    return result.kind === 'missing' ? undefined : attributes;
+    return result.kind === 'missing' ? undefined : object;
   });
   // The object is there whether or not this works; the sweep deletes unused parts otherwise.
   await store.deleteUnder(partsPrefix(request)).catch(() => {});
-  return xmlReply('CompleteMultipartUploadResult', {
-    Location: request.rawPath,
+  const reply = xmlReply('CompleteMultipartUploadResult', {
+    Location: call.origin + request.rawPath,
     Bucket: request.bucket,
     Key: request.key,
     ETag: etag,
-    ...checksumElement(completed),
-    ChecksumType: completed[TYPE],
+    ...checksumElement(completed.attributes),
+    ChecksumType: completed.attributes[CHECKSUM_TYPE],
   });
+  return { ...reply, objectBytes: completed.sizeBytes };
 }
 
 export async function abortUpload(call: Call): Promise<Reply> {
-  const result = await call.store.delete((await requireUpload(call)).key);
+  const upload = await requireUpload(call);
+  const name = 'x-amz-if-match-initiated-time';
+  const [expected, initiated] = [call.request.headers.get(name), timeOfId(uploadId(call.request)).toUTCString()];
+  if (expected !== undefined && new Date(expected).toUTCString() !== initiated)
+    throw invalid('PreconditionFailed', name, expected, initiated);
+  const result = await call.store.delete(upload.key);
   if (result.kind === 'deleted' && !result.existed) throw noSuchUpload(call.request);
   await call.store.deleteUnder(partsPrefix(call.request));
   return { status: 204 };
@@ -111,10 +123,15 @@ export async function abortUpload(call: Call): Promise<Reply> {
 
 export async function listParts(call: Call): Promise<Reply> {
   const { store, request } = call;
-  await requireUpload(call);
+  const upload = await requireUpload(call);
   const [prefix, limit] = [partsPrefix(request), pageLimit(request, 'max-parts')];
   const marker = request.count('part-number-marker') ?? 0;
-  const page = await store.page({ prefix, after: partKey(request, marker), limit, attributes: PART_ATTRIBUTES });
+  const page = await store.page({
+    prefix,
+    after: partKey(request, Math.min(marker, MAX_PARTS)),
+    limit,
+    attributes: PART_ATTRIBUTES,
+  });
   const parts = page.entries.map((part) => ({
     PartNumber: Number(part.key.slice(prefix.length)),
     LastModified: modifiedOf(part),
@@ -127,6 +144,8 @@ export async function listParts(call: Call): Promise<Reply> {
     Key: request.key,
     UploadId: uploadId(request),
     ...OWNERSHIP,
+    ChecksumAlgorithm: attribute(upload, CHECKSUM_ALGORITHM),
+    ChecksumType: attribute(upload, CHECKSUM_TYPE),
     PartNumberMarker: marker,
     NextPartNumberMarker: parts.at(-1)?.PartNumber,
     MaxParts: limit,
@@ -218,7 +237,10 @@ function chooseParts(
     const part = byKey.get(partKey(request, PartNumber));
     if (part === undefined || unquoted(ETag) !== unquoted(etagOf(part)))
       throw new S3Error('InvalidPart', `The upload has no part ${PartNumber} with the ETag ${ETag}.`);
-    if (CHECKSUMS.some(({ element, header }) => checksums[element] && checksums[element] !== attribute(part, header)))
+    const known = checksumElement(part.attributes);
+    if (
+      Object.entries(checksums).some(([name, value]) => name.startsWith('Checksum') && value && value !== known[name])
+    )
       throw new S3Error('InvalidPart', `Part ${PartNumber} was uploaded with another checksum.`);
     if (position < wanted.length - 1 && part.sizeBytes < MIN_PART_BYTES)
       throw invalid(
@@ -241,45 +263,21 @@ function chooseParts(
 }
 
 /** A client that has lost the answer repeats its request, and gets the same answer. */
-async function completedBefore({ store, request }: Call, etag: string): Promise<Attributes | undefined> {
+async function completedBefore({ store, request }: Call, etag: string): Promise<Completed> {
   const object = await store.find(storeKey(request));
   if (object === undefined || attribute(object, 'upload') !== uploadId(request) || etagOf(object) !== etag)
     throw noSuchUpload(request);
-  return object.attributes;
+  const completed = { attributes: object.attributes ?? {}, sizeBytes: object.sizeBytes };
+  checkDeclared(request, completed);
+  return completed;
 }
 
-function checksumWanted({ headers }: S3Request): Attributes {
-  const name = headers.get(ALGORITHM)?.toUpperCase();
-  if (name === undefined) return {};
-  const algorithm = CHECKSUMS.find((each) => each.name === name);
-  if (algorithm === undefined)
-    throw invalid('InvalidRequest', ALGORITHM, name, CHECKSUMS.map((each) => each.name).join(', '));
-  const type = headers.get(TYPE) ?? (name === 'CRC64NVME' ? 'FULL_OBJECT' : 'COMPOSITE');
-  if (type !== 'COMPOSITE' && (type !== 'FULL_OBJECT' || algorithm.polynomial === undefined))
-    throw invalid('InvalidRequest', TYPE, type, 'COMPOSITE, or FULL_OBJECT for a CRC');
-  return { [ALGORITHM]: name, [TYPE]: type };
-}
-
-/** The object's checksum, if the upload was created with an algorithm. It must be the one that the request declares. */
-function checksumOfParts(request: S3Request, upload: ObjectVersion, parts: readonly ListEntry[]): Attributes {
-  const [algorithm, type] = [algorithmOf(upload), attribute(upload, TYPE)];
-  if (algorithm === undefined || type === undefined) return {};
-  const { name, header, polynomial } = algorithm;
-  const summed = parts.map((part) => {
-    const checksum = attribute(part, header);
-    if (checksum === undefined)
-      throw new S3Error('InvalidPart', `A part was uploaded with a checksum other than ${name}.`);
-    return { checksum: Buffer.from(checksum, 'base64'), sizeBytes: part.sizeBytes };
-  });
-  const checksum =
-    type === 'FULL_OBJECT' && polynomial ? combinedCrc(polynomial, summed) : compositeChecksum(algorithm, summed);
-  // Clients differ in whether they append the number of parts.
-  checkDigest(header, (request.headers.get(header) ?? checksum).split('-')[0], checksum.split('-')[0]);
-  return { [header]: checksum, [TYPE]: type };
-}
-
-function algorithmOf(upload: ObjectVersion): ChecksumAlgorithm | undefined {
-  return CHECKSUMS.find(({ name }) => name === attribute(upload, ALGORITHM));
+function checkDeclared(request: S3Request, { attributes, sizeBytes }: Completed): void {
+  const name = 'x-amz-mp-object-size';
+  const declaredBytes = request.countHeader(name) ?? sizeBytes;
+  if (declaredBytes !== sizeBytes)
+    throw invalid('InvalidRequest', name, declaredBytes, `that of the parts, ${sizeBytes}`);
+  checkDeclaredChecksum(request, attributes);
 }
 
 function copiedRange({ headers }: S3Request, { sizeBytes }: ObjectVersion): ByteRange {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { decodeChunks } from './aws-chunked.ts';
-import { CHECKSUMS, type ChecksumAlgorithm } from './checksums.ts';
-import { invalid } from './errors.ts';
+import { type ChecksumAlgorithm, declaredAlgorithm, namedAlgorithm } from './checksums.ts';
+import { invalid, S3Error } from './errors.ts';
 import type { S3Request } from './request.ts';
 import type { SignatureChain } from './signature.ts';
 
@@ -46,6 +46,8 @@ export class Content implements AsyncIterable<Uint8Array> {
 
 /** The body of a request. Reading it ends with an error unless it has the length, signatures and checksums that were declared. */
 export class Payload {
+  /** Read so far, without the framing of chunks. */
+  sizeBytes = 0;
   readonly #request: S3Request;
   readonly #source: AsyncIterable<Buffer>;
   readonly #signatures: SignatureChain | undefined;
@@ -55,6 +57,17 @@ export class Payload {
     this.#request = request;
     this.#source = source;
     this.#signatures = signatures;
+  }
+
+  /** Whether the head announces a body, which may still be empty. */
+  get isAnnounced(): boolean {
+    return this.#request.headers.has('transfer-encoding') || Number(this.#request.headers.get('content-length')) > 0;
+  }
+
+  async requireEmpty(operation: string): Promise<void> {
+    if (!this.isAnnounced) return;
+    for await (const piece of this.#decoded(Number.POSITIVE_INFINITY))
+      if (piece.length > 0) throw new S3Error('UnexpectedContent', `${operation} takes no body.`);
   }
 
   /** @param fallback - The checksum to compute if the request declares none. */
@@ -67,9 +80,13 @@ export class Payload {
       throw invalid('InvalidDigest', 'content-md5', md5, '16 bytes in Base64');
     // The checksum in CompleteMultipartUpload is that of the object, not of the body.
     const declared = method === 'POST' && query.has('uploadId') ? undefined : this.#declaredChecksum();
-    return new Content(this.#decoded(maxBytes), declared ?? fallback, (digests) => {
+    return new Content(this.#decoded(maxBytes), declared ?? fallback ?? namedAlgorithm(headers), (digests) => {
       if (md5 !== undefined)
         checkDigest('content-md5', md5, Buffer.from(digests.etag.slice(1, -1), 'hex').toString('base64'));
+      for (const [name, value] of this.#trailer) {
+        if (name !== declared?.header) throw invalid('InvalidRequest', 'trailer', name, 'what x-amz-trailer names');
+        checkDigest(name, value, digests[name]);
+      }
       if (declared === undefined) return;
       const { header } = declared;
       checkDigest(header, headers.get(header) ?? this.#trailer.get(header), digests[header]);
@@ -77,33 +94,32 @@ export class Payload {
   }
 
   #declaredChecksum(): ChecksumAlgorithm | undefined {
-    const { headers } = this.#request;
-    const names = [...headers.keys(), headers.get('x-amz-trailer')?.toLowerCase() ?? ''];
-    const declared = [...new Set(names)]
-      .filter((name) => /^x-amz-checksum-(?!algorithm|mode|type)/.test(name))
-      .join(', ');
-    const algorithm = CHECKSUMS.find(({ header }) => header === declared);
-    if (declared !== '' && algorithm === undefined)
-      throw invalid('InvalidRequest', 'checksum', declared, `one of ${CHECKSUMS.map(({ name }) => name).join(', ')}`);
-    return algorithm;
+    const { headers, query } = this.#request;
+    const [declared, named] = [declaredAlgorithm(headers), namedAlgorithm(headers)];
+    if (declared === undefined || named === undefined) return declared;
+    if (declared !== named)
+      throw invalid('BadDigest', 'checksum', declared.name, `${named.name}, which the request names`);
+    // The JavaScript SDK presigns a URL before there is a body, and adds the checksum of no bytes.
+    return query.get(declared.header) === declared.create().digest().toString('base64') ? undefined : declared;
   }
 
   async *#decoded(maxBytes: number): AsyncGenerator<Buffer> {
     const form = this.#request.headers.get('x-amz-content-sha256') ?? 'UNSIGNED-PAYLOAD';
     const isChunked = CHUNKS.includes(form);
     const sha256 = isChunked || form === 'UNSIGNED-PAYLOAD' ? undefined : createHash('sha256');
-    const declaredBytes = this.#request.countHeader(isChunked ? 'x-amz-decoded-content-length' : 'content-length');
+    const declaredBytes =
+      this.#request.countHeader('x-amz-decoded-content-length') ??
+      (isChunked ? undefined : this.#request.countHeader('content-length'));
     checkSize(declaredBytes ?? 0, maxBytes);
     const signatures = SIGNED_CHUNKS.includes(form) ? this.#signatures : undefined;
-    let sizeBytes = 0;
     for await (const piece of isChunked ? decodeChunks(this.#source, signatures, this.#trailer) : this.#source) {
-      sizeBytes += piece.length;
-      checkSize(sizeBytes, maxBytes);
+      this.sizeBytes += piece.length;
+      checkSize(this.sizeBytes, maxBytes);
       sha256?.update(piece);
       yield piece;
     }
-    if (declaredBytes !== undefined && sizeBytes !== declaredBytes)
-      throw invalid('IncompleteBody', 'size', sizeBytes, `the ${declaredBytes} bytes that were declared`);
+    if (declaredBytes !== undefined && this.sizeBytes !== declaredBytes)
+      throw invalid('IncompleteBody', 'size', this.sizeBytes, `the ${declaredBytes} bytes that were declared`);
     const hash = sha256?.digest('hex');
     if (hash !== undefined && hash !== form.toLowerCase())
       throw invalid('XAmzContentSHA256Mismatch', 'x-amz-content-sha256', form, `that of the body, ${hash}`);

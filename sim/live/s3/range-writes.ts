@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import type { ObjectVersion } from '../../store/model.ts';
-import { etagOf, metadataIn, metadataOf } from './attributes.ts';
+import { attribute, etagOf, metadataIn, metadataOf } from './attributes.ts';
 import { checkWrite, compareAndSet, noSuchKey } from './conditions.ts';
 import { invalid } from './errors.ts';
 import { storeKey } from './layout.ts';
-import type { Reply } from './request.ts';
+import type { Reply, S3Request } from './request.ts';
 import type { Call } from './router.ts';
 
 /** A range is held in memory, so that it can be applied again if another write comes first. */
@@ -13,7 +13,8 @@ const MAX_RANGE_BYTES = 16 * 1024 * 1024;
 /** PATCH with Content-Range writes anywhere in an object. Amazon S3 has no such operation. */
 export function patchObject(call: Call): Promise<Reply> {
   const header = call.request.headers.get('content-range');
-  const [, first = 0, last = -1] = /^bytes (\d+)-(\d+)\/(?:\*|\d+)$/.exec(header ?? '')?.map(Number) ?? [];
+  const [, first = 0, last = -1, total = Number.NaN] =
+    /^bytes (\d+)-(\d+)\/(\*|\d+)$/.exec(header ?? '')?.map(Number) ?? [];
   return writeRange(call, first, (current, lengthBytes) => {
     if (last - first + 1 !== lengthBytes)
       throw invalid(
@@ -30,6 +31,9 @@ export function patchObject(call: Call): Promise<Reply> {
         header,
         `a start of at most ${current.sizeBytes}, the object's size`,
       );
+    const sizeBytes = Math.max(current.sizeBytes, last + 1);
+    if (!Number.isNaN(total) && total !== sizeBytes)
+      throw invalid('InvalidRange', 'content-range', header, `* or ${sizeBytes}, the size after this write`);
   });
 }
 
@@ -59,6 +63,7 @@ async function writeRange(
     const modified = store.now().toISOString();
     etag = content.digests.etag;
     if (current === undefined) return store.put(key, bytes, { ...metadataIn(request), etag, modified }, unchanged);
+    checkMetadataKept(request, current);
     // The MD5 of the whole is not known. The hyphen keeps clients from taking the ETag for it.
     etag = `"${createHash('md5')
       .update(`${etagOf(current)} ${startBytes} ${etag}`)
@@ -74,4 +79,11 @@ async function writeRange(
     return result;
   });
   return { headers: { etag } };
+}
+
+/** Content-Type is exempt, because clients add one of their own to every body. */
+function checkMetadataKept(request: S3Request, current: ObjectVersion): void {
+  for (const [name, value] of Object.entries(metadataIn(request)))
+    if (name !== 'content-type' && value !== attribute(current, name))
+      throw invalid('InvalidRequest', name, value, "the object's own: appends and range writes keep its metadata");
 }

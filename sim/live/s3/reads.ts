@@ -15,8 +15,10 @@ export async function getObject({ store, request }: Call): Promise<Reply> {
   const version = await requireObject(store, request);
   const { attributes, sizeBytes } = version;
   const validators = { etag: etagOf(version), 'last-modified': lastModified(version) };
-  if (!isModified(request, version)) return { status: 304, headers: validators };
+  if (!isModified(request, version)) return { status: 304, headers: validators, objectBytes: sizeBytes };
   const partNumber = request.count('partNumber');
+  if (partNumber !== undefined && request.headers.has('range'))
+    throw new S3Error('InvalidRequest', 'A request may have Range or partNumber, not both.');
   const partSizes = partNumber === undefined ? undefined : attribute(version, 'parts')?.split(',').map(Number);
   const range =
     partNumber === undefined ? rangeIn(request, version) : rangeOfPart(partNumber, partSizes ?? [sizeBytes]);
@@ -30,13 +32,14 @@ export async function getObject({ store, request }: Call): Promise<Reply> {
       ...overridesIn(request),
       ...validators,
       ...(lengthBytes === sizeBytes &&
-        request.headers.get('x-amz-checksum-mode') === 'ENABLED' &&
+        request.headers.get('x-amz-checksum-mode')?.toUpperCase() === 'ENABLED' &&
         checksumOf(attributes)),
       'x-amz-mp-parts-count': partSizes?.length,
       'accept-ranges': 'bytes',
       'content-range': isPartial ? `bytes ${startBytes}-${startBytes + lengthBytes - 1}/${sizeBytes}` : undefined,
       'content-length': lengthBytes,
     },
+    objectBytes: sizeBytes,
     body: request.method === 'HEAD' ? undefined : store.read(version, { startBytes, lengthBytes }),
   };
 }

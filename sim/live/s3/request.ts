@@ -1,24 +1,38 @@
 import { invalid } from './errors.ts';
+import { bucketInHost } from './hosts.ts';
 
-/** The head of a request, path-style: `/bucket/key?query`. */
+const SIGNATURE_PARAMETER = /^x-amz-(algorithm|credential|date|expires|signature|signedheaders)$/;
+
+/** The head of a request: `/bucket/key?query`, or `/key?query` on a virtual host. */
 export class S3Request {
   readonly method: string;
   /** As it was sent. It is never normalized: `a//b` and `a/../b` are keys of their own. */
   readonly rawPath: string;
-  /** '' if the path has none. */
+  /** '' if the request names none. */
   readonly bucket: string;
   readonly key: string;
   readonly query: URLSearchParams;
   /** By name in lower case. The values of a repeated header are joined by commas. */
-  readonly headers = new Map<string, string>();
+  readonly sentHeaders = new Map<string, string>();
+  /** The same, and those that a presigner has moved into the query. */
+  readonly headers: ReadonlyMap<string, string>;
 
-  constructor(method: string, url: string, headers: NodeJS.Dict<readonly string[]>) {
+  /** @param domain - Below which host names begin with a bucket. */
+  constructor(method: string, url: string, headers: NodeJS.Dict<readonly string[]>, domain?: string) {
+    if (!url.startsWith('/')) throw invalid('InvalidURI', 'path', cut(url, '?')[0], 'one that begins with /');
     const [rawPath, query] = cut(url, '?');
     this.method = method;
     this.rawPath = rawPath;
-    [this.bucket, this.key] = cut(uriDecode(rawPath).slice(1), '/');
     this.query = new URLSearchParams(query);
-    for (const [name, values = []] of Object.entries(headers)) this.headers.set(name, values.join(','));
+    for (const [name, values = []] of Object.entries(headers)) this.sentHeaders.set(name, values.join(','));
+    this.headers = query === '' ? this.sentHeaders : new Map([...headersIn(this.query), ...this.sentHeaders]);
+    const path = uriDecode(rawPath).slice(1);
+    const bucket = bucketInHost(this.headers.get('host') ?? '', domain);
+    [this.bucket, this.key] = bucket === undefined ? cut(path, '/') : [bucket, path];
+  }
+
+  get isRead(): boolean {
+    return this.method === 'GET' || this.method === 'HEAD';
   }
 
   parameter(name: string): string | undefined {
@@ -44,6 +58,9 @@ export interface Reply {
   /** Those that are undefined are left out. */
   readonly headers?: Headers;
   readonly body?: Uint8Array | AsyncGenerator<Uint8Array> | undefined;
+  /** For the access log: the size of the whole object, and the keys if the body names them. */
+  readonly objectBytes?: number;
+  readonly keys?: readonly string[];
 }
 
 /** What stands before and after the first separator. */
@@ -67,6 +84,21 @@ export function uriEncode(text: string): string {
 
 export function uriEncodePath(path: string): string {
   return uriEncode(path).replaceAll('%2F', '/');
+}
+
+/** Node writes headers as Latin-1, so this is sent as UTF-8. */
+export function headerValue(name: string, text: string): string {
+  if (/\p{Cc}/u.test(text)) throw invalid('InvalidArgument', name, text, 'text without control characters');
+  return Buffer.from(text).toString('latin1');
+}
+
+function* headersIn(query: URLSearchParams): Generator<[name: string, value: string]> {
+  for (const [parameter, value] of query) {
+    const name = parameter.toLowerCase();
+    if (!name.startsWith('x-amz-') || SIGNATURE_PARAMETER.test(name)) continue;
+    if (!/^[\w.!#$%&'*+^`|~-]+$/.test(name)) throw invalid('InvalidArgument', 'parameter', name, "a header's name");
+    yield [name, headerValue(name, value)];
+  }
 }
 
 function parseCount(name: string, text: string | undefined): number | undefined {

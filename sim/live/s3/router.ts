@@ -1,5 +1,15 @@
-import { createBucket, deleteBucket, listBuckets, requireBucket } from './buckets.ts';
+import {
+  createBucket,
+  deleteBucket,
+  getBucketLocation,
+  getBucketVersioning,
+  getObjectLockConfiguration,
+  headBucket,
+  listBuckets,
+  requireBucket,
+} from './buckets.ts';
 import { S3Error } from './errors.ts';
+import { checkHeaders, HEADERS } from './header-rules.ts';
 import { listObjects, listObjectsV2, listObjectVersions } from './listing.ts';
 import {
   abortUpload,
@@ -16,7 +26,6 @@ import { checkVersionId, getObject, getObjectTagging } from './reads.ts';
 import type { Reply, S3Request } from './request.ts';
 import type { Store } from './store.ts';
 import { copyObject, deleteObject, deleteObjects, putObject } from './writes.ts';
-import { xmlReply } from './xml.ts';
 
 /** What the handler of an operation is given. */
 export interface Call {
@@ -24,79 +33,115 @@ export interface Call {
   readonly payload: Payload;
   readonly store: Store;
   readonly region: string;
+  /** Scheme and host, as the client called them. */
+  readonly origin: string;
 }
 
+interface Operation {
+  /** As in the API's reference. */
+  readonly name: string;
+  readonly handle: (call: Call) => Reply | Promise<Reply>;
+  readonly takesBody: boolean;
+  /** The headers that it honours, beyond those of all operations. */
+  readonly headers: readonly RegExp[];
+}
+
+function plain(name: string, handle: Operation['handle'], ...headers: RegExp[]): Operation {
+  return { name, handle, headers, takesBody: false };
+}
+
+function withBody(name: string, handle: Operation['handle'], ...headers: RegExp[]): Operation {
+  return { name, handle, headers, takesBody: true };
+}
+
+const { checksum, etagConditions, copySource } = HEADERS;
+
 /** By method, path, subresource, and the header that makes a PUT something else. */
-const OPERATIONS: Readonly<Record<string, (call: Call) => Reply | Promise<Reply>>> = {
-  'GET /': listBuckets,
-  'PUT /bucket': createBucket,
-  'HEAD /bucket': ({ region }) => ({ headers: { 'x-amz-bucket-region': region } }),
-  'DELETE /bucket': deleteBucket,
-  'GET /bucket': listObjects,
-  'GET /bucket?list-type': listObjectsV2,
-  'GET /bucket?versions': listObjectVersions,
-  'GET /bucket?uploads': listUploads,
-  'GET /bucket?location': ({ region }) =>
-    xmlReply('LocationConstraint', { '#text': region === 'us-east-1' ? '' : region }),
-  'GET /bucket?versioning': () => xmlReply('VersioningConfiguration', {}),
-  'GET /bucket?object-lock': () => {
-    throw new S3Error('ObjectLockConfigurationNotFoundError', 'Buckets have no object lock.');
-  },
-  'POST /bucket?delete': deleteObjects,
-  'GET /bucket/key': getObject,
-  'HEAD /bucket/key': getObject,
-  'GET /bucket/key?partNumber': getObject,
-  'HEAD /bucket/key?partNumber': getObject,
-  'GET /bucket/key?tagging': getObjectTagging,
-  'PUT /bucket/key': putObject,
-  'PUT /bucket/key with x-amz-copy-source': copyObject,
-  'PUT /bucket/key with x-amz-write-offset-bytes': appendObject,
-  'PATCH /bucket/key': patchObject,
-  'DELETE /bucket/key': deleteObject,
-  'POST /bucket/key?uploads': createUpload,
-  'PUT /bucket/key?partNumber&uploadId': uploadPart,
-  'PUT /bucket/key?partNumber&uploadId with x-amz-copy-source': uploadPartCopy,
-  'GET /bucket/key?uploadId': listParts,
-  'POST /bucket/key?uploadId': completeUpload,
-  'DELETE /bucket/key?uploadId': abortUpload,
+const OPERATIONS: Readonly<Record<string, Operation>> = {
+  'GET /': plain('ListBuckets', listBuckets),
+  'PUT /bucket': withBody('CreateBucket', createBucket),
+  'HEAD /bucket': plain('HeadBucket', headBucket),
+  'DELETE /bucket': plain('DeleteBucket', deleteBucket),
+  'GET /bucket': plain('ListObjects', listObjects),
+  'GET /bucket?list-type': plain('ListObjectsV2', listObjectsV2),
+  'GET /bucket?versions': plain('ListObjectVersions', listObjectVersions),
+  'GET /bucket?uploads': plain('ListMultipartUploads', listUploads),
+  'GET /bucket?location': plain('GetBucketLocation', getBucketLocation),
+  'GET /bucket?versioning': plain('GetBucketVersioning', getBucketVersioning),
+  'GET /bucket?object-lock': plain('GetObjectLockConfiguration', getObjectLockConfiguration),
+  'POST /bucket?delete': withBody('DeleteObjects', deleteObjects, checksum),
+  'GET /bucket/key': plain('GetObject', getObject),
+  'HEAD /bucket/key': plain('HeadObject', getObject),
+  'GET /bucket/key?partNumber': plain('GetObject', getObject),
+  'HEAD /bucket/key?partNumber': plain('HeadObject', getObject),
+  'GET /bucket/key?tagging': plain('GetObjectTagging', getObjectTagging),
+  'PUT /bucket/key': withBody('PutObject', putObject, checksum, etagConditions),
+  'PUT /bucket/key with x-amz-copy-source': plain('CopyObject', copyObject, copySource, etagConditions),
+  'PUT /bucket/key with x-amz-write-offset-bytes': withBody(
+    'AppendObject',
+    appendObject,
+    checksum,
+    etagConditions,
+    HEADERS.writeOffset,
+  ),
+  'PATCH /bucket/key': withBody('PatchObject', patchObject, checksum, etagConditions, HEADERS.contentRange),
+  'DELETE /bucket/key': plain('DeleteObject', deleteObject, HEADERS.deleteConditions),
+  'POST /bucket/key?uploads': plain('CreateMultipartUpload', createUpload),
+  'PUT /bucket/key?partNumber&uploadId': withBody('UploadPart', uploadPart, checksum),
+  'PUT /bucket/key?partNumber&uploadId with x-amz-copy-source': plain(
+    'UploadPartCopy',
+    uploadPartCopy,
+    copySource,
+    HEADERS.copyRange,
+  ),
+  'GET /bucket/key?uploadId': plain('ListParts', listParts),
+  'POST /bucket/key?uploadId': withBody(
+    'CompleteMultipartUpload',
+    completeUpload,
+    checksum,
+    etagConditions,
+    HEADERS.objectSize,
+  ),
+  'DELETE /bucket/key?uploadId': plain('AbortMultipartUpload', abortUpload, HEADERS.abortCondition),
 };
 
 /** Subresources that have a value. All others, such as `?acl`, are known by having none. */
 const SELECTORS = ['list-type', 'partNumber', 'uploadId'];
-/** Parameters that clients may send empty. */
-const ARGUMENT =
-  /^(prefix|delimiter|continuation-token|start-after|encoding-type|fetch-owner|versionId|.*marker|(max|response|x)-.*)$/i;
-const SELECTING_HEADERS = ['x-amz-copy-source', 'x-amz-write-offset-bytes', 'content-range'];
+/** Parameters of all operations. Those that begin with `x-amz-` count as headers. */
+const COMMON_ARGUMENT = /^(versionId$|[xX]-)/;
+/** Parameters of reads that clients may send empty. */
+const READ_ARGUMENT =
+  /^(prefix|delimiter|continuation-token|start-after|encoding-type|fetch-owner|.*marker|(max|response|bucket)-.*)$/i;
+const SELECTING_HEADERS = ['x-amz-copy-source', 'x-amz-write-offset-bytes'];
 
-/** Ignoring these would let a client believe that its object is encrypted, locked, tagged or shared. */
-const UNSUPPORTED_HEADER =
-  /^x-amz-(.*server-side-encryption|(bucket-)?object-lock|grant-|tagging$|acl$|website-redirect)/;
-const HARMLESS_VALUES = ['', 'false', 'private', 'bucket-owner-full-control', 'bucket-owner-read'];
+export function operationOf(request: S3Request): Operation {
+  // Several SDKs name the operation. On an unknown virtual host, the key would be taken for a bucket.
+  const meant = request.parameter('x-id');
+  if (request.key === '' && meant?.endsWith('Object'))
+    throw new S3Error('InvalidRequest', `${meant} needs bucket and key. For a bucket in the host name, set s3.domain.`);
+  const route = routeOf(request);
+  const operation = OPERATIONS[route];
+  if (operation === undefined) throw new S3Error('NotImplemented', `${route} is not supported.`);
+  return operation;
+}
 
-export async function route(call: Call): Promise<Reply> {
-  const { request, store } = call;
-  const name = operationName(request);
-  const operation = OPERATIONS[name];
-  if (operation === undefined) throw new S3Error('NotImplemented', `${name} is not supported.`);
-  for (const [header, value] of [...request.headers, ...request.query]) {
-    if (UNSUPPORTED_HEADER.test(header.toLowerCase()) && !HARMLESS_VALUES.includes(value.toLowerCase()))
-      throw new S3Error('NotImplemented', `The header ${header} is not supported.`);
-  }
-  // Presigners move headers into the query. Taken for a plain PUT, such a copy or append would replace the object.
-  const presigned = [...request.query].find(([parameter]) => SELECTING_HEADERS.includes(parameter.toLowerCase()));
-  if (presigned !== undefined) throw new S3Error('NotImplemented', `${presigned[0]} is supported as a header only.`);
+export async function perform({ name, handle, headers, takesBody }: Operation, call: Call): Promise<Reply> {
+  const { request, store, payload } = call;
+  checkHeaders(request, name, headers);
   checkVersionId(request.parameter('versionId'));
-  if (operation !== listBuckets && operation !== createBucket) await requireBucket(store, request.bucket);
-  return operation(call);
+  if (!takesBody) await payload.requireEmpty(name);
+  if (handle !== listBuckets && handle !== createBucket) await requireBucket(store, request.bucket);
+  return handle(call);
 }
 
 /** An unknown subresource is part of the name, so `PUT /bucket/key?acl` can never overwrite the object. */
-function operationName({ method, bucket, key, query, headers }: S3Request): string {
+function routeOf({ method, isRead, bucket, key, query, headers }: S3Request): string {
   const path = key !== '' ? '/bucket/key' : bucket !== '' ? '/bucket' : '/';
   // A read may carry any further parameter with a value, as browsers add to get past a cache.
-  const isRead = method === 'GET' || method === 'HEAD';
+  const isReadArgument = (name: string, value: string) =>
+    READ_ARGUMENT.test(name) || (value !== '' && !SELECTORS.includes(name));
   const subresources = [...query]
-    .filter(([name, value]) => !ARGUMENT.test(name) && (!isRead || value === '' || SELECTORS.includes(name)))
+    .filter(([name, value]) => !COMMON_ARGUMENT.test(name) && !(isRead && isReadArgument(name, value)))
     .map(([name]) => name)
     .sort()
     .join('&');

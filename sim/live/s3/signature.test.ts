@@ -48,7 +48,7 @@ describe('Signature Version 4', () => {
     expect(() => authenticate(signed(method, `${url}x`, headers, signature), SECRETS, NOW_MS)).toThrow('is wrong');
     expect(() => authenticate(request, new Map(), NOW_MS)).toThrow('is not known');
     expect(() => authenticate(request, SECRETS, NOW_MS + 16 * 60_000)).toThrow('within 15 minutes');
-    request.headers.set('x-amz-copy-source', 'a/b');
+    request.sentHeaders.set('x-amz-copy-source', 'a/b');
     expect(() => authenticate(request, SECRETS, NOW_MS)).toThrow('must be signed');
   });
 
@@ -100,7 +100,7 @@ describe('Signature Version 4', () => {
       ...more,
     };
     const request = signed('PUT', '/examplebucket/chunkObject.txt', headers, seed);
-    request.headers.set('transfer-encoding', 'chunked');
+    request.sentHeaders.set('transfer-encoding', 'chunked');
     const wire = `${[65_536, 1_024, 0].map((size, i) => `${size.toString(16)};chunk-signature=${chunks[i]}\r\n${'a'.repeat(size)}`).join('\r\n')}${trailer}\r\n`;
     const read = async (text: string) => {
       // The first piece ends between CR and LF.

@@ -69,7 +69,7 @@ export function authenticate(request: S3Request, secrets: ReadonlyMap<string, st
   const secret = secrets.get(id);
   if (secret === undefined) throw new S3Error('InvalidAccessKeyId', `The access key '${id}' is not known.`);
   // Otherwise the holder of a presigned PUT could add x-amz-copy-source and copy any object.
-  for (const name of request.headers.keys()) {
+  for (const name of request.sentHeaders.keys()) {
     const mustBeSigned = name === 'host' || (name.startsWith('x-amz-') && name !== 'x-amz-content-sha256');
     if (mustBeSigned && !claim.signedHeaders.includes(name))
       throw new S3Error('AccessDenied', `The header ${name} must be signed.`);
@@ -84,7 +84,7 @@ export function authenticate(request: S3Request, secrets: ReadonlyMap<string, st
   return chain;
 }
 
-function claimInHeader({ headers }: S3Request): Claim {
+function claimInHeader({ sentHeaders: headers }: S3Request): Claim {
   const [algorithm, rest] = cut(headers.get('authorization') ?? '', ' ');
   if (algorithm !== ALGORITHM)
     throw new S3Error('AccessDenied', `Requests must be signed with Signature Version 4 (${ALGORITHM}).`);
@@ -126,7 +126,7 @@ function checkTime({ time, expiresS }: Claim, nowMs: number): void {
   if (ageMs > expiresS * 1_000) throw new S3Error('AccessDenied', 'The presigned URL has expired.');
 }
 
-function canonicalRequest({ method, query, headers }: S3Request, path: string, claim: Claim): string {
+function canonicalRequest({ method, query, sentHeaders: headers }: S3Request, path: string, claim: Claim): string {
   const parameters = [...query]
     .filter(([name]) => name !== 'X-Amz-Signature')
     .map(([name, value]) => [uriEncode(name), uriEncode(value)] as const)

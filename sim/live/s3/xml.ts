@@ -1,5 +1,5 @@
 import { XMLBuilder, XMLParser } from 'fast-xml-parser';
-import type { z } from 'zod';
+import { z } from 'zod';
 import { S3Error } from './errors.ts';
 import type { Payload } from './payload.ts';
 import type { Reply } from './request.ts';
@@ -37,11 +37,21 @@ export function xmlReply(root: string, content: object, { status = 200, headers 
   return { status, headers: { ...headers, 'content-type': 'application/xml', 'content-length': body.length }, body };
 }
 
+/** An element with these children and no others. The parser gives an element without children as its white space. */
+export function element<Shape extends z.ZodRawShape>(shape: Shape) {
+  const blank = z.string().trim().max(0, 'expected elements, found text');
+  return z.preprocess(
+    (value) => (typeof value === 'string' ? { '#text': value } : value),
+    z.strictObject(shape).extend({ '#text': blank.optional() }),
+  );
+}
+
+/** The schema gets undefined for an empty body. */
 export async function readXml<Document>(payload: Payload, schema: z.ZodType<Document>): Promise<Document> {
-  const text = (await payload.content(MAX_DOCUMENT_BYTES).whole()).toString();
-  const { data, error } = schema.safeParse(parse(text));
+  const text = payload.isAnnounced ? (await payload.content(MAX_DOCUMENT_BYTES).whole()).toString() : '';
+  const { data, error } = schema.safeParse(text === '' ? undefined : parse(text));
   if (error === undefined) return data;
-  throw new S3Error('MalformedXML', `${error.issues[0]?.path.join('.')}: ${error.issues[0]?.message}`);
+  throw new S3Error('MalformedXML', `${error.issues[0]?.path.join('.') || 'body'}: ${error.issues[0]?.message}`);
 }
 
 function parse(text: string): unknown {

@@ -70,6 +70,11 @@ const fileSchema = strict({
   s3: strict({
     port: portSchema.default(9_000),
     region: text.optional(),
+    domain: text
+      .regex(/^([\w-]+\.)*[a-z][\w-]*$/i, accepted('a host name without scheme and port, such as s3.example.com'))
+      .toLowerCase()
+      .optional()
+      .describe('host names below it begin with a bucket'),
     // The message must not show what was found.
     keys: z
       .custom<Record<string, string>>(

@@ -58,10 +58,11 @@ export async function readMachine(options: ServeOptions, env = process.env): Pro
     env['EVENKEEL_SECRET'] ||
     (written.secretFile && (await contentOf(beside(written.secretFile))))
   )?.trim();
-  const { port, region, keys, tls } = written.s3;
+  const { port, region, domain, keys, tls } = written.s3;
   const s3 = {
     port: options.port ?? port,
     region,
+    domain,
     keys: { ...keys, ...keysIn(env) },
     tls: await certificateOf(tls, beside),
   };
