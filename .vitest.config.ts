@@ -1,4 +1,5 @@
 import { defineConfig } from 'vitest/config';
+import type { Reporter } from 'vitest/node';
 
 const files = (ending: string) => [`{sim,reports,scenarios}/**/*.${ending}.ts`];
 const INSTALLED = ['sim/cli/package/*.suite.ts'];
@@ -19,9 +20,20 @@ const SUITES = {
   installed: { ...ALONE, include: INSTALLED },
 };
 
+/** A green run says which tests it could not run. */
+const skipped: Reporter = {
+  onTestRunEnd(modules) {
+    const results = modules.flatMap(({ children }) => [...children.allTests()].map((test) => test.result()));
+    const notes = results.flatMap((result) => (result.state === 'skipped' && result.note) || []);
+    for (const note of new Set(notes.sort()))
+      process.stdout.write(`${notes.filter((each) => each === note).length} not run: ${note}\n`);
+  },
+};
+
 export default defineConfig({
   test: {
     maxWorkers: '100%',
+    reporters: ['default', skipped],
     projects: Object.entries(SUITES).map(([name, suite], groupOrder) => ({
       test: { name, ...suite, sequence: { groupOrder } },
     })),

@@ -125,6 +125,15 @@ describe('the architecture', () => {
     expect(strays).toEqual([]);
   });
 
+  it('only the data suite reads files from outside the project', () => {
+    const readers = sources.filter(
+      ({ file, text }) =>
+        !file.includes('/testdata/') &&
+        /\b(sharedData|needsShared)\(|\.\.\/shared\/(cases|data|external|vectors)\//.test(text),
+    );
+    expect(readers.map(({ file }) => file).filter((file) => !file.endsWith('.data.test.ts'))).toEqual([]);
+  });
+
   it('scenarios import evenkeel, as those of its users do', () => {
     const strays = product
       .filter(({ file }) => within(file, 'scenarios'))

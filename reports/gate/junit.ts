@@ -1,33 +1,38 @@
-import { fail, junitReport, testCase } from '../export/junit.ts';
+import { junitDocument, type TestCase } from '../export/junit-xml.ts';
 import type { GateResult, JudgedFigure } from './result.ts';
 import { describeFigure, describeTask, describeViolation } from './words.ts';
 
 /** JUnit XML: a suite a scenario, a case a figure. What regressed failed; what can't be judged is an error. */
 export function junitXml({ figures, violated, wallClock }: GateResult): string {
-  const report = junitReport('evenkeel gate');
-  for (const scenario of new Set([...violated, ...figures].map((row) => row.scenario))) {
-    const suite = report.testSuite().name(scenario);
-    for (const violation of violated.filter((row) => row.scenario === scenario)) {
-      const test = testCase(suite, `${scenario}.${violation.variant}`, `${violation.id}, seed ${violation.seed}`);
-      fail(test, describeViolation(violation), violation.kind);
-    }
-    for (const row of figures.filter((figure) => figure.scenario === scenario)) {
-      const test = testCase(suite, `${scenario}.${row.variant || 'all'}`, nameOf(row));
-      const reason = describeFigure(row);
-      if (row.judgement === 'regressed') fail(test, reason, row.judgement);
-      if (row.judgement === 'cannot-judge') test.error(reason, row.judgement, reason);
-    }
-  }
-  if (wallClock.length === 0) return report.build();
-  const race = report.testSuite().name('wall clock');
-  for (const row of wallClock) {
-    const test = testCase(race, 'wall clock', row.task);
-    if (row.judgement === 'regressed') fail(test, describeTask(row), row.judgement);
-    if (row.judgement === 'inconclusive') test.skipped();
-  }
-  return report.build();
+  const scenarios = new Set([...violated, ...figures].map((row) => row.scenario));
+  const suites = [...scenarios].map((name) => ({
+    name,
+    cases: [
+      ...violated.filter((row) => row.scenario === name).map(violationCase),
+      ...figures.filter((row) => row.scenario === name).map(figureCase),
+    ],
+  }));
+  if (wallClock.length > 0) suites.push({ name: 'wall clock', cases: wallClock.map(taskCase) });
+  return junitDocument('evenkeel gate', suites);
 }
 
-function nameOf({ label, figure }: JudgedFigure): string {
-  return label || figure || 'comparison';
+function violationCase(violation: GateResult['violated'][number]): TestCase {
+  const { scenario, variant, id, seed, kind } = violation;
+  const failure = { message: describeViolation(violation), type: kind };
+  return { className: `${scenario}.${variant}`, name: `${id}, seed ${seed}`, failure };
+}
+
+function figureCase(row: JudgedFigure): TestCase {
+  const problem = { message: describeFigure(row), type: row.judgement };
+  return {
+    className: `${row.scenario}.${row.variant || 'all'}`,
+    name: row.label || row.figure || 'comparison',
+    failure: row.judgement === 'regressed' ? problem : undefined,
+    error: row.judgement === 'cannot-judge' ? problem : undefined,
+  };
+}
+
+function taskCase(row: GateResult['wallClock'][number]): TestCase {
+  const failure = row.judgement === 'regressed' ? { message: describeTask(row), type: row.judgement } : undefined;
+  return { className: 'wall clock', name: row.task, failure, skipped: row.judgement === 'inconclusive' };
 }

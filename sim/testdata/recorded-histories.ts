@@ -1,12 +1,10 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { RecordedOperation } from './history-judge.ts';
 import type { SequentialModel } from '../check/consistency/model.ts';
 
 /** Histories with published verdicts, from the test data of Porcupine (A. Athalye, MIT licence). Not in the repository. */
 const FOLDER = resolve('../shared/external/porcupine');
-
-export const HISTORIES_ARE_THERE = existsSync(join(FOLDER, 'verdicts.json'));
 
 /** Published verdicts: is the history in this file linearizable? */
 export function verdicts(): { readonly file: string; readonly linearizable: boolean }[] {

@@ -1,5 +1,3 @@
-import { existsSync } from 'node:fs';
-import type { TestContext } from 'vitest';
 import type { RandomStream } from '../host.ts';
 import type { TrafficRequest, Streams, TrafficSource } from '../traffic/request.ts';
 import seedrandom from 'seedrandom';
@@ -31,9 +29,4 @@ export function drain(source: TrafficSource): TrafficRequest[] {
   return all;
 }
 
-/** Real data beside the project. Skips the test, and says why, where it is absent. */
-export function sharedData(context: TestContext, path: string): string {
-  const file = `../shared/data/${path}`;
-  context.skip(!existsSync(file), `needs ${file}, which is other people's data and not part of the project`);
-  return file;
-}
+export { sharedData } from './shared-data.ts';

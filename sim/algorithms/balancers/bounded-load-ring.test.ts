@@ -1,12 +1,13 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { z } from 'zod';
 import { fnv1a64 } from '../hashes/fnv1a64.ts';
 import { Word64 } from '../hashes/word64.ts';
 import { xxh64 } from '../hashes/xxh64.ts';
 import lafikl from '../testdata/lafikl.json' with { type: 'json' };
 import { requestFor, type TestBackend, tableOf } from '../testdata/table.ts';
+import { vectors } from '../testdata/vectors.ts';
 import { LoadBound } from './bounded-load-ring.ts';
 import { createBalancer } from './registry.ts';
 import { HashedTable } from './shared/hashed-table.ts';
@@ -53,12 +54,10 @@ interface Partitioned {
   readonly load: number;
   readonly partition_owner: readonly string[];
 }
-const file = '../shared/vectors/bounded_loads.json';
-const absent = !existsSync(file);
-const cases: readonly Partitioned[] = absent ? [] : JSON.parse(readFileSync(file, 'utf8')).buraksezer.cases;
+const cases: readonly Partitioned[] = vectors('bounded_loads.json', z.any()).buraksezer.cases;
 
 // buraksezer/consistent places partitions, not requests: the same walk, with one bound for all from the start.
-describe.skipIf(absent)(`buraksezer/consistent of ${file}${absent ? ' (absent)' : ''}`, () => {
+describe('recorded from buraksezer/consistent', () => {
   it.each(cases)('$hash, $members members, $partitions partitions', (published) => {
     const name = published.hash === 'xxh64' ? 'xxh64' : 'fnv1a-64';
     const ids = Array.from({ length: published.members }, (_, i) => `node${i}.olric`);

@@ -89,7 +89,7 @@ describe('SplitMix64', () => {
   });
 });
 
-describe.skipIf(recorded.reason !== '')(`recorded from the references${recorded.reason}`, () => {
+describe('recorded from the references', () => {
   it.each<readonly [string, Hash64]>([
     ['fnv1a_64', fnv1a64],
     ['xxh64_seed0', xxh64()],
@@ -98,14 +98,14 @@ describe.skipIf(recorded.reason !== '')(`recorded from the references${recorded.
     ['siphash24_k(1,0)', siphash24(word64(1n), new Word64())],
     ['siphash24_k(0xdeadbeefcafebabe,0)', siphash24(word64(0xdeadbeefcafebaben), new Word64())],
   ])('%s of 62 texts', (name, hash) => {
-    for (const row of recorded.read().strings) {
+    for (const row of recorded.strings) {
       expect(hashText(row.input, hash, out).toBigInt().toString(), row.input).toBe(row[name]);
     }
   });
 
   it('SipHash of the official inputs', () => {
     const key = [word64(0x0706050403020100n), word64(0x0f0e0d0c0b0a0908n)] as const;
-    recorded.read().siphash24_vectors_sip64.forEach((hex, length) => {
+    recorded.siphash24_vectors_sip64.forEach((hex, length) => {
       const expected = Buffer.from(hex, 'hex').readBigUInt64LE();
       expect(
         bytes(
@@ -123,19 +123,19 @@ describe.skipIf(recorded.reason !== '')(`recorded from the references${recorded.
       buffer[i] = Number(generator >> 56n);
       generator = (generator * 11400714785074694797n) & mask;
     }
-    for (const [length, seed, hex] of recorded.read().xxh64_testdata) {
+    for (const [length, seed, hex] of recorded.xxh64_testdata) {
       expect(bytes(xxh64(seed), buffer.subarray(0, length))).toBe(BigInt(`0x${hex}`));
     }
   });
 
   it('CRC-32 of 62 texts', () => {
-    for (const { input, crc32_ieee: expected } of recorded.read().strings) {
+    for (const { input, crc32_ieee: expected } of recorded.strings) {
       expect(crc32(new TextEncoder().encode(input)), input).toBe(expected);
     }
   });
 
   it('CRC-32C of words, as the processor has it', () => {
-    for (const [value, register, expected] of recorded.read().crc32c_crc32q.rows) {
+    for (const [value, register, expected] of recorded.crc32c_crc32q.rows) {
       const { high, low } = word64(BigInt(value));
       expect(crc32cWord(high, low, word64(BigInt(register)).low)).toBe(expected);
     }

@@ -23,9 +23,9 @@ const recorded = vectors(
   }),
 );
 
-describe.skipIf(recorded.reason !== '')(`recorded from the authors’ cpp-anchorhash${recorded.reason}`, () => {
+describe('recorded from the authors’ cpp-anchorhash', () => {
   it('200 keys after each of 40 joins and leaves', () => {
-    const { keys, cases } = recorded.read();
+    const { keys, cases } = recorded;
     const draws = new CrcDraws();
     for (const { anchor_a: capacity, working_w: working, variant_minimal_memory: steps } of cases) {
       const anchor = new Anchor(capacity, working);

@@ -35,9 +35,9 @@ class CountedDraws extends DxDraws {
 /** The key with which the authors' code finds a slot for a new node. */
 const joiner = 1228;
 
-describe.skipIf(recorded.reason !== '')(`recorded from the authors’ DxHash${recorded.reason}`, () => {
+describe('recorded from the authors’ DxHash', () => {
   it('200 keys with their probes after each of 10 joins and leaves', () => {
-    for (const { initial_working: working, steps } of recorded.read().cases) {
+    for (const { initial_working: working, steps } of recorded.cases) {
       const dx = new DxSlots(steps[0]?.size ?? 0, working);
       for (const { op, node, nodes } of steps) {
         if (op === 'remove') dx.remove(node);

@@ -26,9 +26,9 @@ const hashes = Array.from({ length: 20_000 }, (_, i) =>
   word64((BigInt(i) * 0xd1342543de82ef95n) & 0xffffffffffffffffn),
 );
 
-describe.skipIf(recorded.reason !== '')(`recorded from Guava, go-jump and hash4j${recorded.reason}`, () => {
+describe('recorded from Guava, go-jump and hash4j', () => {
   it('jump: 200 keys by 28 numbers of buckets', () => {
-    const { buckets, rows: expected } = recorded.read();
+    const { buckets, rows: expected } = recorded;
     for (const { key, out } of expected) {
       expect(
         buckets.map((count) => jump(word64(BigInt(key)), count)),
@@ -38,7 +38,7 @@ describe.skipIf(recorded.reason !== '')(`recorded from Guava, go-jump and hash4j
   });
 
   it('jump: the tables that the libraries test themselves by', () => {
-    const { go_jump_test: goJump, guava_golden100: guava, golden } = recorded.read().published;
+    const { go_jump_test: goJump, guava_golden100: guava, golden } = recorded.published;
     for (const [key, out] of Object.entries(goJump)) {
       expect(out.map((_, i) => jump(word64(BigInt(key)), i + 1))).toEqual(out);
     }
@@ -47,7 +47,7 @@ describe.skipIf(recorded.reason !== '')(`recorded from Guava, go-jump and hash4j
   });
 
   it('jump-back: 200 keys by 28 numbers of buckets', () => {
-    const { buckets, jumpback } = recorded.read();
+    const { buckets, jumpback } = recorded;
     for (const { key, out } of jumpback.rows) {
       expect(
         buckets.map((count) => jumpBack(word64(BigInt(key)), count)),

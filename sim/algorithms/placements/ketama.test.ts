@@ -31,9 +31,9 @@ function continuum(servers: readonly Server[]): HashRing<Server> {
   return new HashRing(servers, ({ weight }) => ketamaPointCount(weight, cluster), ketamaPoints);
 }
 
-describe.skipIf(recorded.reason !== '')(`recorded from libketama${recorded.reason}`, () => {
+describe('recorded from libketama', () => {
   it('the whole continuum and 500 lookups, weighted and not', () => {
-    for (const { name, servers: listed, continuum: expected, lookups_0_499: lookups } of recorded.read().cases) {
+    for (const { name, servers: listed, continuum: expected, lookups_0_499: lookups } of recorded.cases) {
       const servers = listed.map(([id, weight]) => ({ id, weight: Number(weight) }));
       const ring = continuum(servers);
       const ownerAt = (at: number) => servers[ring.owners[at] ?? -1]?.id;
@@ -51,7 +51,7 @@ describe.skipIf(recorded.reason !== '')(`recorded from libketama${recorded.reaso
   });
 
   it('the placement looks up as libketama does', () => {
-    for (const { servers, lookups_0_499: lookups } of recorded.read().cases) {
+    for (const { servers, lookups_0_499: lookups } of recorded.cases) {
       const nodes = servers.map(([id, weight], i) => ({
         id,
         weight: Number(weight),
@@ -65,7 +65,7 @@ describe.skipIf(recorded.reason !== '')(`recorded from libketama${recorded.reaso
   });
 
   it('shares of 100,000 keys as of Algorithm::ConsistentHash::Ketama, ten servers of one weight', () => {
-    const { counts } = recorded.read().perl_compat;
+    const { counts } = recorded.perl_compat;
     const servers = Object.keys(counts).map((id) => ({ id, weight: 1 }));
     const ring = continuum(servers);
     const found = Object.fromEntries(servers.map(({ id }) => [id, 0]));

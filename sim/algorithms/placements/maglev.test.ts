@@ -73,9 +73,9 @@ describe('the paper’s example', () => {
   });
 });
 
-describe.skipIf(recorded.reason !== '')(`recorded from Envoy and go-maglev${recorded.reason}`, () => {
+describe('recorded from Envoy and go-maglev', () => {
   it('Envoy: weighted and not', () => {
-    for (const { test, M, keys, effective_weights: weights, table: expected } of recorded.read().envoy.cases) {
+    for (const { test, M, keys, effective_weights: weights, table: expected } of recorded.envoy.cases) {
       // The tables name hosts in the order of the test; the turns go by key.
       const inOrder = keys.map((key, place) => ({ key, place })).sort((a, b) => (a.key < b.key ? -1 : 1));
       const entrants = inOrder.map(({ key, place }) => envoyEntrant(key, weights?.[place] ?? 1, M));
@@ -85,7 +85,7 @@ describe.skipIf(recorded.reason !== '')(`recorded from Envoy and go-maglev${reco
   });
 
   it('go-maglev: where each backend starts and how far it goes on', () => {
-    for (const expected of recorded.read().dgryski.permutation_parameters) {
+    for (const expected of recorded.dgryski.permutation_parameters) {
       for (const slots of [7, 65_537]) {
         const { offset, skip } = goMaglevEntrant(String(expected['name']), slots);
         expect([offset, skip]).toEqual([expected[`offset_M${slots}`], expected[`skip_M${slots}`]]);
@@ -94,7 +94,7 @@ describe.skipIf(recorded.reason !== '')(`recorded from Envoy and go-maglev${reco
   });
 
   it('go-maglev: 13 whole tables, of up to 1,000 backends and 655,373 slots', () => {
-    for (const { M, backends, dead, ...expected } of recorded.read().dgryski.tables) {
+    for (const { M, backends, dead, ...expected } of recorded.dgryski.tables) {
       const alive = Array.from({ length: backends }, (_, i) => i).filter((i) => !dead?.includes(i));
       const found = maglevTable(
         alive.map((i) => goMaglevEntrant(`backend-${i}`, M)),

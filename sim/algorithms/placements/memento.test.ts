@@ -43,9 +43,9 @@ function byCrc32c(memento: Memento, i: number): number {
   return memento.bucketOf(hash, (_, bucket, bound) => crc32cWord(key.high, key.low, bucket) % bound);
 }
 
-describe.skipIf(recorded.reason !== '')(`recorded from the authors’ C++${recorded.reason}`, () => {
+describe('recorded from the authors’ C++', () => {
   it('200 keys under two hash functions after each of 22 joins and leaves', () => {
-    for (const { initial, steps } of recorded.read().cases) {
+    for (const { initial, steps } of recorded.cases) {
       const memento = new Memento(initial);
       for (const step of steps) {
         if (step.op === 'add') expect(memento.add()).toBe(step.bucket);

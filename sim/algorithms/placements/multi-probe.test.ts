@@ -39,15 +39,15 @@ function owners(nodes: number, probes: number, keys: readonly string[]): number[
   });
 }
 
-describe.skipIf(recorded.reason !== '')(`recorded from go-mpchash${recorded.reason}`, () => {
+describe('recorded from go-mpchash', () => {
   it('its own table of 6,000 shards by 21 probes', () => {
-    const { probes, owner_shard_number: expected } = recorded.read().compat_6000;
+    const { probes, owner_shard_number: expected } = recorded.compat_6000;
     const keys = expected.map((_, i) => `shard-${i + 1}`);
     expect(owners(6000, probes, keys)).toEqual(expected);
   });
 
   it('200 keys among up to 1,000 shards by one and two probes', () => {
-    for (const { nodes, probes, owner_shard_number: expected } of recorded.read().cases) {
+    for (const { nodes, probes, owner_shard_number: expected } of recorded.cases) {
       const keys = expected.map((_, i) => `key-${i}`);
       expect(owners(nodes, probes, keys), `${nodes} shards, ${probes} probes`).toEqual(expected);
     }

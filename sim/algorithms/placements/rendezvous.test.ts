@@ -23,9 +23,9 @@ function scoresOf(nodes: number, hash: Hash64): HighestScores {
   return new HighestScores(Array.from({ length: nodes }, (_, i) => hashText(`node-${i}`, hash, new Word64())));
 }
 
-describe.skipIf(recorded.reason !== '')(`recorded from go-rendezvous${recorded.reason}`, () => {
+describe('recorded from go-rendezvous', () => {
   it('300 keys among up to 100 nodes under three hash functions', () => {
-    for (const { hash: name, nodes, owner } of recorded.read().cases) {
+    for (const { hash: name, nodes, owner } of recorded.cases) {
       const hash = hashes[name] ?? expect.fail(name);
       const scores = scoresOf(nodes, hash);
       const found = owner.map((_, i) => {

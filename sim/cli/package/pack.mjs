@@ -16,7 +16,7 @@ const COMPARE = 'sim/cli/api';
 const EXPORTS = [...LIBRARIES, COMPARE];
 
 /** Too large for the package: npm installs them. Other packages are bundled, which makes commands start faster. */
-const INSTALLED = ['vega', 'vega-lite', 'junit-report-builder', 'fast-xml-parser'];
+const INSTALLED = ['vega', 'vega-lite', 'fast-xml-parser'];
 
 const LIBRARY = { absWorkingDir: HOME, bundle: true, packages: 'external', platform: 'node', format: 'esm' };
 

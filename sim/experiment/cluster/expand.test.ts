@@ -1,8 +1,7 @@
-import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { sharedData } from '../../testdata/traffic.ts';
 import { ROOT, smallScenario } from '../../testdata/trials.ts';
 import { readDevices } from '../../topology/read.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
@@ -142,15 +141,6 @@ describe('the disks of a cluster', () => {
 
   it('share a zone whose name differs only in case', () => {
     expect(readDevices('zone,weight\nNorth,1\nNORTH,2').map(({ zone }) => zone)).toEqual(['North', 'North']);
-  });
-
-  it('of the real cluster of CERN stand in 2 rooms, 9 racks and 50 hosts', async (context) => {
-    const file = sharedData(context, 'ceph-crush/cern_1131osd_topology.csv');
-    const devices = readDevices(await readFile(file, 'utf8'));
-    const count = (of: (device: (typeof devices)[number]) => string) => new Set(devices.map(of)).size;
-    expect([devices.length, count(({ zone }) => zone), count(({ rack }) => rack), count(({ host }) => host)]).toEqual([
-      1131, 2, 9, 50,
-    ]);
   });
 
   it.each([

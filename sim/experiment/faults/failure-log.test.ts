@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { sharedData } from '../../testdata/traffic.ts';
 import { smallScenario } from '../../testdata/trials.ts';
 import { type ScenarioInput, scenarioSchema } from '../scenario.ts';
 import { checkScenario } from '../scenario-file/validate.ts';
@@ -31,17 +30,6 @@ describe('formats of failure logs', () => {
       cause: 'Graphics Accel Hdwr',
     });
     expect(second).toMatchObject({ node: '2/1', cause: 'MPI, PVM, Array services' });
-  });
-
-  it('lanl: the whole log', async (context) => {
-    const file = sharedData(context, 'lanl-failures/failures.csv.gz');
-    const log = { kind: 'failure-log', file, format: 'lanl', only: '20/', from: '1000d', timeScale: 86_400 };
-    const { faults } = scenarioSchema.parse(
-      (await withFailureLogs(smallScenario({ duration: '30s', faults: [log] }), process.cwd(), 'x.ts')).raw,
-    );
-    // System 20 failed 2,478 times in some eight years; these are 30 days.
-    expect(faults.length).toBeGreaterThan(5);
-    expect(faults.length).toBeLessThan(200);
   });
 
   it('google-machine-events: gone from REMOVE to the next ADD, or permanently', () => {

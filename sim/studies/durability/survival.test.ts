@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { sharedData } from '../../testdata/traffic.ts';
-import { BACKBLAZE_SURVIVAL, failuresAtAge, fitSurvival, readSurvival } from './survival.ts';
+import { failuresAtAge, fitSurvival } from './survival.ts';
 
 /** The first model has the cumulative hazard 0.01 t², and 0.012 t² at the lower end of its survival. */
 const TABLE = `model,drive_days,failed,years_97pct,surv_5yr_lower,surv_5yr,surv_5yr_upper
@@ -20,11 +19,4 @@ it('does not take a model without failures for immortal', () => {
 
 it('names a cell that is no number', () => {
   expect(() => fitSurvival(TABLE.replace(',500,', ',many,'))).toThrow("failed: found 'many'");
-});
-
-it('ships the curve that Backblaze’s table gives', async (context) => {
-  const { shape, hazard } = await readSurvival('.', sharedData(context, 'backblaze-survival/survival.csv'));
-  expect(BACKBLAZE_SURVIVAL.shape).toBeCloseTo(shape, 3);
-  for (const end of ['low', 'middle', 'high'] as const)
-    expect(BACKBLAZE_SURVIVAL.hazard[end]).toBeCloseTo(hazard[end], 4);
 });

@@ -2,21 +2,17 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { drain, sharedData, testStreams } from '../../testdata/traffic.ts';
+import { drain, testStreams } from '../../testdata/traffic.ts';
 import { operations, type TrafficSource } from '../request.ts';
 import { profileTrafficSchema } from '../schema.ts';
 import { readTrace } from '../trace/read-trace.ts';
 import { fitProfile } from './fit.ts';
 import { lruHitRatio } from './lru.ts';
-import { loadProfile, parseProfile, profileFile, serializeProfile } from './profile-file.ts';
+import { loadProfile, parseProfile, serializeProfile } from './profile-file.ts';
 import { ProfilePlan } from './profile-plan.ts';
 import type { Profile } from './schema.ts';
 
-const committed = [
-  { name: 'nasa-web-day', trace: 'nasa-http-1995-08-01/nasa_19950801_pseudonymised.clf.log.gz' },
-  { name: 'cloudphysics-vm', trace: 'cloudphysics/cloudPhysicsIO.csv.gz' },
-  { name: 'mooncake-conversation', trace: 'mooncake-conversation/conversation_trace.jsonl.gz' },
-] as const;
+const committed = ['nasa-web-day', 'cloudphysics-vm', 'mooncake-conversation'];
 
 const timeout = 60_000;
 
@@ -59,13 +55,7 @@ function tenths(bins: readonly number[]): number[] {
   return parts;
 }
 
-describe.each(committed)('the profile $name', ({ name, trace }) => {
-  it('is the fit of its trace, byte for byte', { timeout }, async (context) => {
-    const { source, licence } = parseProfile(textOf(name), name).provenance;
-    const fitted = await profileFile(sharedData(context, trace), { name, source, licence });
-    expect(serializeProfile(fitted)).toBe(textOf(name));
-  });
-
+describe.each(committed)('the profile %s', (name) => {
   it('is at most 8 KB', () => {
     expect(textOf(name).length).toBeLessThan(8 * 1024);
   });
@@ -181,7 +171,7 @@ describe('a profile', () => {
   });
 
   it('keeps its text through a round trip', async () => {
-    for (const { name } of committed) expect(serializeProfile(await loadProfile(name))).toBe(textOf(name));
+    for (const name of committed) expect(serializeProfile(await loadProfile(name))).toBe(textOf(name));
   });
 });
 

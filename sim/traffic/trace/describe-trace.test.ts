@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { sharedData } from '../../testdata/traffic.ts';
 import { describeTrace, zipfExponent } from './describe-trace.ts';
 import { readTrace } from './read-trace.ts';
 
@@ -50,15 +49,4 @@ describe('the description of a trace', () => {
       hottest: [10, 30].map((sizeBytes) => ({ sizeBytes })),
     });
   });
-
-  // Estimated independently, by maximum likelihood, when the data was collected.
-  for (const [file, zipf] of [
-    ['nasa-http-1995-08-01/nasa_19950801_pseudonymised.clf.log.gz', 1.075],
-    ['cloudphysics/cloudPhysicsIO.csv.gz', 0.621],
-  ] as const) {
-    it(`agrees with what is known of ${file}`, { timeout: 60_000 }, async (context) => {
-      const { zipf: found } = describeTrace(await readTrace(sharedData(context, file)), 10);
-      expect(found).toBeCloseTo(zipf, 3);
-    });
-  }
 });

@@ -1,18 +1,13 @@
-import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { z } from 'zod';
 import { crc32OfText } from '../../hashes/crc32.ts';
 import { Word64 } from '../../hashes/word64.ts';
+import { vectors } from '../../testdata/vectors.ts';
 import { textHashes } from './text-hash.ts';
 
-const file = '../shared/vectors/hashes.json';
-const absent = !existsSync(file);
-interface Row {
-  readonly input: string;
-  readonly [column: string]: unknown;
-}
-const rows: readonly Row[] = absent ? [] : JSON.parse(readFileSync(file, 'utf8')).strings;
+const rows = vectors('hashes.json', z.object({ strings: z.array(z.looseObject({ input: z.string() })) })).strings;
 
-describe.skipIf(absent)(`hashes of ${file}${absent ? ' (absent)' : ''}`, () => {
+describe('hashes recorded from the references', () => {
   it.each([
     ['xxh64', 'xxh64'],
     ['fnv1a-64', 'fnv1a_64'],

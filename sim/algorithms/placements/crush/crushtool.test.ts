@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import recorded from '../../testdata/crushtool.json' with { type: 'json' };
 import { type ParsedCrushMap, parseCrushMap } from '../../testdata/parse-crush-map.ts';
+import { vectors } from '../../testdata/vectors.ts';
 import type { CrushBucket } from './crush-map.ts';
 import { CrushMapper } from './crush-mapper.ts';
 import { rjenkins2, rjenkins3 } from './rjenkins.ts';
@@ -84,16 +84,12 @@ describe('CRUSH is crushtool’s', () => {
   });
 });
 
-const vectors = '../shared/vectors/crush.json';
 const vectorsSchema = z.object({
   scenarios: z.array(z.object({ name: z.string(), mappings: z.array(z.array(z.number())) })),
 });
 
-describe.skipIf(!existsSync(vectors))('all 1,024 mappings (skipped where ../shared/vectors is absent)', () => {
-  const { scenarios } = existsSync(vectors)
-    ? vectorsSchema.parse(JSON.parse(readFileSync(vectors, 'utf8')))
-    : { scenarios: [] };
-  it.each(scenarios)('$name', ({ name, mappings }) => {
+describe('all 1,024 mappings', () => {
+  it.each(vectors('crush.json', vectorsSchema).scenarios)('$name', ({ name, mappings }) => {
     expect(computed.get(name)).toEqual(mappings);
   });
 });

@@ -178,40 +178,37 @@ function numbersIn(note: string): number[] {
   return (note.match(/\d+/g) ?? []).map(Number);
 }
 
-describe.skipIf(recorded.reason !== '')(
-  `recorded from SUPSI’s java-consistent-hashing-algorithms${recorded.reason}`,
-  () => {
-    const sets = recorded.reason === '' ? recorded.read().sets : [];
+describe('recorded from SUPSI’s java-consistent-hashing-algorithms', () => {
+  const { sets } = recorded;
 
-    it.each(sets)('the hash function $hash', ({ hash: name, hash_samples: samples }) => {
-      const hash = supsiHash(name);
-      for (const sample of samples) {
-        const { key = '' } = sample;
-        const h = hash.text(key);
-        const found = [h, hash.seeded(key, anchorSeed), hash.seeded(key, 7)].map(String);
-        expect(found).toEqual([sample['h'], sample['h_seed_0xDEADBEEF'], sample['h_seed_7']]);
-      }
-    });
+  it.each(sets)('the hash function $hash', ({ hash: name, hash_samples: samples }) => {
+    const hash = supsiHash(name);
+    for (const sample of samples) {
+      const { key = '' } = sample;
+      const h = hash.text(key);
+      const found = [h, hash.seeded(key, anchorSeed), hash.seeded(key, 7)].map(String);
+      expect(found).toEqual([sample['h'], sample['h_seed_0xDEADBEEF'], sample['h_seed_7']]);
+    }
+  });
 
-    const runs = sets.flatMap(({ hash, runs: all }) => all.map((run) => ({ hash, ...run })));
+  const runs = sets.flatMap(({ hash, runs: all }) => all.map((run) => ({ hash, ...run })));
 
-    it.each(runs)('$algorithm, $note, $hash', ({ hash: name, algorithm, note, steps }) => {
-      const hash = supsiHash(name);
-      const [size = 0, capacity = 0] = numbersIn(note);
-      const grown = growable[algorithm]?.(hash, size, capacity);
-      const bucketOf = fixed[algorithm];
-      for (const { op, bucket, buckets } of steps) {
-        if (op === 'add') expect(grown?.add()).toBe(bucket);
-        if (op === 'remove') grown?.remove(bucket);
-        const found = keys.map((key) => grown?.bucketOf(key) ?? bucketOf?.(new Word64(0, hash.text(key)), size, hash));
-        expect(found, `${op} ${bucket}`).toEqual(buckets);
-      }
-    });
+  it.each(runs)('$algorithm, $note, $hash', ({ hash: name, algorithm, note, steps }) => {
+    const hash = supsiHash(name);
+    const [size = 0, capacity = 0] = numbersIn(note);
+    const grown = growable[algorithm]?.(hash, size, capacity);
+    const bucketOf = fixed[algorithm];
+    for (const { op, bucket, buckets } of steps) {
+      if (op === 'add') expect(grown?.add()).toBe(bucket);
+      if (op === 'remove') grown?.remove(bucket);
+      const found = keys.map((key) => grown?.bucketOf(key) ?? bucketOf?.(new Word64(0, hash.text(key)), size, hash));
+      expect(found, `${op} ${bucket}`).toEqual(buckets);
+    }
+  });
 
-    const rings = sets.flatMap(({ hash, rings: all }) => all.map((each) => ({ hash, ...each })));
+  const rings = sets.flatMap(({ hash, rings: all }) => all.map((each) => ({ hash, ...each })));
 
-    it.each(rings)('$algorithm, $hash', ({ hash, algorithm, vnodes, probes, owner }) => {
-      expect(owners[algorithm]?.(supsiHash(hash), vnodes ?? probes ?? 0)).toEqual(owner);
-    });
-  },
-);
+  it.each(rings)('$algorithm, $hash', ({ hash, algorithm, vnodes, probes, owner }) => {
+    expect(owners[algorithm]?.(supsiHash(hash), vnodes ?? probes ?? 0)).toEqual(owner);
+  });
+});

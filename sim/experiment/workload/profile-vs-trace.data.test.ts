@@ -1,13 +1,11 @@
-import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
 import { mean } from 'simple-statistics';
-import { beforeAll, describe, expect, it } from 'vitest';
-import { ROOT, smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
+import { expect, it } from 'vitest';
+import { needsShared } from '../../testdata/shared-data.ts';
+import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import type { TrafficInput } from '../../traffic/schema.ts';
 import { runTrial } from '../trial.ts';
 
-const TRACE = '../shared/data/nasa-http-1995-08-01/nasa_19950801_pseudonymised.clf.log.gz';
-const isThere = existsSync(resolve(ROOT, TRACE));
+const TRACE = needsShared('data/nasa-http-1995-08-01/nasa_19950801_pseudonymised.clf.log.gz');
 
 /** `web-day` while all is well: a recorded day of web traffic, 30,000 requests, in 40 s. */
 const TIME_SCALE = 1_160;
@@ -94,20 +92,11 @@ function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
 }
 
-// The trace is third-party data and is not in the repository.
-describe.skipIf(!isThere)(
-  `a run on the profile nasa-web-day and a run on its trace${isThere ? '' : ` (no ${TRACE})`}`,
-  () => {
-    let trace: Measured;
-    let profile: Measured;
-    beforeAll(async () => {
-      trace = await measure({ trace: TRACE, timeScale: TIME_SCALE });
-      profile = await measure({ profile: 'nasa-web-day', timeScale: TIME_SCALE });
-    }, 60_000);
-
-    it.each(figures())('agree in %s', (figure) => {
-      const says = `trace ${trace[figure]}, profile ${profile[figure]}`;
-      expect(Math.abs(profile[figure] / trace[figure] - 1), says).toBeLessThanOrEqual(TOLERANCE[figure]);
-    });
-  },
-);
+it('a run on the profile nasa-web-day agrees with a run on its trace', async () => {
+  const trace = await measure({ trace: TRACE, timeScale: TIME_SCALE });
+  const profile = await measure({ profile: 'nasa-web-day', timeScale: TIME_SCALE });
+  for (const figure of figures()) {
+    const says = `${figure}: trace ${trace[figure]}, profile ${profile[figure]}`;
+    expect(Math.abs(profile[figure] / trace[figure] - 1), says).toBeLessThanOrEqual(TOLERANCE[figure]);
+  }
+});

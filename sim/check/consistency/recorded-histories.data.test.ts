@@ -2,35 +2,34 @@ import { describe, expect, it } from 'vitest';
 import { explain, judge, judgeByKey, type Verdict } from '../../testdata/history-judge.ts';
 import {
   etcdHistory,
-  HISTORIES_ARE_THERE,
   historyFiles,
   registerModel,
   textHistory,
   textModel,
   verdicts,
 } from '../../testdata/recorded-histories.ts';
+import { needsShared } from '../../testdata/shared-data.ts';
 
-const WHY_NOT = HISTORIES_ARE_THERE ? '' : ' (skipped: ../shared/external/porcupine is not there)';
+needsShared('external/porcupine');
 
-describe.skipIf(!HISTORIES_ARE_THERE)(`recorded histories with published verdicts${WHY_NOT}`, () => {
-  const judged = HISTORIES_ARE_THERE
-    ? verdicts().map(({ file, linearizable }) => ({ file, linearizable, found: judgeFile(file) }))
-    : [];
-
-  it('are all judged', () => {
-    expect(judged.map(({ file }) => file).sort()).toEqual(historyFiles().sort());
-    expect(judged.length).toBeGreaterThan(50);
-  });
-
-  it.each(judged)('$file is judged as by its authors: linearizable $linearizable', ({ linearizable, found }) => {
-    const wanted = linearizable ? new Set(['linearizable']) : new Set(['linearizable', 'violated']);
-    const verdicts = found.map(({ verdict }) => verdict);
-    expect(verdicts.every((verdict) => wanted.has(verdict))).toBe(true);
-    expect(verdicts.includes('violated')).toBe(!linearizable);
+describe('recorded histories with published verdicts', () => {
+  it('are all judged as by their authors', () => {
+    expect(
+      verdicts()
+        .map(({ file }) => file)
+        .sort(),
+    ).toEqual(historyFiles().sort());
+    expect(verdicts().length).toBeGreaterThan(50);
+    for (const { file, linearizable } of verdicts()) {
+      const others = judgeFile(file)
+        .map(({ verdict }) => verdict)
+        .filter((verdict) => verdict !== 'linearizable');
+      expect([...new Set(others)], file).toEqual(linearizable ? [] : ['violated']);
+    }
   });
 
   it('need little memory: few configurations are kept at a time', () => {
-    const all = judged.flatMap(({ found }) => found);
+    const all = historyFiles().flatMap(judgeFile);
     expect(Math.max(...all.map(({ mostConfigurations }) => mostConfigurations))).toBeLessThan(50);
     expect(all.reduce((sum, { steps }) => sum + steps, 0)).toBeLessThan(50_000);
   });

@@ -1,10 +1,10 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { needsShared } from '../../testdata/shared-data.ts';
 import { parseTranscript, withoutLogLines } from '../testdata/transcript.ts';
 import { Stage } from '../testdata/transcript-player.ts';
 
-const folder = '../shared/external/etcd-raft/testdata';
-const reason = existsSync(folder) ? '' : ` (skipped: ${folder} is not there)`;
+const folder = needsShared('external/etcd-raft/testdata');
 
 /**
  * With every line of output but the logger's: what is written, sent, committed and applied, in order.
@@ -27,7 +27,7 @@ const transcripts = [
   'snapshot_succeed_via_app_resp',
 ];
 
-describe.skipIf(reason !== '')(`the core does what etcd's raft does${reason}`, () => {
+describe("the core does what etcd's raft does", () => {
   for (const name of transcripts) {
     it(name, () => {
       const blocks = parseTranscript(readFileSync(`${folder}/${name}.txt`, 'utf8'));

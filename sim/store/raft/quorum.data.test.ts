@@ -1,10 +1,10 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { needsShared } from '../../testdata/shared-data.ts';
 import { type Block, option, parseTranscript } from '../testdata/transcript.ts';
 import { committedIndex, jointCommittedIndex, jointVoteResult, voteResult } from './core/quorum.ts';
 
-const folder = '../shared/external/etcd-raft/quorum/testdata';
-const reason = existsSync(folder) ? '' : ` (skipped: ${folder} is not there)`;
+const folder = needsShared('external/etcd-raft/quorum/testdata');
 
 const verdicts = { won: 'VoteWon', lost: 'VoteLost', pending: 'VotePending' };
 
@@ -54,7 +54,7 @@ function outcome(block: Block): readonly string[] {
   return ids.length === 0 ? [lines.join('') + text] : [...lines, text];
 }
 
-describe.skipIf(reason !== '')(`quorums are counted as etcd's raft counts them${reason}`, () => {
+describe("quorums are counted as etcd's raft counts them", () => {
   it.each([
     ['majority_commit', 16],
     ['majority_vote', 22],

@@ -1,10 +1,10 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { needsShared } from '../../testdata/shared-data.ts';
 import { type Block, parseTranscript } from '../testdata/transcript.ts';
 import { changedMembership, type Membership } from './core/entry.ts';
 
-const folder = '../shared/external/etcd-raft/confchange/testdata';
-const reason = existsSync(folder) ? '' : ` (skipped: ${folder} is not there)`;
+const folder = needsShared('external/etcd-raft/confchange/testdata');
 
 /** `v`: add a voter, `l`: add a learner, `r`: remove. Demotion is not supported, so such a voter is removed first. */
 function changed(before: Membership, change: string): Membership {
@@ -24,7 +24,7 @@ function isExpressible({ input, expected }: Block): boolean {
   return expected[0]?.startsWith('voters=') === true || input.join(' ').split(' ').length === 1;
 }
 
-describe.skipIf(reason !== '')(`members change one at a time as in etcd's raft${reason}`, () => {
+describe("members change one at a time as in etcd's raft", () => {
   it.each([
     ['simple_idempotency', 11],
     ['simple_promote_demote', 7],

@@ -1,0 +1,67 @@
+import { XMLBuilder } from 'fast-xml-parser';
+
+export interface Problem {
+  readonly message: string;
+  readonly type: string;
+}
+
+export interface TestCase {
+  readonly className: string;
+  readonly name: string;
+  readonly failure?: Problem | undefined;
+  readonly error?: Problem | undefined;
+  readonly skipped?: boolean;
+  readonly output?: string;
+}
+
+export interface TestSuite {
+  readonly name: string;
+  readonly cases: readonly TestCase[];
+}
+
+const builder = new XMLBuilder({
+  ignoreAttributes: false,
+  attributeNamePrefix: '$',
+  format: true,
+  suppressEmptyNode: true,
+  suppressBooleanAttributes: false,
+});
+
+/** XML 1.0 has no way to write these, not even as references. */
+const FORBIDDEN = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
+
+export function junitDocument(name: string, suites: readonly TestSuite[]): string {
+  const all = suites.flatMap(({ cases }) => cases);
+  const testsuite = suites.map((suite) => ({ ...totals(suite), testcase: suite.cases.map(caseElement) }));
+  const testsuites = { ...totals({ name, cases: all }), testsuite };
+  return builder.build({ '?xml': { $version: '1.0', $encoding: 'UTF-8' }, testsuites }).replace(FORBIDDEN, '');
+}
+
+function totals({ name, cases }: TestSuite) {
+  const count = (field: keyof TestCase) => cases.filter((each) => each[field]).length;
+  return {
+    $name: name,
+    $tests: cases.length,
+    $failures: count('failure'),
+    $errors: count('error'),
+    $skipped: count('skipped'),
+  };
+}
+
+function caseElement({ className, name, failure, error, skipped, output }: TestCase) {
+  return {
+    $classname: className,
+    $name: name,
+    // GitLab wants a time of each case; judging a figure takes none.
+    $time: 0,
+    failure: failure && problemElement(failure),
+    error: error && problemElement(error),
+    skipped: skipped ? '' : undefined,
+    'system-out': output,
+  };
+}
+
+/** GitLab shows the element's text, other tools its message, so both hold the reason. */
+function problemElement({ message, type }: Problem) {
+  return { $message: message, $type: type, '#text': message };
+}

@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { sharedData } from '../../testdata/traffic.ts';
+import { smallScenario } from '../../testdata/trials.ts';
+import { scenarioSchema } from '../scenario.ts';
+import { withFailureLogs } from './expand.ts';
+
+it('the whole failure log of LANL is read', async (context) => {
+  const file = sharedData(context, 'lanl-failures/failures.csv.gz');
+  const log = { kind: 'failure-log', file, format: 'lanl', only: '20/', from: '1000d', timeScale: 86_400 };
+  const { faults } = scenarioSchema.parse(
+    (await withFailureLogs(smallScenario({ duration: '30s', faults: [log] }), process.cwd(), 'x.ts')).raw,
+  );
+  // System 20 failed 2,478 times in some eight years; these are 30 days.
+  expect(faults.length).toBeGreaterThan(5);
+  expect(faults.length).toBeLessThan(200);
+});
