@@ -7,7 +7,7 @@ export default defineScenario({
     'Disks are busy three quarters of the time, so a balancer that ignores load for a few picks shows in p99.',
   duration: '6s',
   warmup: '1s',
-  cluster: { data: { count: 6 }, gateways: { count: 2 }, clients: { count: 2 }, partitions: 64 },
+  cluster: { data: { count: 6 }, gateways: { count: 2 }, clients: { count: 2 }, partitions: 64, layout: 'fixed' },
   traffic: {
     rate: 1_050,
     keys: { count: 500, popularity: { kind: 'zipf', exponent: 0.6 } },

@@ -12,6 +12,7 @@ export default defineScenario({
     gateways: { count: 2 },
     clients: { count: 2 },
     partitions: 64,
+    layout: 'fixed',
     settings: { metadata: { downAfterMs: 4_000, replaceAfterMs: 8_000 } },
   },
   traffic: {

@@ -6,7 +6,13 @@ export default defineScenario({
   hypothesis: 'Rendezvous hashing moves close to the least possible, and no request fails meanwhile.',
   duration: '25s',
   warmup: '1s',
-  cluster: { data: { count: 6, standby: 1 }, gateways: { count: 2 }, clients: { count: 2 }, partitions: 64 },
+  cluster: {
+    data: { count: 6, standby: 1 },
+    gateways: { count: 2 },
+    clients: { count: 2 },
+    partitions: 64,
+    layout: 'fixed',
+  },
   traffic: {
     rate: 250,
     keys: { count: 500, popularity: { kind: 'zipf', exponent: 0.7 } },

@@ -6,7 +6,7 @@ export default defineScenario({
   hypothesis: 'Nothing fails here, so each figure is the balancer and the queues alone.',
   duration: '8s',
   warmup: '1s',
-  cluster: { data: { count: 6 }, gateways: { count: 2 }, clients: { count: 2 }, partitions: 64 },
+  cluster: { data: { count: 6 }, gateways: { count: 2 }, clients: { count: 2 }, partitions: 64, layout: 'fixed' },
   traffic: {
     rate: 500,
     keys: { count: 500, popularity: { kind: 'zipf', exponent: 0.9 } },

@@ -21,6 +21,7 @@ export default defineScenario({
     data: { count: 6 },
     clients: { count: 1 },
     partitions: 64,
+    layout: 'fixed',
     client: { cacheBytes: '64mb', staleWithin: '10m' },
     metadata: { cpu: { cores: 1, costs: { 'object.lookup': { kind: 'fixed', meanMs: 1_000 / LOOKUPS_PER_S } } } },
     settings: { client: { cachedBodyBytes: 0, metadataTimeoutMs: 500 } },

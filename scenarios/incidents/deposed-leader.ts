@@ -17,7 +17,7 @@ export default defineScenario({
   },
   duration: '26s',
   warmup: '1s',
-  cluster: { data: { count: 6 }, metadata: { count: 3 }, partitions: 16 },
+  cluster: { data: { count: 6 }, metadata: { count: 3 }, partitions: 16, layout: 'fixed' },
   traffic: {
     rate: 120,
     keys: { count: 400, popularity: { kind: 'uniform' } },

@@ -18,6 +18,7 @@ export default defineScenario({
     zones: ['a'],
     data: { count: 6, standby: 1 },
     partitions: 1_024,
+    layout: 'fixed',
     rebalancer: { name: 'power-of-two', options: { holdMs: 60_000 } },
     settings: { metadata: { heartbeatMs: 200, settleMs: 5_000, transfers: { moves: 1_024, perNode: 1_024 } } },
   },

@@ -20,6 +20,7 @@ export default defineScenario({
   cluster: {
     data: { count: 3 },
     partitions: 16,
+    layout: 'fixed',
     settings: {
       dataNode: { scrub: 'off', registerTimeoutMs: 1_000 },
       metadata: { heartbeatMs: 200, leaseMs: 800, suspectAfterMs: 600, downAfterMs: 1_000, replaceAfterMs: 10_000 },

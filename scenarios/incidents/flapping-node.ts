@@ -23,6 +23,7 @@ export default defineScenario({
   cluster: {
     data: { count: 6 },
     partitions: 64,
+    layout: 'fixed',
     balancer: 'random',
     settings: {
       metadata: { heartbeatMs: 200, leaseMs: 800, suspectAfterMs: 600, downAfterMs: DOWN_AFTER_MS },

@@ -15,7 +15,7 @@ export default defineScenario({
   },
   duration: '20s',
   warmup: '1s',
-  cluster: { data: { count: 6 }, partitions: 32 },
+  cluster: { data: { count: 6 }, partitions: 32, layout: 'fixed' },
   traffic: {
     rate: 120,
     // The run state should depend on how requests end, not on how many arrive.

@@ -19,6 +19,7 @@ export default defineScenario({
     zones: ['a'],
     data: { count: 6, overrides: { 'data-1': { disk: { capacity: '320mb' } } } },
     partitions: 64,
+    layout: 'fixed',
   },
   traffic: {
     rate: 20,

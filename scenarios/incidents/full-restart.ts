@@ -24,6 +24,7 @@ export default defineScenario({
     data: { count: 9 },
     metadata: { count: 3 },
     partitions: 32,
+    layout: 'fixed',
     settings: {
       client: { deadlineMs: 2_000 },
       metadata: { heartbeatMs: 200, leaseMs: 800, suspectAfterMs: 600, downAfterMs: 1_000, replaceAfterMs: 2_000 },

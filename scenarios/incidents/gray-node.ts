@@ -16,6 +16,7 @@ export default defineScenario({
   cluster: {
     data: { count: 12 },
     partitions: 64,
+    layout: 'fixed',
     balancer: 'round-robin',
     settings: { metadata: { gray: { leastAttempts: 1e9 } } },
   },

@@ -18,6 +18,7 @@ export default defineScenario({
     data: { count: 6 },
     metadata: { count: 3 },
     partitions: 16,
+    layout: 'fixed',
     settings: { client: { deadlineMs: 3_000, gatewayTimeoutMs: 1_000 } },
   },
   traffic: {

@@ -29,6 +29,7 @@ export default defineScenario({
   cluster: {
     data: { count: 24 },
     partitions: 256,
+    layout: 'fixed',
     metadata: { cpu: metadata(30, 27) },
     settings: {
       dataNode: { metadataTimeoutMs: 500 },

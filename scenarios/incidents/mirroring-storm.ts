@@ -28,6 +28,7 @@ export default defineScenario({
   cluster: {
     data: { count: 9, disk: { capacity: DISK_BYTES } },
     partitions: 256,
+    layout: 'fixed',
     // Gives all disks the same share: one that is fuller than others by chance would be full before anything happens.
     placement: 'directory',
     settings: {

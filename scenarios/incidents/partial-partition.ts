@@ -15,7 +15,7 @@ export default defineScenario({
   },
   duration: '30s',
   warmup: '1s',
-  cluster: { data: { count: 3 }, metadata: { count: 5 }, partitions: 16 },
+  cluster: { data: { count: 3 }, metadata: { count: 5 }, partitions: 16, layout: 'fixed' },
   traffic: {
     rate: 150,
     keys: { count: 500, popularity: { kind: 'uniform' } },

@@ -48,7 +48,7 @@ export default defineScenario({
   },
   duration: WARMUP_MS + OUTAGES * (OUTAGE_MS + PAUSE_MS),
   warmup: WARMUP_MS,
-  cluster: { zones: ['a'], data: { count: 9 }, partitions: 64 },
+  cluster: { zones: ['a'], data: { count: 9 }, partitions: 64, layout: 'fixed' },
   traffic: {
     rate: 20,
     keys: { count: 500, popularity: { kind: 'uniform' } },

@@ -19,6 +19,7 @@ export default defineScenario({
   cluster: {
     data: { count: 3 },
     partitions: 16,
+    layout: 'fixed',
     settings: {
       client: { deadlineMs: 3_500, gatewayTimeoutMs: 1_000, maxAttempts: 3 },
       gateway: { maxAttempts: 1 },

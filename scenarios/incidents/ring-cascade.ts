@@ -26,6 +26,7 @@ export default defineScenario({
     gateways: { count: 1 },
     replication: NODES,
     partitions: 16,
+    layout: 'fixed',
     balancer: { name: 'ring-hash', options: { virtualNodes: 4_000 } },
     settings: {
       gateway: {

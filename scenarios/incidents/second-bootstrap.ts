@@ -17,6 +17,7 @@ export default defineScenario({
     data: { count: 3 },
     metadata: { count: 3 },
     partitions: 16,
+    layout: 'fixed',
     settings: { client: { deadlineMs: 3_000, gatewayTimeoutMs: 1_000 } },
   },
   traffic: {

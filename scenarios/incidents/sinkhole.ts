@@ -17,6 +17,7 @@ export default defineScenario({
     data: { count: 3, disk: { seek: '30ms', queueDepth: 32 } },
     gateways: { count: 1 },
     partitions: 16,
+    layout: 'fixed',
     balancer: 'least-outstanding',
     settings: {
       client: { maxAttempts: 1 },

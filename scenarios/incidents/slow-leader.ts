@@ -14,7 +14,7 @@ export default defineScenario({
   },
   duration: '30s',
   warmup: '1s',
-  cluster: { data: { count: 3 }, metadata: { count: 3 }, partitions: 16 },
+  cluster: { data: { count: 3 }, metadata: { count: 3 }, partitions: 16, layout: 'fixed' },
   traffic: {
     rate: 20,
     keys: { count: 200, popularity: { kind: 'uniform' } },

@@ -23,6 +23,7 @@ export default defineScenario({
     metadata: { count: 3 },
     gateways: { count: 3 },
     partitions: 16,
+    layout: 'fixed',
     settings: {
       client: { deadlineMs: 2_000, gatewayTimeoutMs: 500, metadataTimeoutMs: 500 },
       metadata: {

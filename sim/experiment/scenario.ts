@@ -167,6 +167,10 @@ const clusterSchema = strict({
   partitions: wholeFromOne.default(256).describe('a power of two'),
   balancer: balancer.prefault('power-of-two'),
   placement: placement.prefault('weighted-rendezvous'),
+  layout: z
+    .enum(['seeded', 'fixed'], { error: 'accepted: seeded or fixed' })
+    .optional()
+    .describe('seeded, the default: each seed hashes partitions to other nodes; fixed: all seeds share one layout'),
   rebalancer: rebalancer.prefault('placement-target'),
   settings: strict({ client: settings, gateway: settings, dataNode: settings, metadata: settings })
     .prefault({})

@@ -6,6 +6,7 @@ import { openTraffic } from '../traffic/open.ts';
 import type { TrafficPlan } from '../traffic/plan.ts';
 import { Cluster } from './cluster/cluster.ts';
 import { LiveRoles } from './cluster/live-roles.ts';
+import { withSeededLayout } from './cluster/seeded-layout.ts';
 import { hasCustomLayer } from './custom/load-parts.ts';
 import { faultSpecs } from './faults/faults.ts';
 import { faultRegistry } from './faults/operations.ts';
@@ -134,7 +135,7 @@ class TrialRun {
       this.#sampler = new RequestSampler(causality, plan.expectedRequests / followRequests);
     this.#cluster = new Cluster(
       this.#kernel,
-      scenario,
+      withSeededLayout(scenario, trial.seed),
       (node, event) => {
         roles.onEvent(node, event);
         this.#observation.onEvent(node, event);

@@ -65,6 +65,8 @@ export function drawCluster(seed: number): ClusterInput {
     replication,
     writeQuorum,
     partitions: draws.pick([4, 8, 16, 32]),
+    // Drawn clusters differ anyway, and recorded seeds must replay the same trial.
+    layout: 'fixed',
     ...on('balancer', () => ({ balancer: draws.pick(namesOf(balancers)) })),
     ...on('placement', () => ({ placement: placement(draws.pick(namesOf(placements))) })),
     ...on('rebalancer', () => ({ rebalancer: draws.pick(namesOf(rebalancers)) })),

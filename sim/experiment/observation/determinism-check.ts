@@ -5,6 +5,7 @@ import { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import { Cluster } from '../cluster/cluster.ts';
 import { LiveRoles } from '../cluster/live-roles.ts';
+import { withSeededLayout } from '../cluster/seeded-layout.ts';
 import { faultSpecs } from '../faults/faults.ts';
 import { faultRegistry } from '../faults/operations.ts';
 import { scaledToOutages } from '../faults/scaled-repair.ts';
@@ -61,7 +62,7 @@ function firstDifference(first: string, second: string): readonly [string, strin
 
 /** The fingerprint of a trial at the end of its traffic, played without observers. */
 export function unwatchedFingerprint(trial: Trial, plan: TrafficPlan, originMs: number): string {
-  const scenario = scaledToOutages(trial.variant.scenario, plan.keySpace);
+  const scenario = withSeededLayout(scaledToOutages(trial.variant.scenario, plan.keySpace), trial.seed);
   const kernel = new Kernel(String(trial.seed));
   // A fault may strike the leader, whichever node that is.
   const roles = new LiveRoles();

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { bootOf, type ClusterNode, componentOf, layOut, machineFor } from '../../experiment/cluster/components.ts';
+import { withSeededLayout } from '../../experiment/cluster/seeded-layout.ts';
 import type { TrialScenario } from '../../experiment/scenario.ts';
 import type { Host, NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
@@ -75,7 +76,7 @@ export class LiveNode {
   #boot(node: ClusterNode, slowdown: number): void {
     const { id } = node;
     const { folder, ports, seed } = this.#plan;
-    const { cluster } = this.#scenario;
+    const { cluster } = withSeededLayout(this.#scenario, seed);
     const { disk } = machineFor(node, cluster);
     const addressOf = (peer: NodeId) => ({ host: '127.0.0.1', port: ports.get(peer) ?? 0 });
     const live = new LiveHost({
