@@ -6,7 +6,14 @@ import type { BlockRef } from '../model.ts';
 
 export interface AdminState {
   readonly kind: 'admin.state';
+  readonly leader: NodeId;
+  /** What safe mode waits for; '' if it is off. */
+  readonly safeMode: string;
   readonly map: ClusterMap;
+  /** At index n: the partitions that lack n copies. A copy counts if its node is up and has all blocks. */
+  readonly partitionsLacking: readonly number[];
+  /** Moves and refills that are under way. */
+  readonly transfers: readonly TransferStatus[];
   readonly objects: number;
   readonly openMoves: number;
   /** Marks of deleted keys. */
@@ -21,6 +28,13 @@ export interface AdminState {
   readonly controlBytes: number;
 }
 
+export interface TransferStatus {
+  readonly partition: number;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly cause: MoveCause;
+}
+
 /** The state of a data node, with reasons. */
 export interface NodeStatus {
   readonly node: NodeId;
@@ -28,6 +42,8 @@ export interface NodeStatus {
   readonly membership: Membership;
   readonly gray: boolean;
   readonly fullness: Fullness;
+  /** By its last heartbeat; undefined if this leader has had none. */
+  readonly usedBytes: number | undefined;
   /** Cause and start of each abnormal state above. */
   readonly reasons: readonly string[];
   /** What metadata will do about it, or what it waits for; '' if there is nothing to do. */

@@ -49,7 +49,7 @@ export class AdminHandler {
   }
 
   #status(): AdminState {
-    const { state } = this.#leader;
+    const { state, host, safeMode } = this.#leader;
     let garbageBlocks = 0;
     let lostBlocks = 0;
     for (const { garbage, lost } of state.partitions) {
@@ -59,7 +59,13 @@ export class AdminHandler {
     const nodes = nodeStatuses(this.#leader);
     return {
       kind: 'admin.state',
+      leader: host.id,
+      safeMode: safeMode.active ? safeMode.describe() : '',
       map: state.map,
+      partitionsLacking: this.#partitionsLacking(),
+      transfers: this.#planner.control.transfers
+        .all()
+        .map(({ partition, source: from, to, cause }) => ({ partition, from, to, cause })),
       objects: state.objects.size,
       openMoves: state.moves.size,
       tombstones: state.objects.tombstones.size,
@@ -70,6 +76,20 @@ export class AdminHandler {
       nodes,
       controlBytes: mapBytes(state.map) + 128 * nodes.length,
     };
+  }
+
+  #partitionsLacking(): number[] {
+    const { state, clock } = this.#leader;
+    const [wanted, nowMs] = [state.map.replication, clock.nowMs()];
+    const counts = new Array<number>(wanted + 1).fill(0);
+    for (const partition of state.partitions) {
+      const good = partition.replicas.filter(
+        (node) => state.nodes.get(node)?.liveness === 'up' && partition.incompleteSince(node, nowMs) === undefined,
+      );
+      const lacking = Math.max(0, wanted - good.length);
+      counts[lacking] = (counts[lacking] ?? 0) + 1;
+    }
+    return counts;
   }
 
   #scrub({ node: wanted, epoch }: Extract<AdminQuery, { kind: 'admin.scrub' }>): MetadataReply {

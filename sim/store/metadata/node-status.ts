@@ -12,6 +12,7 @@ export function nodeStatuses(leader: Leader): NodeStatus[] {
       membership,
       gray,
       fullness,
+      usedBytes: leader.usage.isKnown(description.id) ? leader.usage.usedBytes(description.id) : undefined,
       reasons: reasonsFor(leader, record),
       next: [...nextSteps(leader, record)].join('; '),
     };

@@ -15,6 +15,25 @@ interface JsonLog {
 
 const LOGS: readonly JsonLog[] = [
   {
+    // live/serve/monitoring/access-log.ts
+    name: 'evenkeel',
+    title: 'evenkeel serve',
+    mark: '"server":"evenkeel"',
+    fields: {
+      isoTime: 'time',
+      client: 'client',
+      call: 'operation',
+      bucket: 'bucket',
+      object: 'key',
+      query: 'query',
+      status: 'status',
+      size: 'objectBytes',
+      received: 'receivedBytes',
+      sent: 'sentBytes',
+      milliseconds: 'durationMs',
+    },
+  },
+  {
     // docs/logging/README.md of MinIO
     name: 'minio-audit',
     title: 'MinIO audit log',

@@ -31,10 +31,10 @@ const CALLS: ReadonlyMap<string, Action> = new Map([
   ...calls('get', 'GetObject REST.GET.OBJECT WEBSITE.GET.OBJECT REST.COPY.OBJECT_GET REST.COPY.PART_GET'),
   ...calls('head', 'HeadObject REST.HEAD.OBJECT WEBSITE.HEAD.OBJECT'),
   ...calls('put', 'PutObject PostPolicyBucket CopyObject REST.PUT.OBJECT REST.POST.OBJECT REST.COPY.OBJECT'),
-  ...calls('delete', 'DeleteObject REST.DELETE.OBJECT BATCH.DELETE.OBJECT'),
-  ...calls('list', 'ListObjectsV1 ListObjectsV2 ListObjectVersions ListMultipartUploads'),
+  ...calls('delete', 'DeleteObject DeleteObjects REST.DELETE.OBJECT BATCH.DELETE.OBJECT'),
+  ...calls('list', 'ListObjects ListObjectsV1 ListObjectsV2 ListObjectVersions ListMultipartUploads'),
   ...calls('list', 'REST.GET.BUCKET REST.GET.BUCKETVERSIONS REST.GET.UPLOADS'),
-  ...calls('part', 'PutObjectPart CopyObjectPart REST.PUT.PART REST.COPY.PART'),
+  ...calls('part', 'UploadPart UploadPartCopy PutObjectPart CopyObjectPart REST.PUT.PART REST.COPY.PART'),
   ...calls('complete', 'CompleteMultipartUpload REST.POST.UPLOAD'),
   ...calls('abort', 'AbortMultipartUpload REST.DELETE.UPLOAD'),
 ]);
