@@ -24,6 +24,9 @@ it.each([
   ['auto/4', { JOB_COMPLETION_INDEX: '' }, 'found no job number'],
   ['auto', { JOB_COMPLETION_INDEX: '1' }, 'part 2 of an unknown number'],
   ['auto/4', { JOB_COMPLETION_INDEX: '4' }, 'part 5 of 4'],
+  ['auto/16', { ...slurm(7, 7, 1), SLURM_ARRAY_TASK_COUNT: '1' }, '--shard 7/16'],
+  ['auto/16', slurm(7, 5, 1), '--shard 7/16'],
+  ['auto', { ...slurm(7, 7, 1), SLURM_ARRAY_TASK_COUNT: '1' }, '--shard 7/N'],
 ])('refuses %s in %j', (text, environment, message) => {
   expect(() => parseShard(text, environment)).toThrow(message);
 });

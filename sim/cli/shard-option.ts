@@ -17,10 +17,22 @@ export function parseShard(text: string, environment: Environment): Shard {
   const given = part === 'auto' ? scheduled(environment) : { number: Number(part), of: Number.NaN };
   const { number } = given;
   const of = parts === undefined ? given.of : Number(parts);
+  if (part === 'auto') checkSlurmArray(of, environment);
   if (Number.isInteger(number) && Number.isSafeInteger(of) && number >= 1 && number <= of) return { number, of };
   if (part !== 'auto') refuse(text, '1/4 to 4/4 for four parts, or auto/4');
   throw new InvalidArgumentError(
     `found part ${number} of ${Number.isNaN(of) ? 'an unknown number' : of} in the environment; accepted: auto/N, where N is the number of jobs`,
+  );
+}
+
+/** A task's part is its position in the array, which changes when some tasks are submitted again. */
+function checkSlurmArray(parts: number, environment: Environment): void {
+  const [id = 0, count] = ['ID', 'COUNT'].map((name) => Number(environment[`SLURM_ARRAY_TASK_${name}`] || Number.NaN));
+  if (!count || (count === parts && (count > 1 || id <= 1))) return;
+  const of = count === parts ? 'N' : parts;
+  const own = id === 0 ? `--shard 1/${of}` : `--shard ${id}/${of} (${id + 1}/${of} if the first array began at 0)`;
+  throw new InvalidArgumentError(
+    `found task ${id} in a Slurm array of ${count}; accepted: an array of all ${of} parts, or for this task ${own}`,
   );
 }
 

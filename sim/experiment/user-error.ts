@@ -11,6 +11,22 @@ export class UserError extends Error {
   override readonly name = 'UserError';
 }
 
+/** What is wrong with one field: what was found, and what is accepted. */
+export interface Mistake {
+  readonly path: readonly PropertyKey[];
+  readonly problem: string;
+}
+
+/** Mistakes with their paths, so that a caller whose input has another shape can name them its own way. */
+export class FieldError extends UserError {
+  readonly mistakes: readonly Mistake[];
+
+  constructor(mistakes: readonly Mistake[]) {
+    super(mistakes.map(({ path, problem }) => `${path.join('.')}: ${problem}`).join('\n'));
+    this.mistakes = mistakes;
+  }
+}
+
 /** Whether the error comes from bad input, not from a defect in evenkeel. */
 export function isUserError(error: unknown): error is Error {
   return [UserError, WriteError, TrafficError, AlgorithmError, RecordError].some((kind) => error instanceof kind);

@@ -4,6 +4,7 @@ import { mkdir, mkdtemp, readFile, realpath, rm, symlink } from 'node:fs/promise
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
+import { refuseWindows } from '../../experiment/platform.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { isCheckout } from '../../installation.ts';
 import { interruptible } from '../interrupt.ts';
@@ -29,6 +30,7 @@ export async function withWorktree<T>(
   revision: string,
   work: (tree: Worktree) => Promise<T>,
 ): Promise<T> {
+  refuseWindows('a comparison with another revision (--against)', 'it needs symbolic links');
   const commit = await commitOf(root, revision);
   const folder = await mkdtemp(join(tmpdir(), 'evenkeel-base-'));
   return interruptible(async (interrupt) => {

@@ -3,12 +3,12 @@ import { foundAndAccepted } from '../../algorithms/algorithm.ts';
 import { didYouMean } from '../../names.ts';
 import { type MetadataSettings, metadataConfigSchema } from '../../store/metadata/config.ts';
 import type { ClusterSpec } from '../scenario.ts';
-import { UserError } from '../user-error.ts';
+import { FieldError } from '../user-error.ts';
 
 /**
  * Merges a component's defaults, the scenario's settings and the values that the cluster fixes.
  *
- * @throws UserError naming the path, what was found and what is accepted.
+ * @throws FieldError naming the path, what was found and what is accepted.
  */
 export function parseSettings<Settings>(
   place: string,
@@ -16,18 +16,20 @@ export function parseSettings<Settings>(
   wanted: Readonly<Record<string, unknown>>,
   fixed: Readonly<Record<string, unknown>>,
 ): Settings {
+  const path = place.split('.');
   const free = fieldsOf(schema).filter((field) => !(field in fixed));
   for (const field of Object.keys(wanted)) {
     if (!free.includes(field))
-      throw new UserError(`${place}: found '${field}'; accepted: ${free.join(', ')}${didYouMean(field, free)}`);
+      throw new FieldError([
+        { path, problem: `found '${field}'; accepted: ${free.join(', ')}${didYouMean(field, free)}` },
+      ]);
   }
   const given = { ...wanted, ...fixed };
   const parsed = schema.safeParse(given);
   if (parsed.success) return parsed.data;
-  const lines = parsed.error.issues.map(
-    (issue) => `${place}.${issue.path.join('.')}: ${foundAndAccepted(given, issue)}`,
+  throw new FieldError(
+    parsed.error.issues.map((issue) => ({ path: [...path, ...issue.path], problem: foundAndAccepted(given, issue) })),
   );
-  throw new UserError(lines.join('\n'));
 }
 
 /** Undefined if the settings are invalid; building the cluster reports that. */

@@ -55,7 +55,16 @@ export function isFormatFile(format: string): boolean {
  * @param place - The scenario's name in errors.
  * @throws UserError if a file can't be loaded or exports no definition.
  */
-export async function withCustomParts(raw: unknown, file: string, root: string, place: string): Promise<unknown> {
+export function withCustomParts(raw: unknown, file: string, root: string, place: string): Promise<unknown> {
+  return partLoader(file, root, (path) => `${place}: ${path.join('.')}`)(raw, []);
+}
+
+/** The same for a file that has at its top what a scenario has under `cluster`. */
+export function withCustomClusterParts(cluster: unknown, file: string, root: string): Promise<unknown> {
+  return partLoader(file, root, (path) => path.slice(1).join('.'))(cluster, ['cluster']);
+}
+
+function partLoader(file: string, root: string, placeOf: (path: readonly string[]) => string) {
   const partAt = async (kind: PartKind, value: unknown, where: string): Promise<unknown> => {
     if (kind === 'log format') return typeof value === 'string' ? logFormatOf(value, root, where) : value;
     if (isDefinition(value)) {
@@ -72,7 +81,7 @@ export async function withCustomParts(raw: unknown, file: string, root: string, 
   const replaced = async (value: unknown, path: readonly string[]): Promise<unknown> => {
     const field = fieldAt(path);
     const [kind] = PLACES.find(([, pattern]) => pattern.test(field)) ?? [];
-    const part = kind && (await partAt(kind, value, `${place}: ${path.join('.').replace(/\.name$/, '')}`));
+    const part = kind && (await partAt(kind, value, placeOf(path).replace(/\.name$/, '')));
     // The gateway takes only the long form.
     if (part !== undefined) return kind === 'layer' && !field.endsWith('.name') ? { name: part } : part;
     if (!isPlain(value) || path.at(-1) === 'options') return value;
@@ -80,7 +89,7 @@ export async function withCustomParts(raw: unknown, file: string, root: string, 
     for (const [key, inner] of Object.entries(value)) entries.push([key, await replaced(inner, [...path, key])]);
     return Array.isArray(value) ? entries.map(([, item]) => item) : Object.fromEntries(entries);
   };
-  return replaced(raw, []);
+  return replaced;
 }
 
 /** The field that a value stands for: the keys of a variant's `set` are paths from the top of the scenario. */

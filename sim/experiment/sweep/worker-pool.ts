@@ -1,6 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { Piscina } from 'piscina';
 import { describeOutOfMemory } from '../lint/heap-limit.ts';
+import { measuredV8Flags } from '../platform.ts';
 import { programOf } from './program.ts';
 
 /** The entry point of trial workers. It imports all code that affects a record. */
@@ -25,11 +26,7 @@ const CHEAPER_COMPILER = [
   '--max-inlined-bytecode-size=150',
 ];
 
-/** V8 prints an error for a flag that it no longer has, so later versions of Node keep their defaults. */
-const LAST_MEASURED_NODE = 26;
-
-const V8_FLAGS =
-  Number.parseInt(process.versions.node, 10) <= LAST_MEASURED_NODE ? [...INITIAL_HEAP, ...CHEAPER_COMPILER] : [];
+const V8_FLAGS = measuredV8Flags([...INITIAL_HEAP, ...CHEAPER_COMPILER]);
 
 /** Threads that run one task each at a time, by the default export of a program. */
 export class WorkerPool<Task, Result> extends Piscina<Task, Result> {

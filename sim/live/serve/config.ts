@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import { bootOf, type Component, componentOf } from '../../experiment/cluster/components.ts';
 import type { Role } from '../../experiment/cluster/machines.ts';
-import { withCustomParts } from '../../experiment/custom/load-parts.ts';
+import { withCustomClusterParts } from '../../experiment/custom/load-parts.ts';
 import { scenarioSchema } from '../../experiment/scenario.ts';
-import { UserError } from '../../experiment/user-error.ts';
+import { FieldError, UserError } from '../../experiment/user-error.ts';
 import { differences, isAmong } from '../../store/change-settings.ts';
 import { dataNodeConfigSchema } from '../../store/datanode/config.ts';
 import { FIXED_SETTINGS, metadataConfigSchema } from '../../store/metadata/config.ts';
@@ -92,8 +92,8 @@ export async function componentFor<Wanted extends Role>(
   };
   const laidOut = (each: NodeConfig) => ({ ...each, id: each.name, standby: false });
   try {
-    const loaded = await withCustomParts({ cluster: written }, resolve(file), process.cwd(), '');
-    const { cluster } = scenarioSchema.pick({ cluster: true }).parse(loaded);
+    const loaded = await withCustomClusterParts(written, resolve(file), process.cwd());
+    const cluster = scenarioSchema.shape.cluster.parse(loaded);
     const component = componentOf({ ...laidOut(node), role }, nodes.map(laidOut), cluster);
     // Nodes of new zones may join at any time.
     if (component.role === 'metadata') component.config.zones = [];
@@ -102,8 +102,9 @@ export async function componentFor<Wanted extends Role>(
     bootOf(component);
     return component as Extract<Component, { role: Wanted }>;
   } catch (error) {
+    if (!(error instanceof FieldError)) throw error;
     // A cluster file has at its top what a scenario has under `cluster`.
-    throw error instanceof UserError ? new UserError(error.message.replace(/^(: )?cluster\./gm, '')) : error;
+    throw new FieldError(error.mistakes.map(({ path, problem }) => ({ path: path.slice(1), problem })));
   }
 }
 

@@ -1,4 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
+import { measuredV8Flags, refuseWindows } from '../../experiment/platform.ts';
 import { nodeArguments } from '../../installation.ts';
 
 /** How a process ended. */
@@ -14,7 +15,7 @@ export interface ProcessOptions<Start, Report> {
   readonly entry: string;
   /** Shows in the list of processes. */
   readonly name: string;
-  /** More flags for Node. */
+  /** More flags for V8. */
   readonly flags?: readonly string[];
   /** Called at each start. Sent over a pipe, so it may hold secrets. */
   start(): Start;
@@ -39,6 +40,7 @@ export class NodeProcess<Start extends object, Report, Command extends object = 
   #guard: ChildProcess | undefined;
 
   constructor(options: ProcessOptions<Start, Report>) {
+    refuseWindows('a cluster of real processes', 'its nodes sync folders');
     this.#options = options;
   }
 
@@ -51,7 +53,7 @@ export class NodeProcess<Start extends object, Report, Command extends object = 
   start(): void {
     if (this.#child !== undefined) return;
     const options = this.#options;
-    const flags = [...GC_FLAGS, ...(options.flags ?? [])];
+    const flags = measuredV8Flags([...GC_FLAGS, ...(options.flags ?? [])]);
     // Detached, it gets no Ctrl-C from the terminal: the parent decides the order of stopping.
     const child = spawn(process.execPath, [...flags, ...nodeArguments(options.entry), options.name], {
       stdio: ['ignore', 2, 2, 'ipc'],
@@ -89,7 +91,7 @@ export class NodeProcess<Start extends object, Report, Command extends object = 
   }
 
   resume(): void {
-    if (process.platform !== 'win32') this.#child?.kill('SIGCONT');
+    this.#child?.kill('SIGCONT');
     this.#dismissGuard();
   }
 

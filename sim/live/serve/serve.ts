@@ -1,6 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { refuseWindows } from '../../experiment/platform.ts';
 import { messageOf, UserError, withErrorPrefix } from '../../experiment/user-error.ts';
 import { writeDurably } from '../host/durable.ts';
 import {
@@ -21,6 +22,7 @@ const WAITING_NOTICE_MS = 10_000;
 
 /** Runs this machine's nodes until `stop`. @throws UserError if they can't start. */
 export async function serve(options: ServeOptions, log: Log, stop: AbortSignal): Promise<void> {
+  refuseWindows('serve', 'it syncs folders and locks them with Unix sockets');
   const wasSaved = watchFile(options.file);
   const machine = await readMachine(options);
   const lock = await lockFolder(machine.data, 'serve');

@@ -1,0 +1,18 @@
+import { UserError } from './user-error.ts';
+
+/** What depends on the operating system or on the version of Node. */
+
+const LAST_MEASURED_NODE = 26;
+
+/** V8 refuses a flag that it no longer has, so later versions of Node keep their defaults. */
+export function measuredV8Flags(flags: readonly string[], node = process.versions.node): readonly string[] {
+  return Number.parseInt(node, 10) <= LAST_MEASURED_NODE ? flags : [];
+}
+
+/** @throws UserError on Windows */
+export function refuseWindows(feature: string, reason: string, platform = process.platform): void {
+  if (platform !== 'win32') return;
+  throw new UserError(
+    `${feature} does not work on Windows, because ${reason}; run it in WSL, on its Linux file system`,
+  );
+}
