@@ -50,8 +50,16 @@ export interface PartitionEntry {
   readonly replicas: readonly NodeId[];
   /** Nodes that are being filled and will become replicas. */
   readonly joining: readonly NodeId[];
+  /** Under an erasure code `replicas[i]` holds shard i, and this is the shard that the joining node gets. */
+  readonly joiningPosition?: number | undefined;
   /** Extra read-only copies of a hot partition. They count for neither quorum nor redundancy. */
   readonly readers?: readonly NodeId[] | undefined;
+}
+
+/** Under an erasure code, the position of the shard that a replica or a joining node holds. */
+export function positionIn({ replicas, joiningPosition = -1 }: PartitionEntry, node: NodeId): number {
+  const position = replicas.indexOf(node);
+  return position < 0 ? joiningPosition : position;
 }
 
 /**
@@ -63,6 +71,8 @@ export interface ClusterMap {
   readonly epoch: number;
   /** N: how many replicas each partition should have. */
   readonly replication: number;
+  /** k of an erasure code, whose N replicas are shards. Absent for copies. */
+  readonly dataShards?: number | undefined;
   readonly nodes: readonly MapNode[];
   /** By partition number; the length is the fixed number of partitions, a power of two. */
   readonly partitions: readonly PartitionEntry[];

@@ -145,7 +145,7 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
           'const copy = this.#key === undefined ? result.bytes?.subarray(-entry.lengthBytes) : undefined;\n    const body = copy ?? (result.bytes === undefined ? undefined : verifiedBody(result.bytes, entry));',
       },
       {
-        file: 'sim/store/datanode/block-arrival.ts',
+        file: 'sim/store/datanode/block-fetch.ts',
         find: 'body.sizeBytes !== block.sizeBytes || crc32c(body.bytes) !== block.checksum',
         replace: 'body.sizeBytes !== block.sizeBytes',
       },

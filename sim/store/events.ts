@@ -78,6 +78,8 @@ export type StoreEvent =
       /** The replicas that it asked, or whose circuit is open. */
       readonly ruledOut: readonly NodeId[];
     }
+  /** A gateway has the shards for a read. `degraded`: a data shard was out of reach or late, and must be decoded. */
+  | { readonly kind: 'stripe-read'; readonly degraded: boolean }
   /** Metadata installed a new epoch. With `inherited`, a new leader found this map. */
   | { readonly kind: 'epoch'; readonly map: ClusterMap; readonly why: string; readonly inherited?: Inherited }
   | {
@@ -119,6 +121,8 @@ export type StoreEvent =
       readonly partition: number;
       readonly from: NodeId;
       readonly sizeBytes: number;
+      /** Of a shard that was rebuilt: the bytes of all its sources, of which `from` is one. */
+      readonly readBytes?: number | undefined;
     }
   | {
       readonly kind: 'decision';

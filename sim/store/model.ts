@@ -1,3 +1,4 @@
+import { type Code, shardBytes } from '../algorithms/codes/code.ts';
 import type { NodeId } from '../host.ts';
 
 /** The nouns that all components share. Plain data: they travel in messages and stand in logs. */
@@ -11,6 +12,31 @@ export interface BlockRef {
   readonly sizeBytes: number;
   /** CRC32C of the real bytes. */
   readonly checksum: number;
+  /** Under an erasure code; absent for copies. */
+  readonly stripe?: Stripe | undefined;
+}
+
+/** How a block was cut into shards. */
+export interface Stripe {
+  readonly dataShards: number;
+  /** Of the block's real bytes, without padding. */
+  readonly lengthBytes: number;
+  /** CRC32C of each shard, by position. */
+  readonly checksums: readonly number[];
+}
+
+/** What the holder of a position stores. To a data node a shard is a block like any other, under its block's id. */
+export function shardOf<Block extends Omit<BlockRef, 'partition'>>(block: Block, position: number): Block {
+  const { stripe } = block;
+  if (stripe === undefined) return block;
+  const checksum = stripe.checksums[position] ?? 0;
+  return { ...block, sizeBytes: shardBytes(stripe, block.sizeBytes), checksum, stripe: undefined };
+}
+
+/** Whether the block was written in this code. */
+export function fitsCode({ stripe, sizeBytes }: BlockRef, { striped, dataShards, width }: Code): boolean {
+  if (stripe === undefined) return !striped;
+  return stripe.dataShards === dataShards && stripe.checksums.length === width && stripe.lengthBytes <= sizeBytes;
 }
 
 /** One committed version of an object. */

@@ -31,6 +31,12 @@ export function codeOf(dataShards: number, parityShards: number): Code {
   return { name, dataShards, parityShards, width, overhead: width / dataShards, striped };
 }
 
+/** The code of a cluster map, or of metadata's settings. */
+export function codeIn(cluster: { readonly replication: number; readonly dataShards?: number | undefined }): Code {
+  const { replication, dataShards = 1 } = cluster;
+  return codeOf(dataShards, replication - dataShards);
+}
+
 /** Reads `3` or `8+3`; `1+2` is three copies. Undefined for anything but {@link ACCEPTED_CODES}. */
 export function parseCode(written: string | number): Code | undefined {
   const [, first, second] = /^\s*([1-9]\d*)\s*(?:\+\s*([1-9]\d*)\s*)?$/.exec(String(written)) ?? [];

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { NodeId } from '../../host.ts';
 import type { MoveCause } from '../cluster-map.ts';
+import { type DomainLimit, exceedsLimit } from '../codes/domain-limit.ts';
 import type {
   PlannedMove,
   RebalanceNode,
@@ -26,7 +27,7 @@ const options = z.strictObject({
 function plan(view: RebalanceView, holdMs: number): readonly PlannedMove[] {
   const nodes = new Map(view.nodes.map((node) => [node.id, node]));
   const moves = view.partitions
-    .map((partition) => moveIn(partition, nodes, holdMs))
+    .map((partition) => moveIn(partition, nodes, holdMs, view.domainLimit))
     .filter((move) => move !== undefined);
   return [...moves.filter(({ cause }) => cause === 'drain'), ...moves.filter(({ cause }) => cause !== 'drain')];
 }
@@ -53,6 +54,7 @@ function moveIn(
   partition: RebalancePartition,
   nodes: ReadonlyMap<NodeId, RebalanceNode>,
   holdMs: number,
+  limit: DomainLimit | undefined,
 ): PlannedMove | undefined {
   const { number, replicas, joining, target, movedMs } = partition;
   if (joining.length > 0 || target.length === 0 || replicas.every((id, at) => id === target[at])) return undefined;
@@ -60,10 +62,12 @@ function moveIn(
   if (spare.length === 0) return undefined;
   const draining = spare.filter((id) => nodes.get(id)?.membership === 'draining');
   const wanted = target.filter((id) => !replicas.includes(id) && nodes.get(id)?.accepts === true);
+  const owners = replicas.map((id) => nodes.get(id));
   let best: { readonly from: NodeId; readonly to: NodeId; readonly zones: number } | undefined;
   for (const from of draining.length > 0 ? draining : spare) {
     for (const to of wanted) {
-      const zones = new Set(replicas.map((id) => nodes.get(id === from ? to : id)?.zone)).size;
+      const crowds = exceedsLimit(limit, owners, nodes.get(to), nodes.get(from));
+      const zones = crowds ? 0 : new Set(replicas.map((id) => nodes.get(id === from ? to : id)?.zone)).size;
       if (best === undefined || zones > best.zones) best = { from, to, zones };
     }
   }

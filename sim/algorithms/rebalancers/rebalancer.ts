@@ -1,6 +1,7 @@
 import type { NodeId } from '../../host.ts';
 import type { AlgorithmDefinition, Custom } from '../algorithm.ts';
 import type { Membership, MoveCause, ServingChange, Traffic } from '../cluster-map.ts';
+import type { DomainLimit } from '../codes/domain-limit.ts';
 
 /**
  * A data node as a rebalancer sees it.
@@ -58,6 +59,8 @@ export interface RebalanceView {
   /** On the clock of `movedMs`. */
   readonly nowMs: number;
   readonly replication: number;
+  /** Under an erasure code: a move for balance is refused if it takes a failure domain beyond this many shards. */
+  readonly domainLimit?: DomainLimit | undefined;
   /** In the order of ids, without nodes that have left or were replaced. */
   readonly nodes: readonly RebalanceNode[];
   readonly partitions: readonly RebalancePartition[];

@@ -90,11 +90,12 @@ export class PutRangeOperation extends PutOperation {
   }
 
   protected override keep(position: number, reply: BlockReply): void {
-    super.keep(position, reply);
     const { block, base } = this.#piece(position);
-    if (base === undefined || reply.checksum === undefined) return;
-    const sizeBytes = Math.max(base.block.sizeBytes, base.startBytes + block.sizeBytes);
-    this.blocks = this.blocks.with(position, { ...block, sizeBytes, checksum: reply.checksum });
+    if (base !== undefined && reply.checksum !== undefined) {
+      const sizeBytes = Math.max(base.block.sizeBytes, base.startBytes + block.sizeBytes);
+      this.blocks = this.blocks.with(position, { ...block, sizeBytes, checksum: reply.checksum });
+    }
+    super.keep(position, reply);
   }
 
   /** An overwrite may have collected the base blocks. Starting again beside an unanswered commit could write twice. */

@@ -123,7 +123,11 @@ export class PutOperation extends BlockwiseOperation implements MetadataHandler,
   }
 
   protected keep(position: number, reply: BlockReply): void {
-    if (reply.kind === 'gateway.stored') this.#acked[position] = reply.acked;
+    if (reply.kind !== 'gateway.stored') return;
+    const { acked, stripe } = reply;
+    const block = this.blocks[position];
+    this.#acked[position] = acked;
+    if (stripe !== undefined && block !== undefined) this.blocks = this.blocks.with(position, { ...block, stripe });
   }
 
   protected onBlockLost(error: string): void {

@@ -1,7 +1,6 @@
-import { crc32c } from '../../algorithms/hashes/hash.ts';
-import type { Body, CallFailure, CallHandler, CallId, DiskResult, Message, TimerHandler, TimerId } from '../../host.ts';
-import { type DataRequest, isDataReply } from '../messages/block.ts';
-import type { BlockRef } from '../model.ts';
+import type { Body, DiskResult } from '../../host.ts';
+import { type BlockRef, shardOf } from '../model.ts';
+import { BlockFetch, type FetchHandler } from './block-fetch.ts';
 import type { BlockService } from './block-service.ts';
 import type { BlockEntry } from './disk/block-index.ts';
 import { LogWrite } from './disk/log-write.ts';
@@ -9,23 +8,18 @@ import { headerBytes } from './disk/record-format.ts';
 import type { Transfer } from './transfer.ts';
 import { hasBlock, intactEntry, reportAccepted } from './write-checks.ts';
 
-/**
- * One block that a transfer brings to this node. If the node already has the block, it only verifies it. Otherwise it asks the
- * sources in turn, in several rounds with a pause between them, until one sends a copy with the checksum that metadata knows.
- */
-export class BlockArrival extends LogWrite implements CallHandler, TimerHandler {
+/** One block or shard that a transfer brings to this node. If the node already has it, it only verifies it. */
+export class BlockArrival extends LogWrite implements FetchHandler {
+  /** As this node stores it. */
   readonly block: BlockRef;
+  readonly #fetch: BlockFetch;
   readonly #transfer: Transfer;
   readonly #service: BlockService;
-  #state: 'new' | 'checking' | 'asking' | 'pausing' | 'storing' | 'ended' = 'new';
-  #asked = 0;
-  #call: CallId = 0;
-  #timer: TimerId = 0;
+  #state: 'new' | 'checking' | 'asking' | 'storing' | 'ended' = 'new';
   #entry: BlockEntry | undefined;
   #previous: BlockEntry | undefined;
   /** The epoch that the copy counts as written under. */
   #writerEpoch = 0;
-  #lastFailure = 'there is no source';
   #reservedBytes: number;
 
   /**
@@ -35,7 +29,8 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
     super();
     this.#transfer = transfer;
     this.#service = transfer.service;
-    this.block = block;
+    this.block = shardOf(block, transfer.position);
+    this.#fetch = new BlockFetch(transfer, block, this);
     this.#reservedBytes = reservedBytes;
   }
 
@@ -62,70 +57,24 @@ export class BlockArrival extends LogWrite implements CallHandler, TimerHandler 
   }
 
   cancel(): void {
-    const { network, timers } = this.#service.log.host;
-    if (this.#state === 'asking') network.cancel(this.#call);
-    if (this.#state === 'pausing') timers.cancel(this.#timer);
+    if (this.#state === 'asking') this.#fetch.cancel();
     if (this.#state === 'storing') return;
     this.#state = 'ended';
     this.#release();
   }
 
-  onReply(_tag: number, response: Message): void {
-    if (this.#state !== 'asking') return;
-    this.#transfer.peers.answered(this.#source() ?? '');
-    if (!isDataReply(response)) return this.#tryNext(`unexpected answer ${response.kind}`);
-    if (response.kind === 'block.refused') return this.#tryNext(response.refusal);
-    if (response.kind !== 'block.data') return this.#tryNext(`unexpected answer ${response.kind}`);
-    const { body, generation } = response;
-    const { block } = this;
-    if (body.bytes.length > block.sizeBytes) return this.#tryNext('the copy is longer than it says');
-    if (body.sizeBytes !== block.sizeBytes || crc32c(body.bytes) !== block.checksum) {
-      // Damaged on the way, or the source has another content: either way no copy of this block.
-      return this.#tryNext('the copy has another checksum');
-    }
-    this.#transfer.copied(this.#source() ?? '', block.sizeBytes);
-    this.#store(body, generation);
-  }
-
-  onCallFailed(_tag: number, failure: CallFailure): void {
-    if (this.#state !== 'asking') return;
-    this.#transfer.peers.failed(this.#source() ?? '');
-    this.#tryNext(failure);
-  }
-
-  onTimer(): void {
-    if (this.#state === 'pausing') this.#ask();
-  }
-
-  #source(): string | undefined {
-    const { sources } = this.#transfer;
-    return sources[this.#asked % Math.max(1, sources.length)];
-  }
-
   #ask(): void {
-    const { log, config } = this.#service;
-    const { block } = this;
-    const source = this.#source();
-    if (source === undefined) return this.#end(this.#lastFailure);
+    if (this.#transfer.sources.length === 0) return this.#end('there is no source');
     if (!this.#reserve()) return this.#end('no-space');
     this.#state = 'asking';
-    this.#transfer.pay(block.sizeBytes);
-    const request: DataRequest = { kind: 'block.copy', id: block.id, partition: block.partition };
-    this.#call = log.host.network.call(source, request, config.transferTimeoutMs, this, 0);
+    this.#fetch.start();
   }
 
-  #tryNext(failure: string): void {
-    const { sources } = this.#transfer;
-    const { config, log } = this.#service;
-    this.#lastFailure = `${this.#source() ?? ''}: ${failure}`;
-    this.#asked += 1;
-    if (this.#asked >= config.transferRounds * sources.length) return this.#end(this.#lastFailure);
-    if (this.#asked % sources.length !== 0) return this.#ask();
-    this.#state = 'pausing';
-    this.#timer = log.host.timers.after(config.transferRetryMs, this, 0);
+  onFetchFailed(failure: string): void {
+    this.#end(failure);
   }
 
-  #store(body: Body, generation: number): void {
+  onFetched(body: Body, generation: number): void {
     const { log, fence } = this.#service;
     const { block } = this;
     // A client's write of the same block may have come first.

@@ -2,6 +2,7 @@ import type { Exchange, Message, Service } from '../../host.ts';
 import type { EventSink } from '../events.ts';
 import { type DataRefusal, type DataReply, type DataRequest, isProbeRequest } from '../messages/block.ts';
 import { faultInRequest, isDataRequest } from '../messages/block-shapes.ts';
+import { Stepwise } from '../stripes/stepwise.ts';
 import type { DataNodeConfig } from './config.ts';
 import { DeleteOperation } from './delete-operation.ts';
 import type { DiskHealth } from './disk/disk-health.ts';
@@ -24,6 +25,7 @@ export class BlockService implements Service {
   readonly fence: EpochFence;
   readonly meter: LoadMeter;
   readonly traffic: TrafficMeter;
+  readonly coding: Stepwise;
   /** Requests that were not answered yet. */
   inFlight = 0;
   #copiesOut = 0;
@@ -36,6 +38,7 @@ export class BlockService implements Service {
     this.health = health;
     this.lease = new Lease(clock, trace);
     this.fence = new EpochFence(trace);
+    this.coding = new Stepwise(log.host.timers);
     this.meter = new LoadMeter(clock);
     this.traffic = new TrafficMeter(clock, log.config);
   }

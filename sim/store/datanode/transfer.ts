@@ -1,5 +1,6 @@
 import type { NodeId, TimerHandler, TimerId } from '../../host.ts';
 import type { NodeCommand, TransferReport } from '../messages/node.ts';
+import { shardOf } from '../model.ts';
 import { BlockArrival, maxCopyBytes } from './block-arrival.ts';
 import type { BlockService } from './block-service.ts';
 import type { CommandExecutor } from './command-executor.ts';
@@ -21,6 +22,8 @@ export class Transfer implements TimerHandler {
   readonly service: BlockService;
   readonly peers: PeerHealth;
   readonly sources: readonly NodeId[];
+  /** Of the shard that this node gets. All copies are at 0. */
+  readonly position: number;
   readonly #executor: CommandExecutor;
   #state: 'copying' | 'done' | 'failed' | 'cancelled' = 'copying';
   readonly #arrivals = new Set<BlockArrival>();
@@ -45,6 +48,7 @@ export class Transfer implements TimerHandler {
     this.service = executor.service;
     this.peers = executor.peers;
     this.sources = command.sources.filter((source) => source !== this.service.log.host.id);
+    this.position = command.positions?.own ?? 0;
     this.#bytesPerSecond = Math.min(command.bytesPerSecond, paceBytesPerSecond);
     this.#executor = executor;
   }
@@ -64,10 +68,16 @@ export class Transfer implements TimerHandler {
 
   start(): void {
     for (const block of this.command.blocks) {
-      const bytes = intactEntry(this.service.log, block) === undefined ? maxCopyBytes(block) : 0;
+      const shard = shardOf(block, this.position);
+      const bytes = intactEntry(this.service.log, shard) === undefined ? maxCopyBytes(shard) : 0;
       this.#reservedBytes.push(this.reserve(bytes) ? bytes : undefined);
     }
     this.#pump();
+  }
+
+  positionOf(source: NodeId): number {
+    const { positions, sources } = this.command;
+    return positions?.sources[sources.indexOf(source)] ?? 0;
   }
 
   /** Reserves space on the disk. Returns false, and does nothing, if there is not enough. */
@@ -111,11 +121,12 @@ export class Transfer implements TimerHandler {
   }
 
   /** A good copy of a block has arrived, and is being written. */
-  copied(from: NodeId, sizeBytes: number): void {
+  copied(from: NodeId, sizeBytes: number, readBytes: number): void {
     const { transferId, cause, partition } = this.command;
     this.#copiedBlocks += 1;
     this.#copiedBytes += sizeBytes;
-    this.service.events.emit({ kind: 'copied', transferId, cause, partition, from, sizeBytes });
+    const rebuilt = readBytes > sizeBytes && { readBytes };
+    this.service.events.emit({ kind: 'copied', transferId, cause, partition, from, sizeBytes, ...rebuilt });
   }
 
   /** A block is here, verified and durable, if there is no `failure`. */

@@ -53,6 +53,21 @@ export const gatewayConfigSchema = z.strictObject({
     .min(1)
     .default(3)
     .describe('attempts at a read, the first included; a replica that lacks the block does not count'),
+  shardReads: z
+    .strictObject({
+      extra: z
+        .int()
+        .min(0)
+        .default(0)
+        .describe('shards beyond k that every read asks for; the first k to arrive count'),
+      hedgeAfterMs: z
+        .number()
+        .positive()
+        .optional()
+        .describe('wait after which all remaining shards are asked for; attemptTimeoutMs if absent'),
+    })
+    .prefault({})
+    .describe('how reads get past a slow node under an erasure code'),
   retryBudget: retryBudgetSchema(0.2).describe('limits retries to data nodes'),
   // No pause by default: the retry goes to another replica, which has not failed.
   retryBackoff: z

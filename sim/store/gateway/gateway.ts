@@ -2,6 +2,7 @@ import { findAlgorithm, parseOptions } from '../../algorithms/algorithm.ts';
 import type { Balancer, GatewaySeat } from '../../algorithms/balancers/balancer.ts';
 import { balancers, createBalancer } from '../../algorithms/balancers/registry.ts';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
+import { codeIn, codeOf } from '../../algorithms/codes/code.ts';
 import { createRetryBudget } from '../../algorithms/retry-budgets/registry.ts';
 import type { RetryBudget } from '../../algorithms/retry-budgets/retry-budget.ts';
 import type { Boot, Exchange, Host, Message, NodeId, RandomStream, Service } from '../../host.ts';
@@ -12,6 +13,7 @@ import { isMapChanged } from '../messages/metadata.ts';
 import { MetadataChannel } from '../metadata/channel.ts';
 import { MapCache, type MapListener } from '../metadata/map-cache.ts';
 import { PassiveHealth } from '../passive-health.ts';
+import { Stepwise } from '../stripes/stepwise.ts';
 import { type AccessEntry, AccessLog } from './access-log.ts';
 import { Attempts } from './attempts.ts';
 import { type GatewayConfig, inForce } from './config.ts';
@@ -28,6 +30,7 @@ import { GatewayMetrics } from './metrics.ts';
 import { compose, type Middleware, type Next } from './middleware.ts';
 import { ReadProxy } from './read-proxy.ts';
 import { RequestContext } from './request-context.ts';
+import { StripeProxy } from './stripe-proxy.ts';
 import { WriteFanout } from './write-fanout.ts';
 
 /** The state of a running gateway, and its operator's controls. */
@@ -68,6 +71,9 @@ export class Gateway implements Service, MapListener, GatewayView {
   readonly jitter: RandomStream;
   /** Notified of each new map while they are in this set. */
   readonly refreshes = new Set<MapRefresh>();
+  readonly coding: Stepwise;
+  /** Known with the first map. */
+  code = codeOf(1, 0);
   readonly #pool: BackendPool;
   readonly #prober: LoadProber;
   readonly #maps: MapCache;
@@ -92,6 +98,7 @@ export class Gateway implements Service, MapListener, GatewayView {
     this.#predecessor = predecessor;
     this.host = host;
     this.config = config;
+    this.coding = new Stepwise(host.timers);
     this.balancer = createBalancer(config.balancer.name, config.balancer.options, {
       random: host.random.stream('balancer'),
       nowMs: () => host.clock.nowMs(),
@@ -133,6 +140,7 @@ export class Gateway implements Service, MapListener, GatewayView {
       throw new RangeError(
         `writeQuorum: found ${writeQuorum}, accepted: at most the replication of the map, ${map.replication}`,
       );
+    this.code = codeIn(map);
     this.#pool.update(map);
     this.director.update(map);
     this.guard.update();
@@ -203,7 +211,8 @@ export class Gateway implements Service, MapListener, GatewayView {
 
   #proxy(context: RequestContext): void {
     const { request } = context;
-    if (request.kind === 'gateway.get') new ReadProxy(this, context, request).start();
+    if (this.code.striped) new StripeProxy(this, context).start();
+    else if (request.kind === 'gateway.get') new ReadProxy(this, context, request).start();
     else new WriteFanout(this, context, request).start();
   }
 }

@@ -1,7 +1,8 @@
 import type { AttemptOutcome } from '../../algorithms/balancers/balancer.ts';
-import type { AbortHandler, CallFailure, CallHandler, CallId, Message, NodeId } from '../../host.ts';
+import type { AbortHandler, Body, CallFailure, CallHandler, CallId, Message, NodeId } from '../../host.ts';
 import { type DataRequest, isDataReply } from '../messages/block.ts';
 import type { GatewayError, GatewayRequest } from '../messages/gateway.ts';
+import { shardOf } from '../model.ts';
 import type { AttemptPurpose } from './attempts.ts';
 import { meaningOf } from './errors.ts';
 import type { Gateway } from './gateway.ts';
@@ -29,6 +30,8 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
   readonly #gateway: Gateway;
   readonly #context: RequestContext;
   readonly #request: PutRequest;
+  /** By position; undefined for copies. */
+  readonly #shards: readonly Body[] | undefined;
   #state: 'gathering' | 'refreshing' | 'stored' | 'refused' = 'gathering';
   #targets: readonly PooledBackend[] = NONE;
   /** By target: its call, 0 once that is over. */
@@ -50,7 +53,8 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
   /** The newest epoch of a node that refused this write for its old map; 0 if none did. */
   #fencedEpoch = 0;
 
-  constructor(gateway: Gateway, context: RequestContext, request: PutRequest) {
+  constructor(gateway: Gateway, context: RequestContext, request: PutRequest, shards?: readonly Body[]) {
+    this.#shards = shards;
     this.#gateway = gateway;
     this.#context = context;
     this.#request = request;
@@ -157,7 +161,7 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
       this.#attempts += 1;
       this.#openVoters += votes;
       gateway.attempts.sent(backend, this);
-      calls.push(host.network.call(backend.id, message, timeoutMs, this, position));
+      calls.push(host.network.call(backend.id, this.#shardFor(backend.id) ?? message, timeoutMs, this, position));
     }
     this.#calls = calls;
     this.#checkQuorum();
@@ -170,6 +174,15 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
     // Replicas that take no writes come last: they may be down.
     const sources = [...new Set([...writers, ...replicas])].map(({ id }) => id);
     return { kind: 'block.update', key, block, base, sources, epoch, body };
+  }
+
+  #shardFor(node: NodeId): DataRequest | undefined {
+    if (this.#shards === undefined) return undefined;
+    const { key, block } = this.#request;
+    const position = this.#gateway.director.positionOf(this.partition, node);
+    const body = this.#shards[position];
+    if (body === undefined) throw new Error(`the map gives ${node} no shard of partition ${this.partition}`);
+    return { kind: 'block.add', key, block: shardOf(block, position), epoch: this.#gateway.epoch, body };
   }
 
   /** Why it can't reach its quorum, as far as is known before it is sent. */
@@ -214,12 +227,14 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
   }
 
   #answer(): void {
+    const { block } = this.#request;
     this.#state = 'stored';
     this.#answeredMs = this.#gateway.host.clock.nowMs();
     this.#context.answer({
       kind: 'gateway.stored',
       acked: [...this.#acked],
-      checksum: this.#checksum,
+      checksum: this.#shards === undefined ? this.#checksum : block.checksum,
+      stripe: block.stripe,
       epoch: this.#gateway.epoch,
       attempts: this.#attempts,
     });

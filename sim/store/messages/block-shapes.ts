@@ -1,8 +1,8 @@
 import type { Body, Message } from '../../host.ts';
-import type { BlockRef } from '../model.ts';
+import type { BlockRef, Stripe } from '../model.ts';
 import type { ByteRange, DataRequest, PatchBase, PatchRequest } from './block.ts';
 import { type GatewayRequest, isGatewayRequest } from './gateway.ts';
-import { isCount, isName, list, mismatch, name } from './shape.ts';
+import { count, isCount, isName, list, mismatch, name, optional, record } from './shape.ts';
 
 /**
  * Checks of the fields that name blocks, for gateways and data nodes: the field, what was found and what is accepted; undefined
@@ -20,11 +20,15 @@ export function faultInPlace(id: string, partition: number): string | undefined 
   return `partition${mismatch(partition, `a whole number from 0 to ${MAX_PARTITION}`)}`;
 }
 
+export const stripeShape = optional(record<Stripe>({ dataShards: count, lengthBytes: count, checksums: list(count) }));
+
 export function faultInBlock(block: BlockRef): string | undefined {
   if (typeof block !== 'object' || block === null) return `block${mismatch(block, 'a record')}`;
   const { id, partition, sizeBytes, checksum } = block;
   const fault = faultInPlace(id, partition);
   if (fault !== undefined) return `block.${fault}`;
+  const inStripe = stripeShape(block.stripe);
+  if (inStripe !== undefined) return `block.stripe${inStripe}`;
   return faultInCount('block.sizeBytes', sizeBytes) ?? faultInCount('block.checksum', checksum);
 }
 

@@ -1,5 +1,5 @@
 import type { Body, Message, NodeId } from '../../host.ts';
-import type { BlockRef } from '../model.ts';
+import type { BlockRef, Stripe } from '../model.ts';
 import type { ByteRange, PatchBase } from './block.ts';
 
 /** What a client asks of a gateway, and what it is answered. */
@@ -55,6 +55,8 @@ export type GatewayReply =
       readonly acked: readonly NodeId[];
       /** Of the new block, if the request had a `base`. */
       readonly checksum?: number | undefined;
+      /** Under an erasure code. The commit must name it. */
+      readonly stripe?: Stripe | undefined;
       readonly epoch: number;
       readonly attempts: number;
     }

@@ -2,6 +2,7 @@ import { utf8 } from '../../algorithms/hashes/hash.ts';
 import type { Message } from '../../host.ts';
 import type { BlockRef, BlockSpan, VersionRef } from '../model.ts';
 import { parseSerial } from '../serial.ts';
+import { stripeShape } from './block-shapes.ts';
 import type { HealthReport, MetadataRequest, NodeHealth } from './metadata.ts';
 import type { InventoryBlock, NodeDescription, PartitionTraffic, TransferReport } from './node.ts';
 import {
@@ -82,7 +83,7 @@ function objectRequests({ partitions }: RequestLimits) {
       key,
       token,
       condition,
-      blocks: list(record<BlockRef>({ id: name, partition, sizeBytes: count, checksum: count })),
+      blocks: list(record<BlockRef>({ id: name, partition, sizeBytes: count, checksum: count, stripe: stripeShape })),
       acked: list(list(name)),
       attributes,
       replaces: optional(record<BlockSpan>({ first: count, count })),

@@ -281,7 +281,7 @@ export function isMapChanged(message: Message): message is MapChanged {
 /** Size on the wire of a commit's blocks and acknowledgements: ids as text, nodes as numbers. */
 export function commitBytes(blocks: readonly BlockRef[], acked: readonly (readonly NodeId[])[]): number {
   let bytes = 0;
-  for (const block of blocks) bytes += block.id.length + 16;
+  for (const block of blocks) bytes += block.id.length + 16 + 4 * (block.stripe?.checksums.length ?? 0);
   for (const nodes of acked) bytes += 4 * nodes.length;
   return bytes;
 }

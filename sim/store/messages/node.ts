@@ -76,6 +76,8 @@ export type NodeCommand =
       /** Blocks to have; those already here and verified are not copied. */
       readonly blocks: readonly BlockRef[];
       readonly sources: readonly NodeId[];
+      /** Under an erasure code: the shard to get, and that of each source. Unless one has it, k others are read. */
+      readonly positions?: { readonly own: number; readonly sources: readonly number[] } | undefined;
       readonly bytesPerSecond: number;
       /** Share of its disk up to which the node may fill it with these: it alone knows what else has come meanwhile. */
       readonly fillTo: number;

@@ -19,7 +19,9 @@ export class Announcer {
 
   announceInherited(): void {
     const moves = [...this.#state.moves.values()].map((move) => this.#started(move));
-    const lost = this.#state.partitions.flatMap((partition) => [...partition.lost].map((id) => lossOf(partition, id)));
+    const lost = this.#state.partitions.flatMap((partition) =>
+      [...partition.lost].map((id) => lossOf(this.#state, partition, id)),
+    );
     this.#emit({ kind: 'epoch', map: this.#map, why: 'committed during an election', inherited: { moves, lost } });
   }
 
@@ -29,7 +31,7 @@ export class Announcer {
     if (command.kind === 'blocks.lost') {
       for (const { id, partition } of command.blocks) {
         const known = this.#state.partition(partition);
-        if (known?.lost.has(id)) this.#emit(lossOf(known, id));
+        if (known?.lost.has(id)) this.#emit(lossOf(this.#state, known, id));
       }
     }
     if (result.kind === 'moves') this.#announceMoves(result);
@@ -96,7 +98,7 @@ export class Announcer {
   }
 }
 
-function lossOf(partition: Partition, id: string) {
-  const heldBy = partition.holders().filter((node) => !partition.lacks(node, id));
+function lossOf({ nodes }: MetadataState, partition: Partition, id: string) {
+  const heldBy = partition.holders().filter((node) => !partition.lacks(node, id) && nodes.get(node)?.replaced);
   return { kind: 'lost' as const, id, partition: partition.number, heldBy };
 }

@@ -23,6 +23,7 @@ export const metadataConfigSchema = z
     members: z.array(z.string().min(1)).min(1).describe('metadata nodes: 1, or 3 or 5 that replicate the log'),
     partitions: z.int().min(1).max(MAX_PARTITIONS).default(256).describe('fixed number of partitions, a power of two'),
     replication: z.int().min(1).default(3).describe('N: replicas of each partition'),
+    dataShards: z.int().min(1).default(1).describe('k: replicas that restore a block; above 1 they are its shards'),
     writeQuorum: z.int().min(1).default(2).describe('W: replicas on which a block must be durable before its commit'),
     placement: algorithm<PlacementDefinition<unknown>>('weighted-rendezvous').describe(
       'which nodes should hold a partition',
@@ -205,6 +206,8 @@ export const metadataConfigSchema = z
     );
     expect((c.partitions & (c.partitions - 1)) === 0, 'partitions', c.partitions, 'a power of two');
     expect(c.writeQuorum <= c.replication, 'writeQuorum', c.writeQuorum, `at most replication, ${c.replication}`);
+    const hasSpare = c.dataShards === 1 || c.writeQuorum > c.dataShards;
+    expect(hasSpare, 'writeQuorum', c.writeQuorum, `more than dataShards, ${c.dataShards}`);
     const nodes = c.expectedNodes ?? c.replication;
     expect(nodes >= c.replication, 'expectedNodes', nodes, `at least replication, ${c.replication}`);
     const atLeast = (field: Extract<keyof typeof c, `${string}Ms`>, name: string, minMs: number) =>
@@ -226,6 +229,7 @@ export const FIXED_SETTINGS: readonly string[] = [
   'members',
   'partitions',
   'replication',
+  'dataShards',
   'writeQuorum',
   'stragglerGraceMs',
   'tombstoneMs',

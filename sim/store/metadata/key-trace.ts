@@ -62,7 +62,7 @@ function traceBlock(
   ];
   const shared = partition.shared.get(block.id);
   if (shared !== undefined) words.push(`${shared + 1} objects share it, because objects are copied by reference`);
-  if (partition.lost.has(block.id)) words.push('it is marked as lost: no holder has it');
+  if (partition.lost.has(block.id)) words.push('it is marked as lost: its holders cannot restore it');
   const move = state.moveIn(partition.number);
   if (move !== undefined)
     words.push(`move ${move.transferId} (${move.cause}) from ${move.from} to ${move.to}: ${move.why}`);

@@ -1,3 +1,4 @@
+import { shardBytes } from '../../algorithms/codes/code.ts';
 import type { NodeId } from '../../host.ts';
 import type { HealthReport, MetadataReply, MetadataRequest } from '../messages/metadata.ts';
 import type { Heartbeat, NodeDescription, NodeInventory, NodeLeave } from '../messages/node.ts';
@@ -108,7 +109,8 @@ export class NodeIntake {
   /** An object was committed. Its blocks fill their holders before the next heartbeat reports it. */
   onCommitted({ blocks, acked }: Extract<MetadataRequest, { kind: 'object.commit' }>): void {
     for (const [position, { sizeBytes }] of blocks.entries()) {
-      for (const node of acked[position] ?? []) this.#leader.usage.written(node, sizeBytes);
+      for (const node of acked[position] ?? [])
+        this.#leader.usage.written(node, shardBytes(this.#leader.state.code, sizeBytes));
     }
   }
 

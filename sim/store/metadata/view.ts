@@ -1,5 +1,6 @@
 import type { ClusterMap, MoveCause } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
+import { shardOf } from '../model.ts';
 import type { ProposalHandler } from '../raft/replicated-log.ts';
 import type { MetadataSettings } from './config.ts';
 import type { Leader } from './leader/leader.ts';
@@ -83,13 +84,17 @@ export function* knownCopies({ partitions }: MetadataState, node: NodeId, nowMs:
     const role = roleOf(partition, node);
     if (role === undefined) continue;
     const missing = partition.missing.get(node);
-    for (const { id, sizeBytes, checksum } of partition.blocks.values()) {
+    const position = partition.positionOf(node);
+    for (const block of partition.blocks.values()) {
+      const { id, sizeBytes, checksum } = shardOf(block, position);
       const dueMs = missing?.get(id);
       const copy = dueMs === undefined ? 'expected' : dueMs > nowMs ? 'awaited' : 'lacking';
       yield { id, partition: partition.number, sizeBytes, checksum, role, copy };
     }
-    for (const { id, sizeBytes, checksum } of partition.garbage.values())
+    for (const garbage of partition.garbage.values()) {
+      const { id, sizeBytes, checksum } = shardOf(garbage, position);
       yield { id, partition: partition.number, sizeBytes, checksum, role, copy: 'garbage' };
+    }
   }
 }
 

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { NodeId } from '../../../host.ts';
 import type { MoveCause, ServingChange } from '../../cluster-map.ts';
+import { type DomainLimit, exceedsLimit } from '../../codes/domain-limit.ts';
 import type { PlannedMove, RebalanceNode, RebalancePartition, RebalanceView } from '../rebalancer.ts';
 import { fairShares } from './fair-shares.ts';
 
@@ -8,6 +9,7 @@ export interface LayoutNode {
   readonly id: NodeId;
   readonly zone: string;
   readonly rack: string;
+  readonly host: string;
   readonly weight: number;
   /** Joining or active. Replicas on other nodes must leave them. */
   readonly belongs: boolean;
@@ -59,11 +61,13 @@ export class Layout {
   readonly transfers: ServingChange[] = [];
   readonly #holdMs: number;
   readonly #nowMs: number;
+  readonly #domainLimit: DomainLimit | undefined;
 
   /** @param holdMs - A partition that moved less than this ago is moved for balance only later. */
   constructor(view: RebalanceView, holdMs: number) {
     this.#holdMs = holdMs;
     this.#nowMs = view.nowMs;
+    this.#domainLimit = view.domainLimit;
     const members = view.nodes.filter(belongs);
     const shares = fairShares(members, view.replication);
     const nodes = new Map(view.nodes.map((node) => [node.id, layoutNode(node, shares.get(node.id) ?? 0)]));
@@ -99,7 +103,12 @@ export class Layout {
 
   /** Whether the step keeps the contract: towards a node that accepts and has room, and into no fewer zones. */
   allows(step: Step): boolean {
-    return this.allowsEvacuation(step) && zonesAfter(step) >= zonesNow(step.partition);
+    return this.allowsEvacuation(step) && zonesAfter(step) >= zonesNow(step.partition) && !this.crowds(step);
+  }
+
+  /** Whether the step puts more shards into one failure domain than an erasure code may lose. */
+  crowds({ partition, from, to }: Step): boolean {
+    return exceedsLimit(this.#domainLimit, partition.owners, to, from);
   }
 
   /** Like `allows`, for replicas that must leave their node whatever that does to the spread over zones. */
@@ -163,14 +172,14 @@ function belongs({ membership }: RebalanceNode): boolean {
 }
 
 function layoutNode(node: RebalanceNode, share: number): LayoutNode {
-  const { id, zone, rack, weight, accepts, usedBytes, capacityBytes, membership } = node;
-  const place = { id, zone, rack, weight, accepts, belongs: belongs(node), joining: membership === 'joining' };
+  const { id, zone, rack, host, weight, accepts, usedBytes, capacityBytes, membership } = node;
+  const place = { id, zone, rack, host, weight, accepts, belongs: belongs(node), joining: membership === 'joining' };
   return { ...place, share, usedBytes, capacityBytes, bytes: 0, replicas: 0, heat: 0 };
 }
 
 /** A node that owns replicas though the view does not list it. */
 function departed(id: NodeId): LayoutNode {
-  const place = { id, zone: '', rack: '', weight: 0, accepts: false, belongs: false, joining: false };
+  const place = { id, zone: '', rack: '', host: '', weight: 0, accepts: false, belongs: false, joining: false };
   return { ...place, share: 0, usedBytes: 0, capacityBytes: 0, bytes: 0, replicas: 0, heat: 0 };
 }
 
@@ -211,7 +220,7 @@ function evacuationTarget(layout: Layout, partition: LayoutPartition, from: Layo
   for (const to of layout.nodes) {
     const step = { partition, from, to };
     if (!layout.allowsEvacuation(step)) continue;
-    const zones = zonesAfter(step);
+    const zones = layout.crowds(step) ? 0 : zonesAfter(step);
     const fullness = (to.bytes + partition.bytes) / to.share;
     const better = best === undefined || zones > best.zones || (zones === best.zones && fullness < best.fullness);
     if (better) best = { to, zones, fullness };

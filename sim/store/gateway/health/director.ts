@@ -1,4 +1,4 @@
-import type { ClusterMap } from '../../../algorithms/cluster-map.ts';
+import { type ClusterMap, positionIn } from '../../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../../host.ts';
 import type { BackendPool, PooledBackend } from './backend-pool.ts';
 
@@ -10,7 +10,7 @@ export interface Route {
   readonly degraded: readonly PooledBackend[];
   /** For reads where nothing else is left: replicas that are thought to be down. */
   readonly down: readonly PooledBackend[];
-  /** All of these. */
+  /** All of these, in the order of the map: under an erasure code, by position. */
   readonly replicas: readonly PooledBackend[];
   /** For writes: first the replicas, then the joining nodes and readers; none that is down, and none that takes no more data. */
   readonly writers: readonly PooledBackend[];
@@ -40,6 +40,7 @@ const NOWHERE: Route = {
 export class Director {
   readonly #pool: BackendPool;
   #routes: readonly Route[] = [];
+  #entries: ClusterMap['partitions'] = [];
 
   constructor(pool: BackendPool) {
     this.#pool = pool;
@@ -49,6 +50,7 @@ export class Director {
   update(map: ClusterMap): void {
     const full = new Set(map.nodes.flatMap(({ id, fullness }) => (fullness === 'read-only' ? [id] : [])));
     const hasRoom = ({ id }: PooledBackend): boolean => !full.has(id);
+    this.#entries = map.partitions;
     this.#routes = map.partitions.map(({ replicas, joining, readers = [] }) => {
       const owners = this.#known(replicas);
       const all = readers.length === 0 ? owners : [...owners, ...this.#known(readers)];
@@ -75,6 +77,12 @@ export class Director {
   /** The route is empty for an unknown partition. */
   route(partition: number): Route {
     return this.#routes[partition] ?? NOWHERE;
+  }
+
+  /** Under an erasure code, the shard that one of a route's writers gets. */
+  positionOf(partition: number, node: NodeId): number {
+    const entry = this.#entries[partition];
+    return entry === undefined ? -1 : positionIn(entry, node);
   }
 
   #known(ids: readonly NodeId[]): readonly PooledBackend[] {

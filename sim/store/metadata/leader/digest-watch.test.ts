@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
+import { codeOf } from '../../../algorithms/codes/code.ts';
 import { Partition } from '../state/partition.ts';
 import { DigestWatch } from './digest-watch.ts';
 
 it('a partition differs once its holder no longer lists it', () => {
-  const partition = new Partition(0);
+  const partition = new Partition(0, codeOf(1, 2));
   partition.replicas = ['data-1'];
   partition.add({ id: 'c.1.1', partition: 0, sizeBytes: 3, checksum: 7 }, ['data-1'], 0);
   const state = { partitions: [partition], partition: () => partition };

@@ -1,7 +1,6 @@
 import type { NodeId } from '../../../host.ts';
-import { blockDigest } from '../../messages/block-digest.ts';
 import type { Heartbeat } from '../../messages/node.ts';
-import type { Partition } from '../state/partition.ts';
+import { type Partition, shardDigest } from '../state/partition.ts';
 import type { MetadataState } from '../state/state.ts';
 import type { Collector } from './collector.ts';
 
@@ -75,9 +74,10 @@ export class DigestWatch {
     let expected = partition.expectedDigest(node);
     if (digest === expected) return true;
     if (!this.#collector.hasConfirmations || !partition.isHolder(node)) return false;
-    for (const { id, checksum, sinceMs } of partition.garbage.values()) {
-      if (sinceMs > this.#collector.orderedUpToMs) break;
-      if (this.#collector.hasConfirmed(node, id)) expected = (expected ^ blockDigest(id, checksum)) >>> 0;
+    const position = partition.positionOf(node);
+    for (const garbage of partition.garbage.values()) {
+      if (garbage.sinceMs > this.#collector.orderedUpToMs) break;
+      if (this.#collector.hasConfirmed(node, garbage.id)) expected = (expected ^ shardDigest(garbage, position)) >>> 0;
     }
     return digest === expected;
   }

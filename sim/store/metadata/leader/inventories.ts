@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../host.ts';
 import type { MetadataReply } from '../../messages/metadata.ts';
 import type { Heartbeat, InventoryBlock, NodeInventory } from '../../messages/node.ts';
+import { shardOf } from '../../model.ts';
 import type { ProposalHandler } from '../../raft/replicated-log.ts';
 import type { BlockAt, CommandResult, PartitionCopy } from '../state/commands.ts';
 import type { Partition } from '../state/partition.ts';
@@ -92,12 +93,12 @@ export class Inventories implements ProposalHandler<CommandResult> {
     const held: BlockAt[] = [];
     const lacking: BlockAt[] = [];
     for (const block of open.expectedLacking) {
-      if (partition.lacks(id, block) && isGood(partition, present.get(block)))
+      if (partition.lacks(id, block) && isGood(partition, id, present.get(block)))
         held.push({ id: block, partition: number });
     }
     for (const block of open.expectedHeld) {
       if (!partition.blocks.has(block) || partition.lacks(id, block)) continue;
-      if (!isGood(partition, present.get(block))) lacking.push({ id: block, partition: number });
+      if (!isGood(partition, id, present.get(block))) lacking.push({ id: block, partition: number });
     }
     if (held.length + lacking.length > 0) {
       const why = `its inventory has ${held.length} unexpected and ${lacking.length} missing blocks`;
@@ -185,8 +186,10 @@ export class Inventories implements ProposalHandler<CommandResult> {
   }
 }
 
-/** Whether the stored block matches the committed one. */
-function isGood({ blocks }: Partition, found: InventoryBlock | undefined): boolean {
-  const block = found === undefined ? undefined : blocks.get(found.id);
-  return block !== undefined && block.checksum === found?.checksum && block.sizeBytes === found.sizeBytes;
+/** Whether the stored block is the committed one, or the node's shard of it. */
+function isGood(partition: Partition, node: NodeId, found: InventoryBlock | undefined): boolean {
+  const block = found === undefined ? undefined : partition.blocks.get(found.id);
+  if (block === undefined) return false;
+  const { checksum, sizeBytes } = shardOf(block, partition.positionOf(node));
+  return checksum === found?.checksum && sizeBytes === found.sizeBytes;
 }

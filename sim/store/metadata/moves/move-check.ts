@@ -1,4 +1,5 @@
 import { isForBalance } from '../../../algorithms/cluster-map.ts';
+import { exceedsLimit } from '../../../algorithms/codes/domain-limit.ts';
 import type { PlannedMove } from '../../../algorithms/rebalancers/rebalancer.ts';
 import type { NodeId } from '../../../host.ts';
 import type { Leader } from '../leader/leader.ts';
@@ -24,6 +25,8 @@ export function whyMoveRefused(leader: Leader, move: PlannedMove, reservations: 
   if (to.liveness !== 'up') return `${move.to} is ${to.liveness}`;
   if (to.gray) return `${move.to} is gray`;
   if (partition.dropping.has(move.to)) return `${move.to} is still dropping its former copy`;
+  if (partition.holdsOtherShard(move.to, move.from)) return `${move.to} still holds another shard of it`;
+  if (move.asReader && state.code.striped) return 'a shard cannot serve reads alone';
   const incomingBytes = reservations.bytes(move.to) + partition.lackedBytes(move.to);
   const full = usage.whyTooFull(move.to, incomingBytes, move.cause === 'repair');
   if (full !== undefined) return full;
@@ -36,8 +39,18 @@ export function whyMoveRefused(leader: Leader, move: PlannedMove, reservations: 
     const zonesNow = new Set(partition.replicas.map(zoneOf)).size;
     const zonesThen = new Set(partition.replicas.map((node) => zoneOf(node === move.from ? move.to : node))).size;
     if (zonesThen < zonesNow) return `it would lower redundancy: ${zonesThen} zones instead of ${zonesNow}`;
+    const crowded = whyCrowded(leader, partition, move.from, move.to);
+    if (crowded !== undefined) return `it would lower redundancy: ${crowded}`;
   }
   return undefined;
+}
+
+/** How a move would exceed the limit on shards in a failure domain; undefined if it keeps it. */
+export function whyCrowded({ state }: Leader, { replicas }: Partition, from: NodeId, to: NodeId): string | undefined {
+  const limit = state.domainLimit();
+  const placeOf = (node: NodeId) => state.nodes.get(node)?.description;
+  if (limit === undefined || !exceedsLimit(limit, replicas.map(placeOf), placeOf(to), placeOf(from))) return undefined;
+  return `${limit.level} ${placeOf(to)?.[limit.level]} gets more than ${limit.maxShards} shards`;
 }
 
 /** The node that the partition left for balance, while hysteresis forbids its return. */

@@ -2,6 +2,7 @@ import { AlgorithmError } from '../../../algorithms/algorithm.ts';
 import type { ClusterMap } from '../../../algorithms/cluster-map.ts';
 import type { Placement, PlacementNode, PlacementTable } from '../../../algorithms/placements/placement.ts';
 import { createPlacement } from '../../../algorithms/placements/registry.ts';
+import { withinLimit } from '../../../algorithms/placements/shared/within-limit.ts';
 import type { NodeId } from '../../../host.ts';
 import type { MetadataSettings } from '../config.ts';
 import type { PlacementOrigin } from '../state/commands.ts';
@@ -84,10 +85,12 @@ export class PlacementTargets {
     this.#latest = algorithm;
     // Two changes may be valid alone and refused together. Then nothing moves until that is corrected.
     if (typeof algorithm === 'string') return [];
+    const limit = this.#state.domainLimit();
+    const byId = new Map(nodes.map((node) => [node.id, node]));
     return Array.from({ length: partitions }, (_, partition) => {
       const set = algorithm.replicas(partition, replication);
       this.degraded ??= set.degraded;
-      return set.nodes;
+      return limit === undefined ? set.nodes : withinLimit(limit, byId, partition, set.nodes);
     });
   }
 

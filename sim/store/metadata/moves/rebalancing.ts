@@ -263,7 +263,7 @@ export class Rebalancing {
     if ((planned.notBeforeMs ?? 0) > view.nowMs) return { later: 'the partition moved too recently' };
     const fault = this.#whyRefused(planned, reservations);
     if (fault !== undefined) return { fault };
-    return this.#control.hasTokens(cause, from, to) ? {} : { later: 'too many transfers are open' };
+    return this.#control.hasTokens(cause, [from], to) ? {} : { later: 'too many transfers are open' };
   }
 
   #whyRefused(move: PlannedMove, reservations: Reservations): string | undefined {
@@ -334,5 +334,5 @@ function viewOf(leader: Leader, targets: PlacementTargets): RebalanceView {
       ),
     };
   });
-  return { nowMs, replication: settings.replication, nodes, partitions };
+  return { nowMs, replication: settings.replication, domainLimit: state.domainLimit(), nodes, partitions };
 }

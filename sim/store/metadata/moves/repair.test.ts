@@ -63,7 +63,7 @@ describe('tokens', () => {
       detail: '',
     } as const;
     const counts = { commandId: 0, reportedMs: 0, blocks: 0, bytes: 0, earlierBlocks: 0, earlierBytes: 0 };
-    return { ...rest, ...counts, transferId, cause, from, to, source: from };
+    return { ...rest, ...counts, transferId, cause, from, to, reads: [from] };
   };
 
   it('count a transfer once in all and once at either end, and come back when it closes', () => {
@@ -74,7 +74,7 @@ describe('tokens', () => {
     table.open(second);
     expect([table.repairs, table.moves]).toEqual([1, 1]);
     expect(['a', 'b', 'c'].map((node) => table.load(node))).toEqual([1, 2, 1]);
-    table.setSource(first, 'c');
+    table.setReads(first, ['c']);
     expect(['a', 'b', 'c'].map((node) => table.load(node))).toEqual([0, 2, 2]);
     table.close(first);
     table.close(first);

@@ -4,7 +4,7 @@ import type { Leader } from '../leader/leader.ts';
 import type { Move } from '../state/commands.ts';
 import type { Partition } from '../state/partition.ts';
 import type { Rejection } from './alternatives.ts';
-import { roomOn, whyMoveRefused } from './move-check.ts';
+import { roomOn, whyCrowded, whyMoveRefused } from './move-check.ts';
 import type { PlacementTargets } from './placement-targets.ts';
 import { type RepairTask, repairTasks } from './repair-queue.ts';
 import type { Reservations } from './reservations.ts';
@@ -58,10 +58,10 @@ export class Repairs {
     const partition = state.partition(task.partition);
     if (partition === undefined || transfers.isRefilling(task.partition, task.node)) return;
     if (this.#control.whyBackedOff(task.partition, task.node) !== undefined) return;
-    const { blocks, sources, wanted } = this.#control.copyFor(partition, task.node);
-    const [source] = sources;
+    const { blocks, reads, wanted } = this.#control.copyFor(partition, task.node);
+    const [source] = reads;
     if (source === undefined) {
-      const why = `no live node has any of ${wanted} blocks`;
+      const why = `${this.#tooFew()} any of ${wanted} blocks`;
       this.#leader.decideOnce({
         by: 'repair',
         subject: `partition ${task.partition} on ${task.node}`,
@@ -70,9 +70,9 @@ export class Repairs {
       });
       return;
     }
-    if (!this.#control.hasTokens('repair', source, task.node)) return;
+    if (!this.#control.hasTokens('repair', reads, task.node)) return;
     const transfer = this.#control.open(ids.next(), 'refill', task.partition, source, task.node, 'repair');
-    const why = `${task.node} lacks ${wanted} blocks, ${task.remaining} good copies left`;
+    const why = `${task.node} lacks ${wanted} blocks, ${this.#left(task)}`;
     this.#leader.emit({
       kind: 'move-started',
       transferId: transfer.transferId,
@@ -92,15 +92,15 @@ export class Repairs {
     const partition = state.partition(number);
     const subject = `partition ${number} without ${from}`;
     if (partition === undefined) return undefined;
-    const source = this.#source(partition, from);
-    if (source === undefined) {
-      const why = 'no live node has its blocks';
+    const reads = this.#reads(partition, from);
+    if (reads.length === 0) {
+      const why = `${this.#tooFew()} its blocks`;
       this.#leader.decideOnce({ by: 'repair', subject, chose: 'wait', why });
       return undefined;
     }
     const rejected: Rejection[] = [];
-    for (const to of this.#candidates(partition.replicas, from, number)) {
-      const why = `${reason}, ${task.remaining} good copies left`;
+    for (const to of this.#crowdedLast(partition, from)) {
+      const why = `${reason}, ${this.#left(task)}`;
       const planned = { partition: number, from, to, cause: 'repair', why } as const;
       const fault =
         this.#control.whyBackedOff(number, to) ??
@@ -111,7 +111,7 @@ export class Repairs {
         rejected.push({ option: to, why: fault });
         continue;
       }
-      if (!this.#control.hasTokens('repair', source, to)) return undefined;
+      if (!this.#control.hasTokens('repair', reads, to)) return undefined;
       this.#leader.decide({
         by: 'repair',
         subject,
@@ -120,7 +120,8 @@ export class Repairs {
         rejected,
       });
       const transferId = ids.next();
-      this.#control.open(transferId, 'move', number, from, to, 'repair');
+      const transfer = this.#control.open(transferId, 'move', number, from, to, 'repair');
+      if (state.code.striped) this.#control.transfers.setReads(transfer, reads);
       reservations.add(to, partition.lackedBytes(to));
       return { ...planned, transferId };
     }
@@ -129,22 +130,43 @@ export class Repairs {
   }
 
   /**
-   * The node to copy from, for the limits on open transfers: the least busy of the live holders. If all blocks are lost, or there
-   * never were any, there is nothing to copy, and the partition gets live owners without a source.
+   * The nodes to read, for the limits on open transfers: the least busy of the live holders. If all blocks are lost, or
+   * there never were any, there is nothing to copy, and the partition gets live owners without a source.
    */
-  #source(partition: Partition, from: NodeId): NodeId | undefined {
+  #reads(partition: Partition, from: NodeId): readonly NodeId[] {
     const { state } = this.#leader;
     const { transfers } = this.#control;
-    let best: NodeId | undefined;
-    for (const node of partition.holders()) {
-      if (node === from || !state.nodes.isUp(node)) continue;
-      if (best === undefined || transfers.load(node) < transfers.load(best)) best = node;
+    const live = partition
+      .holders()
+      .filter((node) => node !== from && state.nodes.isUp(node))
+      .sort((a, b) => transfers.load(a) - transfers.load(b));
+    const reads = partition.readsFor(partition.positionOf(from), live);
+    return reads.length === 0 && partition.blocks.size === partition.lost.size ? [from] : reads;
+  }
+
+  #left({ remaining }: RepairTask): string {
+    return `${remaining} good ${this.#leader.state.code.striped ? 'shards' : 'copies'} left`;
+  }
+
+  #tooFew(): string {
+    const { striped, dataShards } = this.#leader.state.code;
+    return striped ? `fewer than ${dataShards} live nodes have` : 'no live node has';
+  }
+
+  /** A shard in a crowded failure domain is still better than none. */
+  *#crowdedLast(partition: Partition, from: NodeId): Generator<NodeId, void> {
+    const crowded: NodeId[] = [];
+    for (const to of this.#candidates(partition.replicas, from, partition.number)) {
+      if (whyCrowded(this.#leader, partition, from, to) === undefined) yield to;
+      else crowded.push(to);
     }
-    return best ?? (partition.blocks.size === partition.lost.size ? from : undefined);
+    yield* crowded;
   }
 
   #sharedZoneWarning(partition: Partition, from: NodeId, to: NodeId): string {
     const { state } = this.#leader;
+    const crowded = whyCrowded(this.#leader, partition, from, to);
+    if (state.code.striped) return crowded === undefined ? '' : `; warning: ${crowded}`;
     const zone = state.nodes.get(to)?.description.zone;
     const other = partition.replicas.find((node) => node !== from && state.nodes.get(node)?.description.zone === zone);
     return other === undefined ? '' : `; warning: it shares zone ${zone} with ${other}`;

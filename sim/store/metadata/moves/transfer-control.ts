@@ -14,6 +14,9 @@ export type OrderOutcome = 'ordered' | 'nothing' | 'no-source';
 
 interface Copy {
   readonly blocks: readonly BlockRef[];
+  /** Those that are read unless one fails; none if no block can be had. */
+  readonly reads: readonly NodeId[];
+  /** These first, then their substitutes. */
   readonly sources: readonly NodeId[];
   readonly wanted: number;
 }
@@ -47,7 +50,7 @@ export class TransferControl {
       from,
       to,
       cause,
-      source: from,
+      reads: [from],
       state: 'ordered',
       attempts: 1,
       ordered: [],
@@ -67,17 +70,18 @@ export class TransferControl {
   order(transfer: Transfer): OrderOutcome {
     const { outbox, ids, settings, state, clock } = this.#leader;
     const partition = state.partition(transfer.partition);
+    // Its own tokens would drive a rebuild away from the k sources that were found to have some.
+    if (transfer.reads.length > 1) this.transfers.setReads(transfer, []);
     const copy = partition === undefined ? undefined : this.copyFor(partition, transfer.to);
-    if (copy === undefined || copy.wanted === 0) {
+    if (partition === undefined || copy === undefined || copy.wanted === 0) {
       transfer.state = 'done';
       return 'nothing';
     }
-    const [source] = copy.sources;
-    if (source === undefined) {
+    if (copy.reads.length === 0) {
       transfer.state = 'done';
       return 'no-source';
     }
-    this.transfers.setSource(transfer, source);
+    this.transfers.setReads(transfer, copy.reads);
     outbox.remove(transfer.to, transfer.commandId);
     transfer.commandId = ids.next();
     transfer.state = 'ordered';
@@ -98,6 +102,9 @@ export class TransferControl {
       cause,
       blocks,
       sources,
+      positions: state.code.striped
+        ? { own: partition.positionOf(transfer.to), sources: sources.map((node) => partition.positionOf(node)) }
+        : undefined,
       bytesPerSecond,
       fillTo: cause === 'repair' ? repair : noBackfill,
     });
@@ -110,10 +117,11 @@ export class TransferControl {
    */
   copyFor(partition: Partition, to: NodeId): Copy {
     const { state, clock } = this.#leader;
-    const needed = partition.needs(to, clock.nowMs());
-    const candidates = partition
-      .holders()
-      .filter((node) => node !== to && state.nodes.isUp(node))
+    const live = partition.holders().filter((node) => node !== to && state.nodes.isUp(node));
+    // What is left of a lost stripe moves along, since its other shards may return.
+    const remnants = [...partition.lost].filter((id) => partition.lacks(to, id) && partition.canSupply(to, id, live));
+    const needed = [...partition.needs(to, clock.nowMs()), ...remnants.flatMap((id) => partition.blocks.get(id) ?? [])];
+    const candidates = live
       .map((node) => ({
         node,
         lacks: needed.filter((block) => partition.lacks(node, block.id)).length,
@@ -122,17 +130,19 @@ export class TransferControl {
       }))
       .filter(({ lacks }) => lacks < needed.length)
       .sort((a, b) => a.lacks - b.lacks || a.gray - b.gray || a.load - b.load || byName(a.node, b.node));
-    const sources = candidates.map(({ node }) => node);
-    const blocks = needed.filter((block) => sources.some((node) => !partition.lacks(node, block.id)));
-    return { blocks, sources, wanted: needed.length };
+    const ranked = candidates.map(({ node }) => node);
+    const blocks = needed.filter(({ id }) => partition.canSupply(to, id, ranked));
+    const reads = blocks.length === 0 ? [] : partition.readsFor(partition.positionOf(to), ranked);
+    const sources = [...new Set([...reads, ...partition.distinct(ranked), ...ranked])];
+    return { blocks, reads, sources, wanted: needed.length };
   }
 
-  /** Whether one more transfer of this cause may run between the two. */
-  hasTokens(cause: MoveCause, source: NodeId, to: NodeId): boolean {
+  /** Whether one more transfer of this cause may run between these nodes. */
+  hasTokens(cause: MoveCause, reads: readonly NodeId[], to: NodeId): boolean {
     const { settings } = this.#leader;
     const { repairs, moves, perNode } = settings.transfers;
     const free = cause === 'repair' ? this.transfers.repairs < repairs : this.transfers.moves < moves;
-    return free && this.transfers.load(source) < perNode && this.transfers.load(to) < perNode;
+    return free && [to, ...reads].every((node) => this.transfers.load(node) < perNode);
   }
 
   /** Called after the report's blocks were applied to the state. */

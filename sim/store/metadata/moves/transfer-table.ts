@@ -11,8 +11,8 @@ export interface Transfer {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly cause: MoveCause;
-  /** The node that it copies from, for the limits on open transfers. */
-  source: NodeId;
+  /** The nodes that it reads, for the limits on open transfers: one for a copy, k for a rebuilt shard. */
+  reads: readonly NodeId[];
   state: 'ordered' | 'done' | 'failed';
   /** Consecutive rounds without progress, including the current one. */
   attempts: number;
@@ -69,10 +69,10 @@ export class TransferTable {
     this.#count(transfer, 1);
   }
 
-  /** The transfer copies from another node now. */
-  setSource(transfer: Transfer, source: NodeId): void {
+  /** The transfer reads other nodes now. */
+  setReads(transfer: Transfer, reads: readonly NodeId[]): void {
     this.#count(transfer, -1);
-    transfer.source = source;
+    transfer.reads = reads;
     this.#count(transfer, 1);
   }
 
@@ -83,6 +83,6 @@ export class TransferTable {
   #count(transfer: Transfer, by: 1 | -1): void {
     this.#counts[transfer.cause === 'repair' ? 'repairs' : 'moves'] += by;
     this.#load.set(transfer.to, this.load(transfer.to) + by);
-    this.#load.set(transfer.source, this.load(transfer.source) + by);
+    for (const source of transfer.reads) this.#load.set(source, this.load(source) + by);
   }
 }

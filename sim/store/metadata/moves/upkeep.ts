@@ -2,7 +2,7 @@ import type { ServingChange } from '../../../algorithms/cluster-map.ts';
 import type { PlannedMove } from '../../../algorithms/rebalancers/rebalancer.ts';
 import type { NodeId } from '../../../host.ts';
 import type { Leader } from '../leader/leader.ts';
-import { isComplete, isLost } from '../state/apply-partitions.ts';
+import { isLost, isSuperseded } from '../state/apply-partitions.ts';
 import type { BlockAt, PartitionCopy } from '../state/commands.ts';
 import type { Partition } from '../state/partition.ts';
 import type { MetadataState } from '../state/state.ts';
@@ -82,16 +82,15 @@ export class Upkeep {
     if (lost.length > 0) this.#leader.propose({ kind: 'blocks.lost', atMs: clock.nowMs(), blocks: lost });
   }
 
-  /** Copies of former owners that are no longer needed: they are old enough, and every replica is alive and complete. */
+  /** Copies of former owners that are old enough, and whose twins are all alive and complete. */
   copiesToDrop(): PartitionCopy[] {
     const { state, clock, settings } = this.#leader;
     const drops: PartitionCopy[] = [];
     for (const partition of state.partitions) {
-      if (partition.former.size === 0 || !isComplete(partition)) continue;
-      if (partition.replicas.some((node) => state.nodes.get(node)?.liveness === 'down')) continue;
       for (const [node, sinceMs] of partition.former) {
-        const old = clock.nowMs() - sinceMs >= settings.dropGraceMs;
-        if (old && state.nodes.isUp(node)) drops.push({ partition: partition.number, node });
+        if (clock.nowMs() - sinceMs < settings.dropGraceMs || !state.nodes.isUp(node)) continue;
+        if (partition.twinsOf(node).some((twin) => state.nodes.get(twin)?.liveness === 'down')) continue;
+        if (isSuperseded(partition, node)) drops.push({ partition: partition.number, node });
       }
     }
     return drops;
@@ -161,8 +160,13 @@ function lostIn(
   nowMs: number,
 ): { readonly gone: readonly string[]; readonly waiting: boolean } {
   const holders = partition.holders().filter((node) => state.nodes.get(node)?.replaced !== true);
-  const [first] = holders;
-  const candidates = first === undefined ? partition.sortedIds() : (partition.missing.get(first)?.keys() ?? []);
+  // Of any k distinct holders, one lacks a lost block.
+  const { dataShards } = state.code;
+  const some = partition.distinct(holders).slice(0, dataShards);
+  const candidates =
+    some.length < dataShards
+      ? partition.sortedIds()
+      : new Set(some.flatMap((node) => [...(partition.missing.get(node)?.keys() ?? [])]));
   const gone: string[] = [];
   let waiting = false;
   for (const id of candidates) {
@@ -174,7 +178,7 @@ function lostIn(
 }
 
 function hasWhatReplicasLack(partition: Partition, node: NodeId): boolean {
-  return partition.replicas.some((replica) =>
-    [...(partition.missing.get(replica)?.keys() ?? [])].some((id) => !partition.lacks(node, id)),
-  );
+  return partition
+    .twinsOf(node)
+    .some((replica) => [...(partition.missing.get(replica)?.keys() ?? [])].some((id) => !partition.lacks(node, id)));
 }

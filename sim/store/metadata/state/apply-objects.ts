@@ -3,6 +3,7 @@ import {
   bytesIn,
   type Condition,
   conditionHolds,
+  fitsCode,
   MAX_COMPOSED_BLOCKS,
   type ObjectVersion,
 } from '../../model.ts';
@@ -36,7 +37,9 @@ export function applyLoad(state: MetadataState, { objects }: CommandOf<'objects.
   const refusedKeys: string[] = [];
   state.objects.deferSorting();
   for (const [key, rows] of objects) {
-    const blocks = rows.map(([id, partition, sizeBytes, checksum]) => ({ id, partition, sizeBytes, checksum }));
+    const blocks = rows.map(([id, partition, sizeBytes, checksum, , stripe]) =>
+      stripe === undefined ? { id, partition, sizeBytes, checksum } : { id, partition, sizeBytes, checksum, stripe },
+    );
     const upload = { blocks, acked: rows.map((row) => row[4]) };
     const obstacle = state.objects.get(key) ?? conflictInBlocks(state, upload) ?? faultInBlocks(state, upload);
     if (obstacle === undefined) {
@@ -187,10 +190,11 @@ function faultInBlocks(state: MetadataState, upload: Upload): CommandResult | un
         `blocks[${position}].id: found ${block.id}, which was committed before, accepted: an id that was never used`,
       );
     }
+    if (!fitsCode(block, state.code))
+      return refused(`blocks[${position}].stripe: found another code, accepted: ${state.code.name}`);
     const acked = upload.acked[position] ?? [];
-    let durable = 0;
-    for (const node of acked) if (partition.isHolder(node)) durable += 1;
-    if (durable < writeQuorum) {
+    const durable = partition.distinct(acked.filter((node) => partition.isHolder(node)));
+    if (durable.length < writeQuorum) {
       return refused(
         `acked[${position}]: found ${acked.join(', ')}, accepted: at least ${writeQuorum} of the holders ` +
           `of partition ${block.partition} at epoch ${state.map.epoch}: ${partition.holders().join(', ')}`,

@@ -1,4 +1,5 @@
 import { isForBalance, type ServingChange } from '../../../algorithms/cluster-map.ts';
+import type { NodeId } from '../../../host.ts';
 import type { CommandOf, CommandResult, Move, MoveEnd } from './commands.ts';
 import { done, refused } from './commands.ts';
 import { because } from './node-table.ts';
@@ -26,9 +27,10 @@ export function applyLost(state: MetadataState, command: CommandOf<'blocks.lost'
   return done;
 }
 
-/** Whether only replaced nodes have the block. The loss is retracted if one returns. */
+/** Whether the block cannot be restored without replaced nodes. The loss is retracted if enough of them return. */
 export function isLost(state: MetadataState, partition: Partition, id: string): boolean {
-  return partition.holders().every((node) => partition.lacks(node, id) || state.nodes.get(node)?.replaced === true);
+  const left = partition.holders().filter((node) => !partition.lacks(node, id) && !state.nodes.get(node)?.replaced);
+  return partition.distinct(left).length < state.code.dataShards;
 }
 
 export function applyCreateMap(state: MetadataState, command: CommandOf<'map.create'>): CommandResult {
@@ -61,7 +63,7 @@ export function applyMoves(state: MetadataState, command: CommandOf<'moves.chang
   for (const move of command.begin) if (beginMove(state, move)) begun.push(move);
   for (const { partition, node } of command.drop) {
     const known = state.partition(partition);
-    if (known !== undefined && isComplete(known)) known.beginDrop(node);
+    if (known !== undefined && isSuperseded(known, node)) known.beginDrop(node);
   }
   for (const change of command.serving ?? []) changeServing(state, change);
   return { kind: 'moves', begun, ended };
@@ -81,7 +83,8 @@ function beginMove(state: MetadataState, move: Move): boolean {
   if (partition.joining.length > 0 || !partition.replicas.includes(move.from)) return false;
   if (partition.replicas.includes(move.to) || partition.dropping.has(move.to)) return false;
   if (move.asReader && partition.readers.includes(move.to)) return false;
-  partition.beginMove(move.to, state.timeMs);
+  if (partition.holdsOtherShard(move.to, move.from)) return false;
+  partition.beginMove(move.from, move.to, state.timeMs);
   state.moves.set(move.transferId, move);
   state.changeMap(`${move.cause}: ${move.to} is being filled`);
   return true;
@@ -119,16 +122,19 @@ function mayCommit(state: MetadataState, partition: Partition, move: Move): bool
   const fromDown = state.nodes.get(move.from)?.liveness === 'down';
   const holders = partition.holders().filter((node) => state.nodes.isUp(node));
   return partition.needs(move.to, state.timeMs).every(({ id }) => {
-    return partition.lacks(move.from, id) || (fromDown && holders.every((node) => partition.lacks(node, id)));
+    return partition.lacks(move.from, id) || (fromDown && !partition.canSupply(move.to, id, holders));
   });
 }
 
-/** Whether every replica has every block that is not lost. */
-export function isComplete(partition: Partition): boolean {
-  return partition.replicas.every((node) => {
+/**
+ * Whether the replicas that hold the same bytes as a former owner have every block that is not lost. A shard of a lost
+ * block is kept too, since the others may return.
+ */
+export function isSuperseded(partition: Partition, former: NodeId): boolean {
+  return partition.twinsOf(former).every((node) => {
     const missing = partition.missing.get(node);
     if (missing === undefined) return true;
-    for (const id of missing.keys()) if (!partition.lost.has(id)) return false;
+    for (const id of missing.keys()) if (!partition.lost.has(id) || !partition.lacks(former, id)) return false;
     return true;
   });
 }

@@ -3,7 +3,7 @@ import type { PlacementNode, PlacementTable } from '../../../algorithms/placemen
 import type { NodeId } from '../../../host.ts';
 import type { PauseScope } from '../../messages/metadata.ts';
 import type { NodeDescription } from '../../messages/node.ts';
-import type { Attributes, BlockRef, BlockSpan, Composition, Condition } from '../../model.ts';
+import type { Attributes, BlockRef, BlockSpan, Composition, Condition, Stripe } from '../../model.ts';
 
 export interface BlockAt {
   readonly id: string;
@@ -52,6 +52,7 @@ export type BlockRow = readonly [
   sizeBytes: number,
   checksum: number,
   acked: readonly NodeId[],
+  stripe?: Stripe,
 ];
 
 interface At {

@@ -1,13 +1,15 @@
+import { type Code, shardBytes } from '../../../algorithms/codes/code.ts';
 import type { NodeId } from '../../../host.ts';
 import { byName } from '../../../names.ts';
 import { blockDigest } from '../../messages/block-digest.ts';
-import type { BlockRef } from '../../model.ts';
+import { type BlockRef, type Stripe, shardOf } from '../../model.ts';
 
 /** A block that no object refers to any more. */
 export interface Garbage {
   readonly id: string;
   readonly sizeBytes: number;
   readonly checksum: number;
+  readonly stripe?: Stripe | undefined;
   /** Cluster time at which it became garbage. */
   readonly sinceMs: number;
   /** The deleted key whose tombstone waits for it, '' if the key lives on; and the tombstone's generation. */
@@ -26,9 +28,12 @@ class MissingBlocks extends Map<string, number> {
  * Holders are owners, nodes that are being filled, readers, and former owners and readers that have no order yet to drop their
  * copy. Every holder has every committed block but those in `missing`. So a move, a late replica, a wiped disk and a corrupt
  * block are all the same: entries in `missing`, which a repair removes.
+ *
+ * Under an erasure code a holder has one shard of each block, and keeps its position until it has dropped them all.
  */
 export class Partition {
   readonly number: number;
+  readonly #code: Code;
   replicas: readonly NodeId[] = [];
   joining: readonly NodeId[] = [];
   /** Copies beyond N, which only serve reads. */
@@ -37,18 +42,20 @@ export class Partition {
   readonly former = new Map<NodeId, number>();
   /** Former owners that were ordered to drop their copy and have not confirmed. They do not count as holders. */
   readonly dropping = new Set<NodeId>();
+  /** Under an erasure code, the positions of joining and former holders. That of a replica is its index. */
+  readonly positions = new Map<NodeId, number>();
   readonly blocks = new Map<string, BlockRef>();
   /** By holder: blocks that it lacks, and from when on that counts (later than the commit, for stragglers). */
   readonly missing = new Map<NodeId, MissingBlocks>();
   /** Committed blocks that were marked as lost. */
   readonly lost = new Set<string>();
   readonly garbage = new Map<string, Garbage>();
-  /** Declared size of the committed blocks. */
+  /** Declared size of the committed blocks on one holder. */
   bytes = 0;
   /** References beside the first, for blocks that several versions share, since objects are copied by reference. */
   readonly shared = new Map<string, number>();
-  /** XOR of `blockDigest` over all blocks, garbage included. */
-  #digest = 0;
+  /** By position: XOR of `blockDigest` over all blocks, garbage included. */
+  readonly #digests: number[];
   /** When a replica last moved or the preferred one changed; undefined if never. */
   movedMs: number | undefined;
   /** The node that lost a replica in that change, if it was made for balance. */
@@ -56,8 +63,10 @@ export class Partition {
   /** A holder has lost something since the leader last looked for lost blocks. Not part of the state. */
   suspectLoss = false;
 
-  constructor(number: number) {
+  constructor(number: number, code: Code) {
     this.number = number;
+    this.#code = code;
+    this.#digests = new Array<number>(code.striped ? code.width : 1).fill(0);
   }
 
   isHolder(node: NodeId): boolean {
@@ -70,6 +79,43 @@ export class Partition {
     return [...this.replicas, ...this.joining, ...this.readers, ...this.former.keys()];
   }
 
+  /** Which shard a holder has. All copies are at 0. */
+  positionOf(node: NodeId): number {
+    return this.#code.striped ? (this.positions.get(node) ?? this.replicas.indexOf(node)) : 0;
+  }
+
+  /** Those of some holders that count for redundancy: every copy, but only the first holder of each shard. */
+  distinct(nodes: readonly NodeId[]): readonly NodeId[] {
+    if (this.positions.size === 0) return nodes;
+    const positions = nodes.map((node) => this.positionOf(node));
+    return nodes.filter((node, at) => positions.indexOf(this.positionOf(node)) === at);
+  }
+
+  /** The first of some holders that suffice to make a shard: one that has it, or else k others. None if too few. */
+  readsFor(position: number, nodes: readonly NodeId[]): readonly NodeId[] {
+    const twin = nodes.find((node) => this.positionOf(node) === position);
+    if (twin !== undefined) return [twin];
+    const others = this.distinct(nodes);
+    return others.length < this.#code.dataShards ? [] : others.slice(0, this.#code.dataShards);
+  }
+
+  /** Whether these holders have enough of a block to give `to` its copy or shard. */
+  canSupply(to: NodeId, id: string, nodes: readonly NodeId[]): boolean {
+    const having = nodes.filter((node) => !this.lacks(node, id));
+    return this.readsFor(this.positionOf(to), having).length > 0;
+  }
+
+  /** The replicas that hold the same bytes as this holder. */
+  twinsOf(node: NodeId): readonly NodeId[] {
+    const position = this.positionOf(node);
+    return this.replicas.filter((replica) => this.positionOf(replica) === position);
+  }
+
+  /** Whether `to` must drop its shards before it can take those of `from`: all shards of a block have one id. */
+  holdsOtherShard(to: NodeId, from: NodeId): boolean {
+    return this.isHolder(to) && this.positionOf(to) !== this.positionOf(from);
+  }
+
   /** The ids of all committed blocks, sorted, so independent of the order of events. */
   sortedIds(): string[] {
     return [...this.blocks.keys()].sort(byName);
@@ -78,8 +124,8 @@ export class Partition {
   /** A new block: holders that are not in `acked` lack it, which counts from `dueMs` on. */
   add(block: BlockRef, acked: readonly NodeId[], dueMs: number): void {
     this.blocks.set(block.id, block);
-    this.bytes += block.sizeBytes;
-    this.#digest ^= blockDigest(block.id, block.checksum);
+    this.bytes += shardBytes(this.#code, block.sizeBytes);
+    this.#toggleDigests(block);
     for (const node of this.holders()) if (!acked.includes(node)) this.#markMissing(node, block.id, dueMs);
   }
 
@@ -101,19 +147,19 @@ export class Partition {
       else this.shared.delete(id);
       return false;
     }
-    const { sizeBytes, checksum } = block;
+    const { sizeBytes, checksum, stripe } = block;
     if (this.missing.size > 0) for (const node of this.holders()) this.#clearMissing(node, id);
     this.blocks.delete(id);
-    this.bytes -= sizeBytes;
+    this.bytes -= shardBytes(this.#code, sizeBytes);
     this.lost.delete(id);
-    this.garbage.set(id, { id, sizeBytes, checksum, sinceMs, key, generation });
+    this.garbage.set(id, { id, sizeBytes, checksum, stripe, sinceMs, key, generation });
     return true;
   }
 
   /** Restores garbage from a snapshot. */
   restoreGarbage(garbage: Garbage): void {
     this.garbage.set(garbage.id, garbage);
-    this.#digest ^= blockDigest(garbage.id, garbage.checksum);
+    this.#toggleDigests(garbage);
   }
 
   /** Every holder has deleted it. @returns what was known of it. */
@@ -121,7 +167,7 @@ export class Partition {
     const garbage = this.garbage.get(id);
     if (garbage === undefined) return undefined;
     this.garbage.delete(id);
-    this.#digest ^= blockDigest(id, garbage.checksum);
+    this.#toggleDigests(garbage);
     return garbage;
   }
 
@@ -131,12 +177,12 @@ export class Partition {
    */
   expectedDigest(node: NodeId): number {
     if (!this.isHolder(node)) return 0;
-    return (this.#digest ^ (this.missing.get(node)?.digest ?? 0)) >>> 0;
+    return ((this.#digests[this.positionOf(node)] ?? 0) ^ (this.missing.get(node)?.digest ?? 0)) >>> 0;
   }
 
   /** `node` has a verified copy. */
   held(node: NodeId, id: string): void {
-    if (this.#clearMissing(node, id)) this.lost.delete(id);
+    if (this.#clearMissing(node, id)) this.#retractLoss(id);
   }
 
   /** `node` turned out not to have it. */
@@ -150,7 +196,7 @@ export class Partition {
   /** `node` has come with an empty disk. */
   wiped(node: NodeId, nowMs: number): void {
     this.dropping.delete(node);
-    if (this.former.delete(node)) this.missing.delete(node);
+    if (this.former.delete(node)) this.#release(node);
     else if (this.isHolder(node)) this.#missAll(node, nowMs);
     else return;
     this.suspectLoss = true;
@@ -159,10 +205,11 @@ export class Partition {
   /** A replaced node has returned, so its blocks are not lost after all. */
   returned(node: NodeId): void {
     if (this.lost.size === 0 || !this.isHolder(node)) return;
-    for (const id of this.lost) if (!this.lacks(node, id)) this.lost.delete(id);
+    for (const id of this.lost) if (!this.lacks(node, id)) this.#retractLoss(id);
   }
 
-  beginMove(to: NodeId, nowMs: number): void {
+  beginMove(from: NodeId, to: NodeId, nowMs: number): void {
+    if (this.#code.striped) this.positions.set(to, this.positionOf(from));
     this.joining = [...this.joining, to];
     // A reader's or former owner's copy is as good as any: only what it lacks must be copied.
     this.retire(to, nowMs);
@@ -170,6 +217,7 @@ export class Partition {
   }
 
   commitMove(from: NodeId, to: NodeId, nowMs: number): void {
+    if (this.positions.delete(to)) this.positions.set(from, this.positionOf(from));
     this.replicas = this.replicas.map((node) => (node === from ? to : node));
     this.joining = without(this.joining, to);
     this.former.set(from, nowMs);
@@ -193,7 +241,7 @@ export class Partition {
 
   /** Reads prefer this replica from now on. @returns whether that is new. */
   prefer(node: NodeId, nowMs: number): boolean {
-    if (!this.replicas.includes(node) || this.replicas[0] === node) return false;
+    if (this.#code.striped || !this.replicas.includes(node) || this.replicas[0] === node) return false;
     this.replicas = [node, ...without(this.replicas, node)];
     this.movedMs = nowMs;
     return true;
@@ -206,7 +254,7 @@ export class Partition {
 
   beginDrop(node: NodeId): void {
     if (!this.former.delete(node)) return;
-    this.missing.delete(node);
+    this.#release(node);
     this.dropping.add(node);
     this.suspectLoss = true;
   }
@@ -217,7 +265,7 @@ export class Partition {
     const read = this.readers.includes(node);
     this.readers = without(this.readers, node);
     if (!this.former.delete(node) && !read) return;
-    this.missing.delete(node);
+    this.#release(node);
     this.suspectLoss = true;
   }
 
@@ -247,7 +295,8 @@ export class Partition {
   lackedBytes(node: NodeId): number {
     if (!this.isHolder(node)) return this.bytes;
     let bytes = 0;
-    for (const id of this.missing.get(node)?.keys() ?? []) bytes += this.blocks.get(id)?.sizeBytes ?? 0;
+    for (const id of this.missing.get(node)?.keys() ?? [])
+      bytes += shardBytes(this.#code, this.blocks.get(id)?.sizeBytes ?? 0);
     return bytes;
   }
 
@@ -262,7 +311,7 @@ export class Partition {
       missing = new MissingBlocks();
       this.missing.set(node, missing);
     }
-    if (!missing.has(id)) missing.digest ^= this.#digestOf(id);
+    if (!missing.has(id)) missing.digest ^= this.#digestOn(node, id);
     missing.set(id, dueMs);
   }
 
@@ -271,17 +320,38 @@ export class Partition {
     for (const id of this.sortedIds()) this.#markMissing(node, id, nowMs);
   }
 
-  #digestOf(id: string): number {
-    return blockDigest(id, this.blocks.get(id)?.checksum ?? 0);
+  #release(node: NodeId): void {
+    this.missing.delete(node);
+    this.positions.delete(node);
+  }
+
+  /** One more shard may still be too few, so the leader looks again. */
+  #retractLoss(id: string): void {
+    if (this.lost.delete(id) && this.#code.striped) this.suspectLoss = true;
+  }
+
+  #toggleDigests(block: BlockRef | Garbage): void {
+    const digests = this.#digests;
+    for (let at = 0; at < digests.length; at++) digests[at] = (digests[at] ?? 0) ^ shardDigest(block, at);
+  }
+
+  #digestOn(node: NodeId, id: string): number {
+    const block = this.blocks.get(id);
+    return block === undefined ? 0 : shardDigest(block, this.positionOf(node));
   }
 
   #clearMissing(node: NodeId, id: string): boolean {
     const missing = this.missing.get(node);
     if (missing === undefined || !missing.delete(id)) return false;
     if (missing.size === 0) this.missing.delete(node);
-    else missing.digest ^= this.#digestOf(id);
+    else missing.digest ^= this.#digestOn(node, id);
     return true;
   }
+}
+
+/** A block's share in the digest of the holder at a position. */
+export function shardDigest(block: BlockRef | Garbage, position: number): number {
+  return blockDigest(block.id, shardOf(block, position).checksum);
 }
 
 /** The same list where the node is not in it: maps are compared by identity. */

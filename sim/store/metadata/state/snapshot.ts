@@ -54,6 +54,8 @@ type SnapshotRecord =
       readonly movedMs?: number | undefined;
       readonly balancedFrom?: NodeId | undefined;
       readonly former: readonly (readonly [NodeId, number])[];
+      /** Only under an erasure code. */
+      readonly positions?: readonly (readonly [NodeId, number])[] | undefined;
       readonly dropping: readonly NodeId[];
       readonly missing: readonly (readonly [NodeId, readonly (readonly [string, number])[]])[];
       readonly lost: readonly string[];
@@ -120,6 +122,7 @@ function* records(state: MetadataState): Generator<SnapshotRecord, void> {
       movedMs: partition.movedMs,
       balancedFrom: partition.balancedFrom,
       former: [...partition.former],
+      positions: state.code.striped ? [...partition.positions] : undefined,
       dropping: [...partition.dropping],
       missing: [...partition.missing].map(([node, ids]) => [node, [...ids]] as const),
       lost: [...partition.lost],
@@ -178,6 +181,7 @@ function restore(state: MetadataState, record: Exclude<SnapshotRecord, { kind: '
       partition.movedMs = record.movedMs;
       partition.balancedFrom = record.balancedFrom;
       for (const [node, sinceMs] of record.former) partition.former.set(node, sinceMs);
+      for (const [node, position] of record.positions ?? []) partition.positions.set(node, position);
       for (const node of record.dropping) partition.dropping.add(node);
       for (const [node, ids] of record.missing) partition.restoreMissing(node, ids);
       for (const id of record.lost) partition.lost.add(id);

@@ -1,8 +1,10 @@
 import type { ClusterMap } from '../../../algorithms/cluster-map.ts';
+import { type Code, codeIn } from '../../../algorithms/codes/code.ts';
+import { type DomainLimit, domainLimitOf } from '../../../algorithms/codes/domain-limit.ts';
 import type { Move, PlacementOrigin } from './commands.ts';
 import { CondemnedBlocks } from './condemned-blocks.ts';
 import type { HistoryBounds } from './key-history.ts';
-import { NodeTable } from './node-table.ts';
+import { isMember, NodeTable } from './node-table.ts';
 import { ObjectTable } from './object-table.ts';
 import { Partition } from './partition.ts';
 import { TokenTable } from './token-table.ts';
@@ -11,6 +13,8 @@ import { TokenTable } from './token-table.ts';
 export interface StateOptions {
   readonly partitions: number;
   readonly replication: number;
+  /** 1 if absent. */
+  readonly dataShards?: number;
   readonly writeQuorum: number;
   readonly stragglerGraceMs: number;
   readonly tombstoneMs: number;
@@ -25,6 +29,7 @@ export interface StateOptions {
  */
 export class MetadataState {
   readonly options: StateOptions;
+  readonly code: Code;
   readonly nodes = new NodeTable();
   readonly partitions: readonly Partition[];
   readonly objects: ObjectTable;
@@ -51,10 +56,12 @@ export class MetadataState {
   #mapChange = '';
   /** Why the last map was made. */
   lastMapChange = '';
+  #domainLimit: { readonly nodes: object; readonly limit: DomainLimit | undefined } | undefined;
 
   constructor(options: StateOptions) {
     this.options = options;
-    this.partitions = Array.from({ length: options.partitions }, (_, number) => new Partition(number));
+    this.code = codeIn(options);
+    this.partitions = Array.from({ length: options.partitions }, (_, number) => new Partition(number, this.code));
     this.objects = new ObjectTable(options.listHistory);
     this.tokens = new TokenTable(options.tokenRevisions);
     this.map = { epoch: 0, replication: options.replication, nodes: [], partitions: [] };
@@ -67,6 +74,16 @@ export class MetadataState {
 
   partition(number: number): Partition | undefined {
     return this.partitions[number];
+  }
+
+  /** The most shards of a stripe in one failure domain, as far as the present members allow a limit. */
+  domainLimit(): DomainLimit | undefined {
+    const nodes = this.nodes.all();
+    if (this.#domainLimit?.nodes !== nodes) {
+      const places = nodes.filter(isMember).map(({ description }) => description);
+      this.#domainLimit = { nodes, limit: domainLimitOf(this.code, places) };
+    }
+    return this.#domainLimit.limit;
   }
 
   /** The open move in a partition. */
@@ -100,6 +117,7 @@ export class MetadataState {
     return {
       epoch,
       replication: this.options.replication,
+      ...(this.code.striped && { dataShards: this.code.dataShards }),
       nodes: this.nodes.toMap(),
       partitions: this.partitions.map((partition, number) => {
         const { replicas, joining } = partition;
@@ -107,6 +125,8 @@ export class MetadataState {
         const entry = previous[number];
         const same = entry?.replicas === replicas && entry.joining === joining && entry.readers === readers;
         if (same) return entry;
+        const joiningPosition = partition.positions.get(joining[0] ?? '');
+        if (joiningPosition !== undefined) return { replicas, joining, joiningPosition };
         return readers === undefined ? { replicas, joining } : { replicas, joining, readers };
       }),
     };
