@@ -25,7 +25,8 @@ export default defineScenario({
   gate: {
     getP99Ms: { kind: 'paired', worsePercent: 1 },
     bytesMoved: { kind: 'paired', worsePercent: 1 },
-    bytesMovedOverLeast: { kind: 'budget', max: 1.2 },
+    // Hashing gives the new node 21 ± 4 of its zone's 64 replicas; this is three standard deviations above.
+    bytesMovedOverLeast: { kind: 'budget', max: 1.55 },
     availability: { kind: 'budget', min: 0.999 },
   },
 });
