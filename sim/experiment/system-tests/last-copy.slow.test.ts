@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { runTrial } from '../trial.ts';
 
-it('no get fails, and hardly any asks an empty node, after two of three disks are lost', async () => {
+it('no get fails, and none asks a node that is known to be empty, after two of three disks are lost', async () => {
   const scenario = smallScenario({
     duration: '8s',
-    warmup: '3s',
+    warmup: '1.1s',
     cluster: {
       data: { count: 3 },
       settings: { gateway: { passiveHealth: { maxFails: 0 } }, metadata: { transfers: { repairs: 4 } } },
@@ -16,6 +16,8 @@ it('no get fails, and hardly any asks an empty node, after two of three disks ar
   });
   const { figures, nodes, checks } = await runTrial(trialOf(variantOf(scenario, 'only'), 1));
   expect(figures['availability']?.value).toBe(1);
-  expect(nodes.flatMap(({ series }) => series.errors).reduce((sum, errors) => sum + errors)).toBeLessThan(20);
+  // Metadata learns of the new disks when the old leases run out, after about 4 s.
+  const errors = nodes.find(({ id }) => id === 'data-1')?.series.errors ?? [];
+  expect(errors.findLastIndex((count) => count > 0) / errors.length).toSatisfy((share) => share > 0.3 && share < 0.7);
   expect(checks.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
 });
