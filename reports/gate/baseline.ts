@@ -61,7 +61,8 @@ export async function readBaseline(
   return baseline;
 }
 
-function parseBaseline(file: string, text: string, hint: string): Baseline {
+/** @throws BaselineError as {@link readBaseline} does */
+export function parseBaseline(file: string, text: string, hint = acceptHint()): Baseline {
   const value = parseJson(file, text, hint);
   if (typeof value !== 'object' || value === null || !('version' in value))
     throw new BaselineError(`${file}: found no version, so it is no baseline; ${hint}`);

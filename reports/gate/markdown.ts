@@ -2,7 +2,7 @@ import { escaped, list, paragraphs, table } from '../export/markdown.ts';
 import type { GateResult } from './result.ts';
 import { describeDivergence, describeRace, describeViolation, headline, type Row, rowsOf } from './words.ts';
 
-const HEAD = ['', 'where', 'figure', 'baseline', 'now', 'worse by', 'how sure', 'allowed'];
+const HEAD = ['', 'where', 'figure', 'baseline', 'now', 'change', 'how sure', 'allowed'];
 
 /** The result as Markdown, for a pull request or a job's summary. */
 export function markdown(result: GateResult): string {
@@ -19,10 +19,10 @@ export function markdown(result: GateResult): string {
   ]);
 }
 
-function cellsOf({ judgement, where, figure, before, now, worse, sure, allowed, note }: Row): readonly string[] {
+function cellsOf({ judgement, where, figure, before, now, change, sure, allowed, note }: Row): readonly string[] {
   return [
     judgement === 'regressed' ? `**${judgement}**` : judgement,
-    ...[where, figure, before, now, worse, sure],
+    ...[where, figure, before, now, change, sure],
     [allowed, note].filter((part) => part !== '').join('; '),
   ];
 }

@@ -114,3 +114,14 @@ function checksOver(trials: readonly MeasuredTrial[]): MeasuredVariant['checks']
     ids.map((id) => [id, trials.map(({ checks }) => checks.find((check) => check.id === id)?.verdict ?? null)]),
   );
 }
+
+/** Each figure of each variant that has a value on every seed: a mean over fewer seeds is another figure. */
+export function sampledFigures({ scenario, variants }: Measurement) {
+  return Object.entries(variants).flatMap(([variant, { figures }]) =>
+    Object.entries(figures).flatMap(([figure, { values, cutShort, ...about }]) =>
+      values.every((value) => value !== null)
+        ? { scenario, variant, figure, ...about, values, atLeast: cutShort !== undefined }
+        : [],
+    ),
+  );
+}

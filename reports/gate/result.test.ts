@@ -10,7 +10,7 @@ import {
   resultSchema,
   type Violation,
 } from './result.ts';
-import { annotations } from './terminal.ts';
+import { annotations, terminal } from './terminal.ts';
 
 const figure = (judgement: Judgement, changes: Partial<JudgedFigure> = {}): JudgedFigure => ({
   scenario: 'crash',
@@ -123,6 +123,12 @@ describe('its outputs', () => {
 
   it('are JUnit XML with a case a figure, and the reason of a failure where GitLab and others look', async () => {
     await expect(junitXml(mixed)).toMatchFileSnapshot('../testdata/gate-result.xml');
+  });
+
+  it('call an improvement better', () => {
+    const text = terminal(result([figure('improved', { head: 7.4, worse: -2.6, interval: [-3, -2.2] })]));
+    expect(text).toContain('10 ms → 7.4 ms\n  better by 26 % [22, 30]\n');
+    expect(text).not.toContain('worse');
   });
 
   it('are annotations, a line each', () => {

@@ -1,5 +1,4 @@
 import pc from 'picocolors';
-import { ruledTable } from '../export/terminal.ts';
 import type { GateResult } from './result.ts';
 import {
   describeDivergence,
@@ -13,14 +12,11 @@ import {
   rowsOf,
 } from './words.ts';
 
-const HEAD = ['', 'where', 'figure', 'baseline → now', 'worse by', 'how sure', 'allowed'];
-
-/** What a reader at a terminal needs: each figure that is not the same, what can't be judged and why, and the verdict last. */
+/** Each figure that moved by more than its allowance, what can't be judged and why, and the verdict last. */
 export function terminal(result: GateResult): string {
   const { judged, unjudged } = rowsOf(result);
   return [
-    ...(judged.length === 0 ? [] : [ruledTable(HEAD, judged.map(cellsOf))]),
-    ...judged.flatMap(({ where, figure, note }) => (note === '' ? [] : [`${where}, ${figure}: ${note}`])),
+    ...judged.filter(({ judgement }) => judgement !== 'different').flatMap(linesOf),
     ...unjudged.map((why) => `${pc.red('?')} ${why}`),
     ...describeRace(result),
     ...result.divergences.map((divergence) => `why     ${describeDivergence(divergence)}`),
@@ -32,8 +28,12 @@ export function terminal(result: GateResult): string {
   ].join('\n');
 }
 
-function cellsOf({ judgement, where, figure, before, now, worse, sure, allowed }: Row): string[] {
-  return [colour(judgement), where, figure, `${before} → ${now}`, worse, sure, allowed];
+function linesOf({ judgement, where, figure, before, now, change, allowed, note }: Row): string[] {
+  const limit = judgement === 'improved' || change === '' ? '' : `allowed: ${allowed}`;
+  return [
+    `${colour(judgement)} ${where}: ${figure} ${before} → ${now}`,
+    `  ${[change, limit, note].filter(Boolean).join('; ')}`,
+  ];
 }
 
 function colour(judgement: Row['judgement']): string {
@@ -42,7 +42,7 @@ function colour(judgement: Row['judgement']): string {
 }
 
 /** GitHub shows this many errors for a step, and silently drops the rest. */
-const MOST = 10;
+const MAX_ANNOTATIONS = 10;
 
 /** Workflow commands that show the failures beside a pull request on GitHub, one a line; none where all is well. */
 export function annotations(result: GateResult): readonly string[] {
@@ -53,7 +53,9 @@ export function annotations(result: GateResult): readonly string[] {
     ...slower.map(describeTask),
   ];
   const shown =
-    all.length > MOST ? [...all.slice(0, MOST - 1), `${all.length - MOST + 1} more; see the job's summary`] : all;
+    all.length > MAX_ANNOTATIONS
+      ? [...all.slice(0, MAX_ANNOTATIONS - 1), `${all.length - MAX_ANNOTATIONS + 1} more; see the job's summary`]
+      : all;
   return shown.map((message) => `::error title=evenkeel gate::${escaped(message)}`);
 }
 

@@ -20,25 +20,35 @@ export function placeOf({ scenario, variant }: Pick<JudgedFigure, 'scenario' | '
   return `${scenario} ${variant}`.trim();
 }
 
-/** By how much it is worse, with the 95 % interval: `5.2 % [4.1, 6.3]`; in the unit where the baseline is 0. */
-export function describeWorse({ worse, base, unit, interval, baseAtLeast, headAtLeast }: JudgedFigure): string {
+/** The change, with its 95 % interval: `worse by 5.2 % [4.1, 6.3]`; in the unit where the baseline is 0. */
+function describeChange(row: JudgedFigure): string {
+  const { worse, interval, baseAtLeast, headAtLeast, policy } = row;
+  // A budget may limit a figure that has no better and worse.
+  if (worse === null || policy === 'budget') return '';
+  if (baseAtLeast && headAtLeast) return 'the difference is unknown';
+  if (worse === 0) return 'the same mean';
+  const bound = baseAtLeast === headAtLeast ? '' : (worse > 0 ? headAtLeast : baseAtLeast) ? 'at least ' : 'at most ';
+  if (worse > 0) return `worse by ${bound}${describeWorse(row)}`;
+  const gain = describeWorse({ ...row, worse: -worse, interval: interval && [-interval[1], -interval[0]] });
+  return `better by ${bound}${gain}`;
+}
+
+export function describeWorse({ worse, base, unit, interval }: JudgedFigure): string {
   if (worse === null || base === null || unit === null) return '';
-  if (baseAtLeast && headAtLeast) return 'unknown';
-  const bound = headAtLeast ? 'at least ' : baseAtLeast ? 'at most ' : '';
   const show = (value: number): string => (base === 0 ? formatValue(value, unit) : percentOf(value, base));
   const range = interval === null ? '' : ` [${show(interval[0])}, ${show(interval[1])}]`;
-  return `${bound}${show(worse)}${base === 0 ? '' : ' %'}${range}`;
+  return `${show(worse)}${base === 0 ? '' : ' %'}${range}`;
 }
 
 /** How much worse it may be: `2 %`; in the unit where the baseline is 0. */
-export function describeAllowed({ allowed, base, unit, policy }: JudgedFigure): string {
+function describeAllowed({ allowed, base, unit, policy }: JudgedFigure): string {
   if (allowed === null || base === null || unit === null) return policy === 'budget' ? 'fixed limits' : '';
   if (allowed === 0) return 'nothing';
   return base === 0 ? formatValue(allowed, unit) : `${percentOf(allowed, base)} %`;
 }
 
 /** The p-value, only for a figure that looks worse than allowed. */
-export function describeChance({ chance, judgement }: JudgedFigure): string {
+function describeChance({ chance, judgement }: JudgedFigure): string {
   if (chance === null || (judgement !== 'regressed' && judgement !== 'unclear')) return '';
   return chance < 0.001 ? 'p < 0.001' : `p = ${formatNumber(chance, 2)}`;
 }
@@ -47,15 +57,10 @@ export function describeChance({ chance, judgement }: JudgedFigure): string {
 export function describeFigure(row: JudgedFigure): string {
   const what = row.label === '' ? placeOf(row) : `${inSentence(row.label)} of ${placeOf(row)}`;
   if (row.judgement === 'cannot-judge') return `${what} can't be judged: ${row.note}`;
-  const { before, now } = rowOf(row);
+  const { before, now, change, sure, allowed } = rowOf(row);
   if (row.judgement === 'not-comparable') return `${what}: ${before} under an older model, now ${now}`;
-  if (row.worse === null) return `${what}: ${row.judgement}, ${row.note || `${before} → ${now}`}`;
-  const values = row.unit === null ? '' : `${before} → ${now}`;
-  const details = [values, describeChance(row), `allowed: ${describeAllowed(row)}`, row.note].filter(
-    (part) => part !== '',
-  );
-  const change = row.baseAtLeast && row.headAtLeast ? 'the difference is' : 'worse by';
-  return `${what}: ${row.judgement}, ${change} ${describeWorse(row)} (${details.join('; ')})`;
+  const details = [`${before} → ${now}`, sure, allowed && `allowed: ${allowed}`, row.note].filter(Boolean);
+  return `${what}: ${row.judgement}${change && `, ${change}`} (${details.join('; ')})`;
 }
 
 /** One sentence for a violated check, with its first occurrence and the replay command. */
@@ -117,7 +122,7 @@ export function acceptHint(flags: readonly string[] = []): string {
 export type Row = ReturnType<typeof rowOf>;
 
 /** Table rows for the figures that changed, regressions first, and a sentence for each that can't be judged. */
-export function rowsOf({ figures }: GateResult) {
+export function rowsOf({ figures }: Pick<GateResult, 'figures'>) {
   const of = (judgement: JudgedFigure['judgement']) => figures.filter((row) => row.judgement === judgement);
   return {
     judged: (['regressed', 'unclear', 'improved', 'different'] as const).flatMap(of).map(rowOf),
@@ -130,11 +135,12 @@ function rowOf(row: JudgedFigure) {
   const value = (figure: number | null, atLeast?: true) => (unit === null ? '' : formatValue(figure, unit, atLeast));
   return {
     judgement,
+    variant: row.variant,
     where: placeOf(row),
     figure: label,
     before: value(base, row.baseAtLeast),
     now: value(head, row.headAtLeast),
-    worse: describeWorse(row),
+    change: describeChange(row),
     sure: describeChance(row),
     allowed: describeAllowed(row),
     note,

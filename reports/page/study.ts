@@ -1,5 +1,5 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { html, raw } from './html.ts';
+import { type Html, html, raw } from './html.ts';
 import { staticPage } from './style.ts';
 
 /** The result of a command that answers one question by a search: `capacity`, `durability`, `duel`. */
@@ -26,21 +26,32 @@ const WIDTHS_PX = { desktop: 900, phone: 368 };
 
 /** A study as a self-contained page, without scripts. */
 export async function studyPage({ question, sentence, table, picture, notes, command }: Study): Promise<string> {
+  return staticPage(
+    question,
+    html`<p class="answer">${sentence}.</p>
+${studyTable(table)}
+${await studyFigure(picture)}
+<h2>Method and limits</h2>${notes.map((note) => html`<p>${note}</p>`)}
+<h2>Repeat it</h2><pre class="study">${command}</pre>`,
+  );
+}
+
+/** On a phone each row is a list of labelled cells, so that no figure is cut off. */
+export function studyTable({ head, rows }: Study['table']): Html {
+  const cell = (text: string, i: number) =>
+    i === 0 ? html`<th>${text}</th>` : html`<td data-label="${head[i]}">${text}</td>`;
+  return html`<div class="scroll" tabindex="0"><table class="study">
+<thead><tr>${head.map((text) => html`<th>${text}</th>`)}</tr></thead>
+<tbody>${rows.map((row) => html`<tr>${row.map(cell)}</tr>`)}</tbody></table></div>`;
+}
+
+export async function studyFigure({ title, caption, spec }: Study['picture']): Promise<Html> {
   // The chart libraries take half a second to load, which must not delay the start of a command.
   const { drawFitted } = await import('./draw.ts');
   const drawn = await Promise.all(
     Object.entries(WIDTHS_PX).map(
-      async ([name, px]) =>
-        html`<div class="${name}">${raw(await drawFitted(picture.spec(px), px, picture.title))}</div>`,
+      async ([name, px]) => html`<div class="${name}">${raw(await drawFitted(spec(px), px, title))}</div>`,
     ),
   );
-  return staticPage(
-    question,
-    html`<p class="answer">${sentence}.</p>
-<div class="scroll" tabindex="0"><table class="study"><thead><tr>${table.head.map((cell) => html`<th>${cell}</th>`)}</tr></thead>
-<tbody>${table.rows.map(([name, ...cells]) => html`<tr><th>${name}</th>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`)}</tbody></table></div>
-<figure class="study"><h2>${picture.title}</h2><p class="look">${picture.caption}</p>${drawn}</figure>
-<h2>Method and limits</h2>${notes.map((note) => html`<p>${note}</p>`)}
-<h2>Repeat it</h2><pre class="study">${command}</pre>`,
-  );
+  return html`<figure class="study"><h2>${title}</h2><p class="look">${caption}</p>${drawn}</figure>`;
 }

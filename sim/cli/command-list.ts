@@ -51,7 +51,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   },
   gate: {
     summary: 'fail if a change made a figure worse',
-    examples: ['gate', 'gate --against main', "gate accept --reason 'The first version'"],
+    examples: ['gate', 'gate --against main', "gate accept --reason 'The first version'", 'gate history --open'],
     load: async () => (await import('./gate/command.ts')).gateCommand(),
   },
   capacity: {

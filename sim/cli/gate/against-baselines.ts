@@ -11,6 +11,7 @@ import { git, withWorktree } from './worktree.ts';
 
 export interface Judged {
   readonly runs: readonly SuiteTrials[];
+  readonly bases: Bases;
   readonly result: GateResult;
 }
 
@@ -35,6 +36,7 @@ export async function againstBaselines(root: string, suite: Suite, options: Suit
   const result = { against: options.baselines, figures, violated, wallClock: [], reports: [] };
   return {
     runs,
+    bases: baselines,
     result: resultOf({ ...result, divergences: explained.divergences, notes: [...notes, ...explained.notes] }),
   };
 }

@@ -36,6 +36,7 @@ export async function againstRevision(
     const race = isRaced ? await raceAgainst(root, tree) : { tasks: [], notes: [] };
     return {
       runs,
+      bases,
       result: resultOf({
         against: `${revision} (${tree.commit})`,
         figures,

@@ -1,9 +1,13 @@
+import { basename, dirname, join } from 'node:path';
 import { Command } from 'commander';
 import { markdown } from '../../../reports/gate/markdown.ts';
+import { failurePage } from '../../../reports/gate/page.ts';
 import type { GateResult } from '../../../reports/gate/result.ts';
 import { annotations, terminal } from '../../../reports/gate/terminal.ts';
+import { bencherJson, githubBenchmarkJson } from '../../../reports/gate/trackers.ts';
 import { failing } from '../../../reports/gate/words.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { writeWhole } from '../../files.ts';
 import { isPackaged } from '../../installation.ts';
 import { BAD_INPUT, CORRECTNESS_VIOLATED, LIVENESS_VIOLATED, REGRESSED } from '../failure.ts';
 import { jobsOption, parseNames, withCacheOptions } from '../options.ts';
@@ -11,10 +15,11 @@ import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles }
 import { writeReports } from '../session.ts';
 import { shardOption } from '../shard-option.ts';
 import { acceptCommand } from './accept.ts';
-import { againstBaselines } from './against-baselines.ts';
+import { againstBaselines, type Judged } from './against-baselines.ts';
 import { againstRevision } from './against-revision.ts';
+import { historyCommand } from './history.ts';
 import { powerCommand } from './power-command.ts';
-import { DEFAULT_FOLDERS, planSuite, runShard, type SuiteOptions, type SuiteTrials } from './suite.ts';
+import { DEFAULT_FOLDERS, planSuite, runShard, type SuiteOptions, suiteRun } from './suite.ts';
 
 interface GateOptions extends SuiteOptions, ResultFiles {
   readonly against?: string;
@@ -41,10 +46,13 @@ export function gateCommand(): Command {
     )
     .option('--no-wall-clock', 'with --against: compare the figures in virtual time only')
     .option('--json', 'print the result as JSON (schema: reports/gate/result.schema.json)')
+    .option('--bencher <file>', 'write the figures in Bencher Metric Format, too')
+    .option('--github-benchmark <file>', 'write the figures for github-action-benchmark (customSmallerIsBetter), too')
     .option('--report', 'write the HTML report of every scenario, not only of those that fail')
     .addOption(shardOption().conflicts(['against', 'merge']))
     .action((options: GateOptions) => gate(process.cwd(), options))
-    .addCommand(withSuiteOptions(acceptCommand()));
+    .addCommand(withSuiteOptions(acceptCommand()))
+    .addCommand(withBaselineOptions(historyCommand()));
   return isPackaged ? command : command.addCommand(powerCommand());
 }
 
@@ -57,17 +65,18 @@ async function gate(root: string, options: GateOptions): Promise<void> {
       ? await againstBaselines(root, suite, options)
       : await againstRevision(root, options.against, suite, options);
   if (judged === undefined) return;
-  const { runs, result } = judged;
-  const reports = await reportsOf(root, runs, result, options);
-  await writeOutputs(root, { ...result, reports }, options);
+  const result = { ...judged.result, reports: await reportsOf(root, judged, options) };
+  await writeOutputs(root, { ...judged, result }, options);
   process.exitCode = EXIT_CODES[result.verdict];
 }
 
-async function writeOutputs(root: string, result: GateResult, options: GateOptions): Promise<void> {
+async function writeOutputs(root: string, { runs, result }: Judged, options: GateOptions): Promise<void> {
   process.stdout.write(options.json === true ? `${JSON.stringify(result, null, 2)}\n` : terminal(result));
   await writeResultFiles(root, options, {
     junit: async () => (await import('../../../reports/gate/junit.ts')).junitXml(result),
     markdown: () => markdown(result),
+    bencher: () => bencherJson(runs.map(suiteRun)),
+    githubBenchmark: () => githubBenchmarkJson(runs.map(suiteRun)),
   });
   // With --json stdout is the result alone; GitHub reads both.
   if (process.env['GITHUB_ACTIONS'] === 'true')
@@ -77,26 +86,34 @@ async function writeOutputs(root: string, result: GateResult, options: GateOptio
 /** Reports take a second each, so unchanged scenarios get none by default. */
 async function reportsOf(
   root: string,
-  runs: readonly SuiteTrials[],
-  result: GateResult,
+  { runs, bases, result }: Judged,
   options: GateOptions,
 ): Promise<readonly string[]> {
   const failed = new Set([...failing(result), ...result.violated].map(({ scenario }) => scenario));
   const paths: string[] = [];
   for (const { trials, measurement } of runs) {
-    if (options.report === true || failed.has(measurement.scenario))
-      paths.push(placeOf(root, await writeReports(root, trials, options)));
+    const { scenario } = measurement;
+    if (options.report !== true && !failed.has(scenario)) continue;
+    const report = await writeReports(root, trials, options);
+    const page = failed.has(scenario) ? join(dirname(report), 'gate.html') : report;
+    const sides = { baseline: bases.get(scenario)?.measurement, now: measurement };
+    if (page !== report) await writeWhole(page, await failurePage(result, sides, basename(report)));
+    paths.push(placeOf(root, page));
   }
   return paths;
 }
 
 function withSuiteOptions(command: Command): Command {
-  return withCacheOptions(command)
+  return withBaselineOptions(withCacheOptions(command))
     .option('--suite <dir>', 'folder of the gate scenarios', DEFAULT_FOLDERS.suite)
-    .option('--baselines <dir>', 'folder of the baselines', DEFAULT_FOLDERS.baselines)
-    .option('--only <scenarios>', 'only these scenarios of the suite, comma-separated', parseNames)
     .option('--merge <folders...>', 'run no trials; read the results from the output folders of all --shard runs')
     .addOption(jobsOption())
-    .option('--out <dir>', 'folder for records and reports', 'reports/out/gate')
     .option('--quiet', 'no progress');
+}
+
+function withBaselineOptions(command: Command): Command {
+  return command
+    .option('--baselines <dir>', 'folder of the baselines', DEFAULT_FOLDERS.baselines)
+    .option('--only <scenarios>', 'only these scenarios of the suite, comma-separated', parseNames)
+    .option('--out <dir>', 'folder for records and reports', 'reports/out/gate');
 }

@@ -73,9 +73,10 @@ describe('evenkeel gate', { timeout: TIMEOUT_MS }, () => {
   it('exits with 1 where a figure regressed, names it, and links the report', async () => {
     await rewrite(0.5);
     const { code, stdout, stderr } = await gate();
-    expect(stdout).toMatch(/regressed .*tiny only .*Get, median .* 100 % .* 5 %/);
+    expect(stdout).toMatch(/^regressed tiny only: Get, median .* → .*\n {2}worse by 100 %; allowed: 5 %$/m);
     const report = /^report {2}(.*)$/m.exec(stdout)?.[1] ?? '';
-    expect(existsSync(report)).toBe(true);
+    expect(await readFile(report, 'utf8')).toMatch(/"answer">only regressed in get median: from .* allowed: 5\s%/);
+    expect(existsSync(join(report, '../report.html'))).toBe(true);
     expect(stderr).toMatch(/^::error title=evenkeel gate::get median of tiny only: regressed, worse by 100 %25/m);
     expect(code).toBe(1);
   });

@@ -88,5 +88,5 @@ async function linkPackages(here: string, there: string, top: string): Promise<v
 }
 
 export async function git(root: string, ...words: string[]): Promise<string> {
-  return (await run('git', ['-C', root, ...words])).stdout.trim();
+  return (await run('git', ['-C', root, ...words], { maxBuffer: Infinity })).stdout.trim();
 }

@@ -4,11 +4,11 @@ import type { Command } from 'commander';
 import { messageOf, UserError } from '../../experiment/user-error.ts';
 import { makeFolder, writeWhole } from '../../files.ts';
 
+const FLAGS = { junit: 'junit', markdown: 'markdown', bencher: 'bencher', githubBenchmark: 'github-benchmark' };
+const FORMATS = Object.keys(FLAGS) as (keyof typeof FLAGS)[];
+
 /** Additional output files for CI. */
-export interface ResultFiles {
-  readonly junit?: string;
-  readonly markdown?: string;
-}
+export type ResultFiles = { readonly [Format in keyof typeof FLAGS]?: string };
 
 export function withResultFiles(command: Command): Command {
   return command
@@ -24,8 +24,8 @@ export function withResultFiles(command: Command): Command {
  */
 export async function claimResultFiles(root: string, files: ResultFiles, baselines?: string): Promise<void> {
   const claimed = new Set<string>();
-  for (const option of ['junit', 'markdown'] as const) {
-    const file = files[option];
+  for (const format of FORMATS) {
+    const [option, file] = [FLAGS[format], files[format]];
     if (file === undefined) continue;
     const path = resolve(root, file);
     if (baselines !== undefined && dirname(path) === resolve(root, baselines))
@@ -40,12 +40,14 @@ export async function claimResultFiles(root: string, files: ResultFiles, baselin
 export async function writeResultFiles(
   root: string,
   files: ResultFiles,
-  { junit, markdown }: Readonly<Record<keyof ResultFiles, () => Promise<string> | string>>,
+  writers: { readonly [Format in keyof ResultFiles]: () => Promise<string> | string },
 ): Promise<void> {
-  if (files.junit !== undefined) await writeWhole(resolve(root, files.junit), `${await junit()}\n`);
-  if (files.markdown !== undefined) await writeWhole(resolve(root, files.markdown), await markdown());
+  for (const format of FORMATS) {
+    const [file, write] = [files[format], writers[format]];
+    if (file !== undefined && write) await writeWhole(resolve(root, file), `${(await write()).trimEnd()}\n`);
+  }
   const summary = process.env['GITHUB_STEP_SUMMARY'];
-  if (summary) await appendFile(summary, await markdown());
+  if (summary && writers.markdown) await appendFile(summary, await writers.markdown());
 }
 
 /** @throws UserError if the file can't be written. */

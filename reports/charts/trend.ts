@@ -1,0 +1,90 @@
+import type { TopLevelSpec } from 'vega-lite';
+import type { Figure } from '../../sim/record/schema.ts';
+
+/** A figure's value at one step of a line, with its 95 % interval if it has one. */
+export interface TrendPoint {
+  readonly step: string;
+  readonly line: string;
+  /** Only points of the same stretch are joined. */
+  readonly stretch?: number;
+  readonly value: number;
+  readonly low?: number | null;
+  readonly high?: number | null;
+  /** The value is a lower bound, drawn as a triangle. */
+  readonly atLeast?: boolean;
+}
+
+/** One figure over evenly spaced steps: seeds, commits, or the values of a setting. */
+export interface Trend {
+  readonly over: string;
+  readonly steps: readonly string[];
+  readonly lines: readonly string[];
+  readonly unit: Figure['unit'];
+  readonly points: readonly TrendPoint[];
+  /** Objectives, drawn as dashed lines. */
+  readonly limits?: readonly number[];
+}
+
+const COLOURS = Array.from({ length: 8 }, (_, i) => `var(--v${i})`);
+
+/** The units that an axis may have, ascending, in the figure's own unit. */
+const AXIS_UNITS: Readonly<Record<Figure['unit'], Readonly<Record<string, number>>>> = {
+  ms: { ms: 1, s: 1e3, min: 60e3, h: 3_600e3, days: 86_400e3 },
+  s: { s: 1, min: 60, h: 3_600, days: 86_400 },
+  bytes: { B: 1, kB: 1e3, MB: 1e6, GB: 1e9, TB: 1e12, PB: 1e15 },
+  fraction: { '%': 0.01 },
+  'per-second': { 'per second': 1 },
+  ratio: { ratio: 1 },
+  count: { count: 1 },
+};
+
+export function trendSpec({ over, steps, lines, unit, points, limits = [] }: Trend, widthPx: number): TopLevelSpec {
+  const peak = Math.max(...points.map(({ value }) => value));
+  const [title, size] = Object.entries(AXIS_UNITS[unit]).reduce((fit, next) => (3 * next[1] <= peak ? next : fit));
+  const rows = points.map(({ value, low, high, stretch = 0, atLeast, ...place }) => ({
+    ...place,
+    stretch,
+    shape: atLeast ? 'triangle-up' : 'circle',
+    value: value / size,
+    // The interval of a few seeds may reach beyond what the figure can be.
+    low: Math.max(low ?? value, value < 0 ? -Infinity : 0) / size,
+    high: Math.min(high ?? value, unit === 'fraction' && value <= 1 ? 1 : Infinity) / size,
+  }));
+  const y = (field: string) =>
+    ({ field, type: 'quantitative', title, scale: { zero: false }, axis: { tickCount: 5, format: '~r' } }) as const;
+  const shared = {
+    x: {
+      field: 'step',
+      type: 'ordinal' as const,
+      title: over,
+      scale: { type: 'point' as const, domain: [...steps], padding: 0.3 },
+      axis: { labelAngle: 0, labelOverlap: 'greedy' as const, labelSeparation: 8, titleLimit: widthPx - 60 },
+    },
+    color: {
+      field: 'line',
+      type: 'nominal' as const,
+      scale: { domain: [...lines], range: COLOURS },
+      legend: lines.length > 1 ? { columns: widthPx < 500 ? 1 : 4, symbolOpacity: 1 } : null,
+    },
+    detail: { field: 'stretch', type: 'nominal' as const },
+  };
+  const band = { ...shared, y: y('low'), y2: { field: 'high' } };
+  return {
+    data: { values: rows },
+    height: 200,
+    layer: [
+      { mark: { type: 'area', opacity: 0.15 }, encoding: band },
+      { mark: { type: 'rule', opacity: 0.4 }, encoding: band },
+      { mark: 'line', encoding: { ...shared, y: y('value') } },
+      {
+        mark: { type: 'point', filled: true, opacity: 1, size: 55 },
+        encoding: { ...shared, y: y('value'), shape: { field: 'shape', type: 'nominal', scale: null } },
+      },
+      {
+        data: { values: limits.map((limit) => ({ limit: limit / size })) },
+        mark: { type: 'rule', color: 'var(--bad)', strokeDash: [5, 4] },
+        encoding: { y: y('limit') },
+      },
+    ],
+  };
+}
