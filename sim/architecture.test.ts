@@ -52,6 +52,7 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
   [
     'sim/experiment',
     [
+      'sim/collections.ts',
       'sim/host.ts',
       'sim/files.ts',
       'sim/installation.ts',

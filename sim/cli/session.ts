@@ -129,6 +129,7 @@ export async function runTrials(
 ): Promise<SessionTrials> {
   const isSilent = options.quiet === true || options.json === true;
   const say = progressLines(session.loaded.scenario.name, options);
+  if (session.loaded.clusterReading !== undefined) say(session.loaded.clusterReading);
   if (session.replay !== undefined) say(describeReplay(session.replay));
   // With `--json`, warnings are part of the result.
   for (const { path, message } of options.json === true ? [] : session.warnings)

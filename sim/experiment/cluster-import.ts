@@ -1,12 +1,17 @@
 import { z } from 'zod';
 import { accepted, strict, text } from '../input/fields.ts';
+import { byteSize } from '../input/units.ts';
 
 export const importSchema = strict({
   file: text.describe(
-    'relative to the scenario or to where evenkeel is started: `ceph osd df tree -f json`, `ceph osd tree -f json`, a decompiled CRUSH map, or a table',
+    'relative to the scenario or to where evenkeel is started: a listing such as `ceph osd df tree -f json`, or a table',
   ),
   root: text.optional().describe('the CRUSH root to import; by default the one with the most devices'),
   class: text.optional().describe('only disks of this device class, such as `ssd`; by default all'),
+  capacity: byteSize
+    .refine((bytes) => bytes > 0, 'accepted: more than 0')
+    .optional()
+    .describe('of a disk of mean weight, if the file gives no capacities; by default weights are read as TiB'),
   each: z
     .enum(['disk', 'host'], accepted('disk or host'))
     .default('disk')

@@ -4,6 +4,7 @@ import type { Mutant } from '../mutants/mutant.ts';
 import { MUTANTS } from '../mutants/mutants.ts';
 import { didYouMean } from '../names.ts';
 import { withImportedCluster } from './cluster/expand.ts';
+import { withNamesResolved } from './cluster/fault-targets.ts';
 import { withCustomParts } from './custom/load-parts.ts';
 import { withFailureLogs } from './faults/expand.ts';
 import { type Expectation, families, type Scenario, scenarioSchema, type TrialScenario } from './scenario.ts';
@@ -26,6 +27,8 @@ export interface LoadedScenario {
   readonly sets: readonly string[];
   /** Warnings about an imported cluster or a failure log. */
   readonly warnings?: readonly Warning[];
+  /** How an imported cluster was read, in one line. */
+  readonly clusterReading?: string | undefined;
 }
 
 /** One variant of a scenario: what one trial runs. */
@@ -64,7 +67,7 @@ export async function loadScenario(root: string, reference: string, sets: readon
     const scenario = parseScenario(file, raw, settings);
     checkScenario(file, scenario);
     for (const variant of Object.keys(scenario.variants)) resolveVariant({ file, scenario, raw, sets }, variant);
-    return { file, scenario, raw, sets, warnings: [...cluster.warnings, ...warnings] };
+    return { file, scenario, raw, sets, warnings: [...cluster.warnings, ...warnings], clusterReading: cluster.reading };
   });
 }
 
@@ -124,7 +127,7 @@ function applySettings(raw: unknown, settings: readonly Setting[]): unknown {
 
 function parseScenario(place: string, raw: unknown, settings: readonly Setting[]): Scenario {
   const parsed = scenarioSchema.safeParse(raw, { reportInput: true });
-  if (parsed.success) return parsed.data;
+  if (parsed.success) return withNamesResolved(parsed.data, place);
   const lines = parsed.error.issues.map((issue) => {
     const path = issue.path.join('.');
     // If the command line set the value, blame the option instead of the file.

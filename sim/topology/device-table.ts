@@ -1,51 +1,104 @@
 import { atLine, InputError, inField } from '../input/input-error.ts';
 import { numbersLike } from '../input/numbers.ts';
 import { type Row, type Table, tableOf } from '../input/table.ts';
-import type { Device } from './device.ts';
+import { deviceOn, type Listing, TIB } from './device.ts';
+import { bytesPer, MIN_UNITLESS_BYTES, splitSize } from './sizes.ts';
+
+const UNITS = ['bytes', 'kb', 'kib', 'mb', 'mib', 'gb', 'gib', 'tb', 'tib', 'pb', 'pib'];
+
+function withUnits(...names: readonly string[]): string[] {
+  return names.flatMap((name) => [...UNITS.map((unit) => `${name} ${unit}`), name]);
+}
 
 /** Accepted titles of each column. */
 const COLUMNS = {
   weight: ['weight', 'crush_weight'],
-  host: ['host', 'hostname', 'node', 'server'],
+  name: ['name', 'osd', 'disk', 'device', 'drive'],
+  host: ['host', 'hostname', 'node', 'server', 'machine'],
   rack: ['rack'],
-  zone: ['zone', 'datacenter', 'room'],
+  zone: ['zone', 'az', 'availability zone', 'failure domain'],
+  datacenter: ['datacenter', 'datacentre', 'dc', 'site'],
+  room: ['room'],
+  region: ['region'],
   root: ['root'],
   deviceClass: ['class', 'device_class'],
-  capacityBytes: ['capacity_bytes'],
-  usedBytes: ['used_bytes'],
+  capacity: withUnits('capacity', 'size', 'total', 'disk size', 'disk total'),
+  used: [...withUnits('used', 'usage', 'disk used'), 'used %', 'use %', '% used', '% use'],
 };
 type Column = keyof typeof COLUMNS;
 
-const TIB = 1024 * 1024 * 1024 * 1024;
+/** The first of these that tells disks apart gives the zones. */
+const ZONE_COLUMNS = ['zone', 'datacenter', 'room', 'region'] as const;
 
-/** A table with a header and a line for each disk or host. @throws InputError naming line and column */
-export function deviceTable(text: string): Device[] {
+/**
+ * A table with a header and a line for each disk or host; undefined if it has neither weights nor capacities.
+ *
+ * @throws InputError naming line and column
+ */
+export function deviceTable(text: string): Listing | undefined {
   const table = tableOf(text, COLUMNS);
-  if (table?.columns.weight === undefined && table?.columns.capacityBytes === undefined)
-    throw new InputError(
-      `has no column weight; accepted: ${Object.values(COLUMNS).flat().join(', ')}, or what ceph osd df tree -f json prints`,
-    );
-  const weight = numbersOf(table, 'weight');
-  const capacity = numbersOf(table, 'capacityBytes');
-  const used = numbersOf(table, 'usedBytes');
-  const isNamed = table.samples('host').length > 0;
+  if (table?.columns.weight === undefined && table?.columns.capacity === undefined) return undefined;
   const place = placesIn();
-  return table.rows.flatMap((row) =>
+  const levels = ZONE_COLUMNS.filter((column) => table.columns[column] !== undefined);
+  const divides = (column: Column) => new Set(table.rows.map((row) => place(row, column))).size > 1;
+  const zone = levels.find(divides) ?? levels[0] ?? 'zone';
+  const unused = [...table.ignored, ...levels.filter((level) => level !== zone).map(table.title)];
+  const warnings = unused.length === 0 ? [] : [`these columns are not used: ${unused.join(', ')}`];
+  const sizes = (column: 'capacity' | 'used', wholes: readonly number[] = []) => {
+    try {
+      return sizesIn(table, column, wholes);
+    } catch (error) {
+      // Beside weights, a column such as `size` or `usage` may mean something else.
+      const isNeeded = table.columns.weight === undefined || unitInTitle(table, column) === 'bytes';
+      if (isNeeded || !(error instanceof InputError)) throw error;
+      warnings.push(`a column is not used: ${error.message}`);
+      return [];
+    }
+  };
+  const weight = numbersOf(table, 'weight');
+  const capacities = sizes('capacity');
+  const used = sizes('used', capacities);
+  const isNamed = table.samples('host').length > 0;
+  const devices = table.rows.flatMap((row, at) =>
     atLine(row.line, () => {
-      const [capacityBytes, usedBytes] = [capacity(row), used(row)];
+      const [capacityBytes, usedBytes] = [capacities[at], used[at]];
       const share = weight(row) ?? (capacityBytes ?? 0) / TIB;
       if (share === 0 || capacityBytes === 0) return [];
       if (row.cell('host') === '' && isNamed)
         throw new InputError('host: found nothing; accepted: a name on each line');
       const host = place(row, 'host') || `host-${row.line - 1}`;
-      return {
+      return deviceOn(host, {
         ...{ weight: share, capacityBytes, usedBytes, deviceClass: row.cell('deviceClass').toLowerCase() },
-        ...{ root: place(row, 'root'), zone: place(row, 'zone'), rack: place(row, 'rack') },
-        host,
-        name: host,
-      };
+        ...{ root: place(row, 'root'), zone: place(row, zone), rack: place(row, 'rack') },
+        // 5 in the column `osd` is osd.5.
+        name: row.cell('name').replace(/^\d+$/, (id) => `${table.title('name')?.toLowerCase()}.${id}`) || host,
+      });
     }),
   );
+  return { devices, warnings };
+}
+
+function unitInTitle(table: Table<Column>, column: Column): string | undefined {
+  const title = table.title(column)?.toLowerCase() ?? '';
+  return [...UNITS, '%'].find((unit) => title.includes(unit));
+}
+
+/** Bytes by row; none if the table lacks the column. Percentages refer to `wholes`. */
+function sizesIn(table: Table<Column>, column: Column, wholes: readonly number[]): number[] {
+  const title = table.title(column);
+  if (title === undefined) return [];
+  const counts = table.samples(column).map((cell) => splitSize(cell)[0]);
+  const numberOf = numbersLike(counts, table.separator);
+  const values = table.rows.map(({ line, cell }) =>
+    atLine(line, () => inField(title, () => numberOf(splitSize(cell(column))[0]))),
+  );
+  const usual = unitInTitle(table, column) ?? (values.some((value) => value >= MIN_UNITLESS_BYTES) ? 'b' : '');
+  return table.rows.map(({ line, cell }, at) => {
+    const [value = 0, unit] = [values[at], splitSize(cell(column))[1] || usual];
+    const bytes = value === 0 ? 0 : value * (unit === '%' ? (wholes[at] ?? Number.NaN) / 100 : bytesPer(unit, 1000));
+    if (bytes >= 0) return Math.round(bytes);
+    throw new InputError(`${title}: found '${cell(column)}'; accepted: a size with its unit, such as 4 TB`, { line });
+  });
 }
 
 /** Reads location names case-insensitively, keeping the first spelling. */

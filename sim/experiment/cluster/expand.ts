@@ -1,11 +1,13 @@
 import { existsSync } from 'node:fs';
-import { dirname, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import { z } from 'zod';
 import { isObject } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import { readText } from '../../input/text.ts';
+import { describeTopology } from '../../topology/describe.ts';
 import type { Device } from '../../topology/device.ts';
-import { readDevices } from '../../topology/read.ts';
+import { readTopology, type Topology } from '../../topology/read.ts';
+import { formatSize } from '../../topology/sizes.ts';
 import { importSchema } from '../cluster-import.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
@@ -28,7 +30,7 @@ export async function withImportedCluster(
   started: string,
   place: string,
   keepsFaults = false,
-): Promise<Rewritten> {
+): Promise<Rewritten & { readonly reading?: string }> {
   if (!isObject(raw) || !isObject(raw['cluster']) || raw['cluster']['import'] === undefined)
     return { raw, warnings: [] };
   const { import: wanted, ...cluster } = raw['cluster'];
@@ -40,17 +42,18 @@ export async function withImportedCluster(
     const mistakes = parsed.error.issues.map(({ path, message }) => `${[where, ...path].join('.')}: ${message}`);
     throw new UserError(mistakes.join('\n'));
   }
-  const { each, file: name, ...wantedDevices } = parsed.data;
+  const { file: name, ...options } = parsed.data;
   const path = resolve(started, name);
   try {
     const text = await readText(existsSync(path) ? path : resolve(dirname(file), name));
-    const devices = readDevices(text, wantedDevices);
-    const { zones, data } = layOutDevices(devices, each);
+    const topology = readTopology(text, options);
+    const layout = layOutDevices(topology.devices, options);
+    const { zones, data } = layout;
     const replicas = replicasOn(data.count, cluster);
     const own = isObject(cluster['data']) ? cluster['data'] : {};
-    const overrides = { ...data.overrides };
+    const overrides = { ...data.overrides, ...standbyNodes(layout, own) };
     for (const [node, override] of Object.entries(isObject(own['overrides']) ? own['overrides'] : {}))
-      overrides[node] = { ...overrides[node], ...(isObject(override) ? override : {}) };
+      overrides[node] = overridden(overrides[node], override);
     const imported = {
       ...cluster,
       ...replicas,
@@ -60,11 +63,36 @@ export async function withImportedCluster(
     const { faults, warnings } = keepsFaults ? { faults: {}, warnings: [] } : faultsOn(data.count, raw, own);
     return {
       raw: { ...raw, ...faults, cluster: imported },
-      warnings: [...warningsOf(devices, replicas), ...warnings],
+      warnings: [
+        ...listingWarnings(topology, options.capacity === undefined ? layout.meanDiskBytes : undefined),
+        ...warningsOf(topology.devices, replicas),
+        ...warnings,
+      ],
+      reading: `${basename(name)}, ${describeTopology(topology)}`,
     };
   } catch (error) {
     throw error instanceof InputError ? new UserError(`${where}: ${error.about(name)}`) : error;
   }
+}
+
+/** An override of one field of a disk keeps its other fields. */
+function overridden(imported: unknown, own: unknown): object {
+  const [base, change] = [isObject(imported) ? imported : {}, isObject(own) ? own : {}];
+  const disk =
+    isObject(base['disk']) && isObject(change['disk']) ? { disk: { ...base['disk'], ...change['disk'] } } : {};
+  return { ...base, ...change, ...disk };
+}
+
+function standbyNodes({ data, standby }: ReturnType<typeof layOutDevices>, written: object): Record<string, object> {
+  // The check of the whole scenario reports mistakes.
+  const own = scenarioSchema.shape.cluster.shape.data.safeParse({ weight: data.weight, ...written, count: 1 }).data;
+  if (own === undefined) return {};
+  const nodes = Array.from({ length: own.standby }, (_, position) => {
+    const id = `data-${data.count + position + 1}`;
+    const { disk, ...place } = standby(position, { weight: own.weight, ...own.overrides[id] });
+    return [id, { ...place, disk: { ...disk, capacity: own.disk?.capacity ?? disk.capacity } }] as const;
+  });
+  return Object.fromEntries(nodes);
 }
 
 /** Retargets faults that name nodes of the scenario's synthetic cluster. */
@@ -90,6 +118,16 @@ function replicasOn(count: number, cluster: Readonly<Record<string, unknown>>): 
     replication: count,
     writeQuorum: Math.min(count, writeQuorum.safeParse(cluster['writeQuorum']).data ?? count),
   };
+}
+
+function listingWarnings({ devices, warnings }: Topology, assumedBytes: number | undefined): readonly Warning[] {
+  const listed = warnings.map((message) => ({ path: 'cluster.import', message }));
+  const isFillGuessed = devices.some(
+    ({ usedBytes, capacityBytes }) => usedBytes !== undefined && capacityBytes === undefined,
+  );
+  if (assumedBytes === undefined || !isFillGuessed) return listed;
+  const message = `the file gives no capacities, so fill is a guess, for disks of ${formatSize(assumedBytes)}; set yours`;
+  return [...listed, { path: 'cluster.import.capacity', message }];
 }
 
 function warningsOf(devices: readonly Device[], replicas: Replicas | undefined): readonly Warning[] {

@@ -1,40 +1,71 @@
-import type { Device } from '../../topology/device.ts';
+import { meanOf } from '../../collections.ts';
+import { type Device, TIB } from '../../topology/device.ts';
 import type { Import } from '../cluster-import.ts';
 import { machineOf } from './machines.ts';
-
-const TIB = 1024 * 1024 * 1024 * 1024;
 
 interface Machine extends Device {
   readonly disks: number;
 }
 
-/** Turns devices into data nodes, numbered in file order. If the file has no capacities, weights are read as TiB, as in Ceph. */
-export function layOutDevices(devices: readonly Device[], each: Import['each']) {
+/** The fill of the fullest disk, if a file has no capacities and its weights are too low to be TiB. */
+const ASSUMED_FILL = 0.5;
+
+/** Capacity for each unit of weight. If the file has none and the user gives none, weights are TiB, as in Ceph. */
+function bytesPerWeight(devices: readonly Device[], meanCapacity: number | undefined): number {
+  const capacity = meanOf(devices.map(({ capacityBytes }) => capacityBytes ?? null)) ?? meanCapacity;
+  if (capacity !== undefined) return capacity / meanWeight(devices);
+  const fullest = devices.reduce((most, { usedBytes = 0, weight }) => Math.max(most, usedBytes / weight), 0);
+  return fullest > TIB ? fullest / ASSUMED_FILL : TIB;
+}
+
+/** Turns devices into data nodes, numbered in file order. */
+export function layOutDevices(devices: readonly Device[], { each, capacity }: Pick<Import, 'each' | 'capacity'>) {
   const machines = each === 'disk' ? devices.map((device) => ({ ...device, disks: 1 })) : hostsOf(devices);
+  const unitBytes = bytesPerWeight(devices, capacity);
   const overrides = machines.map(
-    ({ name, weight, zone, rack, host, capacityBytes, usedBytes, disks }, i): [string, object] => [
-      `data-${i + 1}`,
-      {
-        name,
-        weight: rounded(weight),
-        ...{ zone: zone || 'all', rack: rack || 'all', host },
-        disk: {
-          capacity: capacityBytes ?? Math.round(weight * TIB),
-          ...(usedBytes === undefined ? {} : { used: usedBytes }),
-          // The disks of a host work in parallel.
-          ...(disks === 1
-            ? {}
-            : { queueDepth: disks, bandwidthPerS: disks * machineOf('data').disk.bandwidthBytesPerS }),
+    ({ name, weight, zone, rack, host, capacityBytes, usedBytes, disks }, i) =>
+      [
+        `data-${i + 1}`,
+        {
+          name,
+          weight: rounded(weight),
+          ...{ zone: zone || 'all', rack: rack || 'all', host },
+          disk: {
+            capacity: capacityBytes ?? Math.round(weight * unitBytes),
+            ...(usedBytes === undefined ? {} : { used: usedBytes }),
+            ...inParallel(disks),
+          },
         },
-      },
-    ],
+      ] as const,
   );
-  const mean = machines.reduce((sum, { weight }) => sum + weight, 0) / machines.length;
+  const places = overrides.map(([, place]) => place);
+  const zones = [...new Set(places.map(({ zone }) => zone))];
+  const weight = rounded(meanWeight(machines));
   return {
-    zones: [...new Set(machines.map(({ zone }) => zone || 'all'))],
-    // The mean weight applies to nodes that join later.
-    data: { count: machines.length, weight: rounded(mean), overrides: Object.fromEntries(overrides) },
+    zones,
+    meanDiskBytes: meanWeight(devices) * unitBytes,
+    data: { count: machines.length, weight, overrides: Object.fromEntries<object>(overrides) },
+    /** A standby node is like the others, on a host of its own. Such nodes go round the zones, then their racks. */
+    standby(position: number, wanted: { readonly zone?: string | undefined; readonly weight?: number | undefined }) {
+      const zone = wanted.zone ?? zones[(machines.length + position) % zones.length];
+      const racks = [...new Set(places.filter((place) => place.zone === zone).map(({ rack }) => rack))];
+      const disks = Math.round(devices.length / machines.length);
+      return {
+        zone,
+        rack: racks[Math.floor(position / zones.length) % racks.length],
+        disk: { capacity: Math.round((wanted.weight ?? weight) * unitBytes), ...inParallel(disks) },
+      };
+    },
   };
+}
+
+/** The disks of a host work in parallel. */
+function inParallel(disks: number) {
+  return disks === 1 ? {} : { queueDepth: disks, bandwidthPerS: disks * machineOf('data').disk.bandwidthBytesPerS };
+}
+
+function meanWeight(devices: readonly Device[]): number {
+  return meanOf(devices.map(({ weight }) => weight)) ?? 1;
 }
 
 function rounded(weight: number): number {

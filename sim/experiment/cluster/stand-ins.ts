@@ -1,4 +1,5 @@
-import type { Rewritten } from '../warning.ts';
+import type { Rewritten, Warning } from '../warning.ts';
+import { targetsIn, withTargets } from './fault-targets.ts';
 
 /** The number of data nodes that a scenario generates, without standbys. */
 export interface SyntheticNodes {
@@ -9,8 +10,8 @@ export interface SyntheticNodes {
 /** Faults as a scenario's author writes them. */
 type Faults = readonly Readonly<Record<string, unknown>>[];
 
-/** Fields of a fault that name nodes. */
-const GROUPS = ['target', 'other'];
+/** In a cluster this many times as large as its own, a scenario's traffic may never reach a given node. */
+const MAX_GROWTH = 4;
 
 /**
  * The faults of a scenario whose data nodes were replaced by a real cluster of `count` nodes. Standby nodes still come after all
@@ -22,7 +23,7 @@ export function withStandIns(
   before: SyntheticNodes,
   count: number,
 ): { faults: Faults } & Pick<Rewritten, 'warnings'> {
-  const named = new Set(faults.flatMap((fault) => GROUPS.flatMap((group) => namesIn(fault[group]))));
+  const named = new Set(targetsIn(faults));
   const free = Array.from({ length: count }, (_, i) => `data-${count - i}`);
   const unnamed = free.filter((name) => !named.has(name));
   const standIns = new Map<string, string>();
@@ -33,39 +34,24 @@ export function withStandIns(
     else if (number > count && number <= before.count)
       standIns.set(name, unnamed.shift() ?? free[standIns.size % count] ?? name);
   }
-  const warnings = faults.flatMap((fault, position) =>
-    GROUPS.flatMap((group) =>
-      namesIn(fault[group])
-        .filter((name) => numberOf(name) <= before.count && standIns.has(name))
-        .map((name) => ({
-          path: `faults.${position}.${group}`,
-          message: `the imported cluster has no ${name}; ${standIns.get(name)} stands in for it`,
-        })),
-    ),
-  );
-  const renamed = faults.map((fault) => ({
-    ...fault,
-    ...Object.fromEntries(
-      GROUPS.filter((group) => group in fault).map((group) => [group, replaced(fault[group], standIns)]),
-    ),
-  }));
+  const slowed = count > MAX_GROWTH * before.count ? soleSlowNode(faults) : undefined;
+  if (slowed !== undefined && numberOf(slowed) <= before.count) standIns.set(slowed, 'hottest');
+  const warnings: Warning[] = [];
+  const renamed = withTargets(faults, (name, path) => {
+    const standIn = standIns.get(name);
+    const why =
+      name === slowed ? `among ${count} disks ${name} may serve nothing` : `the imported cluster has no ${name}`;
+    if (standIn !== undefined && numberOf(name) <= before.count)
+      warnings.push({ path, message: `${why}; ${standIn} stands in for it` });
+    return standIn ?? name;
+  });
   return { faults: renamed, warnings };
 }
 
-function namesIn(selector: unknown): readonly string[] {
-  if (typeof selector === 'string') return Number.isNaN(numberOf(selector)) ? [] : [selector];
-  if (Array.isArray(selector)) return selector.flatMap(namesIn);
-  return isDraw(selector) ? namesIn(selector.of) : [];
-}
-
-function replaced(selector: unknown, standIns: ReadonlyMap<string, string>): unknown {
-  if (typeof selector === 'string') return standIns.get(selector) ?? selector;
-  if (Array.isArray(selector)) return selector.map((part) => replaced(part, standIns));
-  return isDraw(selector) ? { ...selector, of: replaced(selector.of, standIns) } : selector;
-}
-
-function isDraw(selector: unknown): selector is { readonly of: unknown } {
-  return typeof selector === 'object' && selector !== null && 'of' in selector;
+/** The only node that is slowed, unless other faults name it too. */
+function soleSlowNode(faults: Faults): string | undefined {
+  const [slowed, ...others] = targetsIn(faults.filter(({ kind }) => kind === 'slow-disk' || kind === 'slow-cpu'));
+  return others.length === 0 && targetsIn(faults).filter((name) => name === slowed).length === 1 ? slowed : undefined;
 }
 
 /** 8 for `data-8`; NaN for other selectors. */

@@ -10,7 +10,7 @@ import type { Rewritten, Warning } from '../warning.ts';
 import type { Failure, Outage } from './failure.ts';
 import { FAILURE_FORMATS, formatOf } from './formats.ts';
 import { replay, type Stage } from './replay.ts';
-import { replayText, replayWarnings } from './replay-notes.ts';
+import { listed, replayText, replayWarnings } from './replay-notes.ts';
 import { bytesPerNode, copySpeed } from './scaled-repair.ts';
 import { type FailureLog, failureLogSchema } from './schema.ts';
 
@@ -51,6 +51,8 @@ export async function withFailureLogs(raw: unknown, root: string, place: string)
     const log = parseLog(fault, where);
     const played = replay(await readFailures(log, root, `${where}.file`), log, stage);
     const { length } = played.outages;
+    if (length === 0 && log.nodes === undefined && played.unknown.size > 0)
+      throw new UserError(`${where}: the cluster has no ${listed([...played.unknown])}; accepted: its disks and hosts`);
     if (length === 0 || length > MAX_OUTAGES) {
       throw new UserError(
         `${where}: found ${length} failures of ${log.file} within the scenario's time; accepted: 1 to ${MAX_OUTAGES}: change timeScale, from, until or only`,
@@ -91,7 +93,7 @@ async function stageOf(scenario: Scenario, root: string): Promise<Stage> {
   const diskMs = (1_000 * bytesPerNode(cluster, stored)) / machineOf('data', cluster.data).disk.bandwidthBytesPerS;
   const atMs = warmup + BEFORE * (duration - warmup);
   return {
-    nodes: ids.map((id) => ({ id, host: overrides[id]?.host })),
+    nodes: ids.map((id) => ({ id, name: overrides[id]?.name, host: overrides[id]?.host })),
     endMs: duration,
     budget: {
       atMs,

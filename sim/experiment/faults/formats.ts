@@ -1,23 +1,29 @@
 import { datesLike } from '../../input/dates.ts';
+import { hasJson, readAsTable } from '../../input/embedded-json.ts';
 import { atLine, InputError, inField } from '../../input/input-error.ts';
 import { timesLike } from '../../input/moments.ts';
 import { type Row, tableOf } from '../../input/table.ts';
 import type { Failure, FailureReader } from './failure.ts';
+import { isDown, isUp, outagesOf } from './state-changes.ts';
 
 export const FAILURE_FORMATS = {
-  /** One failure a line, in columns that a header names. */
-  csv: csvTable,
+  /** A table or JSON objects: one for each outage, or one for each start and each end. */
+  csv: (text) => (hasJson(text) ? readAsTable(text, csvTable) : csvTable(text)),
   /** Los Alamos National Laboratory, "Raw operational failure data", LA-UR-05-7318: 21 systems over ten years. */
   lanl,
   /** Google cluster data 2011, `machine_events`: a machine is gone from its REMOVE to its next ADD. */
   'google-machine-events': googleMachineEvents,
 } as const satisfies Record<string, FailureReader>;
 
-/** The format of a log, by its first line. */
+/** The format of a log, by its first lines. */
 export function formatOf(text: string): keyof typeof FAILURE_FORMATS {
-  const [line = ''] = text.split('\n', 1);
+  const [line = '', next = ''] = text.split('\n', 2);
+  if (hasJson(line)) return 'csv';
   if (line.includes('Prob Started')) return 'lanl';
-  return /\bevent_type\b|^\d+,\d+,[012],[^,]*,[\d.]*,[\d.]*\s*$/.test(line) ? 'google-machine-events' : 'csv';
+  // Google's events are numbers; other tables have words under the same title.
+  const event = line.split(/[,;\t|]/).findIndex((title) => /\bevent_type\b/.test(title));
+  if (event >= 0 && !/[a-z]/i.test(next.split(/[,;\t|]/)[event] ?? '')) return 'google-machine-events';
+  return /^\d+,\d+,[012],[^,]*,[\d.]*,[\d.]*\s*$/.test(line) ? 'google-machine-events' : 'csv';
 }
 
 /** Units of a duration, in ms. */
@@ -26,20 +32,30 @@ const UNITS: Readonly<Record<string, number>> = {
   ...{ h: 3_600_000, hour: 3_600_000, hours: 3_600_000, d: 86_400_000, day: 86_400_000, days: 86_400_000 },
 };
 
+const titles = (...lists: readonly string[]) => lists.flatMap((list) => list.split(', '));
+
 /** Accepted titles of each column. */
 const COLUMNS = {
-  node: 'node, host, hostname, machine, server, instance, device, system, name'.split(', '),
-  start: 'start, start time, started, started at, begin, from, down since, down, failed at, time'.split(', '),
-  end: 'end, end time, ended, ended at, until, to, up, up since, restored at, resolved at, fixed at'.split(', '),
+  node: titles(
+    'node, host, hostname, machine, server, instance, device, system, name',
+    'node id, node name, host id, machine id, disk, osd, ceph daemon',
+  ),
+  osd: titles('osd, ceph daemon'),
+  start: titles(
+    'start, start time, started, started at, starts at, begin, from, down since, down, failed at',
+    'time, timestamp, event time, datetime, date, at, ts',
+  ),
+  end: titles('end, end time, ended, ended at, ends at, until, to, up, up since, restored at, resolved at, fixed at'),
+  event: titles('event, event type, state, status, action, type'),
   duration: ['duration', 'downtime', 'outage'].flatMap((name) => [
     name,
     ...Object.keys(UNITS).map((unit) => `${name} ${unit}`),
   ]),
-  cause: 'cause, reason, root cause, description, summary, comment, note'.split(', '),
+  cause: titles('cause, reason, root cause, description, desc, summary, comment, note'),
 };
 
-/** Values that mean that there is no end. */
-const NO_END = /^(?:-+|n\/?a|null|\\n|none|nan|nat|open|ongoing)?$/i;
+/** Values that mean that there is no end. Programs in Go write the year 1. */
+const NO_END = /^(?:-+|n\/?a|null|\\n|none|nan|nat|open|ongoing|0001-01-01T.*)?$/i;
 
 function csvTable(text: string): Failure[] {
   const table = tableOf(text, COLUMNS, { order: ['node', 'start', 'end', 'cause'], rest: 'cause' });
@@ -47,23 +63,32 @@ function csvTable(text: string): Failure[] {
   if (table === undefined || missing !== undefined)
     throw new InputError(`has no column ${missing}; accepted: node, start, end or duration, cause`);
   const { columns, rows, samples, separator, ignored } = table;
-  if (columns.end === undefined && columns.duration === undefined && ignored.length > 0)
+  const hasEnds = columns.end !== undefined || columns.duration !== undefined;
+  if (!hasEnds && !samples('event').some(isUp) && ignored.length > 0)
     throw new InputError(
       `has no column end or duration (found ${ignored.join(', ')}); name one so, and leave it empty where a machine never came back`,
     );
-  const times = timesLike([...samples('start'), ...samples('end')], { fromStart: 'ms', separator });
+  const ends = samples('end').filter((end) => !NO_END.test(end));
+  const times = timesLike([...samples('start'), ...ends], { fromStart: 'ms', separator });
   const endMs = ({ cell }: Row<keyof typeof COLUMNS>, startMs: number) => {
     if (!NO_END.test(cell('end'))) return inField('end', () => times.ms(cell('end')));
     if (columns.end !== undefined || NO_END.test(cell('duration'))) return null;
     return startMs + inField('duration', () => durationMs(cell('duration'), table.title('duration')));
   };
-  return rows.map((row) =>
+  const failureIn = (row: Row<keyof typeof COLUMNS>) =>
     atLine(row.line, () => {
-      const node = row.cell('node');
+      // The host beside an OSD only says where it is.
+      const [, osd] = /^(?:osd\.)?(\d+)$/i.exec(row.cell('osd')) ?? [];
+      const node = osd === undefined ? row.cell('node') : `osd.${osd}`;
       if (node === '') throw new InputError('node: found nothing; accepted: a name');
       const startMs = inField('start', () => times.ms(row.cell('start')));
       return lasting({ node, startMs, endMs: endMs(row, startMs), cause: row.cell('cause') });
-    }),
+    });
+  if (hasEnds || columns.event === undefined) return rows.map(failureIn);
+  if (times.assumed !== undefined && samples('start').some((time) => /[.,]/.test(time)))
+    throw new InputError('has times without a unit; accepted: dates, Unix times, or whole ms from the start');
+  return outagesOf(
+    rows.map((row) => ({ ...failureIn(row), isDown: atLine(row.line, () => isDown(row.cell('event'))) })),
   );
 }
 

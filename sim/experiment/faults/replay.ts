@@ -1,7 +1,8 @@
+import type { NamedNode } from '../../topology/node-names.ts';
 import type { Failure, Outage } from './failure.ts';
 import { fitted, type TimeBudget } from './fit.ts';
 import type { FailureLog } from './schema.ts';
-import { StandIns, type TargetNode } from './stand-ins.ts';
+import { StandIns } from './stand-ins.ts';
 
 export interface Replay {
   /** In the scenario's time. */
@@ -22,7 +23,7 @@ export interface Replay {
 /** The cluster and the time that a log is played on. */
 export interface Stage {
   /** Data nodes. */
-  readonly nodes: readonly TargetNode[];
+  readonly nodes: readonly NamedNode[];
   /** Outages that start later are dropped. */
   readonly endMs: number;
   /** The time available to a fitted log. */

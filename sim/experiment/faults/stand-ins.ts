@@ -1,12 +1,6 @@
+import { type NamedNode, NodeNames } from '../../topology/node-names.ts';
 import type { Failure } from './failure.ts';
 import type { FailureLog } from './schema.ts';
-
-/** A data node that may stand for a logged machine. */
-export interface TargetNode {
-  readonly id: string;
-  /** Its host, if named. */
-  readonly host?: string | undefined;
-}
 
 /**
  * Maps logged machines to nodes of the cluster, each always to the same one. A machine that the cluster has, by its name or that
@@ -20,7 +14,7 @@ export class StandIns {
   readonly #candidates: readonly string[];
   readonly #byName: ReadonlyMap<string, string> | undefined;
 
-  constructor(chosen: FailureLog['nodes'], nodes: readonly TargetNode[], failures: readonly Failure[]) {
+  constructor(chosen: FailureLog['nodes'], nodes: readonly NamedNode[], failures: readonly Failure[]) {
     this.#candidates = Array.isArray(chosen) ? chosen : nodes.map(({ id }) => id);
     if (chosen === undefined) this.#byName = sameNames(nodes, failures);
     else if (!Array.isArray(chosen)) this.#byName = new Map(Object.entries(chosen));
@@ -38,23 +32,15 @@ export class StandIns {
 }
 
 /** Logged machines that the cluster has; undefined if there are none. */
-function sameNames(
-  nodes: readonly TargetNode[],
-  failures: readonly Failure[],
-): ReadonlyMap<string, string> | undefined {
-  const targets = new Map<string, string>();
-  for (const { id, host } of nodes) {
-    if (host === undefined) continue;
-    const name = host.toLowerCase();
-    targets.set(name, targets.has(name) ? `host:${host}` : id);
-  }
-  for (const { id } of nodes) targets.set(id, id);
+function sameNames(nodes: readonly NamedNode[], failures: readonly Failure[]): ReadonlyMap<string, string> | undefined {
+  const names = new NodeNames(nodes);
   const known = new Map<string, string>();
-  for (const { node } of failures) {
-    const name = node.toLowerCase();
-    // Tickets often include the domain name, and cluster maps do not.
-    const target = targets.get(name) ?? targets.get(name.replace(/\..*$/, ''));
+  for (const node of new Set(failures.map((failure) => failure.node))) {
+    const target = names.targetOf(node);
     if (target !== undefined) known.set(node, target);
   }
-  return known.size === 0 ? undefined : known;
+  // A log of OSDs is about this Ceph cluster, even if all of them were removed since or are of another class.
+  const isCeph =
+    nodes.some(({ name }) => name?.startsWith('osd.')) && failures.some(({ node }) => node.startsWith('osd.'));
+  return known.size > 0 || isCeph ? known : undefined;
 }

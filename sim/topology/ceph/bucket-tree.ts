@@ -1,3 +1,4 @@
+import { groupBy } from '../../collections.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { Device } from '../device.ts';
 
@@ -16,10 +17,16 @@ export interface Bucket {
 /** Bucket types of Ceph's default map that count as a rack, not as a zone. */
 const RACKS: ReadonlySet<string> = new Set(['chassis', 'rack']);
 
-/** The devices below all roots: the highest level over the racks is the zone. Devices without weight or capacity are out of the cluster. */
+/** A device with the buckets above it, from the top. */
+interface Leaf {
+  readonly device: Bucket;
+  readonly above: readonly Bucket[];
+}
+
+/** The devices below all roots. Those without weight or capacity are out of the cluster. */
 export function devicesIn(buckets: ReadonlyMap<string, Bucket>): Device[] {
   const held = new Set([...buckets.values()].flatMap(({ children }) => children));
-  const devices: Device[] = [];
+  const leaves: Leaf[] = [];
   const visit = (name: string, above: readonly Bucket[]): void => {
     const bucket = buckets.get(name);
     if (bucket === undefined)
@@ -27,24 +34,43 @@ export function devicesIn(buckets: ReadonlyMap<string, Bucket>): Device[] {
     if (above.includes(bucket)) throw new InputError(`has '${name}' within itself; accepted: a tree`);
     for (const child of bucket.children) visit(child, [...above, bucket]);
     const isIn = (bucket.weight ?? 0) > 0 && bucket.capacityBytes !== 0;
-    if (bucket.type === 'osd' && above.length > 0 && isIn) devices.push(deviceOf(bucket, above));
+    if (bucket.type === 'osd' && above.length > 0 && isIn) leaves.push({ device: bucket, above });
   };
   // Ceph keeps a shadow of each root for each class of devices: `default~ssd`.
   for (const name of buckets.keys()) if (!held.has(name) && !name.includes('~')) visit(name, []);
-  return devices;
+  return [...groupBy(leaves, rootOf).values()].flatMap((tree) => {
+    const skipped = undividedLevels(tree.map(levelsOf));
+    return tree.map((leaf) => deviceOf(leaf, levelsOf(leaf).slice(skipped)));
+  });
 }
 
-function deviceOf(device: Bucket, above: readonly Bucket[]): Device {
-  // The output for a single host or room has no root.
-  const root = above.find(({ type }) => type === 'root');
+/** The output for a single host or room has no root. */
+function rootOf({ above }: Leaf): Bucket | undefined {
+  return above.find(({ type }) => type === 'root');
+}
+
+function levelsOf(leaf: Leaf): readonly Bucket[] {
+  return leaf.above.filter((bucket) => bucket !== rootOf(leaf) && bucket.type !== 'host');
+}
+
+/** The number of top levels with one bucket that lie above a level with several zones; 0 if there is no such level. */
+function undividedLevels(paths: readonly (readonly Bucket[])[]): number {
+  for (let depth = 0; ; depth++) {
+    const level = new Set(paths.map((path) => path[depth]));
+    if ([...level].every((bucket) => bucket === undefined || RACKS.has(bucket.type))) return 0;
+    if (level.size > 1) return depth;
+  }
+}
+
+function deviceOf(leaf: Leaf, [zone, ...inner]: readonly Bucket[]): Device {
+  const { device, above } = leaf;
   const host = above.findLast(({ type }) => type === 'host');
-  const [zone, ...inner] = above.filter((bucket) => bucket !== root && bucket.type !== 'host');
   const isRack = zone === undefined || RACKS.has(zone.type);
-  const rack = isRack ? zone : inner.at(-1);
+  const rack = isRack ? zone : (inner.find(({ type }) => type === 'rack') ?? inner.at(-1));
   return {
     name: device.name,
     weight: device.weight ?? 0,
-    root: root?.name ?? '',
+    root: rootOf(leaf)?.name ?? '',
     zone: isRack ? '' : zone.name,
     rack: rack?.name ?? '',
     host: host?.name ?? device.name,

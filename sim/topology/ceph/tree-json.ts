@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { jsonIn } from '../../input/embedded-json.ts';
 import { isObject } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { Bucket } from './bucket-tree.ts';
@@ -41,15 +42,8 @@ const ACCEPTED = 'accepted: what ceph osd df tree -f json prints';
 
 /** Parses the hierarchy that Ceph's commands print as JSON. @throws InputError on any other text */
 export function cephJson(text: string): Map<string, Bucket> {
-  let value: unknown;
-  try {
-    // Shells add lines above and below. Ceph prints 0/0 as nan, which is not valid JSON.
-    const json = text.slice(text.search(/^\s*[[{]/m)).replace(/```\s*$/, '');
-    value = JSON.parse(json.replace(/:\s*-?nan\b/g, ':0'));
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    throw new InputError(`is not valid JSON (${error.message}); ${ACCEPTED}`);
-  }
+  // Ceph prints 0/0 as nan, which is not valid JSON.
+  const [value] = jsonIn(text.replace(/:\s*-?nan\b/g, ':0'));
   const fields = isObject(value) ? value : {};
   const nodes = Array.isArray(value) ? value : fields['nodes'];
   if (nodes !== undefined) return ofTree(parsed(z.array(nodeSchema).min(1), nodes, 'nodes'));

@@ -1,0 +1,73 @@
+import { isObject } from '../../input/fields.ts';
+import { didYouMean } from '../../names.ts';
+import { NodeNames } from '../../topology/node-names.ts';
+import type { Scenario } from '../scenario.ts';
+import { UserError } from '../user-error.ts';
+import { LiveRoles } from './live-roles.ts';
+
+type Fault = Readonly<Record<string, unknown>>;
+
+/** Fields of a fault that name nodes. */
+const GROUPS = ['target', 'other'];
+
+/** Replaces each name in the targets of the faults. `path` is its place in the scenario. */
+export function withTargets<T extends Fault>(
+  faults: readonly T[],
+  rename: (name: string, path: string) => string,
+): T[] {
+  const renamed = (selector: unknown, path: string): unknown => {
+    if (typeof selector === 'string') return rename(selector, path);
+    if (Array.isArray(selector)) return selector.map((part) => renamed(part, path));
+    return isObject(selector) && 'of' in selector ? { ...selector, of: renamed(selector['of'], path) } : selector;
+  };
+  return faults.map((fault, position) => {
+    const groups = GROUPS.filter((group) => group in fault);
+    const targets = groups.map((group) => [group, renamed(fault[group], `faults.${position}.${group}`)] as const);
+    return { ...fault, ...Object.fromEntries(targets) };
+  });
+}
+
+export function targetsIn(faults: readonly Fault[]): readonly string[] {
+  const names: string[] = [];
+  withTargets(faults, (name) => {
+    names.push(name);
+    return name;
+  });
+  return names;
+}
+
+/** Selectors that mean the same in every cluster. */
+const GENERIC = new RegExp(
+  `^(?:(?:data|gateway|metadata|client)-\\d+|all|zone|role|${new LiveRoles().names.join('|')})(?::|$)`,
+);
+
+/**
+ * Translates the user's names of disks, hosts and racks in the faults: `osd.5` to `data-6`, `n2:9100` to `host:n2`.
+ *
+ * @throws UserError if the disks have names, and a fault names none of the cluster.
+ */
+export function withNamesResolved(scenario: Scenario, place: string): Scenario {
+  const nodes = Object.entries(scenario.cluster.data.overrides).map(([id, node]) => ({ id, ...node }));
+  const names = new NodeNames(nodes);
+  const rackCalled = (name: string) => {
+    const [zone, ...others] = new Set(nodes.filter(({ rack }) => rack === name).map((node) => node.zone));
+    return zone === undefined || others.length > 0 ? undefined : `rack:${zone}/${name}`;
+  };
+  const resolved = (written: string, path: string): string => {
+    const [, prefix = '', name = written] = /^(host|rack|rack-of):(.*)/.exec(written) ?? [];
+    if (GENERIC.test(name) || (prefix === 'host' && nodes.some(({ host }) => host === name))) return written;
+    if (prefix === 'rack-of') return `rack-of:${resolved(name, path)}`;
+    if (prefix === 'rack') return rackCalled(name) ?? written;
+    const target = names.targetOf(name) ?? rackCalled(written);
+    const [example] = nodes.flatMap((node) => node.name ?? []);
+    if (target !== undefined || example === undefined) return target ?? written;
+    const hint = didYouMean(
+      name,
+      nodes.flatMap((node) => [node.name ?? node.id, node.host ?? node.id]),
+    );
+    throw new UserError(
+      `${place}: ${path}: found '${written}'${hint}; accepted: an imported disk, host or rack, such as ${example}`,
+    );
+  };
+  return { ...scenario, faults: withTargets(scenario.faults, resolved) };
+}

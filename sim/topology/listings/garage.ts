@@ -1,0 +1,30 @@
+import { InputError } from '../../input/input-error.ts';
+import { type Device, deviceOn, type ListingFormat } from '../device.ts';
+import { printedBytes } from '../sizes.ts';
+import { eachLine } from './lines.ts';
+
+/** Id, tags, zone and capacity. Older versions give a plain weight, and tags without brackets. */
+const NODE = /^([\da-f]{16})\S*\s+(?:\[(.*)\]\s+|(\S+)\s+)??(\S+)\s+(gateway|[\d.]+ ?[kmgtp]?i?b|\d+$)/i;
+
+/** Garage. A node is named by its id, and its host by a tag that no other node has. It lists no used bytes. */
+export const garage: ListingFormat = {
+  name: 'garage layout show',
+  signature: /^\s*ID\s+Tags\s+Zone\s+Capacity/m,
+  read(text) {
+    const [current = '', staged] = text.split('STAGED ROLE CHANGES');
+    const nodes: { readonly device: Device; readonly tags: readonly string[] }[] = [];
+    eachLine(current, (line) => {
+      if (!/^[\da-f]{16}/.test(line)) return;
+      const [, id, bracketed, plain, zone = '', size = ''] = NODE.exec(line) ?? [];
+      if (id === undefined) throw new InputError(`found '${line}'; accepted: id, tags, zone and capacity`);
+      if (size === 'gateway') return;
+      const share = /^\d+$/.test(size) ? { weight: Number(size) } : { capacityBytes: printedBytes(size, 1000) };
+      nodes.push({ device: deviceOn(id, { zone, ...share }), tags: (bracketed ?? plain)?.match(/[^\s,]+/g) ?? [] });
+    });
+    const isUnique = (tag: string) => nodes.filter(({ tags }) => tags.includes(tag)).length === 1;
+    return {
+      devices: nodes.map(({ device, tags }) => ({ ...device, host: tags.find(isUnique) ?? device.host })),
+      warnings: staged === undefined ? [] : ['the staged changes are left out'],
+    };
+  },
+};

@@ -1,0 +1,43 @@
+import { groupBy } from '../collections.ts';
+
+/** A data node with the names that its operators use. */
+export interface NamedNode {
+  readonly id: string;
+  readonly name?: string | undefined;
+  readonly host?: string | undefined;
+}
+
+/** Finds disks and hosts as tickets and monitoring write them: in any case, with or without domain and port. */
+export class NodeNames {
+  readonly #targets = new Map<string, string>();
+  /** Names with a domain, by their first label. */
+  readonly #byLabel: ReadonlyMap<string, readonly string[]>;
+
+  constructor(nodes: readonly NamedNode[]) {
+    for (const { id, name, host } of nodes)
+      if (name !== undefined) for (const each of [name, `${host}/${name}`]) this.#targets.set(each.toLowerCase(), id);
+    for (const [host, [first, second]] of groupBy(nodes, (node) => node.host))
+      if (host !== undefined && first !== undefined)
+        this.#targets.set(host.toLowerCase(), second === undefined ? first.id : `host:${host}`);
+    for (const { id } of nodes) if (!this.#targets.has(id)) this.#targets.set(id, id);
+    this.#byLabel = groupBy(
+      [...this.#targets.keys()].filter((name) => !name.includes('/')),
+      withoutDomain,
+    );
+  }
+
+  /** The target of a fault that strikes this disk or host: `data-6` or `host:n2`. */
+  targetOf(written: string): string | undefined {
+    const name = written.toLowerCase();
+    const bare = name.replace(/^\w+:\/\/([^/]*).*/, '$1').replace(/^([^:]*|\[.*\]):\d+$/, '$1');
+    const longer = this.#byLabel.get(bare) ?? [];
+    const osd = name.replace(/^(?:ceph-)?osd[-_@ ]?(?=\d+$)/, 'osd.');
+    const spellings = [name, bare, withoutDomain(bare), ...(longer.length === 1 ? longer : []), osd];
+    return spellings.map((spelling) => this.#targets.get(spelling)).find((target) => target !== undefined);
+  }
+}
+
+/** The last label of a domain begins with a letter, unlike in `osd.5` and `192.0.2.1`. */
+function withoutDomain(name: string): string {
+  return name.replace(/\.(?:[\w-]+\.)*[a-z][\w-]*\.?$/, '');
+}
