@@ -17,8 +17,8 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     load: async () => (await import('./commands/init.ts')).initCommand(),
   },
   list: {
-    summary: 'list scenarios or algorithms',
-    examples: ['list', 'list algorithms'],
+    summary: 'list scenarios, algorithms or settings',
+    examples: ['list', 'list algorithms', 'list settings timeout'],
     load: async () => (await import('./commands/list.ts')).listCommand(),
   },
   run: {

@@ -1,5 +1,6 @@
 import type { ImportInput } from './cluster-import.ts';
 import type { ScenarioInput } from './scenario.ts';
+import type { SettingHints } from './setting-hints.ts';
 
 type ClusterInput = ScenarioInput['cluster'];
 
@@ -16,7 +17,7 @@ type ImportingScenario = Omit<ScenarioInput, 'cluster'> & {
 export type ScenarioDefinition = ScenarioInput | ImportingScenario;
 
 /**
- * Gives a scenario its types. The values are validated when it is loaded.
+ * Gives a scenario its types, with which editors complete and explain each setting. The values are validated when it is loaded.
  *
  * @example
  * ```ts
@@ -32,6 +33,6 @@ export type ScenarioDefinition = ScenarioInput | ImportingScenario;
  * });
  * ```
  */
-export function defineScenario(scenario: ScenarioDefinition): ScenarioDefinition {
+export function defineScenario(scenario: ScenarioDefinition | (ScenarioDefinition & SettingHints)): ScenarioDefinition {
   return scenario;
 }

@@ -28,7 +28,12 @@ const kinds = [
   strict({ kind: z.literal('ratchet'), ...direction }).describe(
     'must be no worse than the baseline on any seed; accepted improvements become the new limit',
   ),
-  strict({ kind: z.literal('budget'), max: z.number().optional(), min: z.number().optional(), ...direction })
+  strict({
+    kind: z.literal('budget'),
+    max: z.number().optional().describe('highest accepted value, in the figure’s unit'),
+    min: z.number().optional().describe('lowest accepted value, in the figure’s unit'),
+    ...direction,
+  })
     .refine(
       ({ max, min }) => max !== undefined || min !== undefined,
       'found neither max nor min; accepted: one of them, or both',

@@ -49,12 +49,12 @@ const placement = part<PlacementDefinition<unknown>>();
 const rebalancer = part<RebalancerDefinition<unknown>>();
 
 const cpu = strict({
-  cores: wholeFromOne.optional(),
+  cores: wholeFromOne.optional().describe('messages that a node works on at once'),
   speed: positive.optional().describe('1 is nominal; 0.5 takes twice as long'),
   costs: z
     .record(z.string(), serviceTimeSchema)
     .optional()
-    .describe('CPU time by kind of message, over the defaults of sim/experiment/cluster/machines.ts'),
+    .describe('processor time by kind of message, such as block.read; `default` is for other requests'),
   batched: cpuSpecSchema.shape.batched,
   coolingMs: cpuSpecSchema.shape.coolingMs,
   send: cpuSpecSchema.shape.send,
@@ -68,24 +68,27 @@ const accessTime = z.union(
 );
 
 const disk = strict({
-  capacity: byteSize.optional(),
+  capacity: byteSize.optional().describe('size of the disk'),
   used: byteSize.optional().describe('space used by data outside the simulation'),
-  seek: accessTime.optional(),
-  append: accessTime.optional().describe('in addition to the transfer; none by default'),
-  bandwidthPerS: byteSize.optional(),
-  sync: accessTime.optional(),
+  seek: accessTime.optional().describe('access time of a read, a cut and a removal'),
+  append: accessTime.optional().describe('access time of an append, beside its transfer; none by default'),
+  bandwidthPerS: byteSize.optional().describe('transfer rate, shared by all operations in progress'),
+  sync: accessTime.optional().describe('time of a sync, once the appends before it have reached the disk'),
   queueDepth: wholeFromOne.optional().describe('operations in progress at once'),
   serialWrites: diskSpecSchema.shape.serialWrites,
 });
 
-const machine = { cpu: cpu.optional(), disk: disk.optional() };
+const machine = {
+  cpu: cpu.optional().describe('each node’s processor'),
+  disk: disk.optional().describe('each node’s disk'),
+};
 
 const dataNodeOverride = strict({
   name: text.optional().describe('what its operators call it, such as osd.5; faults may use this name'),
-  weight: positive.optional(),
-  zone: text.optional(),
-  rack: text.optional(),
-  host: text.optional(),
+  weight: positive.optional().describe('its share of the data, relative to other nodes'),
+  zone: text.optional().describe('its zone, in place of the one that it gets in turn'),
+  rack: text.optional().describe('its rack within the zone'),
+  host: text.optional().describe('its machine; by default each node has its own'),
   ...machine,
 });
 
@@ -98,14 +101,14 @@ const latency: Record<'local' | 'rack' | 'zone' | 'cross-zone', Distribution> = 
 
 const network = strict({
   latency: strict({
-    local: distributionSchema.default(latency.local),
-    rack: distributionSchema.default(latency.rack),
-    zone: distributionSchema.default(latency.zone),
-    'cross-zone': distributionSchema.default(latency['cross-zone']),
+    local: distributionSchema.default(latency.local).describe('one way, within a machine'),
+    rack: distributionSchema.default(latency.rack).describe('one way, within a rack'),
+    zone: distributionSchema.default(latency.zone).describe('one way, between racks of a zone'),
+    'cross-zone': distributionSchema.default(latency['cross-zone']).describe('one way, between zones'),
   }).prefault({}),
   bandwidthPerS: byteSize.default(1.25e9).describe("of each host's link, in each direction; 10 Gbit/s by default"),
   rackUplinkPerS: byteSize.optional().describe("of each rack's uplink, in each direction; unlimited by default"),
-  lossRate: fraction.default(0),
+  lossRate: fraction.default(0).describe('share of messages that vanish, on every link but local ones'),
 });
 
 const settings = z.record(z.string(), z.unknown()).default({});
@@ -121,11 +124,12 @@ const client = strict({
   })
     .optional()
     .describe('repeats slow gets through another gateway'),
-  retryBudget: strict({ ratio: fraction.optional(), burst: notNegative.optional() })
+  retryBudget: strict({
+    ratio: fraction.optional().describe('retries earned per request; 0.1 by default'),
+    burst: notNegative.optional().describe('retries that may be saved up; 10 by default'),
+  })
     .optional()
-    .describe(
-      'retries per request, 0.1 by default, and how many may be saved up; settings.client.retryBudget has other kinds',
-    ),
+    .describe('limits retries; settings.client.retryBudget has other kinds'),
   reads: z
     .enum(['leader', 'any'], { error: 'accepted: leader or any' })
     .optional()
@@ -133,16 +137,25 @@ const client = strict({
 });
 
 const clusterSchema = strict({
-  zones: z.array(text).min(1).default(['a', 'b', 'c']),
-  racksPerZone: wholeFromOne.default(1),
+  zones: z
+    .array(text)
+    .min(1)
+    .default(['a', 'b', 'c'])
+    .describe('names of the zones, over which nodes are spread in turn'),
+  racksPerZone: wholeFromOne
+    .default(1)
+    .describe('racks in each zone, named r1, r2, …, over which its nodes are spread in turn'),
   data: strict({
     count: wholeFromOne.describe('initial data nodes: data-1, data-2, …, zone by zone'),
     standby: wholeFromZero.default(0).describe('further nodes, switched off until the operation add-nodes starts them'),
-    weight: positive.default(1),
+    weight: positive.default(1).describe('each node’s share of the data, relative to nodes with an override'),
     overrides: z.record(z.string(), dataNodeOverride).default({}).describe('settings of single nodes, by name'),
     ...machine,
   }),
-  gateways: strict({ count: wholeFromOne.default(2), ...machine }).prefault({}),
+  gateways: strict({
+    count: wholeFromOne.default(2).describe('gateways, each with a balancer of its own'),
+    ...machine,
+  }).prefault({}),
   metadata: strict({
     count: z
       .literal([1, 3, 5], { error: 'accepted: 1, 3 or 5' })
@@ -158,13 +171,16 @@ const clusterSchema = strict({
       error: 'accepted: 0 where there is one member, whose log is not replicated',
     })
     .prefault({}),
-  clients: strict({ count: wholeFromOne.default(3), ...machine }).prefault({}),
+  clients: strict({
+    count: wholeFromOne.default(3).describe('client processes, which share the traffic'),
+    ...machine,
+  }).prefault({}),
   hosts: strict(hostSpecSchema.shape).optional().describe('resources shared by the nodes of one host; none by default'),
   client: client.optional().describe('optional client features; settings.client has the rest'),
   network: network.prefault({}),
-  replication: wholeFromOne.default(3),
-  writeQuorum: wholeFromOne.default(2),
-  partitions: wholeFromOne.default(256).describe('a power of two'),
+  replication: wholeFromOne.default(3).describe('N: replicas of each partition'),
+  writeQuorum: wholeFromOne.default(2).describe('W: replicas on which a write is durable before it is acknowledged'),
+  partitions: wholeFromOne.default(256).describe('units of placement, a power of two'),
   balancer: balancer.prefault('power-of-two'),
   placement: placement.prefault('weighted-rendezvous'),
   layout: z
@@ -174,10 +190,13 @@ const clusterSchema = strict({
   rebalancer: rebalancer.prefault('placement-target'),
   settings: strict({ client: settings, gateway: settings, dataNode: settings, metadata: settings })
     .prefault({})
-    .describe('settings of the components, over their defaults: sim/store/<component>/config.ts'),
+    .describe('settings of the store’s components'),
 });
 
-const limits = strict({ max: z.number().optional(), min: z.number().optional() });
+const limits = strict({
+  max: z.number().optional().describe('highest accepted value, in the figure’s unit'),
+  min: z.number().optional().describe('lowest accepted value, in the figure’s unit'),
+});
 
 const expectation = strict({
   runState: z
@@ -193,7 +212,7 @@ const expectation = strict({
 }).describe('the expected outcome on every seed; any other fails the run');
 
 const prediction = strict({
-  figure: text,
+  figure: text.describe('the figure that the prediction is about'),
   best: z.array(text).min(1, 'accepted: at least one variant').optional().describe('variants ahead of all others'),
   worst: z.array(text).min(1, 'accepted: at least one variant').optional().describe('variants behind all others'),
 }).refine(
@@ -213,9 +232,11 @@ const variantSchema = strict({
 export const DEFAULT_SEEDS = 5;
 
 export const scenarioSchema = strict({
-  name: text.regex(/^[a-z0-9][a-z0-9-]*$/, 'accepted: lower-case letters, digits and hyphens'),
-  question: text,
-  hypothesis: text,
+  name: text
+    .regex(/^[a-z0-9][a-z0-9-]*$/, 'accepted: lower-case letters, digits and hyphens')
+    .describe('lower-case letters, digits and hyphens; it names the report’s folder'),
+  question: text.describe('what the report answers'),
+  hypothesis: text.describe('the answer that the author expects'),
   predictions: z
     .array(prediction)
     .optional()
@@ -223,11 +244,16 @@ export const scenarioSchema = strict({
   incident: strict({
     story: text.describe('what happened, in two sentences'),
     source: text.describe('who published it'),
-    url: z.url({ protocol: /^https?$/, error: 'accepted: an address that begins with https://' }).optional(),
+    url: z
+      .url({ protocol: /^https?$/, error: 'accepted: an address that begins with https://' })
+      .optional()
+      .describe('where it was published'),
   })
     .optional()
     .describe('the incident that the scenario replays'),
-  duration: duration.refine((value) => value > 0, 'accepted: more than 0'),
+  duration: duration
+    .refine((value) => value > 0, 'accepted: more than 0')
+    .describe('virtual time in which traffic and faults are played'),
   warmup: duration.default(0).describe('initial time that is excluded from all figures'),
   cluster: clusterSchema,
   traffic: trafficSchema,
@@ -256,7 +282,7 @@ export const scenarioSchema = strict({
     .describe(
       'the figures that answer the question, the most important first; a variant for which one of them has no end wins nothing',
     ),
-  slo: z.record(z.string(), limits).default({}).describe('by figure'),
+  slo: z.record(z.string(), limits).default({}).describe('objectives, by figure'),
   fill: z
     .enum(['clients', 'bulk', 'fastest'])
     .optional()
@@ -269,7 +295,10 @@ export const scenarioSchema = strict({
     .max(4_000)
     .optional()
     .describe('approximate number of requests traced across nodes, to explain the slowest; tracing costs time'),
-  hotspot: strict({ factor: positive.default(2), for: duration.default(1_000) }).prefault({}),
+  hotspot: strict({
+    factor: positive.default(2).describe('multiple of its fair share beyond which a node, partition or key is hot'),
+    for: duration.default(1_000).describe('how long it must be hot to count as a hotspot'),
+  }).prefault({}),
   convergeWithin: duration
     .default(30_000)
     .describe(

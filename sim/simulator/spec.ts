@@ -87,7 +87,7 @@ export const cpuSpecSchema = z.strictObject({
   stalls: z
     .strictObject({
       everyMs: z.number().min(1).describe('mean time between stalls'),
-      length: distributionSchema,
+      length: distributionSchema.describe('time of one stall'),
       whileBusy: z
         .boolean()
         .optional()

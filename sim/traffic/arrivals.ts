@@ -31,12 +31,15 @@ const constantSchema = strict({ kind: z.literal('constant') });
  */
 const mmppSchema = strict({
   kind: z.literal('mmpp'),
-  /** The rate in a burst, as a multiple of the rate between bursts. */
-  factor: numberField('a number from 1', (value) => value >= 1).default(10),
-  /** Share of the time that is burst. */
-  share: numberField('a number between 0 and 1', (value) => value > 0 && value < 1).default(0.1),
-  /** Mean length of a burst at the traffic's base rate; at twice that rate bursts are half as long. */
-  burst: positiveDuration.default(1000),
+  factor: numberField('a number from 1', (value) => value >= 1)
+    .default(10)
+    .describe('the rate in a burst, as a multiple of the rate between bursts'),
+  share: numberField('a number between 0 and 1', (value) => value > 0 && value < 1)
+    .default(0.1)
+    .describe('share of the time that is burst'),
+  burst: positiveDuration
+    .default(1000)
+    .describe("mean length of a burst at the traffic's base rate; at twice that rate bursts are half as long"),
 });
 
 /**
@@ -46,11 +49,11 @@ const mmppSchema = strict({
  */
 const onOffSchema = strict({
   kind: z.literal('on-off'),
-  /** Mean lengths at the traffic's base rate. */
-  on: positiveDuration.default(1000),
-  off: positiveDuration.default(1000),
-  /** Tail exponent: the nearer to 1, the longer the longest; below 2 the variance is infinite. */
-  shape: numberField('a number above 1', (value) => value > 1).default(1.5),
+  on: positiveDuration.default(1000).describe('mean length of a period with requests, at the base rate'),
+  off: positiveDuration.default(1000).describe('mean length of a pause, at the base rate'),
+  shape: numberField('a number above 1', (value) => value > 1)
+    .default(1.5)
+    .describe('tail exponent: the nearer to 1, the longer the longest; below 2 the variance is infinite'),
 });
 
 /** When requests arrive. Built with the traffic's mean rate per ms, for lengths that are stated in ms. */

@@ -8,9 +8,10 @@ import { duration } from '../input/units.ts';
  */
 export const closedLoopSchema = strict({
   kind: z.literal('closed-loop'),
-  users: wholeFromOne,
-  /** Mean of exponential draws. */
-  thinkTime: duration.refine((value) => value >= 1, 'accepted: 1 ms or more'),
+  users: wholeFromOne.describe('users, each of whom waits for an answer before the next request'),
+  thinkTime: duration
+    .refine((value) => value >= 1, 'accepted: 1 ms or more')
+    .describe('mean pause between an answer and the next request, drawn exponentially'),
 });
 
 export type ClosedLoop = z.output<typeof closedLoopSchema>;

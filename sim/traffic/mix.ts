@@ -9,7 +9,13 @@ const weight = notNegative.optional();
 const someWeight = (mix: Weights) => shapeNames.some((name) => (mix[name] ?? 0) > 0);
 const noWeight = { message: 'all weights are 0; accepted: at least one above 0' };
 
-const operationWeights = { get: weight, put: weight, head: weight, delete: weight, list: weight };
+const operationWeights = {
+  get: weight.describe('a read of a whole object'),
+  put: weight.describe('a write of a whole object'),
+  head: weight.describe('a read of an object’s size and version'),
+  delete: weight.describe('a delete of a key'),
+  list: weight.describe('one page of a listing'),
+};
 
 /** Relative frequency of each operation; 0 if not named. */
 export const mixSchema = strict(operationWeights).refine(someWeight, noWeight);
@@ -19,10 +25,10 @@ export const shapedMixSchema = strict({
   ...operationWeights,
   copy: weight.describe('a copy of a random key to another'),
   getRange: weight.describe('a get of some of the bytes'),
-  putIfAbsent: weight,
+  putIfAbsent: weight.describe('a put that succeeds only if the key does not exist'),
   putIfMatch: weight.describe('a put over the version that the client knows'),
   deleteIfMatch: weight.describe('a delete of the version that the client knows'),
-  copyIfAbsent: weight,
+  copyIfAbsent: weight.describe('a copy that succeeds only if its target does not exist'),
   listFolders: weight.describe('a list with a delimiter, page after page to its end'),
   listNext: weight.describe('a list of the next 1 to 100 keys'),
   readModifyWrite: weight.describe('a get, and when it is answered a put of the same key'),

@@ -38,7 +38,10 @@ interface PhaseContext {
 }
 
 /** The new rate: a multiple of the base rate, or per second. */
-const level = { rateFactor: notNegative.optional(), rate: notNegative.optional() };
+const level = {
+  rateFactor: notNegative.optional().describe('the new rate, as a multiple of the base rate'),
+  rate: notNegative.optional().describe('the new rate in requests per second, in place of rateFactor'),
+};
 
 type Level = z.output<z.ZodObject<typeof level>>;
 
@@ -47,22 +50,26 @@ const oneLevel = { path: ['rateFactor'], message: 'accepted: exactly one of rate
 
 /** One key that gets a share of the requests; by default one from the middle of the ranks, which was rarely read before. */
 const hotKey = strict({
-  share: fraction,
-  rank: wholeFromOne.optional(),
-  /** After this time another key becomes the hot one. */
-  moveEvery: positiveDuration.optional(),
+  share: fraction.describe('share of all requests that the hot key gets'),
+  rank: wholeFromOne.optional().describe('the hot key’s rank in popularity, from 1; by default one from the middle'),
+  moveEvery: positiveDuration.optional().describe('after this time another key becomes the hot one'),
 });
 
 /** The rate changes at once, temporarily or permanently. */
 const stepSchema = strict({
   kind: z.literal('step'),
-  at: duration,
-  duration: duration.optional(),
+  at: duration.describe('start of the phase'),
+  duration: duration.optional().describe('length of the phase; by default to the end'),
   ...level,
 }).refine(hasOneLevel, oneLevel);
 
 /** The rate changes linearly to a new level, and stays there. */
-const rampSchema = strict({ kind: z.literal('ramp'), at: duration, duration, ...level }).refine(hasOneLevel, oneLevel);
+const rampSchema = strict({
+  kind: z.literal('ramp'),
+  at: duration.describe('start of the phase'),
+  duration: duration.describe('time to reach the new rate, which then stays'),
+  ...level,
+}).refine(hasOneLevel, oneLevel);
 
 /**
  * Many clients want one object: the rate rises, and a share of all requests is for one key. `rise` and
@@ -70,10 +77,10 @@ const rampSchema = strict({ kind: z.literal('ramp'), at: duration, duration, ...
  */
 const flashCrowdSchema = strict({
   kind: z.literal('flash-crowd'),
-  at: duration,
-  duration,
-  rise: duration.optional(),
-  fall: duration.optional(),
+  at: duration.describe('start of the phase'),
+  duration: duration.describe('length of the phase, with rise and fall'),
+  rise: duration.optional().describe('time in which the rate rises; at once by default'),
+  fall: duration.optional().describe('time in which the rate falls again; at once by default'),
   hotKey: hotKey.optional(),
   ...level,
 })
@@ -86,20 +93,21 @@ const flashCrowdSchema = strict({
 /** One key gets a share of the requests, temporarily or permanently; the rate stays. */
 const hotKeySchema = strict({
   kind: z.literal('hot-key'),
-  at: duration,
-  duration: duration.optional(),
+  at: duration.describe('start of the phase'),
+  duration: duration.optional().describe('length of the phase; by default to the end'),
   ...hotKey.shape,
 });
 
 /** Day and night: the rate follows a cosine around the base rate, which stays the mean of each whole period. */
 const diurnalSchema = strict({
   kind: z.literal('diurnal'),
-  /** From one peak to the next: scale a day down to what a run can last. */
-  period: positiveDuration,
-  /** When the first peak is; by default in the middle of the period, so that the traffic begins at night. */
-  peak: duration.optional(),
-  /** Amplitude, relative to the mean: at 0.5 the peak has three times the rate of the night. */
-  swing: fraction.default(0.5),
+  period: positiveDuration.describe('from one peak to the next: scale a day down to what a run can last'),
+  peak: duration
+    .optional()
+    .describe('when the first peak is; by default in the middle of the period, so that the traffic begins at night'),
+  swing: fraction
+    .default(0.5)
+    .describe('amplitude, relative to the mean: at 0.5 the peak has three times the rate of the night'),
 });
 
 /** Linear pieces by which a day's cosine is approximated. */
@@ -112,9 +120,9 @@ const MAX_DAYS = 100;
  */
 const thunderingHerdSchema = strict({
   kind: z.literal('thundering-herd'),
-  at: duration,
-  duration,
-  within: positiveDuration.default(1_000),
+  at: duration.describe('start of the phase'),
+  duration: duration.describe('time for which requests are held back'),
+  within: positiveDuration.default(1_000).describe('time in which all requests that were held back arrive'),
 });
 
 /** How the traffic changes over time. */

@@ -18,7 +18,10 @@ export interface Popularity {
 }
 
 /** The key of rank r (from 1) gets requests in proportion to r^-exponent; 0 is uniform, web and cache traffic is near 1. */
-const zipfSchema = strict({ kind: z.literal('zipf'), exponent: notNegative });
+const zipfSchema = strict({
+  kind: z.literal('zipf'),
+  exponent: notNegative.describe('skew: the key of rank r is read in proportion to 1 / r^exponent'),
+});
 
 /** All keys are equally popular. */
 const uniformSchema = strict({ kind: z.literal('uniform') });
@@ -26,14 +29,17 @@ const uniformSchema = strict({ kind: z.literal('uniform') });
 /** A few keys get most requests, evenly; the others get the rest, evenly. The defaults are those of YCSB's `hotspot`. */
 const hotSetSchema = strict({
   kind: z.literal('hot-set'),
-  /** Share of the keys that are hot; at least one is. */
-  keys: numberField('a number above 0, at most 1', (value) => value > 0 && value <= 1).default(0.2),
-  /** Share of the requests that are for them. */
-  share: fraction.default(0.8),
+  keys: numberField('a number above 0, at most 1', (value) => value > 0 && value <= 1)
+    .default(0.2)
+    .describe('share of the keys that are hot; at least one is'),
+  share: fraction.default(0.8).describe('share of the requests that are for hot keys'),
 });
 
 /** The newest key is the hottest, then the one before it, and so on by Zipf, as in YCSB's `latest`: news, time lines. Needs inserts in the mix. */
-const latestSchema = strict({ kind: z.literal('latest'), exponent: notNegative.default(0.99) });
+const latestSchema = strict({
+  kind: z.literal('latest'),
+  exponent: notNegative.default(0.99).describe('skew: the key of rank r is read in proportion to 1 / r^exponent'),
+});
 
 /** Every key in turn, over and over, as a backup or an index run reads them: the worst case for a cache. */
 const scanSchema = strict({ kind: z.literal('scan') });
@@ -42,7 +48,10 @@ const scanSchema = strict({ kind: z.literal('scan') });
  * YCSB's `zipfian`: Zipf over ten thousand million items, which are hashed onto the keys. So the hottest key gets
  * 3.8 % of the requests at 0.99, whatever the number of keys; plain `zipf` gives the hottest of 1,000 keys 13 %.
  */
-const scrambledZipfSchema = strict({ kind: z.literal('scrambled-zipf'), exponent: notNegative.default(0.99) });
+const scrambledZipfSchema = strict({
+  kind: z.literal('scrambled-zipf'),
+  exponent: notNegative.default(0.99).describe('skew: the key of rank r is read in proportion to 1 / r^exponent'),
+});
 
 /** YCSB's number of items, however many records there are (`ScrambledZipfianGenerator.ITEM_COUNT`). */
 const YCSB_ITEMS = 10_000_000_000;

@@ -21,70 +21,82 @@ const keyCount = numberField(
 
 /** Fields of every kind of traffic. */
 const common = {
-  /** The traffic ends here; by default with the scenario, the trace or the profile. */
-  duration: duration.optional(),
-  /** Number of client sessions, over which requests are spread evenly if the trace names no clients. */
-  clients: wholeFromOne.default(1000),
-  /** The most read key gets this many times its gets, on top of all other requests. */
-  hottestKeyFactor: wholeFromOne.optional(),
-  /** Unanswered requests are sent again when the store answers again, all within this time: a thundering herd after each recovery. */
-  herd: positiveDuration.optional(),
+  duration: duration
+    .optional()
+    .describe('the traffic ends here; by default with the scenario, the trace or the profile'),
+  clients: wholeFromOne
+    .default(1000)
+    .describe('number of client sessions, over which requests are spread evenly if the trace names no clients'),
+  hottestKeyFactor: wholeFromOne
+    .optional()
+    .describe('the most read key gets this many times its gets, on top of all other requests'),
+  herd: positiveDuration
+    .optional()
+    .describe('a thundering herd: after each outage, unanswered requests are sent again within this time'),
 };
 
 /** Traffic drawn from distributions. */
 export const generatedSchema = strict({
-  /** Requests per second. */
-  rate: positive,
-  arrivals: arrivalKinds.schema.default({ kind: 'poisson' }),
+  rate: positive.describe('requests per second'),
+  arrivals: arrivalKinds.schema.default({ kind: 'poisson' }).describe('how requests are spaced in time'),
   keys: strict({
-    count: keyCount,
-    popularity: popularityKinds.schema.default({ kind: 'zipf', exponent: 0.99 }),
-    prefix: z.string().default('object/'),
-    /** After this time each key hands its popularity to the next: a working set that drifts through all keys. */
-    drift: positiveDuration.optional(),
+    count: keyCount.describe('number of objects'),
+    popularity: popularityKinds.schema
+      .default({ kind: 'zipf', exponent: 0.99 })
+      .describe('how requests are spread over the keys'),
+    prefix: z.string().default('object/').describe('start of each key’s name'),
+    drift: positiveDuration
+      .optional()
+      .describe(
+        'after this time each key hands its popularity to the next: a working set that drifts through all keys',
+      ),
   }).refine(({ popularity, drift }) => drift === undefined || popularity.kind !== 'latest', {
     path: ['drift'],
     message: 'latest keys drift by themselves; accepted: no drift',
   }),
-  sizes: sizeKinds.schema.default({ kind: 'fixed', bytes: 64 * 1024 }),
-  mix: shapedMixSchema.default({ get: 1 }),
-  phases: z.array(phaseKinds.schema).default([]),
+  sizes: sizeKinds.schema.default({ kind: 'fixed', bytes: 64 * 1024 }).describe('sizes of the objects'),
+  mix: shapedMixSchema.default({ get: 1 }).describe('relative weights of the operations'),
+  phases: z.array(phaseKinds.schema).default([]).describe('changes of the load over time'),
   ...common,
 });
 
 /** A recorded trace, replayed. */
 export const traceSchema = strict({
-  /** The file, plain or gzip: relative to the scenario, or to where evenkeel is started. */
-  trace: text,
-  /** Name or path of a profile that is played if the file does not exist: many traces may not be redistributed. */
-  elseProfile: text.optional(),
-  /** Name of its format, or the path of a custom one, which the loader replaces by the format; by default recognised by its content. */
+  trace: text.describe('the file, plain or gzip: relative to the scenario, or to where evenkeel is started'),
+  elseProfile: text.optional().describe('name or path of a profile that is played if the file does not exist'),
   format: z
     .union(
       [text, z.custom<TraceFormat>((value) => isObject(value) && 'parser' in value)],
       accepted('a name, or the path of a file'),
     )
-    .optional(),
-  /** Start of the replayed part. */
-  from: traceMoment.optional(),
-  /** End of the replayed part. */
-  until: traceMoment.optional(),
-  /** 60 plays an hour in a minute. */
-  timeScale: positive.default(1),
-  /** Target in requests per second, instead of a time scale. Without `from` the busiest part is replayed; a trace that is too short is repeated. */
-  rate: positive.optional(),
-  /** Share of the requests that is replayed, picked at random. */
-  sample: numberField('a number above 0, at most 1', (value) => value > 0 && value <= 1).default(1),
-  /** How many times the trace is played, end to end. */
-  loops: wholeFromOne.default(1),
-  /** Number of malformed lines that are skipped and counted before the file is refused. */
-  maxBadLines: z.number().int().min(0).default(0),
-  /** Unit of times that do not count from 1970; by default the format's. */
-  timeUnit: timeUnit.optional(),
-  /** Size of objects without a recorded size; by default the format's. */
-  unknownSize: byteSize.optional(),
-  /** Upper limit of object sizes; larger ones are reduced to it: the store keeps each object in one piece. */
-  largest: byteSize.refine((value) => value > 0, 'accepted: more than 0 bytes').optional(),
+    .optional()
+    .describe('name of the log’s format, or the path of a custom one; by default recognised by content'),
+  from: traceMoment
+    .optional()
+    .describe('start of the replayed part: a time after the first request, or of the log’s clock, such as 14:05'),
+  until: traceMoment.optional().describe('end of the replayed part, written like `from`'),
+  timeScale: positive.default(1).describe('speed of the replay: 60 plays an hour in a minute'),
+  rate: positive
+    .optional()
+    .describe(
+      'requests per second, in place of timeScale; without `from` the busiest part is played, repeated if short',
+    ),
+  sample: numberField('a number above 0, at most 1', (value) => value > 0 && value <= 1)
+    .default(1)
+    .describe('share of the requests that is replayed, picked at random'),
+  loops: wholeFromOne.default(1).describe('how many times the trace is played, end to end'),
+  maxBadLines: z
+    .number()
+    .int()
+    .min(0)
+    .default(0)
+    .describe('number of malformed lines that are skipped and counted before the file is refused'),
+  timeUnit: timeUnit.optional().describe("unit of times that do not count from 1970; by default the format's"),
+  unknownSize: byteSize.optional().describe("size of objects without a recorded size; by default the format's"),
+  largest: byteSize
+    .refine((value) => value > 0, 'accepted: more than 0 bytes')
+    .optional()
+    .describe('larger objects are reduced to this size'),
   ...common,
 });
 
@@ -93,12 +105,11 @@ export const traceFields: readonly string[] = Object.keys(traceSchema.shape);
 
 /** Traffic drawn from a profile, which was fitted to a recorded trace. */
 export const profileTrafficSchema = strict({
-  /** Name of a file in scenarios/profiles without `.json`, or a path to a profile, relative to the project's root. */
-  profile: text,
-  /** Mean requests per second; by default the trace's times `timeScale`. */
-  rate: positive.optional(),
-  /** 60 plays an hour in a minute. */
-  timeScale: positive.default(1),
+  profile: text.describe(
+    "name of a file in scenarios/profiles without `.json`, or a path to a profile, relative to the project's root",
+  ),
+  rate: positive.optional().describe("mean requests per second; by default the trace's times `timeScale`"),
+  timeScale: positive.default(1).describe('speed of the replay: 60 plays an hour in a minute'),
   ...common,
 });
 

@@ -16,40 +16,36 @@ export interface SizeModel {
 }
 
 /** Every object has the same size. */
-const fixedSchema = strict({ kind: z.literal('fixed'), bytes: byteSize });
+const fixedSchema = strict({ kind: z.literal('fixed'), bytes: byteSize.describe('size of every object') });
 
 const minWithinMax = { path: ['minBytes'], message: 'is above maxBytes; accepted: at most maxBytes' };
 
 /** Sizes whose logarithm is normal, as those of files and web objects are (Downey, "The structural cause of file size distributions", 2001). */
 const lognormalSchema = strict({
   kind: z.literal('lognormal'),
-  medianBytes: byteSize,
-  /** Standard deviation of the natural logarithm: 0 is fixed, 1 spans about ×7 either way in 95 %. */
-  sigma: notNegative,
-  minBytes: byteSize.optional(),
-  maxBytes: byteSize.optional(),
+  medianBytes: byteSize.describe('median size'),
+  sigma: notNegative.describe(
+    'standard deviation of the natural logarithm: 0 is fixed, 1 spans about ×7 either way in 95 %',
+  ),
+  minBytes: byteSize.optional().describe('smallest size'),
+  maxBytes: byteSize.optional().describe('larger sizes are cut to it'),
 }).refine((spec) => (spec.minBytes ?? 0) <= (spec.maxBytes ?? Infinity), minWithinMax);
 
 /** A heavy tail: few objects hold most bytes (Crovella & Bestavros, "Self-similarity in World Wide Web traffic", 1997, found a shape of 1.1). */
 const paretoSchema = strict({
   kind: z.literal('pareto'),
-  minBytes: byteSize,
-  /** Tail exponent: at twice the size there are 2^shape times fewer objects. At 1 or below the mean depends on maxBytes. */
-  shape: positive,
-  /** Larger sizes are cut to it. */
-  maxBytes: byteSize,
+  minBytes: byteSize.describe('smallest size'),
+  shape: positive.describe('tail exponent: at twice the size there are 2^shape times fewer objects'),
+  maxBytes: byteSize.describe('larger sizes are cut to it'),
 }).refine((spec) => spec.minBytes <= spec.maxBytes, minWithinMax);
 
 /** Two classes of objects: thumbnails and films, records and backups. */
 const bimodalSchema = strict({
   kind: z.literal('bimodal'),
-  /** Medians of the two classes. */
-  smallBytes: byteSize,
-  largeBytes: byteSize,
-  /** Share of the objects that are large. */
-  largeShare: fraction,
-  /** Spread of each class around its median, as in `lognormal`. */
-  sigma: notNegative.default(0),
+  smallBytes: byteSize.describe('median size of the small objects'),
+  largeBytes: byteSize.describe('median size of the large objects'),
+  largeShare: fraction.describe('share of the objects that are large'),
+  sigma: notNegative.default(0).describe('spread of each class around its median, as in `lognormal`'),
 });
 
 function lognormal(spec: z.output<typeof lognormalSchema>): SizeModel {
@@ -97,9 +93,11 @@ const STRONGEST = (CLASSES - 1) / CLASSES;
 /** Hot objects are smaller, or larger, than average; the distribution over all objects stays the same. */
 const correlatedSchema = strict({
   kind: z.literal('correlated'),
-  /** Spearman's rank correlation of size and popularity: below 0 hot objects are small, as on the web. */
-  correlation: numberField(`a number from -${STRONGEST} to ${STRONGEST}`, (value) => Math.abs(value) <= STRONGEST),
-  sizes: variableKinds.schema,
+  correlation: numberField(
+    `a number from -${STRONGEST} to ${STRONGEST}`,
+    (value) => Math.abs(value) <= STRONGEST,
+  ).describe("Spearman's rank correlation of size and popularity: below 0 hot objects are small, as on the web"),
+  sizes: variableKinds.schema.describe('the distribution of sizes'),
 });
 
 /**

@@ -4,16 +4,23 @@ import { ruledTable } from '../../../reports/export/terminal.ts';
 import { importToList } from '../../experiment/import-module.ts';
 import { findScenario, placeOf, scenarioFolders, scenarioNames } from '../../experiment/scenario-file/find.ts';
 import { readScenario, unlessOtherModule } from '../../experiment/scenario-file/read.ts';
-import { isUserError } from '../../experiment/user-error.ts';
+import { isUserError, UserError } from '../../experiment/user-error.ts';
 
 export function listCommand(): Command {
   return new Command('list')
-    .description('list scenarios or algorithms')
-    .addArgument(new Argument('[what]', 'what to list').choices(['scenarios', 'algorithms']).default('scenarios'))
+    .description('list scenarios, algorithms or settings')
+    .addArgument(
+      new Argument('[what]', 'what to list').choices(['scenarios', 'algorithms', 'settings']).default('scenarios'),
+    )
+    .argument('[words...]', 'only the settings with these words in their path or meaning')
     .option('--names', 'print only the names of the scenario files, without loading them')
-    .action(async (what: string, { names }: { readonly names?: true }) => {
+    .action(async (what: string, words: readonly string[], { names }: { readonly names?: true }) => {
       const root = process.cwd();
-      if (what === 'algorithms')
+      if (what === 'settings')
+        process.stdout.write((await import('../output/settings.ts')).settingsList(words, process.stdout.columns));
+      else if (words.length > 0)
+        throw new UserError(`list ${what}: found '${words.join(' ')}'; accepted: words after list settings`);
+      else if (what === 'algorithms')
         process.stdout.write((await import('../output/catalogue.ts')).catalogue(process.stdout.columns));
       else process.stdout.write(names ? `${(await scenarioNames(root)).join('\n')}\n` : await listScenarios(root));
     });

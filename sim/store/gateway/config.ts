@@ -71,7 +71,14 @@ export const gatewayConfigSchema = z.strictObject({
   retryBudget: retryBudgetSchema(0.2).describe('limits retries to data nodes'),
   // No pause by default: the retry goes to another replica, which has not failed.
   retryBackoff: z
-    .strictObject({ baseMs: z.number().min(0).default(0), maxMs: z.number().positive().default(100) })
+    .strictObject({
+      baseMs: z
+        .number()
+        .min(0)
+        .default(0)
+        .describe('longest pause before the first retry; the limit grows with each further one'),
+      maxMs: z.number().positive().default(100).describe('longest pause before any retry'),
+    })
     .prefault({})
     .describe(
       'maximum pause before a read’s first retry (0: none), and the cap for later ones; doubles each time, with full jitter',

@@ -7,7 +7,11 @@ import { fraction, notNegative, positive, wholeFromOne, wholeFromZero } from '..
 import { byteSize, byteSizeText, duration, durationText } from '../../input/units.ts';
 import type { FaultKind } from '../../simulator/faults/fault.ts';
 import { targetSchema } from '../../simulator/faults/targets.ts';
-import { distributionSchema } from '../../simulator/spec.ts';
+import { distributionSchema, serviceTimeSchema } from '../../simulator/spec.ts';
+import { clientConfigSchema } from '../../store/client/config.ts';
+import { dataNodeConfigSchema } from '../../store/datanode/config.ts';
+import { gatewayConfigSchema } from '../../store/gateway/config.ts';
+import { metadataConfigSchema } from '../../store/metadata/config.ts';
 import { closedLoopSchema } from '../../traffic/closed-loop.ts';
 import { generatedSchema, profileTrafficSchema, traceSchema } from '../../traffic/schema.ts';
 import { workloads } from '../../traffic/workloads.ts';
@@ -27,34 +31,47 @@ export function scenarioJsonSchema(): z.core.JSONSchema.JSONSchema {
   const { cluster, variants, checks } = scenarioSchema.shape;
   const { data } = cluster.shape;
   const { arrivals, keys, sizes, mix, phases } = generatedSchema.shape;
-  const balancer = algorithmOf(balancers);
-  const placement = algorithmOf(placements);
-  const rebalancer = algorithmOf(rebalancers);
+  const balancer = algorithmOf(balancers).describe('picks the replica for a read');
+  const placement = algorithmOf(placements).describe('maps partitions to nodes');
+  const rebalancer = algorithmOf(rebalancers).describe('decides which partitions move');
   const algorithms = z.object({ balancer, placement, rebalancer }).partial().shape;
   const kinds = faultRegistry(() => undefined).kinds();
   const fault = z.union([...kinds.map(faultOf), failureLogSchema]);
   const load = z.union([
-    generatedSchema,
-    generatedSchema.omit({ rate: true, herd: true }).extend({ arrivals: closedLoopSchema }),
-    generatedSchema.partial({ rate: true }).extend({
-      workload: z.enum(Object.keys(workloads)),
-      keys: z.strictObject(keys.shape).partial().optional(),
-    }),
-    traceSchema.extend({ format: z.string().optional().describe('a name, or the path of a custom format') }),
-    profileTrafficSchema,
+    ...[
+      generatedSchema,
+      generatedSchema.omit({ rate: true, herd: true }).extend({ arrivals: closedLoopSchema }),
+      generatedSchema.partial({ rate: true }).extend({
+        workload: z.enum(Object.keys(workloads)).describe('a published workload; fields beside it override its own'),
+        keys: z.strictObject(keys.shape).partial().optional(),
+      }),
+    ].map((form) => form.meta({ title: 'generated' })),
+    traceSchema
+      .extend({
+        format: z
+          .string()
+          .optional()
+          .meta({ ...traceSchema.shape.format.meta() }),
+      })
+      .meta({ title: 'trace' }),
+    profileTrafficSchema.meta({ title: 'profile' }),
   ]);
+  const loads = z.record(z.string(), load).describe('several loads at once, by name, each with the fields of traffic');
   const scenario = scenarioSchema.extend({
     $schema: z.string().optional(),
     cluster: cluster.extend({
-      ...algorithms,
+      balancer: balancer.meta({ default: cluster.shape.balancer.def.defaultValue }).optional(),
+      placement: placement.meta({ default: cluster.shape.placement.def.defaultValue }).optional(),
+      rebalancer: rebalancer.meta({ default: cluster.shape.rebalancer.def.defaultValue }).optional(),
+      settings: storeSettings.optional(),
       import: z.union([importSchema.shape.file, importSchema]).optional(),
       data: data.partial({ count: true }).optional().describe('needs a count, unless the cluster is imported'),
     }),
-    traffic: z.union([load, z.strictObject({ loads: z.record(z.string(), load) })]),
+    traffic: z.union([load, z.strictObject({ loads })]),
     figures: z.array(customPart).optional().describe('custom figures'),
     checks: checks
       .unwrap()
-      .extend({ custom: z.array(customPart).optional() })
+      .extend({ custom: z.array(customPart).optional().describe('custom checks') })
       .optional(),
     faults: z.array(fault).optional(),
     variants: z.record(z.string(), variants.valueType.extend(algorithms)),
@@ -62,14 +79,47 @@ export function scenarioJsonSchema(): z.core.JSONSchema.JSONSchema {
   const metadata = new Keywords({
     ...{ balancer, placement, rebalancer, fault, target: targetSchema, customPart, duration, byteSize },
     ...{ load, arrivals, popularity: keys.shape.popularity, sizes, mix, phases },
-    ...{ cpu: data.shape.cpu, disk: data.shape.disk, distribution: distributionSchema },
+    ...{ cpu: data.shape.cpu, disk: data.shape.disk, distribution: distributionSchema, serviceTime: serviceTimeSchema },
   });
   // Draft 7 is the newest that all editors know.
-  return { title: 'evenkeel scenario', ...z.toJSONSchema(scenario, { io: 'input', target: 'draft-7', metadata }) };
+  const schema = z.toJSONSchema(scenario, {
+    io: 'input',
+    target: 'draft-7',
+    metadata,
+    // Zod leaves out the default of a field that it converts, such as a time. Here a converted value is valid input.
+    override: ({ zodSchema, jsonSchema }) => {
+      if (zodSchema instanceof z.ZodDefault) jsonSchema.default ??= zodSchema.def.defaultValue;
+    },
+  });
+  return { title: 'evenkeel scenario', ...schema };
 }
 
 const modulePath = z.string().regex(MODULE_PATH).describe('the path of a custom file, relative to the scenario');
 const customPart = z.union([modulePath, z.strictObject({ name: modulePath, options: z.looseObject({}).optional() })]);
+
+const { middleware } = gatewayConfigSchema.shape;
+const layers = z
+  .array(z.union([z.string(), customPart]))
+  .meta({ ...middleware.meta(), default: middleware.def.defaultValue });
+
+/** Without the settings that follow from other fields of the cluster. */
+const storeSettings = z
+  .strictObject({
+    client: without(clientConfigSchema, 'metadata', 'gateways'),
+    gateway: without(gatewayConfigSchema, 'metadata', 'zone', 'gateways', 'balancer', 'writeQuorum').extend({
+      middleware: layers.optional(),
+    }),
+    dataNode: without(dataNodeConfigSchema, 'metadata', 'zone', 'rack', 'host', 'weight'),
+    metadata: without(
+      metadataConfigSchema,
+      ...['members', 'partitions', 'replication', 'writeQuorum', 'placement', 'rebalancer', 'expectedNodes', 'zones'],
+    ),
+  })
+  .partial();
+
+function without({ shape }: z.ZodObject, ...fields: readonly string[]) {
+  return z.strictObject(Object.fromEntries(Object.entries(shape).filter(([field]) => !fields.includes(field))));
+}
 
 function algorithmOf(registry: ReadonlyMap<string, AlgorithmInfo & { readonly options: z.ZodType }>) {
   const shipped = [...registry.values()];

@@ -6,9 +6,9 @@ import { z } from 'zod';
 import { isDefinition } from '../../algorithms/algorithm.ts';
 import { ROOT, smallScenario } from '../../testdata/trials.ts';
 import { loadScenario } from '../load.ts';
-import { scenarioFiles } from './find.ts';
+import { scenarioFiles } from '../scenario-file/find.ts';
+import { readScenario } from '../scenario-file/read.ts';
 import { scenarioJsonSchema } from './json-schema.ts';
-import { readScenario } from './read.ts';
 
 const schema = scenarioJsonSchema();
 const validator = z.fromJSONSchema(schema);
@@ -61,6 +61,7 @@ describe('the JSON Schema of scenarios', () => {
     ['MiB', 'megs', { traffic: { loads: { web: { trace: 'access.log', largest: '4 MiB' } } } }],
     ['timeScale', 'speed', { traffic: { profile: 'mine.json', timeScale: 2 } }],
     ['slow.ts', 'slow', { figures: ['slow.ts'], checks: { custom: [{ name: './fast.js', options: { ms: 1 } }] } }],
+    ['overdueMs', 'overdue', { cluster: { data: { count: 3 }, settings: { gateway: { overdueMs: 5 } } } }],
     ['two', '2', chosen('power-of-two')],
     ['mine.mjs', 'mine', chosen('mine.mjs')],
     ['"d"', '"e"', chosen({ name: 'power-of-d', options: { d: 3 } })],

@@ -1,0 +1,18 @@
+import { wrapWords } from '../../../reports/export/terminal.ts';
+import { allSettings, findSettings, type Setting } from '../../experiment/reference/settings.ts';
+import { didYouMean } from '../../names.ts';
+
+/** @param width - Columns of a line. */
+export function settingsList(words: readonly string[], width = 100): string {
+  const found = findSettings(words);
+  if (found.length > 0) return found.map((setting) => entry(setting, width)).join('');
+  const names = allSettings().flatMap(({ path }) => path.split('.'));
+  return `No setting matches '${words.join(' ')}'${didYouMean(words[0] ?? '', names) || '.'}\n`;
+}
+
+function entry({ path, of, unit, byDefault, meaning }: Setting, width: number): string {
+  const fallback = byDefault === '' || byDefault === 'required' ? byDefault : `default ${byDefault}`;
+  const facts = [of && `for ${of}`, unit, fallback].filter(Boolean).join('; ');
+  const wrapped = (text: string) => wrapWords(text.split(' '), width - 4, '    ');
+  return `${wrapped(facts === '' ? path : `${path} (${facts})`)}\n    ${wrapped(meaning)}\n`;
+}

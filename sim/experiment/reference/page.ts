@@ -1,0 +1,48 @@
+import { allSettings, type Setting } from './settings.ts';
+
+const INTRODUCTION = `# Settings
+
+<!-- Written from the schemas by: npm test -- reference --update -->
+
+Every field of a [scenario](README.md), except [faults](faults.md). Set one in the file, in a variant's \`set\`, or with
+\`--set cluster.settings.gateway.attemptTimeoutMs=200\`. \`npm run evenkeel -- list settings timeout\` searches them.
+
+- A *time* is a number of ms, or a text such as \`250ms\`, \`60s\` or \`2h\`.
+- A *size* is a number of bytes, or a text such as \`64kb\` or \`1tb\`; 1 kb is 1,024 bytes.
+- Units such as *ms* and *bytes* take plain numbers.
+- A *file* is the path of a [custom part](README.md#custom-parts), alone or as \`{ name, options }\`.
+- \`*\` stands for any name, or any position in a list.
+- Brackets name the algorithms, kinds or forms of traffic that have the setting.
+- A field that is *required* is so only where its group or form is used.
+`;
+
+/** A setting stands under the longest of these that its path begins with. */
+const SECTIONS = {
+  '': 'Scenario',
+  cluster: 'Cluster',
+  traffic: 'Traffic',
+  'cluster.settings.client': 'Client',
+  'cluster.settings.gateway': 'Gateway',
+  'cluster.settings.dataNode': 'Data node',
+  'cluster.settings.metadata': 'Metadata',
+  'cluster.balancer.options': 'Options of balancers',
+  'cluster.placement.options': 'Options of placements',
+  'cluster.rebalancer.options': 'Options of rebalancers',
+  distribution: 'Distributions',
+};
+
+/** The text of `scenarios/settings.md`. */
+export function settingsPage(): string {
+  const settings = allSettings();
+  const sectionOf = ({ path }: Setting) => Object.keys(SECTIONS).findLast((start) => path.startsWith(start));
+  const sections = Object.entries(SECTIONS).map(([start, title]) => {
+    const rows = settings.filter((setting) => sectionOf(setting) === start).map(rowOf);
+    return `## ${title}\n\n| path | unit | default | meaning |\n| --- | --- | --- | --- |\n${rows.join('')}`;
+  });
+  return [INTRODUCTION, ...sections].join('\n');
+}
+
+function rowOf({ path, of, unit, byDefault, meaning }: Setting): string {
+  const cells = [`\`${path}\`${of && ` (${of})`}`, unit, byDefault, meaning];
+  return `| ${cells.map((cell) => cell.replace(/[|<]/g, '\\$&')).join(' | ')} |\n`;
+}

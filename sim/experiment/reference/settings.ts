@@ -1,0 +1,182 @@
+import bytes from 'bytes';
+import { machineOf } from '../cluster/machines.ts';
+import { scenarioJsonSchema } from './json-schema.ts';
+import { alternativesOf, definitionOf, definitionsOf, isSchema, type Schema } from './schema-parts.ts';
+
+/** A field of a scenario, or a group of fields. */
+export interface Setting {
+  /** As `--set` takes it. `*` stands for any name, or any position in a list. */
+  readonly path: string;
+  /** The algorithms, kinds or forms of traffic that have it; '' for all. */
+  readonly of: string;
+  /** Its unit, or the values that it takes. */
+  readonly unit: string;
+  readonly byDefault: string;
+  readonly meaning: string;
+}
+
+/** Faults have a page of their own, and evenkeel writes `outages` itself. */
+const UNLISTED = ['$schema', 'faults', 'outages'];
+
+const UNITS_OF_DEFINITIONS: Readonly<Record<string, string>> = {
+  duration: 'time',
+  byteSize: 'size',
+  distribution: 'distribution',
+  serviceTime: 'distribution',
+  customPart: 'file',
+};
+
+/** Groups that occur in several places are listed in one. */
+const HOMES: Readonly<Record<string, string>> = {
+  cpu: 'cluster.data.cpu',
+  disk: 'cluster.data.disk',
+  balancer: 'cluster.balancer',
+  placement: 'cluster.placement',
+  rebalancer: 'cluster.rebalancer',
+  load: 'traffic',
+};
+
+/** Plain numbers carry their unit at the end of their name. */
+const UNITS_OF_NAMES: readonly (readonly [RegExp, string])[] = [
+  [/(Ms|\.ms)$/, 'ms'],
+  [/[bB]ytesPerS(econd)?$/, 'bytes/s'],
+  [/[bB]ytes$/, 'bytes'],
+  [/([pP]erS(econd)?|\.rate)$/, '1/s'],
+  [/Percent(age)?$/, '%'],
+];
+
+/** More values than these are names of algorithms, which the catalogue lists. */
+const MAX_LISTED_VALUES = 10;
+
+/** Every setting, read from the same schemas that check a scenario. */
+export function allSettings(): readonly Setting[] {
+  const root = scenarioJsonSchema();
+  const hardware = hardwareDefaults();
+
+  /** The schema itself, what it refers to, and its alternatives. */
+  function layersOf(schema: Schema): readonly Schema[] {
+    const name = definitionOf(schema);
+    const target = name in UNITS_OF_DEFINITIONS ? undefined : definitionsOf(root)[name];
+    return [schema, ...[target, ...alternativesOf(schema)].filter(isSchema).flatMap(layersOf)];
+  }
+
+  function* settingsOf(schema: Schema, path: string, of: string, isRequired: boolean): Generator<Setting> {
+    const layers = layersOf(schema);
+    const home = layers.map((layer) => HOMES[definitionOf(layer)]).find((each) => each !== undefined) ?? path;
+    const fields = home === path ? layers.flatMap((layer) => [...fieldsOf(layer, path)]) : [];
+    const unit = home === path ? unitOf(layers, path) : `like ${home}`;
+    const fallback = hardware[path] ?? layers.find((layer) => 'default' in layer)?.default;
+    const byDefault = isRequired ? 'required' : inWords(fallback, unit);
+    const meaning = layers.find(({ description }) => description)?.description ?? '';
+    // A bare group is described by its fields, and the items of a list by the list.
+    if (meaning !== '' || (unit !== '' && !path.endsWith('*'))) yield { path, of, unit, byDefault, meaning };
+    const inherited = path.startsWith('traffic') && path.split('.').length === 2 ? '' : of;
+    for (const field of fields) yield* settingsOf(field.schema, field.path, field.of || inherited, field.isRequired);
+  }
+
+  const description = 'a time that is drawn at random; only processor times of messages take perKiBMs';
+  const distribution = {
+    schema: { description, allOf: [definitionsOf(root)['serviceTime']].filter(isSchema) },
+    path: 'distribution',
+    isRequired: false,
+  };
+  return merged(
+    [...fieldsOf(root, ''), distribution]
+      .filter(({ path }) => !UNLISTED.includes(path))
+      .flatMap(({ schema, path, isRequired }) => [...settingsOf(schema, path, '', isRequired)]),
+  );
+}
+
+/** The settings that have all these words in their path, owner or meaning. */
+export function findSettings(words: readonly string[]): readonly Setting[] {
+  return allSettings().filter(({ path, of, meaning }) =>
+    words.every((word) => `${path} ${of} ${meaning}`.toLowerCase().includes(word.toLowerCase())),
+  );
+}
+
+/** Alternatives repeat the fields that they share. */
+function merged(settings: readonly Setting[]): readonly Setting[] {
+  const byContent = new Map<string, Setting>();
+  for (const setting of settings) {
+    if (setting !== settings.find(({ path, of }) => path === setting.path && of === setting.of)) continue;
+    // Options stay with their algorithm.
+    const key = JSON.stringify(setting.path.includes('.options.') ? setting : { ...setting, of: '' });
+    byContent.set(key, { ...setting, of: [byContent.get(key)?.of, setting.of].filter(Boolean).join(', ') });
+  }
+  return [...byContent.values()];
+}
+
+/** Hardware has its defaults by role, outside the schema. */
+function hardwareDefaults(): Readonly<Record<string, unknown>> {
+  const roles = { data: 'data', gateways: 'gateway', metadata: 'metadata', clients: 'client' } as const;
+  return Object.fromEntries(
+    Object.entries(roles).flatMap(([group, role]) => {
+      const { cpu, disk } = machineOf(role);
+      const { capacityBytes, seekMs: seek, bandwidthBytesPerS: bandwidthPerS, syncMs: sync, queueDepth } = disk;
+      const capacity = inWords(capacityBytes, 'size');
+      const parts = {
+        cpu: { cores: cpu.cores, speed: cpu.speed },
+        disk: { capacity, seek, bandwidthPerS, sync, queueDepth },
+      };
+      return Object.entries(parts).flatMap(([part, values]): [string, unknown][] =>
+        role === 'data'
+          ? Object.entries(values).map(([name, value]) => [`cluster.data.${part}.${name}`, value])
+          : [[`cluster.${group}.${part}`, values]],
+      );
+    }),
+  );
+}
+
+function* fieldsOf(
+  { title = '', properties = {}, required = [], additionalProperties, items }: Schema,
+  parent: string,
+) {
+  const [tag, of = title] = tagOf(properties);
+  for (const [name, schema] of [...Object.entries(properties), ['*', additionalProperties ?? items] as const])
+    if (isSchema(schema) && name !== tag)
+      yield { schema, path: parent === '' ? name : `${parent}.${name}`, of, isRequired: required.includes(name) };
+}
+
+/** The field that tells an alternative from the others, and its value. */
+function tagOf(properties: Schema['properties'] = {}): readonly [field?: string, value?: string] {
+  for (const field of ['kind', 'name']) {
+    const schema = properties[field];
+    if (isSchema(schema) && typeof schema.const === 'string') return [field, schema.const];
+  }
+  return [];
+}
+
+function unitOf(layers: readonly Schema[], path: string): string {
+  const kinds = layers
+    .map(({ properties }) => tagOf(properties))
+    .flatMap(([tag, value]) => (tag === 'kind' ? value : []));
+  const values = layers.flatMap((layer) => layer.enum ?? layer.const ?? []).map(String);
+  const units = layers.flatMap((layer) => (layer.enum || 'const' in layer ? [] : typesOf(layer, path)));
+  const listed = values.length > MAX_LISTED_VALUES ? ['name'] : values;
+  return [...new Set([...units, ...listed]), ...(kinds.length > 0 ? [`kind: ${kinds.join(', ')}`] : [])].join(', ');
+}
+
+function typesOf(schema: Schema, path: string): readonly string[] {
+  const named = UNITS_OF_DEFINITIONS[definitionOf(schema)];
+  if (named !== undefined) return [path.endsWith('PerS') ? `${named}/s` : named];
+  return [schema.type ?? []].flat().flatMap((type) => {
+    if (type !== 'number' && type !== 'integer')
+      return { string: 'text', boolean: 'true, false', array: 'list', object: [], null: 'null' }[type];
+    const plain =
+      type === 'integer' ? 'whole number' : (schema.maximum ?? schema.exclusiveMaximum) === 1 ? '0 to 1' : 'number';
+    return UNITS_OF_NAMES.find(([ending]) => ending.test(path))?.[1] ?? plain;
+  });
+}
+
+/** As a scenario would write it. */
+function inWords(value: unknown, unit = ''): string {
+  if (typeof value === 'number' && value > 0 && unit.startsWith('time'))
+    return value % 1_000 === 0 ? `${value / 1_000}s` : `${value}ms`;
+  if (typeof value === 'number' && unit === 'size' && bytes.parse(bytes.format(value) ?? '') === value)
+    return String(bytes.format(value)).toLowerCase();
+  if (Array.isArray(value)) return value.map((each) => inWords(each)).join(', ');
+  if (!isSchema(value)) return String(value ?? '');
+  return Object.entries(value)
+    .map(([name, part]) => `${name}: ${inWords(part)}`)
+    .join(', ');
+}
