@@ -79,6 +79,7 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
       'sim/store',
       'sim/live/host',
       'sim/live/s3',
+      'sim/record/cluster/top-k.ts',
       'sim/experiment',
     ],
   ],

@@ -103,6 +103,11 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     examples: ['serve', 'serve cluster.yaml --port 9000'],
     load: async () => (await import('./commands/serve.ts')).serveCommand(),
   },
+  status: {
+    summary: 'show the state of a served cluster',
+    examples: ['status', 'status cluster.yaml --json'],
+    load: async () => (await import('./commands/status.ts')).statusCommand(),
+  },
   fuzz: {
     summary: 'search for faults under which the store fails a check',
     examples: ['fuzz --trials 200', 'fuzz --focus elections --seed 1000 --keep-going'],

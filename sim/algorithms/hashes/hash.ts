@@ -190,7 +190,14 @@ function slice(tables: Int32Array, at: number): number {
 }
 
 /** From this length on, reading whole words saves more than their view costs. */
-const LEAST_VIEW_BYTES = 1_024;
+const MIN_VIEW_BYTES = 1_024;
+
+let nativeCrc32c: ((bytes: Uint8Array, seed: number) => number) | undefined;
+
+/** Gives long inputs to a faster implementation of the same function. Only real nodes have such inputs often. */
+export function useNativeCrc32c(implementation: typeof nativeCrc32c): void {
+  nativeCrc32c = implementation;
+}
 
 /**
  * CRC-32C of `bytes`, continued from `seed`, the checksum of the preceding bytes: `crc32c(b, crc32c(a))` is the checksum of a and b
@@ -203,7 +210,8 @@ export function crc32c(bytes: Uint8Array, seed = 0, start = 0, end = bytes.lengt
   const body = end - ((end - start) & 7);
   let crc = ~seed;
   let i = start;
-  if (end - start >= LEAST_VIEW_BYTES) {
+  if (end - start >= MIN_VIEW_BYTES) {
+    if (nativeCrc32c !== undefined) return nativeCrc32c(bytes.subarray(start, end), seed >>> 0);
     const view = new DataView(bytes.buffer, bytes.byteOffset, end);
     for (; i < body; i += 8)
       crc = fourSlices(4, crc ^ view.getInt32(i, true)) ^ fourSlices(0, view.getInt32(i + 4, true));

@@ -12,6 +12,8 @@ export function serveCommand(): Command {
     )
     .argument('[file]', 'cluster file, YAML or JSON; without one: 3 metadata nodes, 3 data nodes and a gateway')
     .option('--port <number>', "S3 port of this machine's first gateway; the file's s3.port or 9000 by default", portOf)
+    .option('--metrics-port <number>', 'port of metrics and health checks; metrics.port or basePort by default', portOf)
+    .option('--access-log <file>', 'append a line for each S3 request, in a format that --trace reads')
     .option('--data <dir>', "folder for the nodes' data; evenkeel-data beside the file by default")
     .option('--listen <address>', 'listen here and run the nodes of this address; loopback by default')
     .option('--only <names>', 'run these nodes, separated by commas', (names) =>

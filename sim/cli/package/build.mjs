@@ -15,8 +15,8 @@ const ENTRIES = [
   'sim/live/serve/node.ts',
 ];
 
-/** These packages start programs or threads from their own files. */
-const UNBUNDLED = ['esbuild', 'tsx', 'piscina', 'open'];
+/** These packages start programs, threads or native code from their own files. */
+const UNBUNDLED = ['esbuild', 'tsx', 'piscina', 'open', '@node-rs/crc32'];
 
 /** Zod's translations are half of its code, and evenkeel shows none of them. */
 const withoutLocales = {

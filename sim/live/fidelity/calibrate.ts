@@ -33,17 +33,17 @@ const LEAD_IN_MS = 1_000;
 const LEAD_IN_SHARE = 0.3;
 /** Requests per second, at which little queues. */
 const LIGHT_RATE = 200;
-const MOST_RATE = 2_000;
+const MAX_RATE = 2_000;
 /** Share of the throughput at full load. */
 const HEAVY_SHARE = 0.6;
 /** Users with hardly any think time, who fill the cores. Their throughput is the capacity, which a fixed rate would miss or exceed. */
 const USERS_PER_CORE = 8;
-const MOST_USERS = 64;
+const MAX_USERS = 64;
 /** Shares of puts. Runs with none and with many tell the cost of a get from that of a put. */
 const USUAL_PUTS = 0.1;
 const WRITING_PUTS = 0.5;
 const RUNS = 5;
-const LEAST_AVAILABILITY = 0.95;
+const MIN_AVAILABILITY = 0.95;
 /** The warm-up of processes that an earlier run has warmed. Probes on messages are new code. */
 const AGAIN_MS: Readonly<Record<ProbeScope, number>> = { waits: 4_000, all: 10_000 };
 
@@ -162,11 +162,11 @@ async function measureRuns(pool: ProcessPool, setup: TimedSetup, plan: Calibrati
     };
     const result = await leastStolenFrom(run, { ...setup, onProgress });
     // Failures are quick, and would pass for capacity.
-    if ((result.record.figures['availability']?.value ?? 0) < LEAST_AVAILABILITY)
+    if ((result.record.figures['availability']?.value ?? 0) < MIN_AVAILABILITY)
       throw new UserError(`calibrate: requests failed in run ${step}; this machine is too busy, or --data is full`);
     return { ...result, load, durationMs };
   };
-  const users = Math.min(MOST_USERS, USERS_PER_CORE * availableParallelism());
+  const users = Math.min(MAX_USERS, USERS_PER_CORE * availableParallelism());
   const closedLoop = { arrivals: { kind: 'closed-loop', users, thinkTime: 1 } };
   // The reads come second: the compiler is still busy in the first run, and a read is cheap enough for that to show.
   const writing = await measure('full load, half of it puts', { ...closedLoop, mix: mixOf(WRITING_PUTS) }, 1 / 4);
@@ -218,7 +218,7 @@ function mixOf(puts: number) {
 function heavyRate(reading: Played, writing: Played): number {
   const gapMs = ({ record, durationMs }: Played) => durationMs / requestsOf(record, 'all');
   const capacity = 1_000 / (gapMs(reading) + ((gapMs(writing) - gapMs(reading)) * USUAL_PUTS) / WRITING_PUTS);
-  return Math.min(MOST_RATE, Math.max(LIGHT_RATE, 10 * Math.round((HEAVY_SHARE * capacity) / 10)));
+  return Math.min(MAX_RATE, Math.max(LIGHT_RATE, 10 * Math.round((HEAVY_SHARE * capacity) / 10)));
 }
 
 /** The machine file, with each distribution on one line. */

@@ -2,8 +2,8 @@ import type { LiveFigure } from '../../record/schema.ts';
 import type { LiveRecord } from './live-record.ts';
 
 /** With fewer requests a p99 is one of the five slowest. */
-const LEAST_FOR_P99 = 500;
-const LEAST_FOR_MEDIAN = 30;
+const MIN_FOR_P99 = 500;
+const MIN_FOR_MEDIAN = 30;
 
 interface Rule extends Pick<LiveFigure, 'id' | 'label' | 'kind'> {
   value(record: LiveRecord): number | null | undefined;
@@ -31,12 +31,12 @@ function rulesFor(simulated: LiveRecord): Rule[] {
   });
   // One record decides for both worlds, whose counts may differ by a request.
   const latencies = (op: string): Rule[] => [
-    ...(requestsOf(simulated, op) < LEAST_FOR_MEDIAN ? [] : [figure(`${op}P50Ms`, 'median')]),
-    ...(requestsOf(simulated, op) < LEAST_FOR_P99 ? [] : [figure(`${op}P99Ms`, 'tail')]),
+    ...(requestsOf(simulated, op) < MIN_FOR_MEDIAN ? [] : [figure(`${op}P50Ms`, 'median')]),
+    ...(requestsOf(simulated, op) < MIN_FOR_P99 ? [] : [figure(`${op}P99Ms`, 'tail')]),
   ];
   const repair = figure('timeToFullRedundancyMs', 'time', 'Time to full redundancy');
   const measuredPhases =
-    faults.length === 0 ? [] : phases.filter(({ name, requests }) => name !== 'warm-up' && requests >= LEAST_FOR_P99);
+    faults.length === 0 ? [] : phases.filter(({ name, requests }) => name !== 'warm-up' && requests >= MIN_FOR_P99);
   return [
     { id: 'requests', kind: 'count', label: 'Requests', value: (record) => requestsOf(record, 'all') },
     figure('availability', 'fraction'),

@@ -37,11 +37,11 @@ const SURVIVORS = 3;
 const OWN_SHARE = 0.25;
 /** The last part of the warm-up reads from the trial's own cluster, for which Node compiles some code again. */
 const READS_SHARE = 0.15;
-const LEAST_READS_MS = 3_000;
+const MIN_READS_MS = 3_000;
 /** Between the warm-up and time 0, in which the clients get their traffic ready. */
 const SETTLE_MS = 300;
-const MOST_SPARES = 16;
-const MOST_TRIES = 3;
+const MAX_SPARES = 16;
+const MAX_TRIES = 3;
 const PROCESS_BYTES = 100e6;
 
 /** Where and how live trials run. */
@@ -141,8 +141,8 @@ export async function leastStolenFrom<Result extends Pick<LiveResult, 'use'>>(
 ): Promise<Result> {
   let best = await run();
   // After a short warm-up nothing is judged anyway.
-  for (let next = 2; next <= MOST_TRIES && warmUpMs >= WARM_UP_MS && wasStolenFrom(best.use); next++) {
-    onProgress(`the host of this virtual machine held its cores back; try ${next} of ${MOST_TRIES}`);
+  for (let next = 2; next <= MAX_TRIES && warmUpMs >= WARM_UP_MS && wasStolenFrom(best.use); next++) {
+    onProgress(`the host of this virtual machine held its cores back; try ${next} of ${MAX_TRIES}`);
     const result = await run();
     if (result.use.stolen < best.use.stolen) best = result;
   }
@@ -156,9 +156,9 @@ export async function runOn(pool: ProcessPool, trial: LiveTrial, setup: TimedSet
   const scenario = source !== undefined && customParts(variant.scenario).length > 0 ? source : variant.scenario;
   const plan = { scenario, seed: simulated.seed, probes };
   const planned = liveFaults(variant.scenario, simulated);
-  const spares = Math.min(MOST_SPARES, startsOf(planned));
+  const spares = Math.min(MAX_SPARES, startsOf(planned));
   const warmUpMs = setup.warmUpMs - Math.min(warmup, OWN_SHARE * setup.warmUpMs);
-  const readsMs = Math.min(warmUpMs, Math.max(LEAST_READS_MS, READS_SHARE * warmUpMs));
+  const readsMs = Math.min(warmUpMs, Math.max(MIN_READS_MS, READS_SHARE * warmUpMs));
 
   setup.onProgress(`warming up for ${warmUpMs / 1_000} s and filling the store`);
   for (const durationMs of rehearsalsOf(warmUpMs - readsMs)) {

@@ -46,12 +46,12 @@ export interface Corrections {
 /** Not measured. With these values the model gave the latencies of gets and puts at full load on Linux. */
 const SCHEDULER = { sliceMs: 3, jitter: 0.6 };
 const PERCENTILES = [0, 10, 25, 50, 75, 90, 95, 98, 99, 99.5, 99.9];
-const LEAST_SAMPLES = 10;
+const MIN_SAMPLES = 10;
 const KIB = 1_024;
 /** Node runs file operations on four threads. */
 const QUEUE_DEPTH = 4;
 /** Bandwidth assumed if large reads were no slower than small ones. */
-const MOST_BYTES_PER_S = 1e10;
+const MAX_BYTES_PER_S = 1e10;
 
 /** Turns the samples of a calibration into the simulator's terms. */
 export function machineModel(processes: readonly Measurement[], cores: number, corrections: Corrections): MachineFile {
@@ -134,7 +134,7 @@ function cpuOf(processes: readonly Measurement[], warmth: Warmth, corrections: C
   const costs: Record<string, ServiceTime> = { default: costOf(handled) };
   for (const name of [...new Set(handled.map(({ kind = '' }) => kind))].sort()) {
     const ofKind = handled.filter(({ kind }) => kind === name);
-    if (ofKind.length >= LEAST_SAMPLES) costs[name] = costOf(ofKind);
+    if (ofKind.length >= MIN_SAMPLES) costs[name] = costOf(ofKind);
   }
   const everyMs = rounded(sum(processes.map((each) => workMsOf(each, each.heavy, corrections))) / stalls.length);
   return {
@@ -154,7 +154,7 @@ function withCopies(cpu: ReturnType<typeof cpuOf>) {
 }
 
 function diskOf(samples: readonly Sample[], reads: readonly Sample[], corrections: Corrections) {
-  const msPerByte = Math.max(slopeOf(reads), 1_000 / MOST_BYTES_PER_S);
+  const msPerByte = Math.max(slopeOf(reads), 1_000 / MAX_BYTES_PER_S);
   return {
     seek: baseOf(reads, msPerByte),
     append: scaled(baseOf(only(samples, 'append'), msPerByte), corrections.writes),
@@ -169,7 +169,7 @@ function diskOf(samples: readonly Sample[], reads: readonly Sample[], correction
 /** The messages that woke their process; all, if those are too few. */
 function unbatched(messages: readonly Sample[]): readonly Sample[] {
   const waking = messages.filter(({ sleptMs = 0 }) => sleptMs > 0);
-  return waking.length < LEAST_SAMPLES ? messages : waking;
+  return waking.length < MIN_SAMPLES ? messages : waking;
 }
 
 /** The time after a long sleep. */
@@ -189,7 +189,7 @@ function serviceTimeOf(messages: readonly Sample[], warmth: Warmth, corrections:
 function slopeOf(samples: readonly Sample[]): number {
   const small = samples.filter(({ sizeBytes }) => sizeBytes < 16 * KIB);
   const large = samples.filter(({ sizeBytes }) => sizeBytes > 48 * KIB);
-  if (Math.min(small.length, large.length) < LEAST_SAMPLES) return 0;
+  if (Math.min(small.length, large.length) < MIN_SAMPLES) return 0;
   const rise = (field: 'ms' | 'sizeBytes') =>
     median(large.map((each) => each[field])) - median(small.map((each) => each[field]));
   return Math.max(0, rise('ms') / rise('sizeBytes'));

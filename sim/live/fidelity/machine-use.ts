@@ -18,7 +18,7 @@ type Consumer = Exclude<keyof MachineUse, 'cores'>;
 /** Shares of all cores. Kernel threads that write for the store count as others, so that limit can't be 0. */
 export const MOST = { others: 0.1, own: 0.85 };
 /** Share of the store's own use. Stolen time delays requests directly, so this much would take up the target for medians. */
-const MOST_STOLEN = 0.1;
+const MAX_STOLEN = 0.1;
 
 function readCounters() {
   const [atMs, allCores] = [machineMs(), cpus().length];
@@ -49,7 +49,7 @@ export function stealFactor({ stolen, own }: Pick<MachineUse, 'stolen' | 'own'>)
 
 /** Whether the host of this virtual machine held its cores back. That comes in bursts, so another try may be spared. */
 export function wasStolenFrom({ stolen, own }: MachineUse): boolean {
-  return stolen > MOST_STOLEN * own;
+  return stolen > MAX_STOLEN * own;
 }
 
 /** Reasons to distrust times measured under this load; empty if the machine was quiet. */

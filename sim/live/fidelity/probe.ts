@@ -4,7 +4,7 @@ import { HEADER_BYTES, wireBytes } from '../../simulator/fabric.ts';
 import { machineMs, type ProbeScope, processorMs, type Sample } from './protocol.ts';
 
 /** A shorter wait for events is only the system call. */
-const LEAST_SLEEP_MS = 0.02;
+const MIN_SLEEP_MS = 0.02;
 
 type Stamped = Message & { readonly probeSentMs?: number };
 
@@ -140,7 +140,7 @@ export class Probe {
   #lap(): number {
     const idleMs = performance.nodeTiming.idleTime;
     const [usedMs, awakeMs] = [processorMs(), performance.now() - idleMs];
-    if (idleMs - this.#idleMs > LEAST_SLEEP_MS) this.#sleptMs = idleMs - this.#idleMs;
+    if (idleMs - this.#idleMs > MIN_SLEEP_MS) this.#sleptMs = idleMs - this.#idleMs;
     this.#idleMs = idleMs;
     const ms = Math.min(usedMs - this.#processorMs, awakeMs - this.#awakeMs);
     this.#processorMs = usedMs;

@@ -10,8 +10,8 @@ import type { TrafficRequest } from '../../traffic/request.ts';
  * writes and moves can warm their code without changing what the trial's store holds.
  */
 
-const LEAST_GAP_MS = 0.1;
-const MOST_DOUBLINGS = 12;
+const MIN_GAP_MS = 0.1;
+const MAX_DOUBLINGS = 12;
 const KEYS = 100;
 /** Traffic holds sizes as floats. Code that was compiled for integers is discarded at the first float. */
 const SIZES = Float64Array.of(1_000, 4_000, 9_000, 16_000, 30_000, 90_000);
@@ -61,7 +61,7 @@ export function atCapacity(
   openRequests: () => number,
 ): Load {
   const next = () => {
-    const atMs = nowMs() + LEAST_GAP_MS * (1 << Math.min(openRequests(), MOST_DOUBLINGS));
+    const atMs = nowMs() + MIN_GAP_MS * (1 << Math.min(openRequests(), MAX_DOUBLINGS));
     const { op, key, sizeBytes } = requests.next().value;
     return atMs < durationMs ? { atMs, op, key, sizeBytes, client: 0 } : undefined;
   };

@@ -8,6 +8,10 @@ export interface Address {
   readonly port: number;
 }
 
+export function hostAndPort({ host, port }: Address): string {
+  return `${host.includes(':') ? `[${host}]` : host}:${port}`;
+}
+
 /** Is notified of what happens on a connection. */
 export interface ConnectionOwner {
   onFrame(frame: Frame, connection: Connection): void;
@@ -16,7 +20,7 @@ export interface ConnectionOwner {
 }
 
 /** More than this waiting to be sent means that the peer does not keep up. */
-const MOST_QUEUED_BYTES = 64 * 1024 * 1024;
+const MAX_QUEUED_BYTES = 64 * 1024 * 1024;
 /** A machine that loses power closes no connections; probes find that out. */
 const KEEP_ALIVE_MS = 10_000;
 
@@ -65,7 +69,7 @@ export class Connection {
    */
   send(frame: Frame): boolean {
     if (this.#closed) return false;
-    if (this.#socket.writableLength > MOST_QUEUED_BYTES) {
+    if (this.#socket.writableLength > MAX_QUEUED_BYTES) {
       if (frame.type === 'request' || frame.type === 'message') return false;
       if (frame.type === 'reply') this.#socket.pause();
     }

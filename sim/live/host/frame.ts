@@ -19,8 +19,8 @@ export type Frame =
 const PREFIX_BYTES = 12;
 const BLANK_PREFIX = ' '.repeat(PREFIX_BYTES);
 /** A peer that announces more is broken, and is cut off. */
-const LARGEST_HEADER_BYTES = 64 * 1024 * 1024;
-const LARGEST_BODY_BYTES = 1024 * 1024 * 1024;
+const MAX_HEADER_BYTES = 64 * 1024 * 1024;
+const MAX_BODY_BYTES = 1024 * 1024 * 1024;
 
 const call = z.number().int().positive();
 /** The body's bytes travel behind the header; here is only its declared size. */
@@ -85,7 +85,7 @@ export class FrameReader {
 function frameBytes(bytes: Buffer, start: number): number {
   const headerBytes = bytes.readUInt32BE(start);
   const bodyBytes = bytes.readUInt32BE(start + 4);
-  if (headerBytes > LARGEST_HEADER_BYTES || bodyBytes > LARGEST_BODY_BYTES)
+  if (headerBytes > MAX_HEADER_BYTES || bodyBytes > MAX_BODY_BYTES)
     throw new Error(`frame of ${headerBytes} + ${bodyBytes} bytes exceeds the limit`);
   return PREFIX_BYTES + headerBytes + bodyBytes;
 }

@@ -1,6 +1,18 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Boot, Clock, Disk, Host, Network, NodeId, Random, Timers, Trace, TraceEvent } from '../../host.ts';
+import type {
+  Boot,
+  Clock,
+  Disk,
+  Host,
+  Network,
+  NodeId,
+  Random,
+  Service,
+  Timers,
+  Trace,
+  TraceEvent,
+} from '../../host.ts';
 import { LiveClock, LiveTimers } from './clock.ts';
 import type { Address } from './connection.ts';
 import { LiveDisk } from './disk.ts';
@@ -22,6 +34,8 @@ export interface LiveHostOptions {
   readonly capacityBytes: number;
   /** Of the random streams; drawn by the operating system if absent. */
   readonly seed?: string;
+  /** Puts a layer before the component's service, such as one that answers for the process. */
+  readonly around?: (service: Service) => Service;
   readonly onListening?: (address: Address) => void;
   readonly onTrace?: (event: TraceEvent) => void;
   /** The process has ended itself, or could not listen. Its supervisor decides what follows. */

@@ -24,6 +24,8 @@ export interface LiveNetworkOptions {
   readonly addressOf: (id: NodeId) => Address | undefined;
   /** Turns TLS on. Without it the network neither listens nor connects beyond loopback. */
   readonly secret?: string | undefined;
+  /** Puts a layer before the component's service, such as one that answers for the process. */
+  readonly around?: (service: Service) => Service;
   /** Gets the address once connections are accepted. */
   readonly onListening?: (address: Address) => void;
   /** Listening failed: the address is taken, or not this machine's. */
@@ -78,7 +80,7 @@ export class LiveNetwork implements Network {
 
   serve(service: Service): void {
     if (this.#lifeline.ended) return;
-    this.#service = service;
+    this.#service = this.#options.around?.(service) ?? service;
     if (this.#server !== undefined) return;
     const { listen, secret, onListenFailed } = this.#options;
     if (!this.#allows(listen)) {

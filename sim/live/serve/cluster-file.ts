@@ -83,6 +83,15 @@ const fileSchema = strict({
       )
       .optional(),
     tls: strict({ certFile: text, keyFile: text }).optional(),
+    accessLog: text.optional().describe("the file to which this machine's gateways append their requests"),
+  }).prefault({}),
+  metrics: strict({
+    enabled: z.boolean(accepted('true or false')).default(true).describe('whether the port is opened'),
+    address: text
+      .refine(isAddress, accepted('an IP address or host name, without a port'))
+      .default('127.0.0.1')
+      .describe('where metrics and health checks listen; they have no authentication'),
+    port: portSchema.optional().describe('basePort by default'),
   }).prefault({}),
 });
 export type ClusterFile = z.output<typeof fileSchema>;
@@ -103,8 +112,8 @@ export function parseClusterFile(raw: unknown): ClusterFile {
   );
 }
 
-/** @param ownAddress - Of nodes that name none. @throws UserError or AlgorithmError */
-export async function configOf(written: ClusterFile, ownAddress: string, file: string): Promise<ClusterConfig> {
+/** @param ownAddress - Of nodes that name none. @throws UserError */
+export function configOf(written: ClusterFile, ownAddress: string): ClusterConfig {
   const { partitions, balancer, placement, rebalancer, settings, dataNodes } = written;
   const { replication = Math.min(3, dataNodes.length), writeQuorum = Math.floor(replication / 2) + 1 } = written;
   const config = {
@@ -119,6 +128,11 @@ export async function configOf(written: ClusterFile, ownAddress: string, file: s
   };
   const found = [...mistakes(config)];
   if (found.length > 0) throw new UserError(found.join('\n'));
+  return config;
+}
+
+/** Loads the custom parts and reads the settings of each role. @throws UserError or AlgorithmError */
+export async function checkComponents(config: ClusterConfig, file: string): Promise<void> {
   for (const node of config.nodes.slice(0, 1)) {
     for (const role of ['data', 'gateway'] as const) await componentFor(role, node, config, file);
     const { graceMs } = (await componentFor('metadata', node, config, file)).config.orphans;
@@ -128,7 +142,6 @@ export async function configOf(written: ClusterFile, ownAddress: string, file: s
         `settings.client.deadlineMs: found ${deadlineMs}; accepted: less than settings.metadata.orphans.graceMs, ${graceMs}`,
       );
   }
-  return config;
 }
 
 function nodesOf(written: ClusterFile, ownAddress: string): NodeConfig[] {

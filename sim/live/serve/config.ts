@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import bytes from 'bytes';
 import { bootOf, type Component, componentOf } from '../../experiment/cluster/components.ts';
 import type { Role } from '../../experiment/cluster/machines.ts';
 import { withCustomClusterParts } from '../../experiment/custom/load-parts.ts';
@@ -48,12 +49,12 @@ export interface ClusterConfig {
 const S3_CLIENT = { blockBytes: 1024 * 1024, deadlineMs: 15_000 };
 
 const SEGMENTS_PER_DISK = 64;
-const LEAST_SEGMENT_BYTES = 64 * 1024;
+const MIN_SEGMENT_BYTES = 64 * 1024;
 
 /** Only a full segment is compacted, and only if its live data fits on the disk once more. So a small disk needs small segments. */
 function segmentBytesFor({ capacity }: NodeConfig): number {
   const usual = dataNodeConfigSchema.shape.segmentBytes.parse(undefined);
-  return Math.min(usual, Math.max(LEAST_SEGMENT_BYTES, Math.floor(capacity / SEGMENTS_PER_DISK)));
+  return Math.min(usual, Math.max(MIN_SEGMENT_BYTES, Math.floor(capacity / SEGMENTS_PER_DISK)));
 }
 
 export function withRole({ nodes }: ClusterConfig, role: Role): readonly NodeConfig[] {
@@ -128,4 +129,9 @@ export function checkFixed(stored: ClusterConfig, next: ClusterConfig): void {
 
 export function shown(value: unknown): string {
   return typeof value === 'string' ? value : (JSON.stringify(value) ?? 'the default');
+}
+
+/** In the units in which the cluster file gives capacities. */
+export function binaryBytes(count: number): string {
+  return String(bytes(count, { unitSeparator: ' ' })).replace(/(?<=[KMGTP])B/, 'iB');
 }

@@ -6,9 +6,17 @@ import { ScenarioText } from '../../experiment/scenario-file/scenario-text.ts';
 import { messageOf, UserError, withErrorPrefix } from '../../experiment/user-error.ts';
 import { readText } from '../../input/text.ts';
 import { didYouMean } from '../../names.ts';
+import type { Address } from '../host/connection.ts';
 import { isLoopback } from '../host/transport.ts';
 import type { S3Options } from '../s3/endpoint.ts';
-import { type ClusterFile, configOf, isAddress, isWildcard, parseClusterFile } from './cluster-file.ts';
+import {
+  type ClusterFile,
+  checkComponents,
+  configOf,
+  isAddress,
+  isWildcard,
+  parseClusterFile,
+} from './cluster-file.ts';
 import type { ClusterConfig, NodeConfig } from './config.ts';
 import { type Remembered, readJson, STATE_FILE } from './folders.ts';
 
@@ -18,6 +26,8 @@ export interface ServeOptions {
   readonly data?: string;
   readonly listen?: string;
   readonly port?: number;
+  readonly metricsPort?: number;
+  readonly accessLog?: string;
   readonly only?: readonly string[];
 }
 
@@ -29,16 +39,51 @@ export interface Machine {
   readonly listen: string | undefined;
   readonly only: readonly string[] | undefined;
   readonly secret: string | undefined;
-  readonly s3: Omit<S3Options, 'host' | 'onError'>;
+  readonly s3: Omit<S3Options, 'host' | 'onError' | 'onAccess'>;
+  readonly accessLog: string | undefined;
+  readonly metrics: Address | undefined;
 }
 
 /** Whoever sees a handshake can try secrets offline, so a password is not enough. */
-const LEAST_SECRET_LENGTH = 32;
+const MIN_SECRET_LENGTH = 32;
 const SECRET_HINT = 'set EVENKEEL_SECRET or secretFile, for example to the output of openssl rand -hex 32';
 
 /** Opens no socket and writes no file. @throws UserError */
 export async function readMachine(options: ServeOptions, env = process.env): Promise<Machine> {
-  const { file = 'the default cluster', listen, only } = options;
+  const { listen, only } = options;
+  const { written, config, file, data, secret, inFile, beside } = await readClusterFile(options, env);
+  await inFile(() => checkComponents(config, file));
+  const { port, region, domain, keys, tls, accessLog } = written.s3;
+  const { enabled, address, port: metricsPort = written.basePort } = written.metrics;
+  const machine = {
+    config,
+    file,
+    data,
+    listen,
+    only,
+    secret,
+    s3: {
+      port: options.port ?? port,
+      region,
+      domain,
+      keys: { ...keys, ...keysIn(env) },
+      tls: await certificateOf(tls, beside),
+    },
+    accessLog: options.accessLog === undefined ? accessLog && beside(accessLog) : resolve(options.accessLog),
+    metrics: enabled || options.metricsPort ? { host: address, port: options.metricsPort ?? metricsPort } : undefined,
+  };
+  checkS3Keys(machine);
+  checkSelection(machine);
+  return machine;
+}
+
+/** What it takes to reach the cluster from any machine: neither custom parts nor S3 keys. @throws UserError */
+export function readContact(options: ServeOptions): Promise<Pick<Machine, 'config' | 'secret'>> {
+  return readClusterFile(options, process.env);
+}
+
+async function readClusterFile(options: ServeOptions, env: NodeJS.ProcessEnv) {
+  const { file = 'the default cluster', listen } = options;
   if (listen !== undefined && !isAddress(listen))
     throw new UserError(`--listen: found '${listen}'; accepted: an IP address or host name, without a port`);
   const text = new ScenarioText(options.file === undefined ? '' : await contentOf(file), file);
@@ -51,25 +96,15 @@ export async function readMachine(options: ServeOptions, env = process.env): Pro
   const { stored } = readJson<Remembered>(resolve(data, STATE_FILE)) ?? {};
   written.replication ??= stored?.replication;
   if (written.replication === stored?.replication) written.writeQuorum ??= stored?.writeQuorum;
-  const config = await inFile(() =>
-    configOf(written, listen === undefined || isWildcard(listen) ? '127.0.0.1' : listen, file),
+  const config = await inFile(async () =>
+    configOf(written, listen === undefined || isWildcard(listen) ? '127.0.0.1' : listen),
   );
   const secret = (
     env['EVENKEEL_SECRET'] ||
     (written.secretFile && (await contentOf(beside(written.secretFile))))
   )?.trim();
-  const { port, region, domain, keys, tls } = written.s3;
-  const s3 = {
-    port: options.port ?? port,
-    region,
-    domain,
-    keys: { ...keys, ...keysIn(env) },
-    tls: await certificateOf(tls, beside),
-  };
-  const machine = { config, file, data, listen, only, secret, s3 };
-  checkSecrets(machine);
-  checkSelection(machine);
-  return machine;
+  checkSecret(config, secret, listen);
+  return { written, config, file, data, secret, inFile, beside };
 }
 
 /** The nodes that this machine runs. */
@@ -89,15 +124,18 @@ export function bindingOf({ listen }: Machine, { address }: NodeConfig): string 
   return listen ?? (isLoopback(address) ? address : '127.0.0.1');
 }
 
-function checkSecrets(machine: Machine): void {
-  const { config, listen = '127.0.0.1', secret, s3 } = machine;
+function checkSecret(config: ClusterConfig, secret: string | undefined, listen = '127.0.0.1'): void {
   const exposed = [listen, ...config.nodes.map(({ address }) => address)].find((address) => !isLoopback(address));
   if (secret === undefined && exposed !== undefined)
     throw new UserError(`${exposed} is beyond loopback, which needs a cluster secret: ${SECRET_HINT}`);
-  if (secret !== undefined && secret.length < LEAST_SECRET_LENGTH)
+  if (secret !== undefined && secret.length < MIN_SECRET_LENGTH)
     throw new UserError(
-      `the cluster secret: found ${secret.length} characters; accepted: at least ${LEAST_SECRET_LENGTH}: ${SECRET_HINT}`,
+      `the cluster secret: found ${secret.length} characters; accepted: at least ${MIN_SECRET_LENGTH}: ${SECRET_HINT}`,
     );
+}
+
+function checkS3Keys(machine: Machine): void {
+  const { config, listen = '127.0.0.1', s3 } = machine;
   const servesS3 = localNodes(machine, config).some(({ role }) => role === 'gateway');
   if (servesS3 && !isLoopback(listen) && Object.keys(s3.keys ?? {}).length === 0)
     throw new UserError(

@@ -16,6 +16,13 @@ export interface Stored {
   readonly config: ClusterConfig | undefined;
 }
 
+/** A network that calls these nodes, and never listens. */
+export function callingNetwork(id: string, nodes: readonly NodeConfig[], secret: string | undefined): LiveNetwork {
+  const addressOf = (name: string) => addressIn(nodes, name);
+  const options = { id, secret, addressOf, listen: { host: '127.0.0.1', port: 0 }, onListenFailed() {} };
+  return new LiveNetwork(options, new Lifeline(), new LiveClock());
+}
+
 /** Calls to the metadata service from outside a component. It needs no port, disk or configuration. */
 export class MetadataLink {
   readonly #network: LiveNetwork;
@@ -24,12 +31,7 @@ export class MetadataLink {
 
   constructor(id: string, members: readonly NodeConfig[], secret: string | undefined) {
     const [lifeline, clock] = [new Lifeline(), new LiveClock()];
-    const addressOf = (name: string) => addressIn(members, name);
-    this.#network = new LiveNetwork(
-      { id, secret, addressOf, listen: { host: '127.0.0.1', port: 0 }, onListenFailed() {} },
-      lifeline,
-      clock,
-    );
+    this.#network = callingNetwork(id, members, secret);
     this.#channel = new MetadataChannel(
       { clock, network: this.#network, timers: new LiveTimers(lifeline, clock), random: new LiveRandom() },
       { metadata: members.map(({ name }) => name), metadataTimeoutMs: 1_000, metadataBackoffMs: 20 },

@@ -5,10 +5,14 @@ import { messageOf } from '../../experiment/user-error.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Address } from '../host/connection.ts';
 import { LiveHost } from '../host/host.ts';
+import type { Access } from '../s3/access.ts';
 import type { S3Options } from '../s3/endpoint.ts';
 import { addressIn, type ClusterConfig, type NodeConfig } from './config.ts';
 import { claimFolder, lockFolder } from './folders.ts';
 import { MetadataLink, POLL_MS } from './metadata-link.ts';
+import { AccessLog } from './monitoring/access-log.ts';
+import { answeringProbes, type ProcessState } from './monitoring/survey.ts';
+import { loadNativeChecksum } from './native-checksum.ts';
 import { type Child, type Parent, runChild } from './node-process.ts';
 import { Notices } from './notices.ts';
 import { ROLES } from './roles.ts';
@@ -23,6 +27,7 @@ export interface NodeStart {
   readonly file: string;
   readonly secret: string | undefined;
   readonly s3: S3Options | undefined;
+  readonly accessLog: string | undefined;
   readonly members: readonly NodeConfig[];
   /** For members of metadata, which must run before anybody can ask them. */
   readonly bootstrap: ClusterConfig | undefined;
@@ -54,6 +59,18 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
   let current = assignmentIn(start.bootstrap, name, 0) ?? (await nextAssignment(link, name));
   claimFolder(folder, name, current.config);
 
+  if (!(await loadNativeChecksum())) log('has no native CRC-32C for this machine, so large objects are slower');
+  const meter = s3 && new (await import('./monitoring/request-meter.ts')).RequestMeter(name);
+  const accessLog = start.accessLog === undefined ? undefined : new AccessLog(start.accessLog, log);
+  const onAccess = (access: Access) => {
+    meter?.add(access);
+    accessLog?.add(access);
+  };
+  const stateNow = async (): Promise<ProcessState> => {
+    const { usedBytes, capacityBytes } = host.disk;
+    return { kind: 'process.state', name, usedBytes, capacityBytes, requests: await meter?.counts() };
+  };
+
   const notices = new Notices(log);
   const progress = new EventEmitter();
   const host = new LiveHost({
@@ -63,6 +80,7 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
     directory: folder,
     capacityBytes: current.node.capacity,
     addressOf: (peer) => addressIn(current.config.nodes, peer),
+    around: (service) => answeringProbes(service, stateNow),
     onListening: () => progress.emit('listening'),
     onTrace(event) {
       if (event.kind === 'lease') progress.emit('lease');
@@ -79,7 +97,7 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
   const role = await ROLES[current.node.role](current.node, current.config, {
     host,
     file,
-    s3: s3 && { ...s3, onError: (error) => log(`S3: ${messageOf(error)}`) },
+    s3: s3 && { ...s3, onAccess, onError: (error) => log(`S3: ${messageOf(error)}`) },
     listening: once(progress, 'listening'),
     registered: once(progress, 'lease'),
   });
@@ -105,6 +123,7 @@ async function runNode(start: NodeStart, parent: Parent<NodeReport>): Promise<Ch
     onCommand: follow,
     async close() {
       await role.close?.();
+      await accessLog?.flushed();
       await host.close();
       notices.flush();
     },

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { refuseWindows } from '../../experiment/platform.ts';
 import { messageOf, UserError, withErrorPrefix } from '../../experiment/user-error.ts';
+import { hostAndPort } from '../host/connection.ts';
 import { writeDurably } from '../host/durable.ts';
 import {
   checkChange,
@@ -14,9 +15,12 @@ import {
 } from './changes.ts';
 import { type ClusterConfig, withRole } from './config.ts';
 import { lockFolder, type Remembered, readJson, STATE_FILE } from './folders.ts';
-import { type Machine, readMachine, type ServeOptions } from './machine.ts';
+import { localNodes, type Machine, readMachine, type ServeOptions } from './machine.ts';
 import { MetadataLink, POLL_MS, type Stored } from './metadata-link.ts';
-import { hostAndPort, type Log, Supervisor } from './supervisor.ts';
+import { createAccessLog } from './monitoring/access-log.ts';
+import { MetricsServer } from './monitoring/metrics-server.ts';
+import { surveyCluster } from './monitoring/survey.ts';
+import { type Log, portsOf, Supervisor } from './supervisor.ts';
 
 const WAITING_NOTICE_MS = 10_000;
 
@@ -49,6 +53,7 @@ class Server {
   readonly #log: (line: string) => void;
   readonly #supervisor: Supervisor;
   readonly #link: MetadataLink;
+  readonly #metrics: MetricsServer;
   readonly #refusals = new Set<string>();
   #machine: Machine;
   #remembered: Remembered | undefined;
@@ -69,11 +74,17 @@ class Server {
     this.#log = (line) => log('serve', line);
     this.#supervisor = new Supervisor(log);
     this.#link = new MetadataLink('serve', withRole(this.#config, 'metadata'), machine.secret);
+    const monitored = {
+      survey: () => surveyCluster(this.#config, machine.secret),
+      local: () => localNodes(this.#machine, this.#config).map(({ name }) => name),
+    };
+    this.#metrics = new MetricsServer(monitored, this.#log);
   }
 
   async bootstrap(): Promise<void> {
     const [edit, remembered] = [this.#edit, this.#remembered];
     if (edit && remembered) await withErrorPrefix(edit.file, async () => checkChange(remembered.stored, edit));
+    if (this.#machine.accessLog !== undefined) await createAccessLog(this.#machine.accessLog);
     await this.#supervisor.bootstrap(this.#machine, this.#config);
     this.#log(
       `starting; supervisor pid ${process.pid}; nodes talk over ${this.#machine.secret === undefined ? 'TCP on loopback' : 'TLS'}`,
@@ -87,7 +98,8 @@ class Server {
       await withErrorPrefix(edit.file, async () => {
         checkChange(this.#config, edit);
         checkWhileRunning(this.#machine, edit);
-        await this.#supervisor.checkNewPorts(edit, edit.config);
+        await this.#supervisor.checkNewPorts(edit, edit.config, this.#metrics.port);
+        if (edit.accessLog !== undefined) await createAccessLog(edit.accessLog);
       });
       this.#edit = edit;
     } catch (error) {
@@ -96,6 +108,7 @@ class Server {
   }
 
   async round(): Promise<void> {
+    await this.#metrics.listen(this.#machine.metrics, portsOf(this.#machine, this.#config));
     let stored = await this.#link.stored();
     const edit = this.#edit ?? (stored?.config === undefined ? this.#machine : undefined);
     if (stored !== undefined && edit !== undefined) {
@@ -110,6 +123,7 @@ class Server {
   }
 
   async close(): Promise<void> {
+    this.#metrics.close();
     await this.#link.close();
     await this.#supervisor.stop();
   }

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import bytes from 'bytes';
 import { UserError } from '../../experiment/user-error.ts';
-import { type ClusterConfig, type NodeConfig, withRole } from './config.ts';
+import { hostAndPort } from '../host/connection.ts';
+import { binaryBytes, type ClusterConfig, type NodeConfig, withRole } from './config.ts';
 import { listenError } from './free-ports.ts';
 import { bindingOf, localNodes, type Machine } from './machine.ts';
 import type { Follow, NodeReport, NodeStart } from './node.ts';
@@ -40,15 +40,15 @@ export class Supervisor {
   }
 
   /** @throws UserError if an edit gives a local node a port that another program has. */
-  checkNewPorts(machine: Machine, config: ClusterConfig): Promise<void> {
+  checkNewPorts(machine: Machine, config: ClusterConfig, metricsPort: number | undefined): Promise<void> {
     const held = this.nodes.flatMap(({ planned: { start } }) => [start.listen.port, start.s3?.port]);
-    return checkPorts(plan(machine, config), held);
+    return checkPorts(plan(machine, config), [...held, metricsPort]);
   }
 
   /** Starts and stops processes until they are those of the stored configuration. */
   async match(machine: Machine, config: ClusterConfig): Promise<void> {
     const planned = plan(machine, config);
-    const bound = ({ start: { listen, folder, s3 } }: Planned) => ({ listen, folder, s3 });
+    const bound = ({ start: { listen, folder, s3, accessLog } }: Planned) => ({ listen, folder, s3, accessLog });
     for (const [name, running] of this.#nodes) {
       const next = planned.find(({ node }) => node.name === name);
       if (next !== undefined && isDeepStrictEqual(bound(next), bound(running.planned))) running.planned = next;
@@ -57,7 +57,7 @@ export class Supervisor {
         this.#nodes.delete(name);
         this.#log(
           name,
-          next === undefined ? 'stopped; its folder is kept' : 'restarts with its new port, folder or keys',
+          next === undefined ? 'stopped; its folder is kept' : 'restarts with its new port, folder or S3 settings',
         );
       }
     }
@@ -133,10 +133,7 @@ export class SupervisedNode {
       this.#log(`cannot start: ${report.reason}`);
     } else {
       const { node, start } = this.planned;
-      const capacity =
-        node.role === 'data'
-          ? `, capacity ${bytes(node.capacity, { unitSeparator: ' ' })?.replace(/(?<=[KMGTP])B/, 'iB')}`
-          : '';
+      const capacity = node.role === 'data' ? `, capacity ${binaryBytes(node.capacity)}` : '';
       this.ready = true;
       this.#log(
         `serves at ${hostAndPort(start.listen)}, pid ${this.#process.pid}, zone ${node.zone}${capacity}, in ${start.folder}`,
@@ -154,8 +151,9 @@ export class SupervisedNode {
   }
 }
 
-export function hostAndPort({ host, port }: NodeStart['listen']): string {
-  return `${host.includes(':') ? `[${host}]` : host}:${port}`;
+/** The ports of this machine's S3 endpoints, and of all nodes, since another supervisor may run them here. */
+export function portsOf(machine: Machine, config: ClusterConfig): readonly number[] {
+  return [...config.nodes, ...plan(machine, config).flatMap(({ start }) => start.s3 ?? [])].map(({ port }) => port);
 }
 
 function plan(machine: Machine, config: ClusterConfig): readonly Planned[] {
@@ -171,6 +169,7 @@ function plan(machine: Machine, config: ClusterConfig): readonly Planned[] {
       listen: { host, port },
       folder: resolve(data, node.folder),
       s3: role === 'gateway' ? { ...s3, host, port: s3Port++ } : undefined,
+      accessLog: role === 'gateway' ? machine.accessLog : undefined,
       members: withRole(config, 'metadata'),
       bootstrap: role === 'metadata' ? config : undefined,
     };

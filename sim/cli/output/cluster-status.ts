@@ -1,0 +1,88 @@
+import pc from 'picocolors';
+import { counted } from '../../../reports/compare/format.ts';
+import { compactTable } from '../../../reports/export/terminal.ts';
+import { hostAndPort } from '../../live/host/connection.ts';
+import { binaryBytes } from '../../live/serve/config.ts';
+import { printable } from '../../live/serve/monitoring/access-log.ts';
+import type { ClusterStatus, NodeState, Problem } from '../../live/serve/monitoring/status.ts';
+
+/** Of each list; `--json` has more. */
+const MAX_LINES = 5;
+const COLOURS = { healthy: pc.green, degraded: pc.yellow, down: pc.red };
+
+export function describeStatus(status: ClusterStatus): string {
+  const { health, leader, partitions, partitionsShort, nodes, moves, hotKeys } = status;
+  const verdict = pc.bold(COLOURS[health](health));
+  if (leader === null && nodes.every(({ state }) => state === 'unreachable')) {
+    const members = nodes.filter(({ role }) => role === 'metadata').map(addressOf);
+    return `${verdict}: no node answers (metadata at ${members.join(', ')}). Does evenkeel serve run with this file?`;
+  }
+  const summary =
+    moves === null
+      ? ['no leader']
+      : [
+          `${leader} leads`,
+          `${partitionsShort} of ${partitions} partitions short of copies`,
+          `${counted(moves.length, 'move')} under way`,
+        ];
+  const notes = nodes.flatMap(({ name, notes }) => (notes.length === 0 ? [] : `${name}: ${notes.join('; ')}`));
+  const transfers = (moves ?? []).map(
+    ({ partition, from, to, cause }) => `partition ${partition}: ${from} → ${to} (${cause})`,
+  );
+  const keys = hotKeys
+    .slice(0, MAX_LINES)
+    .map(({ key, requests }) => `${String(requests).padStart(7)}  ${printable(key)}`);
+  return [
+    `${verdict}: ${summary.join('; ')}`,
+    ...listed(status.problems.map((problem) => describeProblem(problem, status))),
+    compactTable(['node', 'address', 'zone', 'state', 'used', 'fill', 'partitions'], nodes.map(rowOf)),
+    ...section('Reasons', notes),
+    ...section('Moves', transfers),
+    ...section('Hottest keys, by requests in the last minute', keys.length === 0 ? ['none'] : keys),
+  ].join('\n');
+}
+
+function describeProblem(problem: Problem, { replication }: ClusterStatus): string {
+  switch (problem.kind) {
+    case 'no-leader':
+      return 'metadata has no leader: a majority of its nodes must run and reach each other';
+    case 'no-map':
+      return 'the cluster is new, and waits for all its data nodes';
+    case 'no-gateway':
+      return 'no gateway answers';
+    case 'safe-mode':
+      return `safe mode holds repairs back: ${problem.waitsFor}`;
+    case 'lost-blocks':
+      return `${counted(problem.blocks, 'block')} lost`;
+    case 'short-partitions':
+      return `${counted(problem.partitions, 'partition')} with ${replication - problem.lacking} of ${replication} copies`;
+    case 'node':
+      return `${problem.node} is ${problem.state}`;
+  }
+}
+
+function rowOf(node: NodeState): readonly (string | number)[] {
+  const { name, zone, state, membership, fullness, usedBytes, capacityBytes, partitions } = node;
+  const states = [state, membership, fullness].filter((each) => each !== null && each !== 'active' && each !== 'ok');
+  const disk =
+    usedBytes === null || capacityBytes === null
+      ? ['', '']
+      : [
+          `${binaryBytes(usedBytes)} of ${binaryBytes(capacityBytes)}`,
+          `${((100 * usedBytes) / capacityBytes).toFixed(1)} %`,
+        ];
+  return [name, addressOf(node), printable(zone), states.join(', '), ...disk, partitions ?? ''];
+}
+
+function addressOf({ address, port }: NodeState): string {
+  return hostAndPort({ host: address, port });
+}
+
+function section(title: string, lines: readonly string[]): readonly string[] {
+  return lines.length === 0 ? [] : [pc.bold(title), ...listed(lines)];
+}
+
+function listed(lines: readonly string[]): readonly string[] {
+  const more = lines.length > MAX_LINES ? [`and ${lines.length - MAX_LINES} more`] : [];
+  return [...lines.slice(0, MAX_LINES), ...more].map((line) => `  ${line}`);
+}

@@ -1,0 +1,20 @@
+import { UserError } from '../../../experiment/user-error.ts';
+import { readContact, type ServeOptions } from '../machine.ts';
+import { type ClusterStatus, statusOf } from './status.ts';
+import { surveyCluster } from './survey.ts';
+
+/** The status of the cluster that a file describes. @throws UserError if it runs, but does not tell this caller. */
+export async function askStatus(options: ServeOptions): Promise<ClusterStatus> {
+  const { config, secret } = await readContact(options);
+  const survey = await surveyCluster(config, secret);
+  const answers = Array.from(survey.processes.values(), ({ kind }) => kind);
+  if (survey.state === undefined && answers.includes('rejected') && !answers.includes('process.state'))
+    throw new UserError(
+      secret === undefined
+        ? 'the nodes refuse a connection without the cluster secret: set EVENKEEL_SECRET or secretFile as for serve'
+        : 'the nodes refuse this cluster secret: set EVENKEEL_SECRET or secretFile as for serve',
+    );
+  if (survey.state !== undefined && !('leader' in survey.state))
+    throw new UserError('the cluster runs a version of evenkeel without status: start evenkeel serve again');
+  return statusOf(survey);
+}

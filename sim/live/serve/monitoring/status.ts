@@ -1,0 +1,110 @@
+import type { Fullness, Liveness, Membership } from '../../../algorithms/cluster-map.ts';
+import type { TransferStatus } from '../../../store/messages/admin.ts';
+import type { NodeConfig } from '../config.ts';
+import { type HotKey, hottest } from './hot-keys.ts';
+import type { Survey } from './survey.ts';
+
+/** Judges a survey. The result is what `status --json` prints; null stands for what nobody could say. */
+
+export interface ClusterStatus {
+  readonly format: 'evenkeel-status';
+  readonly version: 1;
+  readonly health: 'healthy' | 'degraded' | 'down';
+  readonly problems: readonly Problem[];
+  readonly leader: string | null;
+  readonly epoch: number | null;
+  readonly replication: number;
+  readonly writeQuorum: number;
+  readonly partitions: number;
+  readonly partitionsShort: number | null;
+  readonly lostBlocks: number | null;
+  readonly nodes: readonly NodeState[];
+  readonly moves: readonly TransferStatus[] | null;
+  readonly hotKeys: readonly HotKey[];
+}
+
+export interface NodeState extends Omit<NodeConfig, 'capacity' | 'drain' | 'folder'> {
+  /** `unreachable`: it did not answer the survey, and metadata has not judged it. */
+  readonly state: Liveness | 'gray' | 'unreachable';
+  readonly membership: Membership | null;
+  readonly fullness: Fullness | null;
+  readonly usedBytes: number | null;
+  readonly capacityBytes: number | null;
+  /** Those of which it is a replica. */
+  readonly partitions: number | null;
+  /** Metadata's reasons, and what it will do. */
+  readonly notes: readonly string[];
+}
+
+export type Problem =
+  | { readonly kind: 'no-leader' | 'no-map' | 'no-gateway' }
+  | { readonly kind: 'safe-mode'; readonly waitsFor: string }
+  | { readonly kind: 'lost-blocks'; readonly blocks: number }
+  | { readonly kind: 'short-partitions'; readonly partitions: number; readonly lacking: number }
+  | { readonly kind: 'node'; readonly node: string; readonly state: NodeState['state'] | Fullness | 'unregistered' };
+
+const MAX_HOT_KEYS = 10;
+const FATAL: readonly Problem['kind'][] = ['no-leader', 'no-map', 'no-gateway'];
+
+export function statusOf(survey: Survey): ClusterStatus {
+  const { config, state, processes } = survey;
+  const nodes = nodeStates(survey);
+  const problems = [...problemsOf(survey, nodes)];
+  const counts = [...processes.values()].flatMap((each) => ('requests' in each && each.requests?.hotKeys) || []);
+  return {
+    format: 'evenkeel-status',
+    version: 1,
+    health: problems.some(({ kind }) => FATAL.includes(kind)) ? 'down' : problems.length > 0 ? 'degraded' : 'healthy',
+    problems,
+    leader: state?.leader ?? null,
+    epoch: state?.map.epoch ?? null,
+    replication: config.replication,
+    writeQuorum: config.writeQuorum,
+    partitions: config.partitions,
+    partitionsShort: state?.partitionsLacking.slice(1).reduce((sum, count) => sum + count, 0) ?? null,
+    lostBlocks: state?.lostBlocks ?? null,
+    nodes,
+    moves: state?.transfers ?? null,
+    hotKeys: hottest(counts, MAX_HOT_KEYS),
+  };
+}
+
+function nodeStates({ config, state, processes }: Survey): NodeState[] {
+  const held = new Map<string, number>();
+  for (const { replicas } of state?.map.partitions ?? [])
+    for (const name of replicas) held.set(name, (held.get(name) ?? 0) + 1);
+  return config.nodes.map(({ capacity, drain, folder, ...node }) => {
+    const probed = processes.get(node.name);
+    const own = probed?.kind === 'process.state' ? probed : undefined;
+    const judged = state?.nodes.find((each) => each.node === node.name);
+    const seen = own === undefined ? 'unreachable' : judged?.gray ? 'gray' : 'up';
+    const hasDisk = node.role !== 'gateway';
+    return {
+      ...node,
+      state: judged === undefined || judged.liveness === 'up' ? seen : judged.liveness,
+      membership: judged?.membership ?? null,
+      fullness: judged?.fullness ?? null,
+      usedBytes: hasDisk ? (own?.usedBytes ?? judged?.usedBytes ?? null) : null,
+      capacityBytes: hasDisk ? (own?.capacityBytes ?? capacity) : null,
+      partitions: judged === undefined ? null : (held.get(node.name) ?? 0),
+      notes: judged === undefined ? [] : [...judged.reasons, judged.next].filter((note) => note !== ''),
+    };
+  });
+}
+
+/** The worst first. Moves, joins and drains are no problem. */
+function* problemsOf({ state }: Survey, nodes: readonly NodeState[]): Generator<Problem> {
+  if (state === undefined) yield { kind: 'no-leader' };
+  else if (state.map.epoch === 0) yield { kind: 'no-map' };
+  if (!nodes.some((node) => node.role === 'gateway' && node.state === 'up')) yield { kind: 'no-gateway' };
+  if (state?.lostBlocks) yield { kind: 'lost-blocks', blocks: state.lostBlocks };
+  for (const [lacking, partitions] of [...(state?.partitionsLacking.entries() ?? [])].reverse())
+    if (lacking > 0 && partitions > 0) yield { kind: 'short-partitions', partitions, lacking };
+  if (state?.safeMode) yield { kind: 'safe-mode', waitsFor: state.safeMode };
+  for (const { name: node, role, state: own, membership, fullness } of nodes) {
+    if (membership === 'left') continue;
+    if (own !== 'up') yield { kind: 'node', node, state: own };
+    else if (fullness !== null && fullness !== 'ok') yield { kind: 'node', node, state: fullness };
+    else if (role === 'data' && state && membership === null) yield { kind: 'node', node, state: 'unregistered' };
+  }
+}
