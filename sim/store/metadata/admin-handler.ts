@@ -65,7 +65,7 @@ export class AdminHandler {
       partitionsLacking: this.#partitionsLacking(),
       transfers: this.#planner.control.transfers
         .all()
-        .map(({ partition, source: from, to, cause }) => ({ partition, from, to, cause })),
+        .map(({ partition, from, to, cause }) => ({ partition, from, to, cause })),
       objects: state.objects.size,
       openMoves: state.moves.size,
       tombstones: state.objects.tombstones.size,
