@@ -4,9 +4,10 @@ import { readConfig } from '../experiment/scenario-file/config.ts';
 import { firstSeeds } from '../experiment/sweep/sweep-plan.ts';
 import { UserError } from '../experiment/user-error.ts';
 import { writeWhole } from '../files.ts';
-import { exitCodeOfRuns } from './failure.ts';
+import { planSession } from '../studies/compare/plan.ts';
+import { sweepSession, writeReports } from '../studies/compare/run.ts';
+import { exitCodeOf, outcomeOf } from './failure.ts';
 import { plainResult } from './output/tables.ts';
-import { planSession, sweepSession, writeReports } from './session.ts';
 
 /**
  * Options of {@link compare}. Each field is the option of `evenkeel compare` with that name.
@@ -77,7 +78,7 @@ export async function compare(scenario: string | ScenarioInput, options: Compare
   };
   const trials = await sweepSession(root, session, run, progress, signal ?? new AbortController().signal);
   const report = await writeReports(root, trials, run);
-  return { ...plainResult(root, { ...trials, report }), exitCode: exitCodeOfRuns(trials.records) };
+  return { ...plainResult(root, { ...trials, report }), exitCode: exitCodeOf(outcomeOf(trials)) };
 }
 
 function checkedSeeds(count: number): readonly number[] {

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readComparison } from '../record/comparison-file.ts';
 import { recordSchema } from '../record/schema.ts';
+import { planSession } from '../studies/compare/plan.ts';
 import { evenkeel, evenkeelProcess, shell } from '../testdata/command-line.ts';
-import { planSession } from './session.ts';
 
 const SCENARIO = 'sim/testdata/two-variants.ts';
 /** Valid common log format. */

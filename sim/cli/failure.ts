@@ -2,7 +2,8 @@ import pc from 'picocolors';
 import { unmetBy } from '../../reports/compare/expectations.ts';
 import { BaselineError } from '../../reports/gate/baseline.ts';
 import { isUserError } from '../experiment/user-error.ts';
-import { type CheckResult, isViolated, type RunRecord } from '../record/schema.ts';
+import { type CheckResult, isViolated } from '../record/schema.ts';
+import type { SessionTrials } from '../studies/compare/run.ts';
 import { interruptedCode } from './interrupt.ts';
 
 /** Exit code of the gate for a figure that is worse than its policy allows. */
@@ -18,26 +19,49 @@ export const LIVENESS_VIOLATED = 4;
 /** Exit code for an unmet expectation. */
 const EXPECTATION_UNMET = 5;
 
-/** Exit code for violated checks, correctness first; 0 where there are none. */
-export function exitCodeOf(violated: readonly Pick<CheckResult, 'kind'>[]): number {
-  if (violated.some(({ kind }) => kind === 'correctness')) return CORRECTNESS_VIOLATED;
-  return violated.length > 0 ? LIVENESS_VIOLATED : 0;
+/** Exit code for a defect of evenkeel itself: EX_SOFTWARE of sysexits.h. */
+const CRASHED = 70;
+
+/** What went wrong in the trials of a command. */
+export interface Outcome {
+  readonly violated?: readonly Pick<CheckResult, 'kind'>[];
+  readonly hasUnmetExpectation?: boolean;
+  readonly hasFailedAlgorithm?: boolean;
+  readonly isInterrupted?: boolean;
 }
 
-/** Exit code for a set of runs: violations first, then unmet expectations. */
-export function exitCodeOfRuns(records: readonly RunRecord[]): number {
-  const code = exitCodeOf(records.flatMap(({ checks }) => checks.filter(isViolated)));
-  return code === 0 && records.some((record) => unmetBy(record).length > 0) ? EXPECTATION_UNMET : code;
+const WORST_FIRST = [CORRECTNESS_VIOLATED, LIVENESS_VIOLATED, EXPECTATION_UNMET, BAD_INPUT];
+
+/** The worst of the outcome and of an earlier code, so that neither an interrupt nor a later run hides a violation. */
+export function exitCodeOf(outcome: Outcome, earlier = 0): number {
+  const { violated = [], hasUnmetExpectation, hasFailedAlgorithm, isInterrupted } = outcome;
+  const codes = [
+    earlier,
+    ...violated.map(({ kind }) => (kind === 'correctness' ? CORRECTNESS_VIOLATED : LIVENESS_VIOLATED)),
+    hasUnmetExpectation && EXPECTATION_UNMET,
+    hasFailedAlgorithm && BAD_INPUT,
+  ];
+  return WORST_FIRST.find((code) => codes.includes(code)) ?? (isInterrupted ? interruptedCode() : earlier);
 }
 
-/** The worse of two exit codes: correctness, then liveness, then expectations. */
-export function worseOf(code: number, earlier: number | string | null | undefined): number {
-  return typeof earlier === 'number' && earlier >= CORRECTNESS_VIOLATED ? Math.min(code, earlier) : code;
+export function setExitCode(outcome: Outcome): void {
+  process.exitCode = exitCodeOf(outcome, Number(process.exitCode ?? 0));
+}
+
+export function outcomeOf({ comparison, records }: Pick<SessionTrials, 'comparison' | 'records'>): Outcome {
+  // A shard is judged when it is merged.
+  const judged = comparison.shard === undefined ? records : [];
+  return {
+    violated: judged.flatMap(({ checks }) => checks.filter(isViolated)),
+    hasUnmetExpectation: judged.some((record) => unmetBy(record).length > 0),
+    hasFailedAlgorithm: comparison.failures.length > 0,
+    isInterrupted: comparison.interrupted !== undefined,
+  };
 }
 
 /**
- * Prints why a command failed, and returns its exit code. User errors and interrupts get no stack trace; anything else is a defect of
- * evenkeel and keeps it.
+ * Prints why a command failed, and returns its exit code. User errors and interrupts get no stack trace;
+ * anything else is a defect of evenkeel and keeps it.
  */
 export function reportFailure(error: unknown): number {
   if (isUserError(error) || error instanceof BaselineError) {
@@ -49,5 +73,5 @@ export function reportFailure(error: unknown): number {
     return interruptedCode();
   }
   process.stderr.write(`${error instanceof Error ? (error.stack ?? error.message) : String(error)}\n`);
-  return BAD_INPUT;
+  return CRASHED;
 }

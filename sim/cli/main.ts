@@ -11,6 +11,9 @@ process.stderr.on('error', (error: NodeJS.ErrnoException) => {
   if (error.code !== 'EPIPE') throw error;
 });
 
+// Node's own code for this is 1, which CI would read as a regression.
+process.once('uncaughtException', async (error) => process.exit((await import('./failure.ts')).reportFailure(error)));
+
 exitOnSignals();
 
 try {

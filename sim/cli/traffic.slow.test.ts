@@ -3,10 +3,10 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { planSession } from '../studies/compare/plan.ts';
 import { evenkeel } from '../testdata/command-line.ts';
 import { ROOT } from '../testdata/trials.ts';
 import type { RunOptions } from './options.ts';
-import { planSession } from './session.ts';
 
 /** Two seconds on six data nodes, with a crash at 0.5 s. */
 const SCENARIO = 'sim/testdata/two-variants.ts';

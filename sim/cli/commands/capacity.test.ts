@@ -4,10 +4,9 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { resolveVariant } from '../../experiment/load.ts';
 import { capacityOf, monthsUntil, type Probe } from '../../studies/capacity/estimate.ts';
+import { peakRateOf, planCapacity } from '../../studies/capacity/plan.ts';
 import { evenkeel } from '../../testdata/command-line.ts';
-import { parseObjectives } from '../capacity-objectives.ts';
-import { peakRateOf, planCapacity } from '../capacity-plan.ts';
-import { monthlyGrowth } from './capacity.ts';
+import { monthlyGrowth, parseObjectives } from './capacity.ts';
 
 /** `capacity.theory.ts` holds whole searches to queueing theory. */
 

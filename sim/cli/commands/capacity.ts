@@ -1,25 +1,21 @@
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
-import { resolveVariant } from '../../experiment/load.ts';
 import { StagedFolder } from '../../experiment/sweep/staged-folder.ts';
-import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
-import { type RunTrials, withTrialRunner } from '../../experiment/sweep/trial-runner.ts';
+import { withTrialRunner } from '../../experiment/sweep/trial-runner.ts';
 import { UserError } from '../../experiment/user-error.ts';
-import { isViolated, type RunRecord } from '../../record/schema.ts';
+import { parseDuration } from '../../input/units.ts';
 import { type CapacityResult, capacityFigures, capacityStudy } from '../../studies/capacity/answer.ts';
-import { capacityOf, isPrecise, type Probe, ranked, SEED_COUNTS } from '../../studies/capacity/estimate.ts';
-import { type Bracket, findLimit } from '../../studies/capacity/load-limit.ts';
-import { type Objective, objectivesOf, parseObjectives, readingsOf } from '../capacity-objectives.ts';
-import { type CapacityPlan, type PlanOptions, peakRateOf, planCapacity } from '../capacity-plan.ts';
-import { CORRECTNESS_VIOLATED } from '../failure.ts';
+import type { Objective } from '../../studies/capacity/objectives.ts';
+import { planCapacity } from '../../studies/capacity/plan.ts';
+import { type SearchOptions, searchCapacity } from '../../studies/capacity/search.ts';
+import { trialLimits } from '../../studies/compare/run.ts';
+import { setExitCode } from '../failure.ts';
 import { interruptible } from '../interrupt.ts';
-import { parsePositive, withScenarioOptions } from '../options.ts';
+import { parsePositive, refuse, withScenarioOptions } from '../options.ts';
 import { progressLines } from '../output/progress.ts';
-import { presentStudy, repeatCommand, withStudyOptions } from '../output/study.ts';
-import { trialLimits } from '../session.ts';
+import { presentStudy, repeatCommand, type StudyOptions, withStudyOptions } from '../output/study.ts';
 
-interface CapacityOptions extends PlanOptions {
-  readonly slo?: readonly Objective[];
+interface CapacityOptions extends SearchOptions, StudyOptions {
   /** In words, since a shell splits `5 %/month`. */
   readonly growth?: readonly string[];
   readonly currentRate?: number;
@@ -63,108 +59,14 @@ async function capacity(reference: string, options: CapacityOptions, command: Co
   const { name } = plan.session.loaded.scenario;
   await (await StagedFolder.claim(resolve(root, options.out), name)).drop();
   const found = await interruptible((interrupt) =>
-    withTrialRunner(trialLimits(root, options), interrupt, (run) => search(root, plan, run, options)),
+    withTrialRunner(trialLimits(root, options), interrupt, (run) =>
+      searchCapacity(root, plan, run, options, progressLines('capacity', options)),
+    ),
   );
   const growth = perMonth === undefined ? undefined : { perMonth, fromRate: options.currentRate ?? plan.currentRate };
   const result: CapacityResult = { ...plan, ...found, scenario: name, easiest: plan.levels[0] ?? 0, growth };
   await presentStudy(root, name, capacityStudy(result, repeatCommand(command)), capacityFigures(result), options);
-}
-
-/** The search begins where data nodes are this busy in the busiest second. */
-const FIRST_GUESS = 0.7;
-/** Lighter loads that are run for the picture only, as shares of the limit. */
-const BEFORE_THE_KNEE = [0.25, 0.6];
-
-/** Finds each variant's limit seed by seed, and adds seeds until the leader's is known closely enough. */
-async function search(root: string, plan: CapacityPlan, run: RunTrials, options: CapacityOptions) {
-  const { session, sought, levels, saturation } = plan;
-  const objectives = objectivesOf(session.loaded.scenario, options.slo ?? []);
-  const rounds = typeof options.seeds === 'object' ? [options.seeds] : SEED_COUNTS.map(firstSeeds);
-  const searches = session.variants.map((variant) => ({
-    variant,
-    limits: [] as Bracket<Probe>[],
-    curve: [] as Probe[],
-  }));
-  const capacities = () =>
-    ranked(
-      searches.map((each) => capacityOf(each, sought, levels)),
-      sought,
-    );
-  const note = progressLines('capacity', options);
-  const eased = (level: number, share: number) => Math.round(sought === 'rate' ? level * share : level / share);
-  const violations: string[] = [];
-  let surviving = 1;
-
-  const searchSeed = async ({ variant, limits, curve }: (typeof searches)[number], seed: number) => {
-    const probe = async (level: number): Promise<Probe> => {
-      const [record] = await run({
-        root,
-        reference: session.reference,
-        loaded: await plan.scenarioAt(level),
-        variants: [variant],
-        seeds: [seed],
-      });
-      if (record === undefined) throw new Error('a trial left no record');
-      for (const { id, kind } of record.checks.filter(isViolated))
-        if (kind === 'correctness')
-          violations.push(`A run violated the check ${id}, so do not rely on these figures: ${record.command}`);
-      if (options.lose !== undefined && variant === session.variants[0] && curve.length === 0)
-        surviving = survivingShare(record);
-      const readings = readingsOf(record, objectives);
-      const found = { level, readings, isMet: readings.every(({ isMet }) => isMet) };
-      if (limits.length === 0) curve.push(found);
-      return found;
-    };
-    const guess =
-      limits.length === 0
-        ? eased(saturation.peak, FIRST_GUESS)
-        : capacityOf({ variant, limits }, sought).estimate?.value;
-    const limit = await findLimit(levels, guess ?? levels[0] ?? 0, probe);
-    if (limits.length === 0 && sought === 'rate')
-      for (const level of BEFORE_THE_KNEE.map((share) => eased(limit.met?.level ?? 0, share)))
-        if (level >= (levels[0] ?? 0)) await probe(level);
-    limits.push(limit);
-    note(
-      `${variant}, seed ${seed}: ${limit.met === undefined ? 'never met' : `met at ${limit.met.level} ${sought === 'rate' ? 'requests/s' : 'data nodes'}`}`,
-    );
-  };
-
-  for (const seeds of rounds) {
-    note(`searching the limit of each variant on ${seeds.length} seeds`);
-    await Promise.all(
-      searches.map(async (each) => {
-        for (const seed of seeds.slice(each.limits.length)) await searchSeed(each, seed);
-      }),
-    );
-    if (isPrecise(capacities(), sought)) break;
-  }
-  if (violations.length > 0) process.exitCode = CORRECTNESS_VIOLATED;
-  const scale = sought === 'rate' ? surviving : 1 / surviving;
-  const withPeaks = capacities().map(async (capacity) => {
-    const { variant, estimate, bySeed } = capacity;
-    const loaded = estimate && (await plan.scenarioAt(estimate.value));
-    return {
-      ...capacity,
-      peakRate: loaded && (await peakRateOf(root, resolveVariant(loaded, variant), bySeed.length)),
-    };
-  });
-  return {
-    capacities: await Promise.all(withPeaks),
-    saturation: { mean: saturation.mean * scale, peak: saturation.peak * scale },
-    curves: searches.flatMap(({ variant, curve }) => curve.map((probe) => ({ variant, ...probe }))),
-    notes: [...plan.notes, ...violations.sort().slice(0, 1)],
-  };
-}
-
-/** Share of the data nodes that were not down from the start. */
-function survivingShare({ nodes, faults }: RunRecord): number {
-  const lost = faults
-    .filter(({ kind, startMs }) => kind === 'crash' && startMs === 0)
-    .flatMap(({ targets }) => targets);
-  const data = nodes.filter(({ role }) => role === 'data');
-  const left = data.filter(({ id }) => !lost.includes(id));
-  if (left.length === 0) throw new UserError('--lose: found all data nodes; accepted: a part of the cluster');
-  return left.length / data.length;
+  setExitCode(found);
 }
 
 const PER_MONTH: Readonly<Record<string, number>> = {
@@ -183,4 +85,22 @@ export function monthlyGrowth(text: string): number {
   throw new UserError(
     `--growth: found '${text}'; accepted: a percentage above 0 per ${Object.keys(PER_MONTH).join(', ')}, such as 5%/month`,
   );
+}
+
+/** `--slo getP99Ms=50`, also `<=50ms`, `availability>=99.9%`, and several by commas. */
+export function parseObjectives(text: string, earlier: readonly Objective[] = []): readonly Objective[] {
+  const objectives = text.split(',').map((each): Objective => {
+    const [, figure, sign = '', number = '', unit = ''] =
+      /^\s*([\w.-]+)\s*([<>]=?|=)\s*([\d.]+)\s*(%|ms|s)?\s*$/.exec(each) ?? [];
+    const limit = unit === '' ? Number(number) : unit === '%' ? Number(`${number}e-2`) : parseDuration(number + unit);
+    if (
+      figure === undefined ||
+      limit === undefined ||
+      Number.isNaN(limit) ||
+      (unit !== '' && (unit === '%') === figure.endsWith('Ms'))
+    )
+      refuse(each, 'figure=limit, such as getP99Ms=50 or availability=99.9%');
+    return { figure, limit, ...(sign === '=' ? {} : { bound: sign.startsWith('<') ? 'max' : 'min' }) };
+  });
+  return [...earlier, ...objectives];
 }

@@ -7,11 +7,13 @@ import { readComparison, writeComparison } from '../../record/comparison-file.ts
 import { RecordError } from '../../record/read.ts';
 import type { Comparison, RunRecord } from '../../record/schema.ts';
 import { recordFileName, writeRecord } from '../../record/write.ts';
+import type { PlannedSession } from '../../studies/compare/plan.ts';
+import { type SessionResult, writeReports } from '../../studies/compare/run.ts';
 import { runBase } from '../gate/base-revision.ts';
 import { findFirstDivergence } from '../gate/first-divergence.ts';
 import { shareCache, type Worktree, withWorktree } from '../gate/worktree.ts';
 import type { RunOptions } from '../options.ts';
-import { type PlannedSession, runTrials, type SessionResult, writeReports } from '../session.ts';
+import { runTrials } from '../session.ts';
 
 /**
  * Runs one variant of a scenario with the working tree and with another revision, and writes one report with both as its variants.

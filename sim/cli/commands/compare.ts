@@ -2,11 +2,13 @@ import { Command, Option } from 'commander';
 import { scorecard } from '../../../reports/compare/scorecard.ts';
 import { comparisonMarkdown } from '../../../reports/export/markdown.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { planSession } from '../../studies/compare/plan.ts';
+import type { SessionResult } from '../../studies/compare/run.ts';
 import { type RunOptions, withRunOptions } from '../options.ts';
 import { openReport } from '../output/open-report.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../output/result-files.ts';
 import { printJson, printScorecard, printShard } from '../output/tables.ts';
-import { planSession, runSession, runTrials, type SessionResult } from '../session.ts';
+import { runSession, runTrials } from '../session.ts';
 import { shardOption } from '../shard-option.ts';
 import { reportInputFiles, watch } from './watch.ts';
 

@@ -112,7 +112,9 @@ async function runDuel(root: string, words: Pair<string>, options: DuelOptions, 
   const { nodes, seconds, rate } = BASES[family];
   const { subject, opponent, difference } = judged(match, 0, plain);
   const [smallest] = violations.toSorted(
-    (a, b) => exitCodeOf(a.checks) - exitCodeOf(b.checks) || a.ingredients.length - b.ingredients.length,
+    (a, b) =>
+      exitCodeOf({ violated: a.checks }) - exitCodeOf({ violated: b.checks }) ||
+      a.ingredients.length - b.ingredients.length,
   );
   const violation = smallest && {
     variant: smallest.variant,
@@ -129,7 +131,7 @@ async function runDuel(root: string, words: Pair<string>, options: DuelOptions, 
     violation: violation ?? null,
   };
   await presentStudy(root, name, duelStudy(figures, command), figures, options);
-  if (smallest !== undefined) process.exitCode = exitCodeOf(smallest.checks);
+  if (smallest !== undefined) process.exitCode = exitCodeOf({ violated: smallest.checks });
 }
 
 /** A line of progress after so many trials. */

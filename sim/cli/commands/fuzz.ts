@@ -12,8 +12,8 @@ import { FOCI, isFocus } from '../../search/focus.ts';
 import type { TrialKey } from '../../search/fuzz-trial.ts';
 import { replayCommand } from '../../search/scenario-file.ts';
 import { type Counts, type Finding, type SearchResult, search } from '../../search/search.ts';
-import { exitCodeOf } from '../failure.ts';
-import { interruptedCode, interruptible } from '../interrupt.ts';
+import { setExitCode } from '../failure.ts';
+import { interruptible } from '../interrupt.ts';
 import { jobsOption, parseCount, parseTime, parseWhole } from '../options.ts';
 import { fuzzProgress } from '../output/progress.ts';
 
@@ -70,9 +70,10 @@ export function fuzzCommand(): Command {
         );
         printTallies(result, (Date.now() - startedMs) / 1_000);
         for (const finding of result.findings) printFinding(root, finding);
-        if (result.findings.length > 0)
-          process.exitCode = exitCodeOf(result.findings.flatMap(({ failures }) => failures));
-        else if (interrupt.aborted) process.exitCode = interruptedCode();
+        setExitCode({
+          violated: result.findings.flatMap(({ failures }) => failures),
+          isInterrupted: interrupt.aborted,
+        });
       }),
     );
 }

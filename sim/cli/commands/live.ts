@@ -14,13 +14,15 @@ import { calibrationFor } from '../../live/fidelity/calibrate.ts';
 import { checkPlayable, type LiveSetup } from '../../live/fidelity/live-trial.ts';
 import { compareLive } from '../../live/fidelity/rounds.ts';
 import { writeComparison } from '../../record/comparison-file.ts';
-import { interruptedCode } from '../interrupt.ts';
+import { planSession } from '../../studies/compare/plan.ts';
+import { sweepSession, writeReports } from '../../studies/compare/run.ts';
+import { setExitCode } from '../failure.ts';
 import { MAX_SEEDS, type RunOptions, wholeBetween, withRunOptions } from '../options.ts';
 import { openReport } from '../output/open-report.ts';
 import { progressOf } from '../output/progress.ts';
 import { claimFile } from '../output/result-files.ts';
 import { wrapped } from '../output/tables.ts';
-import { planSession, runTrials, sweepSession, writeReports } from '../session.ts';
+import { runTrials } from '../session.ts';
 import { MACHINE_FILE, type SetupOptions, withSetup, withSetupOptions, writeCalibration } from './calibrate.ts';
 
 interface LiveOptions extends RunOptions, SetupOptions {
@@ -57,7 +59,7 @@ async function live(reference: string, given: LiveOptions, setup: LiveSetup, wor
   const rounds = await compareLive({ ...session, machine, records }, setup);
   const result = { ...rounds, command: [commandLine('live'), ...words.map(quoted)].join(' ') };
   const summary = liveSummary(result);
-  if (interrupt.aborted) process.exitCode = interruptedCode();
+  setExitCode({ isInterrupted: interrupt.aborted });
   if (!options.json) printSummary(summary);
 
   const cached = await sweepSession(root, session, options, progressOf('', true), new AbortController().signal);

@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import { Command } from 'commander';
 import { mergeShards } from '../../experiment/sweep/merge-shards.ts';
-import { exitCodeOfRuns } from '../failure.ts';
+import { writeReports } from '../../studies/compare/run.ts';
+import { outcomeOf, setExitCode } from '../failure.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles } from '../output/result-files.ts';
-import { writeReports } from '../session.ts';
 import { present } from './compare.ts';
 
 export function mergeCommand(): Command {
@@ -29,6 +29,6 @@ export function mergeCommand(): Command {
         results.push({ ...trials, report: await writeReports(root, trials, options) });
       }
       await present(root, results, options);
-      process.exitCode = exitCodeOfRuns(merged.flatMap(({ records }) => records));
+      for (const result of results) setExitCode(outcomeOf(result));
     });
 }

@@ -1,8 +1,9 @@
 import { Command } from 'commander';
+import { planSession } from '../../studies/compare/plan.ts';
 import { type RunOptions, withRunOptions } from '../options.ts';
 import { openReport } from '../output/open-report.ts';
 import { printFigures, printJson } from '../output/tables.ts';
-import { planSession, runSession } from '../session.ts';
+import { runSession } from '../session.ts';
 import { reportInputFiles, watch } from './watch.ts';
 
 export function runCommand(): Command {

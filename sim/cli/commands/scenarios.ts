@@ -7,8 +7,10 @@ import { ruledTable } from '../../../reports/export/terminal.ts';
 import { placeOf, scenarioNames } from '../../experiment/scenario-file/find.ts';
 import { unlessOtherModule } from '../../experiment/scenario-file/read.ts';
 import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
+import { type PlannedSession, planSession } from '../../studies/compare/plan.ts';
+import type { SessionResult } from '../../studies/compare/run.ts';
 import { jobsOption, parseCount, parseNames, type RunOptions, requireKnown, withCacheOptions } from '../options.ts';
-import { type PlannedSession, planSession, runSession, type SessionResult } from '../session.ts';
+import { runSession } from '../session.ts';
 
 interface CatalogueOptions extends Pick<RunOptions, 'jobs' | 'cache' | 'out' | 'quiet'> {
   readonly only?: readonly string[];

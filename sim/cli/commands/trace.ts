@@ -2,12 +2,13 @@ import { relative, resolve } from 'node:path';
 import { Command } from 'commander';
 import { logFormatOf } from '../../experiment/custom/load-parts.ts';
 import { writeWhole } from '../../files.ts';
+import type { TraceOptions } from '../../studies/compare/options.ts';
 import { msFromStart } from '../../traffic/log-clock.ts';
 import { profileFile, serializeProfile } from '../../traffic/profile/profile-file.ts';
 import { describeTrace } from '../../traffic/trace/describe-trace.ts';
 import { type ReadOptions, readTrace } from '../../traffic/trace/read-trace.ts';
 import { surveyTrace } from '../../traffic/trace/survey-trace.ts';
-import { type TraceOptions, withTraceOptions } from '../options.ts';
+import { withTraceOptions } from '../options.ts';
 import { CHART_WIDTH, traceDescription } from '../output/trace-description.ts';
 
 interface ProfileCommandOptions extends TraceOptions {

@@ -31,7 +31,7 @@ async function accept(root: string, options: SuiteOptions & { readonly reason: s
   const violations = runs.flatMap((run) => run.violations);
   if (violations.length > 0) {
     for (const violation of violations) process.stderr.write(`${describeViolation(violation)}\n`);
-    process.exitCode = exitCodeOf(violations);
+    process.exitCode = exitCodeOf({ violated: violations });
     return;
   }
   const unacceptable = failingAlone(runs.map(suiteRun));

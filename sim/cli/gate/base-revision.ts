@@ -10,7 +10,7 @@ import { isModule } from '../../experiment/scenario-file/find.ts';
 import { readScenario } from '../../experiment/scenario-file/read.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { isCheckout, nodeArguments } from '../../installation.ts';
-import type { PlannedSession } from '../session.ts';
+import type { PlannedSession } from '../../studies/compare/plan.ts';
 import type { Worktree } from './worktree.ts';
 
 const run = promisify(execFile);

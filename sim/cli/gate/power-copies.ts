@@ -6,7 +6,7 @@ import { resolveVariant } from '../../experiment/load.ts';
 import { WorkerPool } from '../../experiment/sweep/worker-pool.ts';
 import { writeWhole } from '../../files.ts';
 import { mutantProgram } from '../../mutants/mutate.ts';
-import type { PlannedSession } from '../session.ts';
+import type { PlannedSession } from '../../studies/compare/plan.ts';
 import type { Change } from './power-changes.ts';
 import type { CopyTask } from './power-worker.ts';
 

@@ -14,9 +14,11 @@ import { inputsDigest } from '../../experiment/sweep/inputs-digest.ts';
 import { mergeShards } from '../../experiment/sweep/merge-shards.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { isViolated, type RunRecord } from '../../record/schema.ts';
+import { type PlannedSession, planSession } from '../../studies/compare/plan.ts';
+import type { SessionTrials } from '../../studies/compare/run.ts';
 import { type RunOptions, requireKnown } from '../options.ts';
 import { printShard } from '../output/tables.ts';
-import { type PlannedSession, planSession, runTrials, type SessionTrials } from '../session.ts';
+import { runTrials } from '../session.ts';
 
 export const DEFAULT_FOLDERS = { suite: 'scenarios/gate', baselines: 'reports/baseline' };
 

@@ -24,7 +24,7 @@ import { failuresWithWitness, formatCell, formatDifference, verdict } from '../.
 import { compactTable, ruledTable, wrapWords } from '../../../reports/export/terminal.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { OPERATOR } from '../../record/schema.ts';
-import type { SessionResult, SessionTrials } from '../session.ts';
+import type { SessionResult, SessionTrials } from '../../studies/compare/run.ts';
 import { nodeLoads } from './node-loads.ts';
 
 /** The answer, and the figures of each variant: means over the seeds that ran. */

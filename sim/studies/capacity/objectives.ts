@@ -1,10 +1,8 @@
-import type { Scenario } from '../experiment/scenario.ts';
-import { UserError } from '../experiment/user-error.ts';
-import { parseDuration } from '../input/units.ts';
-import { didYouMean } from '../names.ts';
-import type { RunRecord } from '../record/schema.ts';
-import type { Reading } from '../studies/capacity/estimate.ts';
-import { refuse } from './options.ts';
+import type { Scenario } from '../../experiment/scenario.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { didYouMean } from '../../names.ts';
+import type { RunRecord } from '../../record/schema.ts';
+import type { Reading } from './estimate.ts';
 
 export interface Objective {
   readonly figure: string;
@@ -15,24 +13,6 @@ export interface Objective {
 
 /** Latencies count only answered requests, so without this a cluster that refuses most of its load would meet them. */
 const AVAILABILITY: Objective = { figure: 'availability', limit: 0.999 };
-
-/** `--slo getP99Ms=50`, also `<=50ms`, `availability>=99.9%`, and several by commas. */
-export function parseObjectives(text: string, earlier: readonly Objective[] = []): readonly Objective[] {
-  const objectives = text.split(',').map((each): Objective => {
-    const [, figure, sign = '', number = '', unit = ''] =
-      /^\s*([\w.-]+)\s*([<>]=?|=)\s*([\d.]+)\s*(%|ms|s)?\s*$/.exec(each) ?? [];
-    const limit = unit === '' ? Number(number) : unit === '%' ? Number(`${number}e-2`) : parseDuration(number + unit);
-    if (
-      figure === undefined ||
-      limit === undefined ||
-      Number.isNaN(limit) ||
-      (unit !== '' && (unit === '%') === figure.endsWith('Ms'))
-    )
-      refuse(each, 'figure=limit, such as getP99Ms=50 or availability=99.9%');
-    return { figure, limit, ...(sign === '=' ? {} : { bound: sign.startsWith('<') ? 'max' : 'min' }) };
-  });
-  return [...earlier, ...objectives];
-}
 
 /** Those of the command line, then the scenario's for other figures; availability comes last. */
 export function objectivesOf({ name, slo }: Scenario, given: readonly Objective[]): readonly Objective[] {

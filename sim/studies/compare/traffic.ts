@@ -1,10 +1,10 @@
-import { deliverableBytes } from '../experiment/demand.ts';
-import { type LoadedScenario, loadScenario, resolveVariant } from '../experiment/load.ts';
-import { fittingPace, pacingOf } from '../experiment/trace-pace.ts';
-import { UserError } from '../experiment/user-error.ts';
-import { type TraceSpec, type TrafficSpec, traceFields, trafficSchema } from '../traffic/schema.ts';
-import type { Pace } from '../traffic/trace/pace.ts';
-import type { RunOptions } from './options.ts';
+import { deliverableBytes } from '../../experiment/demand.ts';
+import { type LoadedScenario, loadScenario, resolveVariant } from '../../experiment/load.ts';
+import { fittingPace, pacingOf } from '../../experiment/trace-pace.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { type TraceSpec, type TrafficSpec, traceFields, trafficSchema } from '../../traffic/schema.ts';
+import type { Pace } from '../../traffic/trace/pace.ts';
+import type { SessionOptions } from './options.ts';
 
 /** Options that also apply to traffic other than a recorded trace. */
 const PACE_OPTIONS = ['--rate', '--time-scale'];
@@ -20,7 +20,7 @@ export async function loadWithTraffic(
   root: string,
   reference: string,
   sets: readonly string[],
-  options: RunOptions,
+  options: SessionOptions,
 ): Promise<LoadedScenario> {
   // Options are named as the fields of traffic that they set.
   const overrides = Object.entries(options).filter(([name]) => traceFields.includes(name));
@@ -47,7 +47,7 @@ export async function loadWithTraffic(
 }
 
 /** A pace on the command line replaces the scenario's. */
-function unpaced(traffic: TrafficSpec, { rate, timeScale }: RunOptions): readonly string[] {
+function unpaced(traffic: TrafficSpec, { rate, timeScale }: SessionOptions): readonly string[] {
   if (!('trace' in traffic) || (rate ?? timeScale) === undefined) return [];
   return [setting('traffic', { ...traffic, rate: undefined, timeScale: undefined })];
 }
@@ -65,7 +65,7 @@ async function paceOf(
   root: string,
   loaded: LoadedScenario,
   trace: TraceSpec,
-  { variants = [] }: RunOptions,
+  { variants = [] }: SessionOptions,
   chosen: readonly string[],
 ): Promise<Pace> {
   const known = Object.keys(loaded.scenario.variants);

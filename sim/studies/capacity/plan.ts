@@ -1,16 +1,16 @@
-import { demandOf } from '../experiment/demand.ts';
-import { type LoadedScenario, type ResolvedVariant, resolveVariant } from '../experiment/load.ts';
-import type { Scenario } from '../experiment/scenario.ts';
-import { trafficOf } from '../experiment/trial.ts';
-import { UserError } from '../experiment/user-error.ts';
-import { Kernel } from '../simulator/kernel/kernel.ts';
-import type { CapacityResult } from '../studies/capacity/answer.ts';
-import { levelsBetween } from '../studies/capacity/load-limit.ts';
-import { sizesOf } from '../studies/capacity/sizes.ts';
-import type { RunOptions } from './options.ts';
-import { loadSession, type PlannedSession, planSession } from './session.ts';
+import { demandOf } from '../../experiment/demand.ts';
+import { type LoadedScenario, type ResolvedVariant, resolveVariant } from '../../experiment/load.ts';
+import type { Scenario } from '../../experiment/scenario.ts';
+import { trafficOf } from '../../experiment/trial.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { Kernel } from '../../simulator/kernel/kernel.ts';
+import type { SessionOptions } from '../compare/options.ts';
+import { loadSession, type PlannedSession, planSession } from '../compare/plan.ts';
+import type { CapacityResult } from './answer.ts';
+import { levelsBetween } from './load-limit.ts';
+import { sizesOf } from './sizes.ts';
 
-export interface PlanOptions extends RunOptions {
+export interface PlanOptions extends SessionOptions {
   readonly lose?: string;
   readonly withFaults?: true;
 }

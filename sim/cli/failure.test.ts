@@ -1,0 +1,21 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { UserError } from '../experiment/user-error.ts';
+import { exitCodeOf, type Outcome, reportFailure } from './failure.ts';
+
+it.each<[Outcome, number, number]>([
+  [{}, 0, 0],
+  [{ isInterrupted: true }, 0, 130],
+  [{ isInterrupted: true, hasFailedAlgorithm: true }, 0, 2],
+  [{ hasFailedAlgorithm: true, hasUnmetExpectation: true }, 0, 5],
+  [{ violated: [{ kind: 'liveness' }] }, 5, 4],
+  [{ violated: [{ kind: 'liveness' }, { kind: 'correctness' }] }, 0, 3],
+  [{ isInterrupted: true, hasFailedAlgorithm: true }, 3, 3],
+])('%j after exit code %i gives %i', (outcome, earlier, code) => {
+  expect(exitCodeOf(outcome, earlier)).toBe(code);
+});
+
+it('tells a crash from bad input', () => {
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  expect([new UserError('no such file'), new TypeError('a defect')].map(reportFailure)).toEqual([2, 70]);
+});

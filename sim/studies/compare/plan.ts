@@ -1,0 +1,92 @@
+import { LOOKS } from '../../../reports/compare/certainty.ts';
+import { nextRound } from '../../../reports/compare/race.ts';
+import { scorecard } from '../../../reports/compare/scorecard.ts';
+import { hasCustomAlgorithms } from '../../experiment/custom/load-parts.ts';
+import { lint } from '../../experiment/lint/lint.ts';
+import { type LoadedScenario, resolveVariant } from '../../experiment/load.ts';
+import { DEFAULT_SEEDS } from '../../experiment/scenario.ts';
+import { listNames } from '../../experiment/scenario-file/algorithm-list.ts';
+import { firstSeeds, type Round, type SweepPlan } from '../../experiment/sweep/sweep-plan.ts';
+import { checkTrial } from '../../experiment/trial.ts';
+import { UserError, withErrorPrefix } from '../../experiment/user-error.ts';
+import type { Warning } from '../../experiment/warning.ts';
+import { didYouMean } from '../../names.ts';
+import type { Comparison, RunRecord } from '../../record/schema.ts';
+import { fileSettings, type SessionOptions } from './options.ts';
+import { loadWithTraffic } from './traffic.ts';
+
+/** A scenario that was loaded and checked, with the variants and seeds to run. */
+export interface PlannedSession extends Pick<SweepPlan, 'nextRound'> {
+  readonly reference: string;
+  readonly loaded: LoadedScenario;
+  readonly variants: readonly string[];
+  readonly seeds: readonly number[];
+  readonly warnings: readonly Warning[];
+  /** The variant that the traced cluster is assumed to run. */
+  readonly current: string;
+  readonly replay?: Comparison['replay'];
+}
+
+/**
+ * Loads and checks everything that a session needs, down to the traffic's files, before anything runs or is written.
+ *
+ * @throws UserError, TrafficError or AlgorithmError on the first mistake.
+ */
+export async function planSession(
+  root: string,
+  reference: string,
+  options: SessionOptions,
+  defaultSeeds?: number,
+): Promise<PlannedSession> {
+  const loaded = await loadSession(root, reference, options);
+  const known = Object.keys(loaded.scenario.variants);
+  const variants = options.variants ?? known;
+  const { current } = options;
+  const named = variants.map((name) => ['variants', name] as const);
+  for (const [option, name] of current === undefined ? named : [...named, ['current', current] as const]) {
+    if (!known.includes(name))
+      throw new UserError(
+        `--${option}: found '${name}'; accepted in ${loaded.scenario.name}: ${known.join(', ')}${didYouMean(name, known)}`,
+      );
+  }
+  for (const name of variants) {
+    const variant = resolveVariant(loaded, name);
+    // Custom algorithms run only on workers, which can be terminated if they hang.
+    if (!hasCustomAlgorithms(variant.scenario))
+      await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkTrial(root, variant));
+  }
+  const wanted = options.seeds ?? defaultSeeds ?? loaded.scenario.seeds;
+  const isSequential = wanted === 'auto' && variants.length > 1 && options.shard === undefined && !options.isFixed;
+  const fixed = wanted === 'auto' ? DEFAULT_SEEDS : wanted;
+  const seeds = typeof fixed === 'number' ? firstSeeds(isSequential ? LOOKS[0].seeds : fixed) : fixed;
+  return {
+    reference,
+    loaded,
+    variants,
+    seeds,
+    ...(isSequential ? { nextRound: planNextRound } : {}),
+    ...(await lint(root, loaded, variants, options.seeds && seeds.length)),
+    current: current ?? inUse(loaded, variants),
+  };
+}
+
+/** The scenario with all that the command line changes in it. */
+export function loadSession(root: string, reference: string, options: SessionOptions): Promise<LoadedScenario> {
+  const lists = listNames.flatMap((list) => (options[list] === undefined ? [] : [`${list}=${options[list]}`]));
+  // `--set` comes last, since it may refer to variants that a list creates.
+  const sets = [...lists, ...fileSettings(options), ...options.set];
+  return loadWithTraffic(root, reference, sets, options);
+}
+
+function planNextRound(comparison: Comparison, records: readonly RunRecord[]): Round | undefined {
+  const round = nextRound(scorecard(comparison, records));
+  return round && { variants: round.variants, seeds: firstSeeds(round.seeds) };
+}
+
+/** The baseline, unless that is a custom algorithm under test. */
+function inUse(loaded: LoadedScenario, variants: readonly string[]): string {
+  const { baseline } = loaded.scenario;
+  const [first = ''] = variants;
+  const likely = baseline !== undefined && variants.includes(baseline) ? [baseline, ...variants] : variants;
+  return likely.find((name) => !hasCustomAlgorithms(resolveVariant(loaded, name).scenario)) ?? first;
+}

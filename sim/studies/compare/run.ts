@@ -1,0 +1,60 @@
+import { join, resolve } from 'node:path';
+import type { SweepPlan } from '../../experiment/sweep/sweep-plan.ts';
+import { type SweepProgress, type SweepResult, sweep } from '../../experiment/sweep.ts';
+import { readComparison } from '../../record/comparison-file.ts';
+import type { RunRecord } from '../../record/schema.ts';
+import type { SessionOptions } from './options.ts';
+import type { PlannedSession } from './plan.ts';
+import { resemblanceOf } from './resemblance.ts';
+
+export interface SessionTrials extends SweepResult {
+  readonly records: readonly RunRecord[];
+}
+
+export interface SessionResult extends SessionTrials {
+  readonly report: string;
+}
+
+/** The trials of a session with their records. */
+export async function sweepSession(
+  root: string,
+  session: PlannedSession,
+  { shard, out, ...options }: Pick<SessionOptions, 'out' | 'jobs' | 'cache' | 'shard'>,
+  progress: SweepProgress,
+  interrupt: AbortSignal,
+): Promise<SessionTrials> {
+  const limits = trialLimits(root, options);
+  const resemblance = await resemblanceOf(
+    { root, ...session, ...limits, variant: session.current },
+    (text) => progress.onNote?.(text),
+    interrupt,
+  );
+  const outDir = resolve(root, out);
+  const plan = { root, ...session, ...limits, resemblance, outDir, ...(shard === undefined ? {} : { shard }) };
+  let known: readonly RunRecord[] = [];
+  const nextRound: SweepPlan['nextRound'] = (comparison, records) => {
+    known = records;
+    return session.nextRound?.(comparison, records);
+  };
+  const result = await sweep(session.nextRound ? { ...plan, nextRound } : plan, progress, interrupt);
+  return { ...result, records: (await readComparison(result.folder, known)).records };
+}
+
+export function trialLimits(root: string, { jobs, cache }: Pick<SessionOptions, 'jobs' | 'cache'>) {
+  return { ...(jobs === undefined ? {} : { jobs }), ...(cache === false ? {} : { cache: resolve(root, cache) }) };
+}
+
+/** Writes the report of a sweep, and the index over all reports beside it. Gives the report's path. */
+export async function writeReports(
+  root: string,
+  { folder, comparison, records }: SessionTrials,
+  { out }: Pick<SessionOptions, 'out'>,
+): Promise<string> {
+  // The chart libraries take half a second to load, which must not delay the first line of a run.
+  const { writeReport } = await import('../../../reports/page/report.ts');
+  const { writeIndex } = await import('../../../reports/page/index-page.ts');
+  const report = join(folder, 'report.html');
+  await writeReport({ comparison, records }, report);
+  await writeIndex(resolve(root, out));
+  return report;
+}
