@@ -6,8 +6,11 @@
 export { type AlgorithmInfo, z } from './algorithms/algorithm.ts';
 export type * from './algorithms/balancers/balancer.ts';
 export type * from './algorithms/cluster-map.ts';
+export { murmur3, murmur3Word } from './algorithms/hashes/hash.ts';
 export type * from './algorithms/placements/placement.ts';
+export { hashFraction, placementByScore } from './algorithms/placements/shared/by-score.ts';
 export type * from './algorithms/rebalancers/rebalancer.ts';
+export { type DraftPlan, planMoves } from './algorithms/rebalancers/shared/plan-moves.ts';
 export type * from './experiment/custom-parts.ts';
 export { defineScenario, type ScenarioDefinition } from './experiment/define-scenario.ts';
 export type { Scenario, ScenarioInput } from './experiment/scenario.ts';

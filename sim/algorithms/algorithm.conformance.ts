@@ -1,3 +1,4 @@
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type AlgorithmDefinition, parseOptions } from './algorithm.ts';
 
@@ -33,4 +34,30 @@ export function algorithmSuite<Options, Context, Instance>(
 
     ofFamily();
   });
+}
+
+/**
+ * Tests a property on drawn inputs. A failure has the property's own message and the smallest failing input in words,
+ * since the raw input means nothing to the author of an algorithm.
+ */
+export function holds<Inputs extends unknown[]>(
+  property: fc.IProperty<Inputs>,
+  numRuns: number,
+  describeInputs: NoInfer<(...inputs: Inputs) => string>,
+): void {
+  const { counterexample, errorInstance } = fc.check(property, { seed: 1, numRuns });
+  if (counterexample === null) return;
+  const { message, stack = '' } = errorInstance instanceof Error ? errorInstance : new Error(String(errorInstance));
+  const failure = new Error(`${message}\n${describeInputs(...counterexample)}`);
+  // Only the first frame is kept: it shows where an algorithm threw.
+  failure.stack = `Error: ${failure.message}\n${/^ +at .*/m.exec(stack)?.[0] ?? ''}`;
+  throw failure;
+}
+
+/** Fails a property with a rule and what broke it. */
+export function demand(isKept: boolean, rule: string, found: () => string): void {
+  if (isKept) return;
+  const error = new Error(`Rule: ${rule}.\nFound: ${found()}.`);
+  Error.captureStackTrace(error, demand);
+  throw error;
 }

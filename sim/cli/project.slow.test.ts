@@ -23,6 +23,19 @@ afterEach(async () => {
 const write = (file: string, text: string) => writeWhole(join(root, file), text);
 const read = (file: string) => readFile(join(root, file), 'utf8');
 
+it('writes the workflow for the main branch, and warns of a dependency that it cannot install', async () => {
+  const commit = 'git -c user.name=test -c user.email=test@example.com commit -qm x --allow-empty';
+  await shell(`cd '${root}' && git init -qb master && ${commit} && git switch -qc feature`);
+  const warning = async (address: string) => {
+    await write('package.json', JSON.stringify({ devDependencies: { evenkeel: address } }));
+    return (await evenkeel('init')).stderr;
+  };
+  expect(await warning('git+file:///src/evenkeel')).toContain('cannot install git+file:///src/evenkeel');
+  expect(await warning('file:../evenkeel.tgz')).toContain('cannot install');
+  expect(await warning('file:vendor/evenkeel.tgz')).toBe('');
+  expect(await read('.github/workflows/evenkeel.yml')).toContain('branches: [master]');
+});
+
 it('replaces no file at init, and adds each line to .gitignore once', async () => {
   await write('scenarios/my-balancer.ts', 'export {};');
   await write('.gitignore', '/node_modules');

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { algorithmSuite } from '../algorithm.conformance.ts';
+import { algorithmSuite, holds } from '../algorithm.conformance.ts';
 import { completed, parseOptions } from '../algorithm.ts';
 import type { AttemptOutcome, BalancerContext, CustomBalancer } from './balancer.ts';
 import { ConformanceGateway, type Member } from './shared/conformance-gateway.ts';
@@ -55,27 +55,29 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
   };
   const gatewayOf = (table: readonly Member[], seed?: number) =>
     new ConformanceGateway((world) => build(seed, world), table);
-  const runs = { seed: 1, numRuns: 40 };
+  const runs = 40;
 
   algorithmSuite('balancer', definition, promises.options, () => {
     it('always picks an eligible backend, and is deterministic', () => {
-      fc.assert(
+      holds(
         fc.property(members, changing, fc.nat(), (first, steps, seed) => {
           const script = play(gatewayOf(first, seed), steps);
           expect(play(gatewayOf(first, seed), steps)).toEqual(script);
         }),
         runs,
+        describeScript,
       );
     });
 
     it('is not affected by an update to the same table', () => {
-      fc.assert(
+      holds(
         fc.property(members, steady, (first, steps) => {
           const script = play(gatewayOf(first), steps);
           const disturbed = steps.flatMap<Step>((step) => [{ kind: 'update', members: first }, step]);
           expect(play(gatewayOf(first), disturbed)).toEqual(script);
         }),
         runs,
+        describeScript,
       );
     });
 
@@ -101,7 +103,7 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
 
     it.skipIf(promises.starves === true)('starves no backend, even after all have failed', () => {
       const few = fc.array(fc.integer({ min: 1, max: 5 }), { minLength: 1, maxLength: 8 });
-      fc.assert(
+      holds(
         fc.property(few, fc.nat(), (each, seed) => {
           const table = each.map((weight, i) => ({ id: `data-${i}`, weight }));
           const gateway = gatewayOf(table, seed);
@@ -112,12 +114,13 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
           }
           expect(count(gateway, 1_000, () => all)).not.toContain(0);
         }),
-        { seed: 1, numRuns: 10 },
+        10,
+        describeWeights,
       );
     });
 
     it.runIf(promises.agrees === true)('sends a key to the same backend whatever the order of the table', () => {
-      fc.assert(
+      holds(
         fc.property(members, fc.array(fc.string({ minLength: 1 }), { minLength: 20, maxLength: 20 }), (first, keys) => {
           const script = (table: readonly Member[]) => {
             const gateway = gatewayOf(table);
@@ -126,6 +129,7 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
           expect(script([...first].reverse())).toEqual(script(first));
         }),
         runs,
+        describeMembers,
       );
     });
 
@@ -158,7 +162,7 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
     if (promises.exact === true) {
       it('is exact over every period', () => {
         const whole = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 8 });
-        fc.assert(
+        holds(
           fc.property(whole, fc.nat(40), (each, offset) => {
             const gateway = gatewayOf(each.map((weight, i) => ({ id: `data-${i}`, weight })));
             const turns = share?.of === 'equal' ? each.map(() => 1) : each;
@@ -168,6 +172,7 @@ export function balancerConformance<Options>(given: CustomBalancer<Options>, pro
             for (let cycle = 0; cycle < 3; cycle++) expect(count(gateway, period, () => all)).toEqual(turns);
           }),
           runs,
+          describeWeights,
         );
       });
     }
@@ -219,4 +224,16 @@ function expectShares(counts: readonly number[], expected: readonly number[], to
       within,
     );
   });
+}
+
+function describeMembers(table: readonly Member[]): string {
+  return `Backends: ${table.map(({ id, weight }) => `${id} of weight ${weight}`).join(', ')}`;
+}
+
+function describeWeights(each: readonly number[]): string {
+  return describeMembers(each.map((weight, i) => ({ id: `data-${i}`, weight })));
+}
+
+function describeScript(first: readonly Member[], steps: readonly Step[]): string {
+  return [describeMembers(first), ...steps.map((step) => `  ${JSON.stringify(step)}`)].join('\n');
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { NodeId } from '../../host.ts';
-import { algorithmSuite } from '../algorithm.conformance.ts';
+import { algorithmSuite, demand, holds } from '../algorithm.conformance.ts';
 import { completed } from '../algorithm.ts';
 import type { CustomPlacement, Placement, PlacementNode, PlacementTable, ReplicaSet } from './placement.ts';
 import { createPlacement } from './registry.ts';
@@ -21,6 +21,7 @@ export interface PlacementPromises {
 }
 
 const partitions = 128;
+const NO_STRAY_MOVES = 'replicas move only to or from the node that changed, unless `disruption` allows more';
 const degrees = ['zone', 'rack', 'host'] as const;
 
 const topology = fc.record({
@@ -45,7 +46,7 @@ export function placementConformance<Options>(given: CustomPlacement<Options>, p
   const build = (nodes: readonly PlacementNode[], before?: PlacementTable): Placement =>
     createPlacement(definition, promises.options, nodes, before);
   const nodeSets = promises.weights === 'equal' ? nodesOfOneWeight : anyNodes;
-  const runs = { seed: 1, numRuns: 30 };
+  const runs = 30;
 
   algorithmSuite('placement', definition, promises.options, () => {
     it('refuses a count that the nodes cannot serve', () => {
@@ -58,7 +59,7 @@ export function placementConformance<Options>(given: CustomPlacement<Options>, p
     });
 
     it('returns the requested number of nodes, maximally spread, and reports degraded spread', () => {
-      fc.assert(
+      holds(
         fc.property(nodeSets, fc.nat(15), (nodes, wish) => {
           const count = 1 + (wish % nodes.length);
           const possible = distinctDomains(nodes).map((domains) => Math.min(count, domains));
@@ -67,23 +68,38 @@ export function placementConformance<Options>(given: CustomPlacement<Options>, p
           for (let partition = 0; partition < 16; partition++) {
             const set = placement.replicas(partition, count);
             const owners = set.nodes.flatMap((id) => nodes.find((each) => each.id === id) ?? []);
-            expect([set.nodes.length, distinctDomains(owners), set.degraded]).toEqual([count, possible, degraded]);
+            const found = () => `partition ${partition} is on ${set.nodes.join(', ')}, with degraded: ${set.degraded}`;
+            const reached = distinctDomains(owners);
+            demand(set.nodes.length === count && reached[3] === count, `return ${count} distinct nodes`, found);
+            for (const [level, domain] of degrees.entries())
+              demand(
+                reached[level] === possible[level],
+                `spread the replicas over ${possible[level]} ${domain}s`,
+                found,
+              );
+            demand(set.degraded === degraded, `degraded names the narrowest shared domain, here ${degraded}`, found);
           }
         }),
         runs,
+        describeNodes,
       );
     });
 
     it('is a function of the set of nodes: neither their order nor earlier lookups matter', () => {
-      fc.assert(
+      holds(
         fc.property(nodeSets, fc.integer({ min: 1, max: 15 }), (nodes, shift) => {
           const count = Math.min(3, nodes.length);
           const turned = nodes.map((_, i) => nodes[(i + shift) % nodes.length]).filter((each) => each !== undefined);
           const other = build(turned.reverse());
           const backwards = Array.from({ length: 32 }, (_, i) => other.replicas(31 - i, count));
-          expect(backwards.reverse()).toEqual(owners(build(nodes), 32, count));
+          for (const [partition, set] of owners(build(nodes), 32, count).entries()) {
+            const [once, again] = [set, backwards[31 - partition]].map((each) => JSON.stringify(each));
+            const found = () => `partition ${partition} has ${once}, then ${again}`;
+            demand(once === again, 'the same nodes give the same owners', found);
+          }
         }),
         runs,
+        describeNodes,
       );
     });
 
@@ -97,7 +113,7 @@ export function placementConformance<Options>(given: CustomPlacement<Options>, p
       let moved = 0;
       const follow = (before: Placement, nodes: readonly PlacementNode[], anew: Placement) =>
         before.table === undefined ? anew : build(nodes, before.table());
-      fc.assert(
+      holds(
         fc.property(fc.integer({ min: 4, max: 24 }), fc.integer({ min: 1, max: 3 }), fc.nat(), (size, count, which) => {
           const all = cluster(size, 4);
           const one = `data-${which % size}`;
@@ -109,21 +125,23 @@ export function placementConformance<Options>(given: CustomPlacement<Options>, p
           ] as const) {
             const [old, now] = [owners(before, partitions, count), owners(after, partitions, count)];
             const ofOne = heldBy(old, one) + heldBy(now, one);
-            if (definition.disruption === undefined) expect(arrivals(old, now), one).toBeLessThanOrEqual(ofOne);
+            const found = () => `when ${one} ${before === full ? 'leaves' : 'joins'}, ${strayMove(old, now, one)}`;
+            if (definition.disruption === undefined) demand(arrivals(old, now) <= ofOne, NO_STRAY_MOVES, found);
             held += ofOne;
             moved += arrivals(old, now);
           }
         }),
         runs,
+        (size) => describeNodes(cluster(size, 4)),
       );
-      expect(moved / held).toBeLessThanOrEqual(definition.disruption ?? 1);
+      expect(moved / held, 'replicas moved over the least possible').toBeLessThanOrEqual(definition.disruption ?? 1);
     });
 
     it.runIf(promises.weights !== 'equal')('moves no more than it promises when a node changes its weight', () => {
       const promised = definition.weightDisruption ?? definition.disruption;
       let gained = 0;
       let moved = 0;
-      fc.assert(
+      holds(
         fc.property(fc.integer({ min: 8, max: 24 }), fc.nat(), fc.constantFrom(0.25, 3), (size, which, weight) => {
           const equal = cluster(size, 4);
           const one = `data-${which % size}`;
@@ -135,14 +153,16 @@ export function placementConformance<Options>(given: CustomPlacement<Options>, p
           const [old, now] = [before, after].map((each) => owners(each, partitions, 3));
           if (old === undefined || now === undefined) return;
           const more = Math.abs(heldBy(now, one) - heldBy(old, one));
-          if (promised === undefined) expect(arrivals(old, now)).toBe(more);
+          const found = () => `when ${one} gets the weight ${weight}, ${strayMove(old, now, one)}`;
+          if (promised === undefined) demand(arrivals(old, now) === more, NO_STRAY_MOVES, found);
           gained += more;
           moved += arrivals(old, now);
         }),
         runs,
+        (size) => describeNodes(cluster(size, 4)),
       );
       expect(gained, 'what nodes hold more or less once their weight has changed').toBeGreaterThan(0);
-      expect(moved / gained).toBeLessThanOrEqual(promised ?? 1);
+      expect(moved / gained, 'replicas moved over the least possible').toBeLessThanOrEqual(promised ?? 1);
     });
 
     const { shareWithin } = promises;
@@ -211,4 +231,19 @@ function arrivals(before: readonly ReplicaSet[], after: readonly ReplicaSet[]): 
   return after.reduce((sum, set, partition) => {
     return sum + set.nodes.filter((id) => before[partition]?.nodes.includes(id) === false).length;
   }, 0);
+}
+
+function strayMove(before: readonly ReplicaSet[], after: readonly ReplicaSet[], changed: NodeId): string {
+  const partition = after.findIndex((set, at) => {
+    const old = before.slice(at, at + 1);
+    return arrivals(old, [set]) > Math.abs(heldBy(old, changed) - heldBy([set], changed));
+  });
+  if (partition < 0) return 'it both gains and loses replicas';
+  const [from, to] = [before, after].map((sets) => sets[partition]?.nodes.join(', '));
+  return `partition ${partition} moves from ${from} to ${to}`;
+}
+
+function describeNodes(nodes: readonly PlacementNode[]): string {
+  const lines = nodes.map(({ id, zone, rack, host, weight }) => `  ${id}: ${zone}, ${rack}, ${host}, weight ${weight}`);
+  return ['Nodes:', ...lines].join('\n');
 }

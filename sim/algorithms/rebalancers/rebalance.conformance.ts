@@ -1,13 +1,14 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { algorithmSuite } from '../algorithm.conformance.ts';
+import { algorithmSuite, demand, holds } from '../algorithm.conformance.ts';
 import { completed, parseOptions } from '../algorithm.ts';
 import { isForBalance } from '../cluster-map.ts';
-import type { CustomRebalancer, RebalancePartition } from './rebalancer.ts';
+import type { CustomRebalancer, PlannedMove, RebalancePartition, RebalanceView } from './rebalancer.ts';
 import { predictBalance, predictHeat } from './shared/balance.ts';
 import {
   type ClusterKind,
   frozen,
+  type Shape,
   settle,
   shapes,
   viewOf,
@@ -36,8 +37,33 @@ export interface RebalancerPromises extends ClusterKind {
   readonly returns?: 'never' | 'guarded';
 }
 
-function check<Input>(inputs: fc.Arbitrary<Input>, property: (input: Input) => void): void {
-  fc.assert(fc.property(inputs, property), { seed: 1, numRuns: 15 });
+const RUNS = 15;
+
+function check(clusters: fc.Arbitrary<Shape>, property: (shape: Shape) => void): void {
+  holds(fc.property(clusters, property), RUNS, describeCluster);
+}
+
+function describeCluster(shape: Shape): string {
+  const lines = viewOf(shape).nodes.map(
+    ({ id, zone, weight, membership, accepts, usedBytes }) =>
+      `  ${id}: ${zone}, weight ${weight}, ${usedBytes} bytes, ${membership}${accepts ? '' : ', accepts nothing'}`,
+  );
+  return ['Nodes:', ...lines].join('\n');
+}
+
+/** Demands a rule of each move of a plan. */
+function demandOfMoves(
+  view: RebalanceView,
+  moves: readonly PlannedMove[],
+  rule: string,
+  isKept: (move: PlannedMove, at: number) => boolean,
+): void {
+  for (const [at, move] of moves.entries()) {
+    const { partition, from, to, cause } = move;
+    const { replicas = [], bytes } = view.partitions[partition] ?? {};
+    const moved = `partition ${partition} (${bytes} bytes, on ${replicas.join(', ')})`;
+    demand(isKept(move, at), rule, () => `move ${at + 1} takes ${moved} from ${from} to ${to}, for ${cause}`);
+  }
 }
 
 /**
@@ -59,12 +85,13 @@ export function rebalancerConformance<Options>(
       check(changing, (shape) => {
         const view = viewOf(shape);
         const plan = build().plan(view);
-        expect(new Set(plan.map(({ partition }) => partition)).size).toBe(plan.length);
-        for (const { partition, from, to } of plan) {
-          expect(view.partitions[partition]?.replicas).toContain(from);
-          expect(view.partitions[partition]?.replicas).not.toContain(to);
-          expect(view.nodes.find(({ id }) => id === to)?.accepts).toBe(true);
-        }
+        const owns = (partition: number, node: string) => view.partitions[partition]?.replicas.includes(node) === true;
+        const firstOf = (partition: number) => plan.findIndex((move) => move.partition === partition);
+        const accepts = (node: string) => view.nodes.some(({ id, accepts }) => id === node && accepts);
+        demandOfMoves(view, plan, 'a plan moves a partition once', (move, at) => firstOf(move.partition) === at);
+        demandOfMoves(view, plan, '`from` holds the partition', (move) => owns(move.partition, move.from));
+        demandOfMoves(view, plan, '`to` does not hold the partition yet', (move) => !owns(move.partition, move.to));
+        demandOfMoves(view, plan, '`to` accepts replicas', (move) => accepts(move.to));
       });
     });
 
@@ -77,9 +104,9 @@ export function rebalancerConformance<Options>(
           const to = partition.number % 2 === 0 ? free(partition) : undefined;
           return to === undefined ? partition : { ...partition, joining: [to], leaving: partition.replicas[0] };
         });
-        for (const { partition } of build().plan({ ...view, partitions })) {
-          expect(partitions[partition]?.joining).toEqual([]);
-        }
+        const plan = build().plan({ ...view, partitions });
+        const isAtRest = ({ partition }: PlannedMove) => partitions[partition]?.joining.length === 0;
+        demandOfMoves(view, plan, 'a partition with `joining` nodes is not moved', isAtRest);
       });
     });
 
@@ -88,8 +115,11 @@ export function rebalancerConformance<Options>(
         const view = frozen(viewOf(shape));
         const rebalancer = build();
         const plan = rebalancer.plan(view);
-        expect(rebalancer.plan(view)).toEqual(plan);
-        expect(build().plan(view)).toEqual(plan);
+        const rule = 'the same view gives the same plan';
+        for (const again of [rebalancer.plan(view), build().plan(view)]) {
+          demandOfMoves(view, plan, rule, (move, at) => JSON.stringify(move) === JSON.stringify(again[at]));
+          demand(again.length === plan.length, rule, () => `${plan.length} moves, then ${again.length}`);
+        }
       });
     });
 
@@ -107,15 +137,12 @@ export function rebalancerConformance<Options>(
     it('takes no partition into fewer zones for the sake of balance', () => {
       check(changing, (shape) => {
         const view = viewOf(shape);
-        for (const { partition, from, to, cause, asReader } of build().plan(view)) {
-          const { replicas = [] } = view.partitions[partition] ?? {};
-          if (!isForBalance(cause) || asReader) continue;
-          const after = replicas.map((id) => (id === from ? to : id));
-          expect(
-            zonesOf(view, after),
-            `zones of partition ${partition} once ${to} has it for ${from}`,
-          ).toBeGreaterThanOrEqual(zonesOf(view, replicas));
-        }
+        demandOfMoves(view, build().plan(view), 'a move for balance keeps the number of zones', (move) => {
+          const { replicas = [] } = view.partitions[move.partition] ?? {};
+          if (!isForBalance(move.cause) || move.asReader) return true;
+          const after = replicas.map((id) => (id === move.from ? move.to : id));
+          return zonesOf(view, after) >= zonesOf(view, replicas);
+        });
       });
     });
 
@@ -129,26 +156,36 @@ export function rebalancerConformance<Options>(
             [predictBalance, plan.filter(({ cause }) => cause !== 'heat')],
             [predictHeat, plan.filter(({ cause }) => cause === 'heat')],
           ] as const) {
-            let before = predict(view, []).before.max;
-            of.forEach((_, at) => {
-              const { max } = predict(view, of.slice(0, at + 1)).after;
-              expect(max).toBeLessThanOrEqual(before * (1 + 1e-9));
-              before = Math.max(before, max);
-            });
+            const before = predict(view, []).before.max;
+            demandOfMoves(
+              view,
+              of,
+              'no node ends fuller or hotter, for its weight, than the worst one was',
+              (_, at) => {
+                return predict(view, of.slice(0, at + 1)).after.max <= before * (1 + 1e-9);
+              },
+            );
           }
         });
       },
     );
 
     it(`comes to an end${promises.returns === 'guarded' ? '' : ', and takes no replica back to where it came from'}`, () => {
-      check(fc.tuple(changing, fc.integer({ min: 3, max: 24 })), ([shape, atOnce]) => {
+      const settles = (shape: Shape, atOnce: number) => {
+        const view = viewOf(shape);
         const left = new Set<string>();
-        for (const { partition, from, to, why, asReader } of settle(build(), viewOf(shape), atOnce).moves) {
-          if (asReader || promises.returns === 'guarded') continue;
-          if (left.has(`${partition} ${to}`)) expect.fail(`partition ${partition} goes back to ${to} ${why}`);
-          left.add(`${partition} ${from}`);
-        }
-      });
+        demandOfMoves(
+          view,
+          settle(build(), view, atOnce).moves,
+          'no replica returns to a node that it left',
+          (move) => {
+            if (move.asReader || promises.returns === 'guarded') return true;
+            left.add(`${move.partition} ${move.from}`);
+            return !left.has(`${move.partition} ${move.to}`);
+          },
+        );
+      };
+      holds(fc.property(changing, fc.integer({ min: 3, max: 24 }), settles), RUNS, describeCluster);
     });
 
     it('moves no fewer bytes than the optimum for the balance that it reaches', () => {
@@ -168,13 +205,19 @@ export function rebalancerConformance<Options>(
     it.skipIf(promises.drains === false)('empties nodes that are to leave, before anything else', () => {
       check(changing, (shape) => {
         const view = withSpareCapacity(viewOf({ ...shape, down: [] }));
-        const causes = build()
-          .plan(view)
-          .map(({ cause }) => cause);
-        expect(causes.lastIndexOf('drain')).toBeLessThan(causes.findIndex((cause) => cause !== 'drain') >>> 0);
+        const plan = build().plan(view);
+        const lastDrain = plan.findLastIndex(({ cause }) => cause === 'drain');
+        demandOfMoves(
+          view,
+          plan,
+          'moves for a drain come first',
+          ({ cause }, at) => cause === 'drain' || at > lastDrain,
+        );
         const { last } = settle(build(), view);
         const leaving = view.nodes.filter(({ membership }) => membership === 'draining').map(({ id }) => id);
-        expect(last.partitions.filter(({ replicas }) => replicas.some((id) => leaving.includes(id)))).toEqual([]);
+        const stuck = last.partitions.find(({ replicas }) => replicas.some((id) => leaving.includes(id)));
+        const found = () => `partition ${stuck?.number} stays on ${stuck?.replicas.join(', ')}`;
+        demand(stuck === undefined, 'a draining node is emptied', found);
       });
     });
 
@@ -183,7 +226,11 @@ export function rebalancerConformance<Options>(
         const view = viewOf(shape);
         for (const { kind, partition, node } of build().serve?.(view) ?? []) {
           const { replicas = [], readers = [] } = view.partitions[partition] ?? {};
-          expect(kind === 'prefer' ? replicas.slice(1) : readers).toContain(node);
+          demand(
+            (kind === 'prefer' ? replicas.slice(1) : readers).includes(node),
+            '`prefer` names a replica other than the first, and `retire` a reader',
+            () => `${kind} ${node} for partition ${partition}, on ${replicas.join(', ')}`,
+          );
         }
       });
     });
@@ -192,12 +239,13 @@ export function rebalancerConformance<Options>(
       check(changing, (shape) => {
         const view = viewOf(shape);
         const partitions = view.partitions.map((partition) => ({ ...partition, movedMs: view.nowMs - 1 }));
-        for (const { partition, cause, notBeforeMs, asReader } of build().plan({ ...view, partitions })) {
-          if (asReader) continue;
-          const about = `notBeforeMs of a move for ${cause}; partition ${partition} moved 1 ms ago`;
-          if (isForBalance(cause)) expect(notBeforeMs ?? 0, about).toBeGreaterThan(view.nowMs);
-          else expect(notBeforeMs, about).toBeUndefined();
-        }
+        demandOfMoves(
+          view,
+          build().plan({ ...view, partitions }),
+          'if a partition has just moved, a move for balance has a `notBeforeMs` in the future, and no other has one',
+          ({ cause, notBeforeMs, asReader }) =>
+            asReader || (isForBalance(cause) ? (notBeforeMs ?? 0) > view.nowMs : notBeforeMs === undefined),
+        );
       });
     });
   });

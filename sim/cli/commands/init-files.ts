@@ -1,6 +1,8 @@
+import type { Family } from '../../experiment/scenario.ts';
+
 /** The files that `evenkeel init` writes. `installed.suite.ts` runs them in a new project. */
 
-export const SCENARIO = `name: my-cluster
+const BALANCER_SCENARIO = `name: my-cluster
 question: Does my balancer keep reads fast while one disk is slow?
 hypothesis: It sees requests pile up at the slow node and avoids it; round robin does not.
 duration: 6s
@@ -46,11 +48,101 @@ export const myBalancer: CustomBalancer = {
 };
 `;
 
-export const BALANCER_TEST = `import { balancerConformance } from 'evenkeel/conformance';
-import { myBalancer } from './my-balancer.js';
+const PLACEMENT = `import { type CustomPlacement, hashFraction, placementByScore } from 'evenkeel';
 
-balancerConformance(myBalancer);
+export const myPlacement: CustomPlacement = {
+  name: 'my-placement',
+  summary: 'Each node draws a score for the partition, scaled by its weight; the highest scores win.',
+  source: 'evenkeel init',
+  complexity: 'O(nodes × log nodes)',
+  weakness: 'With few partitions, chance leaves some nodes fuller than others.',
+  // placementByScore keeps the replicas in distinct zones, racks and hosts.
+  create: (nodes) =>
+    placementByScore(nodes, (node, partition) => -node.weight / Math.log(hashFraction(\`\${partition}/\${node.id}\`))),
+};
 `;
+
+const REBALANCER = `import { type CustomRebalancer, type DraftPlan, planMoves } from 'evenkeel';
+
+function balance(draft: DraftPlan): void {
+  const nodes = draft.members().sort((a, b) => b.bytes / b.share - a.bytes / a.share);
+  const total = nodes.reduce((sum, node) => sum + node.bytes, 0);
+  const excess = (node: (typeof nodes)[number]) => node.bytes - node.share * total;
+  for (const from of nodes) {
+    for (const partition of draft.openOn(from)) {
+      // Neither node may cross its share, or replicas would move back and forth.
+      if (partition.bytes === 0 || partition.bytes > excess(from)) continue;
+      const to = nodes.find((to) => partition.bytes <= -excess(to) && draft.allows({ partition, from, to }));
+      if (to !== undefined) draft.plan({ partition, from, to }, \`\${from.id} holds more than its share\`);
+    }
+  }
+}
+
+export const myRebalancer: CustomRebalancer = {
+  name: 'my-rebalancer',
+  summary: 'Moves replicas from nodes above their share to nodes below it.',
+  source: 'evenkeel init',
+  complexity: 'O(partitions × nodes)',
+  weakness: 'It ignores requests, and moves data however small the gain.',
+  // planMoves first empties the nodes that are leaving.
+  create: () => ({ plan: (view) => planMoves(view, balance) }),
+};
+`;
+
+const joinScenario = (name: string, family: Family, hypothesis: string, rivals: readonly string[]) => `name: ${name}
+question: When a node joins, how evenly does my ${family} spread the data, and how much does it move?
+hypothesis: ${hypothesis}
+duration: 20s
+fill: bulk
+cluster:
+  zones: [a]
+  data: { count: 6, standby: 1 }
+  partitions: 64
+  settings: { metadata: { settleMs: 1000 } }
+traffic:
+  rate: 50
+  keys: { count: 500 }
+  mix: { get: 1 }
+faults:
+  - { kind: add-nodes, target: data-7, at: 1s }
+variants:
+  mine: { ${family}: ./my-${family}.ts }
+${rivals.map((rival) => `  ${rival}: { ${family}: ${rival} }`).join('\n')}
+seeds: 12
+# The gate fails a change that makes one of these figures worse.
+gate:
+  ownedPeakToMean: { kind: paired, worsePercent: 2 }
+  bytesMoved: { kind: paired, worsePercent: 5 }
+`;
+
+/** The scenario's name and text, and the algorithm's source. */
+export const EXAMPLES: Readonly<Record<Family, { name: string; scenario: string; algorithm: string }>> = {
+  balancer: { name: 'my-cluster', scenario: BALANCER_SCENARIO, algorithm: BALANCER },
+  placement: {
+    name: 'my-layout',
+    scenario: joinScenario('my-layout', 'placement', 'It is as even as a ring, and less so than a directory.', [
+      'ring',
+      'directory',
+    ]),
+    algorithm: PLACEMENT,
+  },
+  rebalancer: {
+    name: 'my-moves',
+    scenario: joinScenario('my-moves', 'rebalancer', 'It ends more even than the placement does.', [
+      'placement-target',
+    ]),
+    algorithm: REBALANCER,
+  },
+};
+
+export function conformanceTest(family: Family): string {
+  const name = `my${family.charAt(0).toUpperCase()}${family.slice(1)}`;
+  return `import { ${family}Conformance } from 'evenkeel/conformance';
+import { ${name} } from './my-${family}.js';
+
+${family}Conformance(${name});
+`;
+}
 
 export const CONFIG = `{
   "suite": "scenarios",
@@ -59,12 +151,12 @@ export const CONFIG = `{
 }
 `;
 
-export const WORKFLOW = `name: evenkeel
+export const workflow = (branch: string) => `name: evenkeel
 on:
   pull_request:
   # Pull requests can restore only caches of their base branch, so it runs too.
   push:
-    branches: [main]
+    branches: [${/^[a-z][\w/-]*$/i.test(branch) ? branch : JSON.stringify(branch)}]
 permissions:
   contents: read
 jobs:

@@ -2,34 +2,45 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { Command } from 'commander';
+import pc from 'picocolors';
+import { type Family, families } from '../../experiment/scenario.ts';
 import { CONFIG_FILES } from '../../experiment/scenario-file/config.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { writeWhole } from '../../files.ts';
 import { commandLine, HOME, isCheckout } from '../../installation.ts';
-import { BALANCER, BALANCER_TEST, CONFIG, SCENARIO, WORKFLOW } from './init-files.ts';
+import { git } from '../gate/worktree.ts';
+import { CONFIG, conformanceTest, EXAMPLES, workflow } from './init-files.ts';
 
 const SCHEMA = 'sim/scenario.schema.json';
 const IGNORED = ['node_modules/', '.evenkeel/', 'reports/out/'];
 
 export function initCommand(): Command {
   return new Command('init')
-    .description('write a scenario, a balancer with its test and a CI workflow; files that exist stay as they are')
-    .action(async () => {
-      process.stdout.write(await init(process.cwd()));
+    .description('write a scenario, an algorithm with its test and a CI workflow; files that exist stay as they are')
+    .option('--balancer', 'write a balancer; the default')
+    .option('--placement', 'write a placement')
+    .option('--rebalancer', 'write a rebalancer')
+    .action(async (options: Partial<Record<Family, true>>) => {
+      const chosen = families.filter((family) => options[family]);
+      process.stdout.write(await init(process.cwd(), chosen.length === 0 ? ['balancer'] : chosen));
+      const address = await localAddress(process.cwd());
+      if (address === undefined) return;
+      process.stderr.write(
+        `${pc.yellow('warning')} The workflow cannot install ${address}, which is on this machine only.\n` +
+          'Install evenkeel from a git+https address, or from a file of `npm pack` that you commit.\n',
+      );
     });
 }
 
 /** Returns a summary and the next commands. */
-export async function init(root: string): Promise<string> {
+async function init(root: string, chosen: readonly Family[]): Promise<string> {
   if (isCheckout(root))
     throw new UserError("init: found evenkeel's own checkout; accepted: a project that has evenkeel installed");
   const schema = relative(join(root, 'scenarios'), join(HOME, SCHEMA)).replaceAll('\\', '/');
   const files = {
-    'scenarios/my-cluster.yaml': `# yaml-language-server: $schema=${schema}\n${SCENARIO}`,
-    'scenarios/my-balancer.ts': BALANCER,
-    'scenarios/my-balancer.test.ts': BALANCER_TEST,
+    ...Object.fromEntries(chosen.flatMap((family) => exampleFiles(family, schema))),
     [CONFIG_FILES.find((file) => existsSync(join(root, file))) ?? 'evenkeel.config.json']: CONFIG,
-    '.github/workflows/evenkeel.yml': WORKFLOW,
+    '.github/workflows/evenkeel.yml': workflow(await mainBranch(root)),
   };
   const done: string[] = [];
   for (const [file, text] of Object.entries(files)) {
@@ -41,11 +52,34 @@ export async function init(root: string): Promise<string> {
   if (ignored.length > 0) done.push(`added ${ignored.join(', ')} to .gitignore`);
   return `${done.join('\n')}
 
-Compare the balancer with known ones, test it, and make its figures the baseline of the gate:
-  ${commandLine('compare scenarios/my-cluster.yaml --open')}
+Compare your algorithm with known ones, test it, and make its figures the baseline of the gate:
+  ${chosen.map((family) => commandLine(`compare scenarios/${EXAMPLES[family].name}.yaml --open`)).join('\n  ')}
   npx --no-install vitest run scenarios
   ${commandLine("gate accept --reason 'The first version'")}
 `;
+}
+
+function exampleFiles(family: Family, schema: string): [file: string, text: string][] {
+  const { name, scenario, algorithm } = EXAMPLES[family];
+  return [
+    [`scenarios/${name}.yaml`, `# yaml-language-server: $schema=${schema}\n${scenario}`],
+    [`scenarios/my-${family}.ts`, algorithm],
+    [`scenarios/my-${family}.test.ts`, conformanceTest(family)],
+  ];
+}
+
+/** The branch that pull requests go to. The current one comes last, since `init` often runs on a feature branch. */
+async function mainBranch(root: string): Promise<string> {
+  const ask = (...words: string[]) => git(root, ...words).catch(() => '');
+  const remote = (await ask('symbolic-ref', '--short', 'refs/remotes/origin/HEAD')).replace('origin/', '');
+  const [usual] = (await ask('branch', '--list', '--format=%(refname:short)', 'main', 'master', 'trunk')).split('\n');
+  return remote || usual || (await ask('branch', '--show-current')) || 'main';
+}
+
+/** The address of the dependency on evenkeel, if only this machine can reach it. */
+async function localAddress(root: string): Promise<string | undefined> {
+  const manifest = await readFile(join(root, 'package.json'), 'utf8').catch(() => '');
+  return /"evenkeel"\s*:\s*"((?:git\+file:|file:(?:\.\.|~)?\/)[^"]*)"/.exec(manifest)?.[1];
 }
 
 /** Returns the added lines. */

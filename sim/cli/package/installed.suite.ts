@@ -75,6 +75,10 @@ it.concurrent('works from a packed file, in a CommonJS project', async () => {
     expect.objectContaining({ variant: 'mine', figure: 'getP99Ms', judgement: 'regressed' }),
   );
   expect(divergences).toMatchObject([{ variant: 'mine' }]);
+
+  await run(`${EVENKEEL} init --placement --rebalancer && ${join(HOME, 'node_modules/.bin/tsc')} --noEmit`);
+  await run('npx --no-install vitest run my-placement my-rebalancer');
+  await run(`${EVENKEEL} run my-layout my-moves --variants mine --jobs 1`);
 });
 
 it.concurrent('works from a git address, in a module project', async () => {
