@@ -28,6 +28,7 @@ import { PartitionBytes } from './redundancy/partition-bytes.ts';
 import { RebalanceProgressCheck } from './redundancy/rebalance-progress.ts';
 import { RestraintCheck } from './redundancy/restraint.ts';
 import { RevivalCheck } from './redundancy/revival.ts';
+import { ShardsCheck } from './redundancy/shards.ts';
 import { ZonesCheck } from './redundancy/zones.ts';
 
 /** Maximum number of keys whose history is kept, and that are read back. */
@@ -39,6 +40,8 @@ const HYSTERESIS_MS = 10_000;
 export class CheckSet {
   readonly stored: PartitionBytes;
   readonly model: KeyModel;
+  /** The fewest replicas without which an acknowledged write may be gone: W − k + 1. */
+  readonly fatalLosses: number;
   readonly truth = new ReplicaTruth();
   readonly maps = new MapsByEpoch();
 
@@ -60,6 +63,8 @@ export class CheckSet {
   readonly rebalance: RebalanceProgressCheck;
   readonly revival: RevivalCheck;
   readonly lastCopy: LastCopyCheck;
+  /** Only under an erasure code. */
+  readonly shards: ShardsCheck | undefined;
   readonly lease: LeaseCheck;
   readonly watch: WatchCheck;
   readonly corruption: CorruptionCheck;
@@ -70,8 +75,10 @@ export class CheckSet {
   readonly operations: OperationChecks;
 
   constructor(input: CheckerInput) {
-    const { writeQuorum, blocksOn = () => [] } = input;
-    const layout = new BlockLayout(input.partitionOf, input.blockBytes);
+    const { writeQuorum, dataShards = 1, blocksOn = () => [] } = input;
+    const layout = new BlockLayout(input.partitionOf, input.blockBytes, dataShards);
+    this.fatalLosses = writeQuorum - dataShards + 1;
+    this.shards = dataShards > 1 ? new ShardsCheck(writeQuorum) : undefined;
     this.model = new KeyModel(input.mostKeys ?? MAX_KEYS);
     this.stored = new PartitionBytes(layout);
     this.lease = new LeaseCheck(input.trueMs);
@@ -81,7 +88,7 @@ export class CheckSet {
     this.revival = new RevivalCheck(blocksOn);
     this.lastCopy = new LastCopyCheck(blocksOn);
     const { model, truth, availability, resurrection } = this;
-    this.durability = new DurabilityCheck(model, truth, availability, resurrection, writeQuorum, layout);
+    this.durability = new DurabilityCheck(model, truth, availability, resurrection, this.fatalLosses, layout);
     this.rebalance = new RebalanceProgressCheck(
       input.sizesBy ?? (() => []),
       input.hysteresisMs ?? HYSTERESIS_MS,
@@ -115,6 +122,7 @@ export class CheckSet {
       this.elections,
       this.disruption,
       this.oneContent,
+      ...(this.shards === undefined ? [] : [this.shards]),
       this.fencing,
       this.oneMap,
       this.convergence,
@@ -141,6 +149,6 @@ export class CheckSet {
 
 /** Ids of all checks that a record may hold: those of a set, and the one that compares several runs. */
 export function checkIds(): readonly string[] {
-  const nowhere = { writeQuorum: 1, convergeWithinMs: 0, partitionOf: () => 0 };
+  const nowhere = { writeQuorum: 3, dataShards: 2, convergeWithinMs: 0, partitionOf: () => 0 };
   return [...new CheckSet(nowhere).inOrder().map(({ id }) => id), 'I17'];
 }

@@ -15,6 +15,8 @@ import type { BlocksOn } from './redundancy/revival.ts';
 export interface CheckerInput {
   /** W: replicas on which a write is durable before it is acknowledged. */
   readonly writeQuorum: number;
+  /** k: replicas that restore a block; 1 by default. */
+  readonly dataShards?: number;
   /** Within this time after the last fault, redundancy must be restored. */
   readonly convergeWithinMs: number;
   /** The partition of an object's first block by its key, and of each later one by the name that the store gives it. */

@@ -53,10 +53,12 @@ export class Checker {
       case 'operation':
         return checks.operations.onOperation(event, nodeId, nowMs);
       case 'block-accepted':
-        checks.oneContent.onBlock(event, nodeId, nowMs);
+        (checks.shards ?? checks.oneContent).onBlock(event, nodeId, nowMs);
         checks.fencing.onBlock(event, nodeId, nowMs);
         checks.revival.onAccepted(nodeId, event.id);
         return this.disk(nodeId, nowMs, event.kind);
+      case 'stripe-stored':
+        return checks.shards?.onStored(event, nodeId, nowMs);
       case 'lease':
         if (event.untilMs > 0) {
           checks.revival.onServing(nodeId, nowMs);
@@ -90,7 +92,10 @@ export class Checker {
         break;
       }
       case 'map-seen': {
-        if (event.map !== undefined) checks.gateway.onMap(event.map, nowMs, nodeId);
+        if (event.map !== undefined) {
+          checks.gateway.onMap(event.map, nowMs, nodeId);
+          checks.shards?.onMap(event.map);
+        }
         const agrees = event.map === undefined || checks.maps.agrees(event.map);
         return checks.watch.onSeen(nodeId, event.epoch, nowMs, agrees);
       }
@@ -220,6 +225,7 @@ export class Checker {
       restraint.onMap(map);
     }
     truth.setMap(map);
+    this.#checks.shards?.onMap(map);
     durability.onMap();
     oneMap.onMap(nodeId, map, nowMs);
     gateway.onMap(map, nowMs);

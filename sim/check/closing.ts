@@ -27,7 +27,7 @@ export function closeChecks(checks: CheckSet, input: CheckerInput, facts: RunFac
   checks.gateway.close(facts.sent, facts.answered, facts.gateways);
   const reach = new Reachability(down, faults, facts.services);
   checks.durability.close(
-    (where) => reach.obstacle ?? replicasOutOf(reach, where, input.writeQuorum, observations.ownerHistory),
+    (where) => reach.obstacle ?? replicasOutOf(reach, where, checks.fatalLosses, observations.ownerHistory),
   );
   const excuse =
     map === undefined
@@ -117,19 +117,19 @@ function closeLeftovers(
 }
 
 /**
- * A version may be on only W replicas. If these were unreachable at one time, no other replica can have it, even if metadata has
- * replaced them since.
+ * A version may be on only W replicas. If fewer than k of these were in reach at one time, no other replica can have
+ * it, even if metadata has replaced them since.
  */
 function replicasOutOf(
   reach: Reachability,
   where: BlockLocations,
-  writeQuorum: number,
+  fatalLosses: number,
   ownerHistory: OwnerHistory,
 ): string | undefined {
   for (const partition of where === 'anywhere' ? ownerHistory.partitions : where) {
     for (const { replicas, untilMs } of ownerHistory.of(partition)) {
       const away = replicas.filter((id) => reach.lostMs(id) < untilMs);
-      if (away.length >= writeQuorum) return `${away.join(', ')} can't be reached`;
+      if (away.length >= fatalLosses) return `${away.join(', ')} can't be reached`;
     }
   }
   return undefined;

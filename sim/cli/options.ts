@@ -1,5 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { z } from 'zod';
+import { ACCEPTED_CODES, parseCode } from '../algorithms/codes/code.ts';
 import { listNames } from '../experiment/scenario-file/algorithm-list.ts';
 import { firstSeeds } from '../experiment/sweep/sweep-plan.ts';
 import { UserError } from '../experiment/user-error.ts';
@@ -65,6 +66,7 @@ export function withScenarioOptions(command: Command): Command {
     )
     .option('--failures <file>', 'replace the faults with the outages in this table, sped up to fit the run')
     .option('--cluster <file>', 'run on this cluster: what `ceph osd df tree -f json` prints, or a table')
+    .option('--code <codes>', 'store data in this code, such as 8+3; a list (3,4+2) replaces the variants', parseCodes)
     .option('--machine <file>', 'simulate this hardware: what `calibrate` writes')
     .addOption(jobsOption());
 }
@@ -151,6 +153,10 @@ export function parseNames(text: string): readonly string[] {
   return [...new Set(names)];
 }
 
+function parseCodes(text: string): readonly string[] {
+  return [...new Set(text.split(',').map((code) => parseCode(code)?.name ?? refuse(code, ACCEPTED_CODES)))];
+}
+
 export function refuse(text: string, accepted: string): never {
   throw new InvalidArgumentError(`found '${text}'; accepted: ${accepted}`);
 }
@@ -198,8 +204,9 @@ function parsed<T>(field: z.ZodType<T>): (text: string) => T {
   };
 }
 
-/** Options that replace a part of the scenario with a file. */
+/** Options that replace a part of the scenario, most with a file. */
 interface FileOptions {
+  readonly code?: readonly string[];
   /** A cluster description, as for `cluster.import`. */
   readonly cluster?: string;
   readonly failures?: string;
@@ -208,10 +215,19 @@ interface FileOptions {
 }
 
 /** The equivalent `--set` texts. Explicit `--set` options follow them and take precedence. */
-export function fileSettings({ cluster, failures, machine }: FileOptions): readonly string[] {
+export function fileSettings({ cluster, failures, machine, code = [] }: FileOptions): readonly string[] {
   const settings: [path: string, value: unknown][] = [];
   if (machine !== undefined) settings.push(['machine', machine]);
   if (cluster !== undefined) settings.push(['cluster.import', cluster]);
+  if (code.length === 1) settings.push(['cluster.code', code[0]]);
+  if (code.length > 1)
+    settings.push(
+      ['question', 'Which code does best in this scenario?'],
+      ['hypothesis', 'None: the codes replace the variants of the scenario.'],
+      ['variants', Object.fromEntries(code.map((name) => [`code-${name}`, { code: name }]))],
+      ['baseline', `code-${code[0]}`],
+      ['predictions', []],
+    );
   if (failures !== undefined)
     settings.push(
       ['question', 'Which variant comes through these outages best?'],

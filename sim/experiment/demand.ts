@@ -1,3 +1,4 @@
+import type { Code } from '../algorithms/codes/code.ts';
 import { Kernel } from '../simulator/kernel/kernel.ts';
 import { meanOf } from '../simulator/sampler.ts';
 import type { ServiceTime } from '../simulator/spec.ts';
@@ -5,6 +6,7 @@ import { gatewayConfigSchema } from '../store/gateway/config.ts';
 import type { TrafficPlan } from '../traffic/plan.ts';
 import type { Operation, StoredObject } from '../traffic/request.ts';
 import { type Machine, machineOf } from './cluster/machines.ts';
+import { clusterCode } from './cluster-code.ts';
 import type { ClusterSpec, TrialScenario } from './scenario.ts';
 
 /**
@@ -58,12 +60,13 @@ export function demandOf({ cluster, warmup }: TrialScenario, plan: TrafficPlan, 
     }
   }
   const nodes = dataNodes(cluster);
-  const busy = (totals: RequestTotals, ms: number) => busyShare(totals, ms, nodes, cluster.replication);
+  const code = clusterCode(cluster);
+  const busy = (totals: RequestTotals, ms: number) => busyShare(totals, ms, nodes, code);
   const mean = busy(all, seenMs);
   return {
     // A closed loop cannot overload the cluster.
     mean: plan.isClosed ? Math.min(mean, 1) : mean,
-    stored: plan.replay === undefined ? 0 : storedShare(plan.keySpace, nodes, cluster.replication),
+    stored: plan.replay === undefined ? 0 : storedShare(plan.keySpace, nodes, code.overhead),
     peak: Math.max(0, ...[...seconds.values()].map((totals) => busy(totals, Math.min(SECOND_MS, seenMs)))),
     requestsPerS: (requests * SECOND_MS) / seenMs,
     measured: new Map([...measured].map(([op, found]) => [op, found / seenShare])),
@@ -73,7 +76,7 @@ export function demandOf({ cluster, warmup }: TrialScenario, plan: TrafficPlan, 
 /** Gets per second of objects of this size that keep all data nodes busy, if they are spread evenly. */
 export function maxGetsPerS(cluster: ClusterSpec, meanBytes: number): number {
   const one: RequestTotals = { gets: 1, getBytes: meanBytes, puts: 0, putBytes: 0 };
-  return 1 / busyShare(one, SECOND_MS, dataNodes(cluster), cluster.replication);
+  return 1 / busyShare(one, SECOND_MS, dataNodes(cluster), clusterCode(cluster));
 }
 
 /**
@@ -110,9 +113,10 @@ function busyShare(
   { gets, getBytes, puts, putBytes }: RequestTotals,
   ms: number,
   nodes: readonly Machine[],
-  copies: number,
+  { dataShards, width, overhead }: Code,
 ): number {
-  const [getSize, putSize] = [getBytes / Math.max(gets, 1), putBytes / Math.max(puts, 1)];
+  const [reads, adds] = [gets * dataShards, puts * width];
+  const [getSize, putSize] = [getBytes / Math.max(reads, 1), putBytes / Math.max(puts * dataShards, 1)];
   const sum = (of: (machine: Machine) => number) => nodes.reduce((total, machine) => total + of(machine), 0);
   // A slot is taken for the access and the transfer of a read; appends only transfer, and syncs may serve many.
   const readsPerMs = sum(({ disk }) => disk.queueDepth / (meanOf(disk.seekMs) + transferMs(getSize, disk)));
@@ -121,9 +125,9 @@ function busyShare(
   const work = sum(({ cpu }) => {
     const read = cpuMs(cpu.costs['block.read'] ?? cpu.costs.default, getSize) + cpuMs(cpu.send, getSize);
     const add = cpuMs(cpu.costs['block.add'] ?? cpu.costs.default, putSize) + cpuMs(cpu.send, 0);
-    return (gets * read + puts * copies * add) / nodes.length;
+    return (reads * read + adds * add) / nodes.length;
   });
-  return Math.max(gets / readsPerMs + (putBytes * copies) / bytesPerMs, work / cores) / ms;
+  return Math.max(reads / readsPerMs + (putBytes * overhead) / bytesPerMs, work / cores) / ms;
 }
 
 function transferMs(bytes: number, { bandwidthBytesPerS }: Machine['disk']): number {

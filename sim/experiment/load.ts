@@ -3,6 +3,7 @@ import { issueText } from '../input/readable-issues.ts';
 import type { Mutant } from '../mutants/mutant.ts';
 import { MUTANTS } from '../mutants/mutants.ts';
 import { didYouMean } from '../names.ts';
+import { CODE_FIGURES } from '../record/code-figures.ts';
 import { withImportedCluster } from './cluster/expand.ts';
 import { withNamesResolved } from './cluster/fault-targets.ts';
 import { withCustomParts } from './custom/load-parts.ts';
@@ -95,9 +96,9 @@ function parseVariant(loaded: LoadedScenario, name: string): ResolvedVariant {
     );
   }
   const settings: Setting[] = [
-    ...families.flatMap((family) => {
-      const choice = variant[family];
-      return choice === undefined ? [] : [{ path: `cluster.${family}`, value: choice }];
+    ...[...families, 'code' as const].flatMap((field) => {
+      const choice = variant[field];
+      return choice === undefined ? [] : [{ path: `cluster.${field}`, value: choice }];
     }),
     ...Object.entries(variant.set).map(([path, value]) => ({ path, value })),
   ];
@@ -106,6 +107,7 @@ function parseVariant(loaded: LoadedScenario, name: string): ResolvedVariant {
   const alone = [...settings, { path: 'variants', value: { [name]: {} } }, { path: 'baseline', value: undefined }];
   const whole = parseScenario(place, applySettings(loaded.raw, alone), settings);
   checkScenario(place, whole);
+  if (needsCodeFigures(loaded.scenario)) whole.cluster.code ??= String(whole.cluster.replication);
   const { variants, baseline, seeds, gate, ...scenario } = whole;
   const defect = MUTANTS.find(({ id }) => id === variant.defect);
   return {
@@ -119,6 +121,16 @@ function parseVariant(loaded: LoadedScenario, name: string): ResolvedVariant {
       .digest('hex')
       .slice(0, 16),
   };
+}
+
+/** Copies get the figures of codes too, if they are compared with a code or judged by such a figure. */
+function needsCodeFigures({ variants, answeredBy = [], predictions = [], slo, gate }: Scenario): boolean {
+  const all = Object.values(variants);
+  const limited = [slo, gate, ...all.map(({ expect }) => expect?.figures ?? {})].flatMap(Object.keys);
+  return (
+    all.some(({ code, set }) => code !== undefined || 'cluster.code' in set) ||
+    [...answeredBy, ...predictions.map(({ figure }) => figure), ...limited].some((name) => name in CODE_FIGURES)
+  );
 }
 
 function applySettings(raw: unknown, settings: readonly Setting[]): unknown {

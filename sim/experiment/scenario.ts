@@ -24,6 +24,7 @@ import {
   serviceTimeSchema,
 } from '../simulator/spec.ts';
 import { trafficSchema } from '../traffic/schema.ts';
+import { codeSchema, DEFAULT_WRITE_QUORUM, withCodeApplied } from './cluster-code.ts';
 import type { CustomCheck, CustomFigure } from './custom-parts.ts';
 import { gatePolicySchema } from './gate-policy.ts';
 
@@ -179,7 +180,10 @@ const clusterSchema = strict({
   client: client.optional().describe('optional client features; settings.client has the rest'),
   network: network.prefault({}),
   replication: wholeFromOne.default(3).describe('N: replicas of each partition'),
-  writeQuorum: wholeFromOne.default(2).describe('W: replicas on which a write is durable before it is acknowledged'),
+  code: codeSchema.optional(),
+  writeQuorum: wholeFromOne
+    .default(DEFAULT_WRITE_QUORUM)
+    .describe('W: replicas on which a write is durable before it is acknowledged; under a code k+m, 2 means k + 1'),
   partitions: wholeFromOne.default(256).describe('units of placement, a power of two'),
   balancer: balancer.prefault('power-of-two'),
   placement: placement.prefault('weighted-rendezvous'),
@@ -224,6 +228,7 @@ const variantSchema = strict({
   balancer: balancer.optional(),
   placement: placement.optional(),
   rebalancer: rebalancer.optional(),
+  code: codeSchema.optional(),
   set: z.record(z.string(), z.unknown()).default({}).describe('overrides, by path in the scenario'),
   defect: text.optional().describe('runs the store with a planted defect, by its name in sim/search/README.md'),
   expect: expectation.optional(),
@@ -255,7 +260,7 @@ export const scenarioSchema = strict({
     .refine((value) => value > 0, 'accepted: more than 0')
     .describe('virtual time in which traffic and faults are played'),
   warmup: duration.default(0).describe('initial time that is excluded from all figures'),
-  cluster: clusterSchema,
+  cluster: clusterSchema.overwrite(withCodeApplied),
   traffic: trafficSchema,
   faults: z.array(z.looseObject({ kind: text })).default([]),
   outages: strict({

@@ -1,5 +1,20 @@
 import { LOSS, type Mutant } from './mutant.ts';
 
+/** Neither the node that reads a copy verifies it, nor the one that gets it. */
+export const UNVERIFIED_COPIES: Mutant['edits'] = [
+  {
+    file: 'sim/store/datanode/read-operation.ts',
+    find: 'const body = result.bytes === undefined ? undefined : verifiedBody(result.bytes, entry);',
+    replace:
+      'const copy = this.#key === undefined ? result.bytes?.subarray(-entry.lengthBytes) : undefined;\n    const body = copy ?? (result.bytes === undefined ? undefined : verifiedBody(result.bytes, entry));',
+  },
+  {
+    file: 'sim/store/datanode/block-fetch.ts',
+    find: 'body.sizeBytes !== block.sizeBytes || crc32c(body.bytes) !== block.checksum',
+    replace: 'body.sizeBytes !== block.sizeBytes',
+  },
+];
+
 export const DATA_NODE_MUTANTS: readonly Mutant[] = [
   {
     id: 'data-acknowledges-before-sync',
@@ -137,19 +152,7 @@ export const DATA_NODE_MUTANTS: readonly Mutant[] = [
   {
     id: 'data-repairs-from-unverified',
     description: 'a copy for another node is neither verified where it is read nor where it arrives',
-    edits: [
-      {
-        file: 'sim/store/datanode/read-operation.ts',
-        find: 'const body = result.bytes === undefined ? undefined : verifiedBody(result.bytes, entry);',
-        replace:
-          'const copy = this.#key === undefined ? result.bytes?.subarray(-entry.lengthBytes) : undefined;\n    const body = copy ?? (result.bytes === undefined ? undefined : verifiedBody(result.bytes, entry));',
-      },
-      {
-        file: 'sim/store/datanode/block-fetch.ts',
-        find: 'body.sizeBytes !== block.sizeBytes || crc32c(body.bytes) !== block.checksum',
-        replace: 'body.sizeBytes !== block.sizeBytes',
-      },
-    ],
+    edits: UNVERIFIED_COPIES,
     expects: ['I1', 'I8-answers', 'exception'],
     because: 'corrupt copies replace good ones, until no good one is left',
     focus: 'rot-and-moves',

@@ -42,6 +42,8 @@ export type FocusName =
   | 'slow-metadata'
   | 'lost-blocks'
   | 'late-moves'
+  | 'codes'
+  | 'rot-and-rebuilds'
   | 'played-twice';
 
 /** A defect that the checks must find. */

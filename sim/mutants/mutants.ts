@@ -6,6 +6,7 @@ import type { Mutant } from './mutant.ts';
 import { PATH_MUTANTS } from './path-mutants.ts';
 import { PLACEMENT_MUTANTS } from './placement-mutants.ts';
 import { RAFT_MUTANTS } from './raft-mutants.ts';
+import { SHARD_MUTANTS } from './shard-mutants.ts';
 
 export const MUTANTS: readonly Mutant[] = [
   ...RAFT_MUTANTS,
@@ -14,5 +15,6 @@ export const MUTANTS: readonly Mutant[] = [
   ...PLACEMENT_MUTANTS,
   ...DATA_NODE_MUTANTS,
   ...PATH_MUTANTS,
+  ...SHARD_MUTANTS,
   ...CHECK_MUTANTS,
 ];

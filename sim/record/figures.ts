@@ -143,7 +143,7 @@ function movedOverLeast(run: Measured): number | AtLeast | null {
 }
 
 /** The ledger lists only its first moves, so an open repair may be among the others. */
-function isStillRepairing({ redundancy, ledger }: Measured): boolean {
+export function isStillRepairing({ redundancy, ledger }: Measured): boolean {
   const mayBeOpen =
     ledger.omitted > 0 || ledger.entries.some(({ cause, endMs }) => cause === 'repair' && endMs === null);
   return redundancy.stillUnderReplicated && mayBeOpen;

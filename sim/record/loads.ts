@@ -1,4 +1,5 @@
 import type { Buckets } from './buckets.ts';
+import { CODE_FIGURES } from './code-figures.ts';
 import { FIGURES, figuresOf, type Measured } from './figures.ts';
 import { type EndedOperation, Operations } from './operations.ts';
 import type { Figure } from './schema.ts';
@@ -10,6 +11,7 @@ const PER_LOAD = ['goodputPerS', 'availability', 'getP50Ms', 'getP99Ms', 'putP99
 export function figureNames(loads: readonly string[]): readonly string[] {
   return [
     ...FIGURES.map(({ name }) => name),
+    ...Object.keys(CODE_FIGURES),
     ...loads.flatMap((load) => PER_LOAD.map((figure) => `${load}.${figure}`)),
   ];
 }

@@ -1,3 +1,4 @@
+import { parseCode } from '../algorithms/codes/code.ts';
 import type { NodeId } from '../host.ts';
 import type { StoreEvent } from '../store/events.ts';
 import { Buckets } from './buckets.ts';
@@ -10,7 +11,8 @@ import { Ledger } from './cluster/ledger.ts';
 import { NodeSeries } from './cluster/node-series.ts';
 import { type NodeInfo, NodeTable, type ProcessState } from './cluster/node-table.ts';
 import { hasThinBuckets, wholeRun } from './cluster/whole-run.ts';
-import { figuresOf } from './figures.ts';
+import { codeFigures } from './code-figures.ts';
+import { figuresOf, isStillRepairing, type Measured } from './figures.ts';
 import { LoadFigures } from './loads.ts';
 import { type EndedOperation, type OperationEvent, Operations, type Unanswered } from './operations.ts';
 import { Phases, type PlannedFault, planPhases } from './phases.ts';
@@ -88,6 +90,7 @@ export class Recorder {
   #attempts = 0;
   #attempted = 0;
   readonly #lookups = { reads: 0, cached: 0 };
+  readonly #stripeReads = { all: 0, degraded: 0 };
   readonly #hasThinBuckets: boolean;
 
   constructor(input: RecorderInput, gauges: GaugeSource) {
@@ -138,6 +141,11 @@ export class Recorder {
         return;
       case 'operation':
         this.#onOperation(nodeId, event, nowMs);
+        return;
+      case 'stripe-read':
+        if (nowMs < this.#warmupMs || nowMs >= this.#endMs) return;
+        this.#stripeReads.all++;
+        if (event.degraded) this.#stripeReads.degraded++;
         return;
       default:
         this.#history.onEvent(nodeId, event, nowMs);
@@ -204,7 +212,11 @@ export class Recorder {
       lookups: this.#lookups,
       movedBytes: (causes: readonly MoveCause[]) => this.#ledger.movedBytes(causes),
     };
-    const figures = { ...figuresOf(measured), ...this.#loads.finish(measured, end.openByLoad ?? new Map()) };
+    const figures = {
+      ...figuresOf(measured),
+      ...this.#codeFigures(measured),
+      ...this.#loads.finish(measured, end.openByLoad ?? new Map()),
+    };
     return {
       version: RECORD_VERSION,
       ...{ scenario, variant, seed, command },
@@ -222,6 +234,14 @@ export class Recorder {
       checks: [...end.checks],
       notes: [...end.notes, ...this.#notes(end.unanswered)],
     };
+  }
+
+  #codeFigures(run: Measured): RunRecord['figures'] {
+    const code = parseCode(this.#input.scenario.code ?? '');
+    if (code === undefined) return {};
+    const { repairBytesRead } = this.#ledger;
+    const stripeReads = this.#stripeReads;
+    return codeFigures(code, { repairBytesRead, stripeReads, isStillRepairing: isStillRepairing(run) });
   }
 
   #bucketEndMs(): number {

@@ -25,6 +25,7 @@ export const recordSchema = z.strictObject({
     traffic: z.string().describe('a one-line summary'),
     logged: loggedSchema.optional().describe('latencies in the replayed log, if it has any'),
     replication: count,
+    code: z.string().optional().describe('such as 3 or 8+3, if the scenario names a code'),
     partitions: count,
     slo: z.array(limitsSchema),
     answeredBy: z

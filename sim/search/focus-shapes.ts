@@ -68,3 +68,8 @@ export function withMix(input: ScenarioInput, change: Readonly<Record<string, nu
 export function withTraffic(input: ScenarioInput, change: object): ScenarioInput {
   return { ...input, traffic: Object.assign({ ...input.traffic }, change) };
 }
+
+/** The parts of uploads are keys too, and would push others out of a sample. */
+export function withBlocksOf(blockBytes: number, input: ScenarioInput): ScenarioInput {
+  return { ...withSettings(input, 'client', { blockBytes }), checks: { ...input.checks, linearizability: 'all' } };
+}

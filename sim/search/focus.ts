@@ -1,5 +1,6 @@
 import type { ScenarioInput } from '../experiment/scenario.ts';
 import type { FocusName } from '../mutants/mutant.ts';
+import { withDrawnCode } from './draw-code.ts';
 import type { FaultSource, Mode } from './fault-source.ts';
 import { NUDGED_WEIGHT } from './fault-sources.ts';
 import {
@@ -38,7 +39,7 @@ export interface Focus {
   /** The mode of every trial; by default most have mode `all`. */
   readonly mode?: Mode;
   /** Changes the scenario before its faults are drawn. */
-  shape?(input: ScenarioInput): ScenarioInput;
+  shape?(input: ScenarioInput, seed: number): ScenarioInput;
 }
 
 /** Segments that are full and rewritten all the time. */
@@ -335,6 +336,16 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
       });
       const hurried = withSettings(slow, 'client', { deadlineMs: 3_000 });
       return withTraffic(hurried, { keys: { count: 200 }, sizes: { kind: 'fixed', bytes: 16_384 } });
+    },
+  },
+  codes: { about: 'an erasure code from 2+1 to 8+3, under all kinds of faults', shape: withDrawnCode },
+  'rot-and-rebuilds': {
+    about: 'a rotten disk that is never scrubbed, while the shards of another disk are rebuilt',
+    faults: [ROTTEN_DISK, LOST_DISK],
+    mode: 'all',
+    shape: (input) => {
+      const coded = withCluster(quick(input), { code: '2+2', writeQuorum: 4, rebalancer: 'none', network: {} });
+      return withTraffic(withSettings(coded, 'dataNode', { scrub: 'off' }), { keys: { count: 200 }, rate: 20 });
     },
   },
   'played-twice': {

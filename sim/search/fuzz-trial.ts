@@ -8,7 +8,7 @@ import { drawBlockWrites, drawTraffic } from './draw-traffic.ts';
 import { Draws } from './draws.ts';
 import type { Mode } from './fault-source.ts';
 import { FOCI } from './focus.ts';
-import { withSettings } from './focus-shapes.ts';
+import { withBlocksOf } from './focus-shapes.ts';
 
 export interface TrialKey {
   readonly seed: number;
@@ -51,14 +51,10 @@ export function drawTrial(seed: number, focus?: FocusName): FuzzTrial {
     convergeWithin: 120_000,
     ...(draws.coin(REPEATED_SHARE) ? { checks: { determinism: true } } : {}),
   };
-  const bare = shape?.(drawn) ?? (blockWrites === undefined ? drawn : withBlocksOf(blockWrites.blockBytes, drawn));
+  const bare =
+    shape?.(drawn, seed) ?? (blockWrites === undefined ? drawn : withBlocksOf(blockWrites.blockBytes, drawn));
   const { cluster, duration: durationMs } = scenarioSchema.parse(bare);
   return { seed, mode, input: { ...bare, faults: drawFaults(seed, cluster, durationMs, mode, sources) } };
-}
-
-/** The parts of uploads are keys too, and would push others out of a sample. */
-function withBlocksOf(blockBytes: number, input: ScenarioInput): ScenarioInput {
-  return { ...withSettings(input, 'client', { blockBytes }), checks: { ...input.checks, linearizability: 'all' } };
 }
 
 /**

@@ -1,7 +1,8 @@
+import { clusterCode } from '../experiment/cluster-code.ts';
 import { type Scenario, type ScenarioInput, scenarioSchema } from '../experiment/scenario.ts';
 
 /**
- * How much data faults may destroy. `promise`: fewer than W replicas, so durability must hold. `no limit`: any number of disks may be
+ * How much data faults may destroy. `promise`: W − k replicas, so durability must hold. `no limit`: any number of disks may be
  * wiped, and the checks know which. `nothing`: the trial has permanent faults instead; with both unreachable and destroyed copies,
  * the checks could not recognise a wrong answer.
  */
@@ -29,7 +30,7 @@ export class Tolerance {
     this.#replication = replication;
     this.#zoneOf = new Map(ids.slice(0, data.count).map((id, i) => [id, i % zones.length]));
     this.#standby = ids.slice(data.count);
-    this.#mostDamaged = allowance === 'nothing' ? 0 : writeQuorum - 1;
+    this.#mostDamaged = allowance === 'nothing' ? 0 : writeQuorum - clusterCode(cluster).dataShards;
     this.#members = Array.from({ length: metadata.count }, (_, i) => `metadata-${i + 1}`);
     // A member that lost its disk rejoins as a new one. Until then the others must be a majority.
     this.#logLossesLeft = (metadata.count - 1) >> 1;

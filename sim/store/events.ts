@@ -78,6 +78,14 @@ export type StoreEvent =
       /** The replicas that it asked, or whose circuit is open. */
       readonly ruledOut: readonly NodeId[];
     }
+  /** A gateway acknowledged the write of a stripe. */
+  | {
+      readonly kind: 'stripe-stored';
+      readonly id: string;
+      readonly partition: number;
+      readonly checksums: readonly number[];
+      readonly acked: readonly NodeId[];
+    }
   /** A gateway has the shards for a read. `degraded`: a data shard was out of reach or late, and must be decoded. */
   | { readonly kind: 'stripe-read'; readonly degraded: boolean }
   /** Metadata installed a new epoch. With `inherited`, a new leader found this map. */

@@ -53,7 +53,7 @@ function limitsOf(layout: Layout, tolerance: number): Limits {
 }
 
 function take(layout: Layout, step: Step): void {
-  if (!layout.allowsEvacuation(step)) return;
+  if (!layout.allowsEvacuation(step) || layout.crowds(step)) return;
   layout.plan(step, step.from.belongs ? 'of the fewest bytes that make all even' : `${step.from.id} is leaving`);
 }
 

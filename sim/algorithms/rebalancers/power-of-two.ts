@@ -26,6 +26,7 @@ function plan(view: RebalanceView, chosen: Options): readonly PlannedMove[] {
     if (from === undefined) continue;
     const to = draw(layout, partition, from, chosen);
     if (to === undefined || fullness(to, partition.bytes) >= fullness(from)) continue;
+    if (layout.crowds({ partition, from, to })) continue;
     layout.plan({ partition, from, to }, `it holds nothing yet, and ${to.id} is emptier than ${from.id}`);
   }
   return layout.moves;
@@ -48,7 +49,7 @@ function draw(
   { draws, seed }: Options,
 ): LayoutNode | undefined {
   const able = layout.nodes.filter((to) => layout.allowsEvacuation({ partition, from, to }));
-  const zones = able.map((to) => zonesAfter({ partition, from, to }));
+  const zones = able.map((to) => ({ partition, from, to })).map((step) => (layout.crowds(step) ? 0 : zonesAfter(step)));
   const most = Math.max(...zones);
   const best = able.filter((_, at) => zones[at] === most);
   const drawn = Array.from(

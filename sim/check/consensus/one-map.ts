@@ -80,7 +80,8 @@ function textOf({ replication, nodes, partitions }: ClusterMap): string {
     [id, zone, rack, host, weight, liveness, membership, gray, fullness].join(),
   );
   const owners = partitions.map(
-    ({ replicas, joining, readers = [] }) => `${replicas.join()}+${joining.join()}+${readers.join()}`,
+    ({ replicas, joining, joiningPosition, readers = [] }) =>
+      `${replicas.join()}+${joining.join()}@${joiningPosition}+${readers.join()}`,
   );
   return `${replication};${places.join(' ')};${owners.join(' ')}`;
 }

@@ -37,13 +37,12 @@ interface Unread {
  */
 export class DurabilityCheck extends Check {
   readonly id = 'I1';
-  readonly statement =
-    'Every acknowledged version, or a newer one, is readable while fewer than W of its replicas are destroyed; a loss beyond that is reported.';
+
   readonly #model: KeyModel;
   readonly #truth: ReplicaTruth;
-  readonly #writeQuorum: number;
+  readonly #fatalLosses: number;
   readonly #layout: BlockLayout;
-  /** Partitions of which W replicas were destroyed at one time. */
+  /** Partitions of which so many replicas were destroyed at one time. */
   readonly #mayBeLost = new Set<number>();
   /** By node: the replicas that were destroyed with its disk and are not restored yet. */
   readonly #destroyed = new Map<NodeId, Set<number>>();
@@ -61,7 +60,7 @@ export class DurabilityCheck extends Check {
     truth: ReplicaTruth,
     availability: AvailabilityCheck,
     resurrection: ResurrectionCheck,
-    writeQuorum: number,
+    fatalLosses: number,
     layout: BlockLayout,
   ) {
     super();
@@ -69,8 +68,13 @@ export class DurabilityCheck extends Check {
     this.#availability = availability;
     this.#resurrection = resurrection;
     this.#truth = truth;
-    this.#writeQuorum = writeQuorum;
+    this.#fatalLosses = fatalLosses;
     this.#layout = layout;
+  }
+
+  get statement(): string {
+    const condition = `fewer than ${this.#fatalName()} of its replicas are destroyed`;
+    return `Every acknowledged version, or a newer one, is readable while ${condition}; a loss beyond that is reported.`;
   }
 
   onDestroyed(node: NodeId): void {
@@ -79,7 +83,7 @@ export class DurabilityCheck extends Check {
     this.#unregistered.add(node);
     for (const [partition, { replicas }] of this.#truth.partitions.entries()) {
       if (replicas.includes(node)) destroyed.add(partition);
-      if (replicas.filter((id) => this.#destroyed.get(id)?.has(partition)).length >= this.#writeQuorum)
+      if (replicas.filter((id) => this.#destroyed.get(id)?.has(partition)).length >= this.#fatalLosses)
         this.#mayBeLost.add(partition);
     }
   }
@@ -160,7 +164,7 @@ export class DurabilityCheck extends Check {
 
   protected details(): [string, string] {
     const sample = this.#model.share < 1 ? `, a sample of ${this.#model.share} of all keys` : '';
-    const lost = this.#lost > 0 ? `; ${this.#lost} lost with W replicas and reported so` : '';
+    const lost = this.#lost > 0 ? `; ${this.#lost} lost with ${this.#fatalName()} replicas and reported so` : '';
     return [`${this.tally.evaluated} keys read back${sample}${lost}`, 'no key was read back'];
   }
 
@@ -170,6 +174,10 @@ export class DurabilityCheck extends Check {
     const unanswered = `${this.#unanswered} keys can't be judged: nobody answered (${this.#lastError})`;
     if (result.verdict === 'violated') return { ...result, detail: `${result.detail}; ${unanswered}` };
     return { ...result, verdict: 'not-judged', detail: `${this.details()[0]}; ${unanswered}` };
+  }
+
+  #fatalName(): string {
+    return this.#truth.dataShards === 1 ? 'W' : 'W − k + 1';
   }
 
   #excused(key: string): boolean {

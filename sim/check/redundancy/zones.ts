@@ -1,4 +1,7 @@
 import type { ClusterMap, MapNode } from '../../algorithms/cluster-map.ts';
+import { codeIn } from '../../algorithms/codes/code.ts';
+import { domainLimitOf } from '../../algorithms/codes/domain-limit.ts';
+import { crowdedPartitions } from '../../algorithms/codes/exposure.ts';
 import { Check } from '../check.ts';
 
 /** I8, zones: replicas are in distinct zones, since those in one zone fail together. */
@@ -23,6 +26,7 @@ export class ZonesCheck extends Check {
       this.#notJudged = 'there was no cluster map';
       return;
     }
+    if (early === undefined) this.#judgeShards(map, canTake, nowMs);
     const zoneOf = new Map(map.nodes.map(({ id, zone }) => [id, zone]));
     const crowded: number[] = [];
     let wanted = 0;
@@ -46,6 +50,19 @@ export class ZonesCheck extends Check {
       `${crowded.length} partitions are in fewer than ${wanted} zones, among them ${crowded.slice(0, 5).join(', ')}: ${where}`,
       { timeMs: nowMs, key: `partition ${crowded[0]}`, event: 'end of the run' },
     );
+  }
+
+  /** No failure domain holds more than m shards, at the widest level that the fit nodes allow. */
+  #judgeShards(map: ClusterMap, canTake: (node: MapNode, partition: number) => boolean, nowMs: number): void {
+    const code = codeIn(map);
+    if (!code.striped) return;
+    const fit = map.nodes.filter((node) => map.partitions.every((_, partition) => canTake(node, partition)));
+    const limit = domainLimitOf(code, fit);
+    if (limit === undefined) return;
+    const crowded = crowdedPartitions(map, limit.level);
+    if (crowded.length === 0) return;
+    const witness = { timeMs: nowMs, key: `partition ${crowded[0]}`, event: 'end of the run' };
+    this.tally.fail(`${crowded.length} partitions have over ${limit.maxShards} shards in one ${limit.level}`, witness);
   }
 
   protected details(): [string, string] {

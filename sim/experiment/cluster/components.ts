@@ -8,6 +8,7 @@ import { type GatewayView, gateway } from '../../store/gateway/gateway.ts';
 import { type MetadataSettings, metadataConfigSchema } from '../../store/metadata/config.ts';
 import { metadataNode } from '../../store/metadata/metadata-node.ts';
 import type { MetadataView } from '../../store/metadata/view.ts';
+import { clusterCode } from '../cluster-code.ts';
 import type { ClusterSpec } from '../scenario.ts';
 import { type Machine, machineOf, type Role } from './machines.ts';
 import { parseSettings } from './settings.ts';
@@ -75,6 +76,7 @@ export function componentOf(node: ClusterNode, nodes: readonly ClusterNode[], cl
           members: metadata.slice(0, cluster.metadata.count),
           partitions: cluster.partitions,
           replication: cluster.replication,
+          dataShards: clusterCode(cluster).dataShards,
           writeQuorum,
           placement: cluster.placement,
           rebalancer: cluster.rebalancer,

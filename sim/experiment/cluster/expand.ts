@@ -113,7 +113,7 @@ interface Replicas {
 function replicasOn(count: number, cluster: Readonly<Record<string, unknown>>): Replicas | undefined {
   const { replication, writeQuorum } = scenarioSchema.shape.cluster.shape;
   const asked = replication.safeParse(cluster['replication']).data ?? 0;
-  if (asked <= count) return undefined;
+  if (asked <= count || cluster['code'] !== undefined) return undefined;
   return {
     replication: count,
     writeQuorum: Math.min(count, writeQuorum.safeParse(cluster['writeQuorum']).data ?? count),

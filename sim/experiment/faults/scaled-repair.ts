@@ -1,6 +1,7 @@
 import type { MetadataSettings } from '../../store/metadata/config.ts';
 import type { StoredObject } from '../../traffic/request.ts';
 import { metadataSettings } from '../cluster/settings.ts';
+import { clusterCode } from '../cluster-code.ts';
 import type { ClusterSpec, TrialScenario } from '../scenario.ts';
 import { formatSpan } from './replay-notes.ts';
 
@@ -48,15 +49,15 @@ export function scaledToOutages(scenario: TrialScenario, stored: Iterable<Stored
 /** How many bytes per second all repairs together may copy, by the cluster's settings. */
 export function copySpeed(cluster: ClusterSpec): number {
   const { repairs = 0, perNode = 0, bytesPerSecond = 0 } = metadataSettings(cluster)?.transfers ?? {};
-  // Each copy occupies two nodes.
-  return Math.min(repairs, (perNode * cluster.data.count) / 2) * bytesPerSecond;
+  // Each repair occupies its target and k sources.
+  return Math.min(repairs, (perNode * cluster.data.count) / (1 + clusterCode(cluster).dataShards)) * bytesPerSecond;
 }
 
 /** Mean bytes per data node. */
-export function bytesPerNode({ replication, data }: ClusterSpec, stored: Iterable<StoredObject>): number {
+export function bytesPerNode(cluster: ClusterSpec, stored: Iterable<StoredObject>): number {
   let bytes = 0;
   for (const { sizeBytes } of stored) bytes += sizeBytes;
-  return (bytes * replication) / data.count;
+  return (bytes * clusterCode(cluster).overhead) / cluster.data.count;
 }
 
 /** Notes for the report on how failure logs were scaled, and what that means for the figures. */

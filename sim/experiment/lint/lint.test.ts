@@ -201,7 +201,7 @@ describe('the linter', () => {
     [
       'objects that no disk has room for',
       { trace: 'large.trace', timeScale: 40, loops: 9 },
-      /^traffic: the objects of the trace take \d+ % of the disks, with 3 copies of each; .*cluster\.data\.disk\.capacity/,
+      /^traffic: the objects of the trace take \d+ % of the disks, with their redundancy; .*cluster\.data\.disk\.capacity/,
     ],
   ])('warns of %s, with the setting that fixes it', async (_what, traffic, warning) => {
     const spec = { trace: 'thin.trace', ...traffic };

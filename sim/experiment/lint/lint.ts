@@ -6,6 +6,7 @@ import type { Scenario, TrialScenario } from '../scenario.ts';
 import { trafficOf } from '../trial.ts';
 import { withErrorPrefix } from '../user-error.ts';
 import type { Warning } from '../warning.ts';
+import { balancersOfShards, tooFewDomains } from './code-rules.ts';
 import { checkHeap } from './heap-limit.ts';
 import {
   assumed,
@@ -67,6 +68,8 @@ const RULES: readonly Rule[] = [
   tooFewSamples,
   equalVariants,
   slowStartWithoutWeight,
+  tooFewDomains,
+  balancersOfShards,
   oneSeed,
 ];
 
@@ -95,7 +98,7 @@ export async function lint(
     const variant = resolveVariant(loaded, name);
     const { traffic, cluster, duration, warmup } = variant.scenario;
     // Most variants share traffic and hardware, so the demand is cached.
-    const asked = JSON.stringify([traffic, cluster.data, cluster.replication, duration, warmup]);
+    const asked = JSON.stringify([traffic, cluster.data, cluster.replication, cluster.code, duration, warmup]);
     const load =
       loads.get(asked) ??
       (await withErrorPrefix(`${loaded.file}, variant ${name}`, async () =>

@@ -89,7 +89,7 @@ export const overfull: Rule = (_scenario, variants) => {
   const least = Math.min(...variants.map(({ demand }) => demand.stored));
   if (least <= 1) return [];
   return aboutTraffic(
-    `the objects of the trace take ${percent(least)} of the disks, with ${variants[0]?.scenario.cluster.replication} copies of each; it takes larger ones (cluster.data.disk.capacity), or more nodes${nodesFor(variants, least)}`,
+    `the objects of the trace take ${percent(least)} of the disks, with their redundancy; it takes larger ones (cluster.data.disk.capacity), or more nodes${nodesFor(variants, least)}`,
   );
 };
 

@@ -26,6 +26,7 @@ export function describeTrial(
       traffic: plan.describe(),
       ...(logged === undefined ? {} : { logged: loggedOf(logged) }),
       replication: cluster.replication,
+      ...(cluster.code === undefined ? {} : { code: cluster.code }),
       partitions: cluster.partitions,
       slo: limitsOf(slo),
       ...(answeredBy === undefined ? {} : { answeredBy: [...answeredBy] }),

@@ -15,6 +15,7 @@ import { gatewayConfigSchema } from '../../store/gateway/config.ts';
 import { metadataConfigSchema } from '../../store/metadata/config.ts';
 import { holdDownMs } from '../../store/metadata/leader/hold-down.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import { clusterCode } from '../cluster-code.ts';
 import type { TrialScenario } from '../scenario.ts';
 import { convergenceMs } from './convergence-time.ts';
 import { fastestRate, slowestRate } from './true-time.ts';
@@ -42,6 +43,7 @@ export function checkerInput(scenario: TrialScenario, running: Cluster): Checker
   const placementOptions = parseOptions('placement', placement, cluster.placement.options);
   return {
     writeQuorum,
+    dataShards: clusterCode(cluster).dataShards,
     convergeWithinMs: convergenceMs(scenario),
     partitionOf: (name) => partitionOf(name, partitions),
     blockBytes: ofClient.blockBytes.parse(settings.client['blockBytes']),

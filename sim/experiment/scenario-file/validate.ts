@@ -21,6 +21,7 @@ import type { CustomCheck, CustomFigure } from '../custom-parts.ts';
 import { faultSpecs } from '../faults/faults.ts';
 import { dataNodeIds, type Scenario } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
+import { codeMistakes } from './code-mistakes.ts';
 
 /**
  * Validates rules that span several fields.
@@ -43,12 +44,8 @@ export function checkScenario(place: string, scenario: Scenario): void {
 }
 
 function clusterMistakes({ cluster, ...rest }: Scenario): string[] {
-  const mistakes: string[] = [];
-  const { replication, writeQuorum, partitions, data, zones } = cluster;
-  if (replication > data.count)
-    mistakes.push(`cluster.replication: found ${replication}; accepted: at most cluster.data.count, ${data.count}`);
-  if (writeQuorum > replication)
-    mistakes.push(`cluster.writeQuorum: found ${writeQuorum}; accepted: at most cluster.replication, ${replication}`);
+  const mistakes = redundancyMistakes(cluster);
+  const { partitions, data, zones } = cluster;
   if (!Number.isInteger(Math.log2(partitions)) || partitions > MAX_PARTITIONS)
     mistakes.push(`cluster.partitions: found ${partitions}; accepted: a power of two up to ${MAX_PARTITIONS}`);
   if (new Set(zones).size !== zones.length)
@@ -62,6 +59,17 @@ function clusterMistakes({ cluster, ...rest }: Scenario): string[] {
     if (override.zone !== undefined)
       mistakes.push(...unknownNames(`cluster.data.overrides.${id}.zone`, [override.zone], zones));
   }
+  return mistakes;
+}
+
+function redundancyMistakes(cluster: Scenario['cluster']): string[] {
+  const { code, replication, writeQuorum, data } = cluster;
+  if (code !== undefined) return Array.from(codeMistakes(cluster, data.count), (mistake) => `cluster.${mistake}`);
+  const mistakes: string[] = [];
+  if (replication > data.count)
+    mistakes.push(`cluster.replication: found ${replication}; accepted: at most cluster.data.count, ${data.count}`);
+  if (writeQuorum > replication)
+    mistakes.push(`cluster.writeQuorum: found ${writeQuorum}; accepted: at most cluster.replication, ${replication}`);
   return mistakes;
 }
 

@@ -1,4 +1,5 @@
-import type { ClusterMap } from '../../algorithms/cluster-map.ts';
+import { type ClusterMap, type PartitionEntry, positionIn } from '../../algorithms/cluster-map.ts';
+import { codeIn } from '../../algorithms/codes/code.ts';
 import { blockName, crc32c, partitionOf } from '../../algorithms/hashes/hash.ts';
 import type { Body, NodeId } from '../../host.ts';
 import type { StoreClient } from '../../store/client/client.ts';
@@ -7,6 +8,8 @@ import type { BlockToLoad } from '../../store/datanode/bulk-load.ts';
 import { part } from '../../store/messages/byte-range.ts';
 import type { BlockRow, ObjectRow } from '../../store/metadata/state/commands.ts';
 import type { MetadataView } from '../../store/metadata/view.ts';
+import { atOnce } from '../../store/stripes/stepwise.ts';
+import { type Encoded, encode } from '../../store/stripes/stripe.ts';
 import type { StoredObject } from '../../traffic/request.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { modelBody } from './body.ts';
@@ -93,14 +96,14 @@ function* batchesOf<Item>(
   if (batch.length > 0) yield batch;
 }
 
-function blocksByNode(loads: readonly ObjectLoad[]): ReadonlyMap<NodeId, readonly BlockLoad[]> {
-  const byNode = new Map<NodeId, BlockLoad[]>();
+function blocksByNode(loads: readonly ObjectLoad[]): ReadonlyMap<NodeId, readonly BlockToLoad[]> {
+  const byNode = new Map<NodeId, BlockToLoad[]>();
   for (const { blocks } of loads) {
     for (const block of blocks) {
       for (const node of block.nodes) {
         const known = byNode.get(node);
-        if (known === undefined) byNode.set(node, [block]);
-        else known.push(block);
+        if (known === undefined) byNode.set(node, [block.on(node)]);
+        else known.push(block.on(node));
       }
     }
   }
@@ -128,10 +131,7 @@ function rowBytes({ key, blocks }: ObjectLoad): number {
 }
 
 function rowOf({ key, blocks }: ObjectLoad): ObjectRow {
-  return [
-    key,
-    blocks.map((block): BlockRow => [block.id, block.partition, block.sizeBytes, block.checksum, block.nodes]),
-  ];
+  return [key, blocks.map((block) => block.row())];
 }
 
 /** The appends of a batch that have not ended. */
@@ -175,17 +175,38 @@ class BlockLoad implements BlockToLoad {
   /** Without those that have refused it. Metadata refuses the object if fewer than the write quorum are left. */
   nodes: readonly NodeId[];
   readonly #appends: Appends;
+  readonly #owners: PartitionEntry;
+  /** Undefined for copies. */
+  readonly #encoded: Encoded | undefined;
 
-  constructor(id: string, name: string, { sizeBytes, bytes }: Body, { partitions }: ClusterMap, appends: Appends) {
+  constructor(id: string, name: string, body: Body, map: ClusterMap, appends: Appends) {
+    const { sizeBytes, bytes } = body;
+    const { partitions, dataShards } = map;
     this.id = id;
     this.partition = partitionOf(name, partitions.length);
     this.sizeBytes = sizeBytes;
     this.checksum = crc32c(bytes);
     this.bytes = bytes;
-    const { replicas = [], joining = [], readers = [] } = partitions[this.partition] ?? {};
+    this.#encoded = dataShards === undefined ? undefined : atOnce(encode(codeIn(map), body));
+    this.#owners = partitions[this.partition] ?? { replicas: [], joining: [] };
+    const { replicas, joining, readers = [] } = this.#owners;
     this.nodes = joining.length + readers.length === 0 ? replicas : [...replicas, ...joining, ...readers];
     this.#appends = appends;
     appends.open += this.nodes.length;
+  }
+
+  /** What one of its nodes stores. */
+  on(node: NodeId): BlockToLoad {
+    const shard = this.#encoded?.shards[positionIn(this.#owners, node)];
+    if (shard === undefined) return this;
+    const { id, partition } = this;
+    const [onLoaded, onRefused] = [() => this.onLoaded(), () => this.onRefused(node)];
+    return { id, partition, ...shard, checksum: crc32c(shard.bytes), onLoaded, onRefused };
+  }
+
+  row(): BlockRow {
+    const row = [this.id, this.partition, this.sizeBytes, this.checksum, this.nodes] as const;
+    return this.#encoded === undefined ? row : [...row, this.#encoded.stripe];
   }
 
   onLoaded(): void {

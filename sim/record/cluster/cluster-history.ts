@@ -1,4 +1,5 @@
 import type { ClusterMap, Membership, PartitionEntry } from '../../algorithms/cluster-map.ts';
+import { describeExposure, exposureIn } from '../../algorithms/codes/exposure.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
@@ -151,6 +152,8 @@ export class ClusterHistory {
     if (blocks > 0) notes.push(`blocks reported as lost: ${blocks}`);
     if (retracted > 0) notes.push(`blocks reported as lost until a replaced node returned with them: ${retracted}`);
     for (const [found, count] of this.#corruptions) notes.push(`corrupt blocks found by ${found}: ${count}`);
+    const exposure = this.#map === undefined ? undefined : exposureIn(this.#map);
+    if (exposure !== undefined) notes.push(`as placed at the end, ${describeExposure(exposure)}`);
     return notes;
   }
 

@@ -20,6 +20,8 @@ export class Ledger {
   readonly #movedBytes = new Map<MoveCause, number[]>();
   readonly #totals = new Map<MoveCause, number>();
   readonly #flows = new Flows();
+  /** A rebuilt shard counts with all its sources. */
+  repairBytesRead = 0;
 
   /** `storedPeakToMean` returns the current imbalance of stored bytes, to show whether a move helped. */
   constructor(buckets: Buckets, storedPeakToMean: () => number | null) {
@@ -52,6 +54,7 @@ export class Ledger {
   /** Body bytes arrived at node `to`. */
   copied(event: Copied, to: NodeId, nowMs: number): void {
     this.#flows.copied(event, to);
+    if (event.cause === 'repair') this.repairBytesRead += event.readBytes ?? event.sizeBytes;
     const open = this.#open.get(event.transferId);
     if (open !== undefined) open.entry.bytes += event.sizeBytes;
     this.#totals.set(event.cause, (this.#totals.get(event.cause) ?? 0) + event.sizeBytes);

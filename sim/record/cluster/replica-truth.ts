@@ -12,10 +12,11 @@ export class ReplicaTruth {
   readonly #down = new Set<NodeId>();
   readonly #flaws = new Map<number, Map<NodeId, Flaw>>();
   readonly #reportedLost = new Set<number>();
-  /** Partitions all of whose replicas were destroyed at some time. */
+  /** Partitions with more than N − k destroyed replicas at some time. */
   readonly #destroyed = new Set<number>();
   #partitions: readonly PartitionEntry[] = [];
   #replication = 0;
+  #dataShards = 1;
   #epoch = -1;
   /** 0 whole, 1 under-replicated, 2 unavailable, 3 lost: by partition. */
   #levels: Uint8Array = new Uint8Array(0);
@@ -26,12 +27,12 @@ export class ReplicaTruth {
     return this.unavailable + (this.#counts[1] ?? 0);
   }
 
-  /** Partitions without any complete replica on a running node; the lost among them. */
+  /** Partitions with fewer than k complete replicas on running nodes; the lost among them. */
   get unavailable(): number {
     return this.lost + (this.#counts[2] ?? 0);
   }
 
-  /** Partitions that are reported as lost, or all of whose replicas were destroyed. */
+  /** Partitions that are reported as lost, or have more than N − k destroyed replicas. */
   get lost(): number {
     return this.#counts[3] ?? 0;
   }
@@ -50,11 +51,17 @@ export class ReplicaTruth {
     return this.#replication;
   }
 
+  /** k: the replicas that restore a block. */
+  get dataShards(): number {
+    return this.#dataShards;
+  }
+
   /** Takes a newer map; older ones and repetitions are ignored. */
   setMap(map: ClusterMap): void {
     if (map.epoch <= this.#epoch) return;
     this.#epoch = map.epoch;
     this.#replication = map.replication;
+    this.#dataShards = map.dataShards ?? 1;
     this.#partitions = map.partitions;
     for (const [partition, flaws] of this.#flaws) {
       const entry = map.partitions[partition];
@@ -151,7 +158,7 @@ export class ReplicaTruth {
       else if (flaw === undefined && !this.#down.has(node)) whole++;
     }
     if (whole >= this.#replication) return 0;
-    if (whole > 0) return 1;
-    return replicas.length > 0 && destroyed === replicas.length ? 3 : 2;
+    if (whole >= this.#dataShards) return 1;
+    return replicas.length > 0 && replicas.length - destroyed < this.#dataShards ? 3 : 2;
   }
 }

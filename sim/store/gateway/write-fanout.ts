@@ -1,5 +1,6 @@
 import type { AttemptOutcome } from '../../algorithms/balancers/balancer.ts';
 import type { AbortHandler, Body, CallFailure, CallHandler, CallId, Message, NodeId } from '../../host.ts';
+import type { StoreEvent } from '../events.ts';
 import { type DataRequest, isDataReply } from '../messages/block.ts';
 import type { GatewayError, GatewayRequest } from '../messages/gateway.ts';
 import { shardOf } from '../model.ts';
@@ -227,14 +228,19 @@ export class WriteFanout implements CallHandler, AbortHandler, MapAwaiter, Attem
   }
 
   #answer(): void {
-    const { block } = this.#request;
+    const { id, partition, checksum, stripe } = this.#request.block;
+    const acked = [...this.#acked];
+    if (stripe !== undefined) {
+      const event: StoreEvent = { kind: 'stripe-stored', id, partition, checksums: stripe.checksums, acked };
+      this.#gateway.host.trace.emit(event);
+    }
     this.#state = 'stored';
     this.#answeredMs = this.#gateway.host.clock.nowMs();
     this.#context.answer({
       kind: 'gateway.stored',
-      acked: [...this.#acked],
-      checksum: this.#shards === undefined ? this.#checksum : block.checksum,
-      stripe: block.stripe,
+      acked,
+      checksum: stripe === undefined ? this.#checksum : checksum,
+      stripe,
       epoch: this.#gateway.epoch,
       attempts: this.#attempts,
     });

@@ -36,8 +36,9 @@ export interface TraceOptions {
   readonly unknownSize?: number;
 }
 
-/** Options that replace a part of the scenario with a file. */
+/** Options that replace a part of the scenario, most with a file. */
 interface FileOptions {
+  readonly code?: readonly string[];
   /** A cluster description, as for `cluster.import`. */
   readonly cluster?: string;
   readonly failures?: string;
@@ -46,10 +47,19 @@ interface FileOptions {
 }
 
 /** The equivalent `--set` texts. Explicit `--set` options follow them and take precedence. */
-export function fileSettings({ cluster, failures, machine }: FileOptions): readonly string[] {
+export function fileSettings({ cluster, failures, machine, code = [] }: FileOptions): readonly string[] {
   const settings: [path: string, value: unknown][] = [];
   if (machine !== undefined) settings.push(['machine', machine]);
   if (cluster !== undefined) settings.push(['cluster.import', cluster]);
+  if (code.length === 1) settings.push(['cluster.code', code[0]]);
+  if (code.length > 1)
+    settings.push(
+      ['question', 'Which code does best in this scenario?'],
+      ['hypothesis', 'None: the codes replace the variants of the scenario.'],
+      ['variants', Object.fromEntries(code.map((name) => [`code-${name}`, { code: name }]))],
+      ['baseline', `code-${code[0]}`],
+      ['predictions', []],
+    );
   if (failures !== undefined)
     settings.push(
       ['question', 'Which variant comes through these outages best?'],

@@ -1,0 +1,39 @@
+import { AlgorithmError } from '../../algorithms/algorithm.ts';
+import { createRebalancer, rebalancers } from '../../algorithms/rebalancers/registry.ts';
+import { clusterCode } from '../cluster-code.ts';
+import type { ClusterSpec } from '../scenario.ts';
+
+type Coded = Pick<ClusterSpec, 'code' | 'replication' | 'writeQuorum' | 'rebalancer'>;
+
+/** What does not fit a cluster's code. Each line begins with the name of the field. */
+export function* codeMistakes(cluster: Coded, dataNodes: number): Generator<string, void> {
+  const { writeQuorum, rebalancer } = cluster;
+  const { name, striped, dataShards, width } = clusterCode(cluster);
+  if (width > dataNodes) {
+    const accepted = `at most ${dataNodes} shards or copies, one for each data node`;
+    yield `code: found ${name}, which needs ${width} data nodes; accepted: ${accepted}`;
+  }
+  const minQuorum = striped ? dataShards + 1 : 1;
+  if (writeQuorum < minQuorum || writeQuorum > width)
+    yield `writeQuorum: found ${writeQuorum}; accepted with code ${name}: ${minQuorum} to ${width}`;
+  if (striped && needsCopies(rebalancer)) {
+    const title = typeof rebalancer.name === 'string' ? rebalancer.name : rebalancer.name.name;
+    const cause = 'which chooses the copies that serve reads, and no shard can serve one alone';
+    yield `rebalancer: found ${title}, ${cause}; accepted with code ${name}: ${shardRebalancers().join(', ')}`;
+  }
+}
+
+/** The shipped rebalancers that work under an erasure code. */
+export function shardRebalancers(): string[] {
+  return [...rebalancers.keys()].filter((name) => !needsCopies({ name, options: {} }));
+}
+
+function needsCopies({ name, options }: Coded['rebalancer']): boolean {
+  try {
+    return createRebalancer(name, options).serve !== undefined;
+  } catch (error) {
+    // Unknown names and options have a message of their own.
+    if (error instanceof AlgorithmError) return false;
+    throw error;
+  }
+}

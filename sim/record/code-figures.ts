@@ -1,0 +1,29 @@
+import type { Code } from '../algorithms/codes/code.ts';
+import { roundGap } from './round.ts';
+import type { Figure } from './schema.ts';
+
+/** What a redundancy code costs. Only the runs of a scenario that names a code have these figures. */
+export const CODE_FIGURES = {
+  storageOverhead: { label: 'Storage overhead', unit: 'ratio', better: 'lower' },
+  repairBytesRead: { label: 'Data read by repair', unit: 'bytes', better: 'lower' },
+  degradedReads: { label: 'Degraded reads', unit: 'fraction', better: 'lower' },
+} as const satisfies Record<string, Omit<Figure, 'value'>>;
+
+interface CodeCosts {
+  readonly repairBytesRead: number;
+  readonly isStillRepairing: boolean;
+  /** Reads of a block from shards, and those among them that had to be decoded. */
+  readonly stripeReads: { readonly all: number; readonly degraded: number };
+}
+
+export function codeFigures(code: Code, costs: CodeCosts): Record<keyof typeof CODE_FIGURES, Figure> {
+  const { storageOverhead, repairBytesRead, degradedReads } = CODE_FIGURES;
+  const { all, degraded } = costs.stripeReads;
+  const degradedShare = all === 0 ? null : degraded / all;
+  const bound = costs.isStillRepairing && ({ atLeast: true } as const);
+  return {
+    storageOverhead: { ...storageOverhead, value: roundGap(code.overhead) },
+    repairBytesRead: { ...repairBytesRead, value: roundGap(costs.repairBytesRead), ...bound },
+    degradedReads: { ...degradedReads, value: code.striped ? roundGap(degradedShare) : 0 },
+  };
+}

@@ -1,0 +1,30 @@
+import type { ScenarioInput } from '../experiment/scenario.ts';
+import { shardRebalancers } from '../experiment/scenario-file/code-mistakes.ts';
+import { drawBlockWrites } from './draw-traffic.ts';
+import { Draws } from './draws.ts';
+import { withBlocksOf, withCluster, withMix, withSettings, withTraffic } from './focus-shapes.ts';
+
+/** Requests times the width of the code: a wide code makes no trial dearer than one with copies. */
+const MAX_SHARD_REQUESTS = 4_000;
+
+/** An unbiased trial under an erasure code, on few more nodes than the code needs. */
+export function withDrawnCode(input: ScenarioInput, seed: number): ScenarioInput {
+  const draws = new Draws(seed, 'code');
+  const [dataShards, parityShards] = [draws.pick([2, 2, 3, 4, 5, 8]), draws.pick([1, 2, 2, 3])];
+  const width = dataShards + parityShards;
+  const { data, rebalancer } = input.cluster;
+  const coded = withCluster(input, {
+    code: `${dataShards}+${parityShards}`,
+    replication: width,
+    writeQuorum: dataShards + draws.whole(1, parityShards),
+    data: { ...data, count: Math.max(data.count, width + draws.whole(0, 3)) },
+    rebalancer: shardRebalancers().find((name) => name === rebalancer) ?? 'placement-target',
+    ...(draws.coin(0.25) && { zones: ['a'] }),
+  });
+  const shardReads = draws.pick([{}, {}, { extra: 1 }, { hedgeAfterMs: 20 }]);
+  const requests = draws.scaled(150, Math.floor(MAX_SHARD_REQUESTS / width));
+  const rate = Math.ceil((1_000 * requests) / Number(input.duration));
+  const paced = withTraffic(withSettings(coded, 'gateway', { shardReads }), { rate });
+  const blockWrites = drawBlockWrites(seed);
+  return blockWrites === undefined ? paced : withBlocksOf(blockWrites.blockBytes, withMix(paced, blockWrites.mix));
+}
