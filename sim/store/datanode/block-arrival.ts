@@ -80,9 +80,9 @@ export class BlockArrival extends LogWrite implements FetchHandler {
     // A client's write of the same block may have come first.
     const existing = log.index.get(block.partition, block.id);
     if (existing !== undefined && !existing.quarantined) {
-      if (hasBlock(existing, block)) this.#awaitCommit(existing);
-      else this.#end('the id exists here with other content');
-      return;
+      if (hasBlock(existing, block)) return this.#awaitCommit(existing);
+      // A disk from another node brings the shards of another position along, which are replaced.
+      if (this.#transfer.command.positions === undefined) return this.#end('the id exists here with other content');
     }
     this.#state = 'storing';
     this.#release();
