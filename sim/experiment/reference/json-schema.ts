@@ -59,7 +59,8 @@ export function scenarioJsonSchema(): z.core.JSONSchema.JSONSchema {
   const loads = z.record(z.string(), load).describe('several loads at once, by name, each with the fields of traffic');
   const scenario = scenarioSchema.extend({
     $schema: z.string().optional(),
-    cluster: z.strictObject({...cluster.shape,
+    cluster: z.strictObject({
+      ...cluster.shape,
       balancer: balancer.meta({ default: cluster.shape.balancer.def.defaultValue }).optional(),
       placement: placement.meta({ default: cluster.shape.placement.def.defaultValue }).optional(),
       rebalancer: rebalancer.meta({ default: cluster.shape.rebalancer.def.defaultValue }).optional(),
@@ -112,7 +113,8 @@ const storeSettings = z
     dataNode: without(dataNodeConfigSchema, 'metadata', 'zone', 'rack', 'host', 'weight'),
     metadata: without(
       metadataConfigSchema,
-      ...['members', 'partitions', 'replication', 'dataShards', 'writeQuorum'], ...['placement', 'rebalancer', 'expectedNodes', 'zones'],
+      ...['members', 'partitions', 'replication', 'dataShards', 'writeQuorum'],
+      ...['placement', 'rebalancer', 'expectedNodes', 'zones'],
     ),
   })
   .partial();
