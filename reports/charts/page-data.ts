@@ -1,7 +1,7 @@
 import { median } from 'simple-statistics';
 import { mapValues, meanOf, recordOf } from '../../sim/collections.ts';
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { answeringRow } from '../compare/answer.ts';
+import { answeringRow } from '../compare/deciding-figure.ts';
 import { rebalancing } from '../compare/rebalancing.ts';
 import { differsFromBaseline, type Scorecard } from '../compare/scorecard.ts';
 import type { Trials } from '../compare/trials.ts';

@@ -27,7 +27,7 @@ function judged(worstPeakToMean: Values, scenario = {}) {
 }
 
 it('does not let a value over the whole run beat one over time buckets', () => {
-  expect(judged({ twelve: BUCKETS, thirteen: WHOLE_RUN })).toEqual({
+  expect(judged({ twelve: BUCKETS, thirteen: WHOLE_RUN })).toMatchObject({
     sentence: 'No clear winner over 10 seeds: load peak to mean is 2.25 under twelve; no sample under thirteen',
     best: [],
     claims: [],

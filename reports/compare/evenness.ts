@@ -79,18 +79,12 @@ function describeChance(card: Scorecard): string[] {
   return [`${opening} ${level}`];
 }
 
-/** The end of an answer whose winner may look more even than the loser only because it has more requests per node. */
-export function chanceWarning(
-  figure: string,
-  best: readonly string[],
-  loser: string | undefined,
-  card: Scorecard,
-): string {
+/** The winner, if any, that may look more even than the loser only because it has more requests per node. */
+export function favouredByChance(figure: string, best: readonly string[], loser: string, card: Scorecard) {
   const levels = FIGURES.includes(figure) ? chanceLevels(card) : [];
   const ours = levels.find(({ variant }) => best.includes(variant));
   const theirs = levels.find(({ variant }) => variant === loser);
-  if (ours === undefined || theirs === undefined || theirs.level <= UNEQUAL_CHANCE * ours.level) return '';
-  return `; but chance alone gives a peak to mean of ${ours.text} and ${theirs.text}, so also compare busyPeakToMean`;
+  return ours && theirs && theirs.level > UNEQUAL_CHANCE * ours.level ? { ours, theirs } : undefined;
 }
 
 function describeWholeRun(card: Scorecard): string[] {

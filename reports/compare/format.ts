@@ -120,3 +120,8 @@ export function formatSeeds(seeds: readonly number[]): string {
   const more = seeds.length > 8 ? [`${seeds.length - 8} more`] : [];
   return `seed${seeds.length === 1 ? '' : 's'} ${formatList([...seeds.slice(0, 8).map(String), ...more])}`;
 }
+
+/** Ties numbers to their units with no-break spaces, so that no line ends inside `6.4 s`. */
+export function withWholeQuantities(text: string): string {
+  return text.replace(/(?<=\d) (?=(?:ms|s|min|h|[kMGTP]?i?B)\b|[%×])/g, '\u00a0');
+}

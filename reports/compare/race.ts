@@ -1,5 +1,6 @@
-import { answeringRow, differInAsked, FEW, noneFinished } from './answer.ts';
 import { LOOKS } from './certainty.ts';
+import { FEW } from './decide.ts';
+import { answeringRow, differInAsked, noneFinished } from './deciding-figure.ts';
 import { formatSome, inSentence, shorten } from './format.ts';
 import { cellOf, rank, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
 import { asksForRank } from './standings.ts';

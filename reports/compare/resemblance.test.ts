@@ -49,7 +49,7 @@ it('stands on the page with the verdict, and with names as text', () => {
   const [record] = records;
   if (record === undefined) throw new Error('no record');
   const card = scorecard(comparison, records);
-  expect(opening(card, record, APART).text).toContain('more than 2 × apart');
+  expect(opening(card, record, { resemblance: APART }).text).toContain('more than 2 × apart');
   expect(opening(card, record).text).not.toContain('apart');
   const section = resemblanceSection({ ...APART, variant: '<img src=x>' })?.text;
   expect(section).toMatch(/&lt;img src=x&gt;[\s\S]*disk\.seek=13ms[\s\S]*13\.2 ms[\s\S]*28\.9 ms/);

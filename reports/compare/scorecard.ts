@@ -386,3 +386,12 @@ export function differsFromBaseline({ difference }: ScorecardCell): boolean {
 export function cellOf({ cells }: ScorecardRow, name: string | undefined): ScorecardCell | undefined {
   return cells.find(({ variant }) => variant === name);
 }
+
+/** These variants, the best in this figure first. */
+export function ranked({ cells, better }: ScorecardRow, variants: readonly string[]): readonly string[] {
+  return rank(cells, better).filter((variant) => variants.includes(variant));
+}
+
+export function worstOf({ least, most }: ScorecardCell, { better }: ScorecardRow): number | null {
+  return better === 'lower' ? most : least;
+}

@@ -14,6 +14,7 @@ import {
   inSentence,
   shorten,
 } from './format.ts';
+import { SHARE_WITHIN, TIE_WITHIN } from './margins.ts';
 import type { Estimate, PairedDifference } from './paired.ts';
 import { cellOf, rank, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
 import { asksForRank, standingOfBaseline, standings } from './standings.ts';
@@ -357,12 +358,6 @@ function standing(row: ScorecardRow, card: Scorecard): string {
       : `; the difference to ${formatSome(open.map((each) => `${name(each)} (${mean(each)})`))} varies too much to be significant ${seeds}`;
   return `${opening}: ${leading}${varying}${behind}`;
 }
-
-/** A difference whose whole interval is below this share is a tie. Any other may be large, hidden by too few seeds. */
-export const TIE_WITHIN = 0.1;
-
-/** The same for shares themselves: 99 % of requests answered and 99.9 % are not nearly the same. */
-export const SHARE_WITHIN = 0.001;
 
 /** Whether variants without a significant difference are shown to be close, by the interval to the runner-up and by all their means. */
 function isTie({ difference }: NonNullable<ScorecardRow['lead']>, { unit, leaders, cells }: ScorecardRow): boolean {

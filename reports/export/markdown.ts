@@ -1,11 +1,12 @@
-import { answerOf } from '../compare/answer.ts';
+import { type Lead, statementOf } from '../compare/lead.ts';
 import { describeUndecided } from '../compare/race.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
 import { remarkOn } from '../compare/standings.ts';
 import { brokenVariants, failures, formatCell, verdict } from '../compare/verdict.ts';
 
 /** A comparison as Markdown, for a pull request or a job's summary. */
-export function comparisonMarkdown(card: Scorecard, report: string): string {
+export function comparisonMarkdown(card: Scorecard, report: string, leads: readonly Lead[] = []): string {
+  const [headline = '', ...details] = statementOf(card, leads).sentences;
   const figures = card.rows.filter(({ headline }) => headline !== null);
   const hasRemarks = card.dropped.length > 0;
   const rows = card.variants.map((variant) => [
@@ -18,7 +19,9 @@ export function comparisonMarkdown(card: Scorecard, report: string): string {
   return paragraphs([
     `## ${escaped(card.scenario)}`,
     ...brokenVariants(card).map((sentence) => `**${escaped(sentence)}**`),
-    `**${escaped(answerOf(card).sentence)}**`,
+    `**${escaped(headline)}**`,
+    list(details),
+    ...leads.map((lead) => (lead.table === undefined ? '' : table(lead.table.head, lead.table.rows))),
     card.load === null ? '' : escaped(`This holds ${card.load.holds} (${card.load.replayed}).`),
     table(['variant', ...(hasRemarks ? ['remark'] : []), ...figures.map(({ label }) => label)], rows),
     list([...verdict(card), ...describeUndecided(card), ...failures(card), `report: \`${report}\``]),

@@ -1,4 +1,5 @@
-import { answeringRow, answerOf } from '../compare/answer.ts';
+import { answerOf } from '../compare/answer.ts';
+import { answeringRow } from '../compare/deciding-figure.ts';
 import { metThroughout, type SloOutcome, sloKey } from '../compare/failures.ts';
 import { formatLimits, formatValue, NO_SAMPLE, shorten } from '../compare/format.ts';
 import { cellOf, isBest, type Scorecard, type ScorecardCell, type ScorecardRow } from '../compare/scorecard.ts';
@@ -12,10 +13,9 @@ const NEARLY_ALL = 0.9;
 const MOST_BESIDE = 3;
 
 /** The answer as a picture: the figure that answers the question with a bar for each variant, and beside it who met which objective. */
-export function firstScreen(whole: Scorecard): Html | null {
+export function firstScreen(whole: Scorecard, best = answerOf(whole).best): Html | null {
   const row = answeringRow(whole);
   if (row === undefined) return null;
-  const { best } = answerOf(whole);
   const ranks = standings(whole, best);
   const card = ranks === null ? whole : withColumns(whole, ranks.closer);
   const shown = card.rows.find(({ figure }) => figure === row.figure) ?? row;

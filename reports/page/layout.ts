@@ -7,6 +7,7 @@ import { drawnRecords } from '../charts/page-data.ts';
 import { thinningNotes } from '../charts/thinning-notes.ts';
 import { grayNodes, standstill, switchedOff } from '../compare/explanations.ts';
 import { counted, formatMs, formatNumber, formatSome, formatValue, shorten } from '../compare/format.ts';
+import type { Statement } from '../compare/lead.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
 import type { Standings } from '../compare/standings.ts';
 import { onlyOf, type Trials } from '../compare/trials.ts';
@@ -29,6 +30,7 @@ export interface PageParts {
   readonly comparison: Comparison;
   readonly trials: Trials;
   readonly card: Scorecard;
+  readonly statement: Statement;
   /** Set if there are too many variants to draw them all. */
   readonly standings: Standings | null;
   readonly page: PageData;
@@ -43,7 +45,7 @@ interface Section {
 }
 
 /** The page's body: the result first, then its evidence, then the replay commands. */
-export function body({ comparison, trials: all, card, standings, page, drawings }: PageParts): Html {
+export function body({ comparison, trials: all, card, statement, standings, page, drawings }: PageParts): Html {
   const trials = standings === null ? all : onlyOf(all, standings.closer);
   const shown = drawnRecords(trials, page.seed);
   const lead = shown[page.baseline] ?? shown[0];
@@ -82,7 +84,7 @@ export function body({ comparison, trials: all, card, standings, page, drawings 
   ];
   const filled = sections.filter(({ content }) => content !== null);
   return html`${navigation(filled)}
-${opening(card, lead, comparison.resemblance, comparison.live)}
+${opening(card, lead, comparison, statement)}
 <main>
 ${[...switchedOff(shown), ...grayNodes(shown)].map((sentence) => html`<p class="warnings">${sentence}</p>`)}
 ${resemblanceSection(comparison.resemblance)}

@@ -1,15 +1,22 @@
-import type { LiveComparison, Resemblance, RunRecord } from '../../sim/record/schema.ts';
-import { answerOf } from '../compare/answer.ts';
-import { counted, formatList, formatMs } from '../compare/format.ts';
+import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
+import { counted, formatList, formatMs, withWholeQuantities } from '../compare/format.ts';
+import { statementOf } from '../compare/lead.ts';
 import { liveSummary } from '../compare/live.ts';
 import { consequence } from '../compare/resemblance.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
 import { brokenVariants, describeMetastable, malfunctions } from '../compare/verdict.ts';
 import { firstScreen } from './first-screen.ts';
 import { type Html, html } from './html.ts';
+import { studyTable } from './study.ts';
 
 /** The head of the page: question, answer, failures, the answer as a picture, and expectations. */
-export function opening(card: Scorecard, record: RunRecord, resemblance?: Resemblance, live?: LiveComparison): Html {
+export function opening(
+  card: Scorecard,
+  record: RunRecord,
+  { resemblance, live }: Pick<Comparison, 'resemblance' | 'live'> = {},
+  { sentences, leads, answer } = statementOf(card, []),
+): Html {
+  const [headline, ...details] = sentences.map(withWholeQuantities);
   const { scenario } = record;
   const dataNodes = `${card.dataNodes.length > 1 ? `${card.dataNodes[0]} to ` : ''}${counted(Math.max(...card.dataNodes), 'data node')}`;
   const failed = [...brokenVariants(card).map((sentence) => ({ sentence, witness: '' })), ...malfunctions(card)];
@@ -17,10 +24,12 @@ export function opening(card: Scorecard, record: RunRecord, resemblance?: Resemb
   return html`<header class="page">
 <p class="eyebrow"><b>${scenario.name}</b> · ${size}</p>
 <h1>${scenario.question}</h1>
-<p class="answer">${answerOf(card).sentence}.</p>
+<p class="answer">${headline}.</p>
+${details.length > 0 && html`<p class="details">${details.join('. ')}.</p>`}
 ${failed.length > 0 ? html`<div class="failures" role="alert"><h2>${failureTitle(card)}</h2><ul>${failed.map(({ sentence, witness }) => html`<li>${sentence}.${witness === '' ? null : html`<br><span class="muted small">${witness}</span>`}</li>`)}</ul></div>` : null}
 ${lintWarnings(card)}${live === undefined ? null : html`<p class="state">${liveSummary(live).answer}. <a href="#live">Simulated and live figures</a></p>`}
-${firstScreen(card)}
+${leads.map(({ table }) => (table === undefined ? null : studyTable(table)))}
+${firstScreen(card, answer.best)}
 ${failed.length === 0 ? html`<p class="allheld"><a href="#checks">${held(card)}</a></p>` : null}
 <p class="hypothesis"><b>Expected.</b> ${scenario.hypothesis}</p>
 ${outcomes(card)}

@@ -203,7 +203,9 @@ describe.skipIf(!HAS_CHROMIUM)(
         width: 360,
       });
       const text: string = await page.evaluate('document.body.innerText');
-      expect(text).toContain(answerOf(scorecard(typical.comparison, typical.records)).sentence);
+      expect(text.replaceAll('\u00a0', ' ')).toContain(
+        answerOf(scorecard(typical.comparison, typical.records)).sentence,
+      );
       expect(text).not.toMatch(/NaN|undefined|\[object/);
       expect(await page.locator('.plot svg').count()).toBe(CHARTS.length);
       expect(await page.locator('button:visible').count()).toBe(0);

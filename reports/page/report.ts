@@ -4,7 +4,7 @@ import { writeWhole } from '../../sim/files.ts';
 import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
 import { CHARTS } from '../charts/all.ts';
 import { pageData } from '../charts/page-data.ts';
-import { answerOf } from '../compare/answer.ts';
+import { leadsOf, statementOf } from '../compare/lead.ts';
 import { scorecard } from '../compare/scorecard.ts';
 import { standings, withColumns } from '../compare/standings.ts';
 import { arrangeTrials, onlyOf } from '../compare/trials.ts';
@@ -41,7 +41,8 @@ export async function writeReport(input: ReportInput, outFile: string): Promise<
 export async function renderReport({ comparison, records }: ReportInput): Promise<string> {
   const trials = arrangeTrials(comparison, records);
   const card = scorecard(comparison, records);
-  const ranks = standings(card, answerOf(card).best);
+  const statement = statementOf(card, leadsOf({ comparison, records, card }));
+  const ranks = standings(card, statement.answer.best);
   const drawn = ranks === null ? card : withColumns(card, ranks.closer);
   const page = pageData(onlyOf(trials, drawn.variants), drawn);
   // Vega numbers clip paths per process. The reset makes a page's bytes independent of earlier pages.
@@ -54,7 +55,7 @@ export async function renderReport({ comparison, records }: ReportInput): Promis
   const summary: ReportSummary = {
     scenario: comparison.scenario,
     question: records[0]?.scenario.question ?? '',
-    verdict: answerOf(card).sentence,
+    verdict: statement.answer.sentence,
     failures: brokenVariants(card).length + failures(card).length,
     variants: card.variants.length,
     seeds: card.seeds.length,
@@ -83,7 +84,7 @@ export async function renderReport({ comparison, records }: ReportInput): Promis
 </head>
 <body>
 ${PATTERNS.text}
-${body({ comparison, trials, card, standings: ranks, page, drawings }).text}
+${body({ comparison, trials, card, statement, standings: ranks, page, drawings }).text}
 <script type="application/json" id="summary">${JSON.stringify(summary).replaceAll('<', '\\u003c')}</script>
 <script type="text/plain" id="payload">${pack(JSON.stringify({ page, specs }))}</script>
 <script type="text/plain" id="application">${scripts.application.packed}</script>

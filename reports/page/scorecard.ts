@@ -1,5 +1,5 @@
 import { groupBy } from '../../sim/collections.ts';
-import { answeringRow } from '../compare/answer.ts';
+import { answeringRow } from '../compare/deciding-figure.ts';
 import { counted, formatList, formatNumber, formatValue, inSentence, shorten } from '../compare/format.ts';
 import { describeUndecided } from '../compare/race.ts';
 import { describeStates } from '../compare/run-states.ts';

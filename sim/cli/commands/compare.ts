@@ -1,4 +1,5 @@
 import { Command, Option } from 'commander';
+import { leadsOf } from '../../../reports/compare/lead.ts';
 import { scorecard } from '../../../reports/compare/scorecard.ts';
 import { comparisonMarkdown } from '../../../reports/export/markdown.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
@@ -53,9 +54,13 @@ export async function present(
   if (options.json === true) printJson(root, results);
   else for (const result of results) printScorecard(root, result);
   const cardOf = ({ comparison, records }: SessionResult) => scorecard(comparison, records);
+  const markdownOf = (result: SessionResult) => {
+    const card = cardOf(result);
+    return comparisonMarkdown(card, placeOf(root, result.report), leadsOf({ ...result, card }));
+  };
   await writeResultFiles(root, options, {
     junit: async () => (await import('../../../reports/export/junit.ts')).comparisonJunit(results.map(cardOf)),
-    markdown: () => results.map((each) => comparisonMarkdown(cardOf(each), placeOf(root, each.report))).join('\n'),
+    markdown: () => results.map(markdownOf).join('\n'),
   });
   if (options.open) for (const { report } of results) await openReport(report);
 }

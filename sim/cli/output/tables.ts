@@ -1,5 +1,4 @@
 import pc from 'picocolors';
-import { answerOf } from '../../../reports/compare/answer.ts';
 import { describeEvenness } from '../../../reports/compare/evenness.ts';
 import {
   closedLoopWarning,
@@ -9,6 +8,7 @@ import {
   switchedOff,
 } from '../../../reports/compare/explanations.ts';
 import { counted, formatMs } from '../../../reports/compare/format.ts';
+import { leadsOf, statementOf } from '../../../reports/compare/lead.ts';
 import { describeUndecided } from '../../../reports/compare/race.ts';
 import { resemblance } from '../../../reports/compare/resemblance.ts';
 import { describeStates } from '../../../reports/compare/run-states.ts';
@@ -30,7 +30,7 @@ import { nodeLoads } from './node-loads.ts';
 /** The answer, and the figures of each variant: means over the seeds that ran. */
 export function printFigures(root: string, result: SessionResult): void {
   const card = scorecard(result.comparison, result.records);
-  process.stdout.write(`${pc.bold(wrapped(answerOf(card).sentence))}\n`);
+  process.stdout.write(`${pc.bold(wrapped(statementOf(card, leadsOf({ ...result, card })).sentences.join('. ')))}\n`);
   for (const sentence of describeEvenness(card)) process.stdout.write(`${wrapped(`- ${sentence}`)}\n`);
   print(root, result, card, formatCell);
 }
@@ -41,7 +41,7 @@ const WIDTH = 100;
 /** The answer, what else the comparison shows, then each figure with its difference to the baseline variant and the interval over seeds. */
 export function printScorecard(root: string, result: SessionResult): void {
   const card = scorecard(result.comparison, result.records);
-  const answer = answerOf(card).sentence;
+  const answer = statementOf(card, leadsOf({ ...result, card })).sentences.join('. ');
   process.stdout.write(`${pc.bold(wrapped(answer))}\n`);
   for (const sentence of [
     ...verdict(card),
@@ -69,8 +69,10 @@ export function printJson(root: string, results: readonly SessionResult[]): void
 /** What `--json` prints of one scenario, and what programs get. */
 export function plainResult(root: string, result: SessionResult) {
   const card = scorecard(result.comparison, result.records);
+  const { answer, leads } = statementOf(card, leadsOf({ ...result, card }));
   return {
-    answer: answerOf(card),
+    answer,
+    leads,
     undecided: describeUndecided(card)[0] ?? null,
     comparison: result.comparison,
     complete: result.complete,
@@ -93,7 +95,12 @@ function print(root: string, result: SessionResult, card: Scorecard, show: Show)
   if (card.load !== null) process.stdout.write(`This holds ${card.load.holds} (${card.load.replayed})\n`);
   for (const sentence of resemblance(result.comparison)) process.stdout.write(`${sentence}\n`);
   const ranks = standings(card);
-  const table = ranks === null ? sideBySide(card, show) : rankingTable(card, ranks, show);
+  const own = leadsOf({ ...result, card }).find((lead) => lead.table)?.table;
+  const table = own
+    ? compactTable(own.head, own.rows)
+    : ranks === null
+      ? sideBySide(card, show)
+      : rankingTable(card, ranks, show);
   process.stdout.write(`${table}\n${table.includes('~') ? `${pc.dim(legend(ranks === null))}\n` : ''}`);
   const warning = closedLoopWarning(result.records);
   if (warning !== undefined) process.stdout.write(`${wrapped(warning)}\n`);

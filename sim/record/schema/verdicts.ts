@@ -10,6 +10,13 @@ export const figureSchema = z.strictObject({
   atLeast: z.literal(true).optional().describe('the run ended first: the value is a lower bound'),
 });
 
+const LATENCIES = ['getP50Ms', 'getP99Ms', 'getP999Ms', 'putP50Ms', 'putP99Ms', 'allP99Ms', 'worstP99Ms'];
+
+/** Whether a figure, or one of a load (`batch.getP99Ms`), times successful operations and leaves out failed ones. */
+export function isLatency(name: string): boolean {
+  return LATENCIES.includes(name.slice(name.lastIndexOf('.') + 1));
+}
+
 /** These count only while the traffic runs. For that span they are exact, even if the outage went on. */
 const WITHIN_TRAFFIC = ['underReplicatedSeconds', 'unavailableSeconds'];
 

@@ -24,8 +24,9 @@ describe('the answer', () => {
     };
     const slo = [{ figure: 'getP99Ms', max: 100 }];
     expect(answer({ getP99Ms: { ...getP99Ms, p2c: [24, 24, 24, 25, 24] } }, { slo })).toMatchObject({
-      sentence: expect.stringMatching(/^Use least: .* for random; p2c also meets the objective$/),
       best: ['least'],
+      against: 'random',
+      caveats: [{ kind: 'also-fit', variants: ['p2c'] }],
     });
     expect(answer({ getP99Ms }, { slo })).toMatchObject({
       sentence:
@@ -53,24 +54,28 @@ describe('the answer', () => {
     expect(answer({ getP99Ms, availability: losing(0.05) }).best).toEqual(['patient']);
     expect(answer({ getP99Ms, availability: losing(0.0001) }).best).toEqual(['hasty']);
     const answeredBy = ['getP99Ms', 'availability'];
-    expect(answer({ getP99Ms, availability: losing(0.05) }, { answeredBy }).sentence).toMatch(
-      /^Use hasty.*but hasty fails more requests.*95\s% against 100\s% for patient$/,
-    );
+    expect(answer({ getP99Ms, availability: losing(0.05) }, { answeredBy })).toMatchObject({
+      best: ['hasty'],
+      caveats: [{ kind: 'fails-more', ours: { variant: 'hasty' }, theirs: { variant: 'patient', value: 1 } }],
+    });
   });
 
   it.each([{}, { slo: [{ figure: 'getP99Ms', max: 100 }] }])('ranks the others by latency then: %j', (more) => {
     const getP99Ms = { slow: [800, 820, 790, 840], good: [25, 26, 27, 25], hasty: [20, 21, 22, 20] };
     const availability = { slow: [1, 1, 1, 1], good: [1, 1, 1, 1], hasty: [0.95, 0.945, 0.955, 0.95] };
-    expect(answer({ getP99Ms, availability }, more).sentence).toMatch(/^Use good:.*; more requests fail under hasty/);
+    expect(answer({ getP99Ms, availability }, more)).toMatchObject({
+      best: ['good'],
+      caveats: expect.arrayContaining([{ kind: 'fast-by-failing', variants: ['hasty'] }]),
+    });
   });
 
   it.each([
-    ['mine is sound', { mine: [25, 0], hasty: [10, 5], slow: [800, 0] }, ['mine'], 'hasty, so use mine'],
-    ['mine is slow', { mine: [800, 0], hasty: [10, 5], good: [25, 0] }, ['good'], 'hasty, so use good'],
-    ['mine fails too', { mine: [800, 5], hasty: [10, 5], good: [25, 0] }, ['good'], 'mine and hasty, so use good'],
-    ['mine fails more', { mine: [800, 10], hasty: [10, 5], good: [25, 0] }, ['good'], 'mine and hasty, so use good'],
-    ['mine is the hasty one', { mine: [10, 5], good: [25, 0], slow: [800, 0] }, ['good'], 'mine, so use good'],
-  ])('does not recommend it in a ranking either: %s', (_, p99AndLoss, best, ending) => {
+    ['mine is sound', { mine: [25, 0], hasty: [10, 5], slow: [800, 0] }, ['mine'], ['hasty']],
+    ['mine is slow', { mine: [800, 0], hasty: [10, 5], good: [25, 0] }, ['good'], ['hasty']],
+    ['mine fails too', { mine: [800, 5], hasty: [10, 5], good: [25, 0] }, ['good'], ['mine', 'hasty']],
+    ['mine fails more', { mine: [800, 10], hasty: [10, 5], good: [25, 0] }, ['good'], ['mine', 'hasty']],
+    ['mine is the hasty one', { mine: [10, 5], good: [25, 0], slow: [800, 0] }, ['good'], ['mine']],
+  ])('does not recommend it in a ranking either: %s', (_, p99AndLoss, best, variants) => {
     const valuesOf = (value: (figures: number[], noise: number) => number) =>
       Object.fromEntries(
         Object.entries(p99AndLoss).map(([name, figures], i) => [
@@ -81,7 +86,8 @@ describe('the answer', () => {
     const getP99Ms = valuesOf(([ms = 0], noise) => ms * noise);
     const availability = valuesOf(([, lost = 0], noise) => 1 - (lost * noise) / 100);
     const found = answer({ getP99Ms, availability }, { own: ['mine'], slo: [{ figure: 'getP99Ms', max: 100 }] });
-    expect([found.best, found.sentence.split('; more requests fail under ')[1]]).toEqual([best, ending]);
+    expect(found.best).toEqual(best);
+    expect(found.caveats).toContainEqual({ kind: 'fast-by-failing', variants });
   });
 
   it('judges variants that differ in the pace of repairs by redundancy, not by a little latency', () => {
@@ -114,9 +120,10 @@ describe('the answer', () => {
 
   it('says that a variant failed on every seed, though that names no winner', () => {
     const slo = [{ figure: 'getP99Ms', max: 100 }];
-    expect(answer({ getP99Ms: { a: [20, 99, 30], b: [400, 101, 102] } }, { slo }).sentence).toMatch(
-      /^No clear winner .*; b missed an objective on every seed$/,
-    );
+    expect(answer({ getP99Ms: { a: [20, 99, 30], b: [400, 101, 102] } }, { slo })).toMatchObject({
+      kind: 'undecided',
+      caveats: [{ kind: 'unfit', variants: ['b'] }],
+    });
   });
 
   it('recommends no variant that did not do the job', () => {
@@ -134,12 +141,12 @@ describe('the answer', () => {
   });
 
   it('does not recommend a variant whose mean is worse than that of a beaten one', () => {
-    const { best, claims, sentence } = answer({
+    const { best, claims, caveats } = answer({
       getP99Ms: { fast: [10, 11, 12], erratic: [9, 300, 30], slow: [20, 22.1, 24] },
     });
     expect(best).toEqual(['fast']);
     expect(claims).toEqual([{ figure: 'getP99Ms', better: 'fast', worse: 'slow' }]);
-    expect(sentence).toMatch(/^Use fast: .* for slow; no significant difference to erratic$/);
+    expect(caveats).toEqual([{ kind: 'not-significant', variants: ['erratic'] }]);
   });
 
   it('recommends the only variant within the objective if it beats the other, and says why that one is not ranked', () => {
@@ -185,9 +192,9 @@ describe('the answer', () => {
   });
 
   it.each([
-    ['load', 1.1, 'owned'],
-    ['load', 1.9, 'get p99'],
-    ['heat', 1.1, 'get p99'],
+    ['load', 1.1, 'ownedPeakToMean'],
+    ['load', 1.9, 'getP99Ms'],
+    ['heat', 1.1, 'getP99Ms'],
   ])('judges a rebalancer that moves for %s and takes peak to mean from 1.5 to %d by %s', (cause, to, figure) => {
     const { comparison, records } = comparing({
       getP99Ms: { idle: [10, 11, 12], moving: [20, 22.1, 24] },
@@ -198,7 +205,7 @@ describe('the answer', () => {
       variant: { ...variant, settings: { 'cluster.rebalancer': variant.name } },
       ledger: { ...ledger, movedBytes: variant.name === 'idle' ? {} : { [cause]: [1, 0] } },
     }));
-    expect(answerOf(scorecard(comparison, rebalancers)).sentence).toContain(`: ${figure}`);
+    expect(answerOf(scorecard(comparison, rebalancers)).figure).toBe(figure);
   });
 
   it('does not count one missed objective as a difference, however badly others miss it', () => {
@@ -213,8 +220,12 @@ describe('the answer', () => {
       d: slow,
       e: slow,
     };
-    const { sentence, claims } = answer({ getP99Ms }, { slo: [{ figure: 'getP99Ms', max: 100 }] });
-    expect(sentence).toMatch(/^Use lucky: .* for a; unlucky missed an objective, which may be chance$/);
+    const { claims, ...decision } = answer({ getP99Ms }, { slo: [{ figure: 'getP99Ms', max: 100 }] });
+    expect(decision).toMatchObject({
+      best: ['lucky'],
+      against: 'a',
+      caveats: [{ kind: 'unfit', variants: ['unlucky'] }],
+    });
     expect(claims.map(({ worse }) => worse)).toEqual([...'abcde']);
   });
 
@@ -254,7 +265,7 @@ describe('the answer', () => {
       },
       { answeredBy: ['availability', 'getP99Ms'] },
     );
-    expect(answerOf(scorecard(comparison, records)).sentence).toMatch(/^No clear winner over 3 seeds: availability/);
+    expect(answerOf(scorecard(comparison, records))).toMatchObject({ kind: 'undecided', figure: 'availability' });
   });
 
   it('judges by busy time if even request counts hide uneven work', () => {
@@ -284,13 +295,13 @@ describe('the answer', () => {
   });
 
   it('names no winner from one seed, nor where there is none', () => {
-    expect(answer({ getP99Ms: { a: [5], b: [50] } })).toEqual({
-      sentence: 'One seed names no winner: get p99 from 5 ms (a) to 50 ms (b)',
+    expect(answer({ getP99Ms: { a: [5], b: [50] } })).toMatchObject({
+      kind: 'one-seed',
       best: [],
       claims: [],
     });
-    expect(answer({ getP99Ms: { a: [5, 6, 7], b: [6, 5, 8] } })).toEqual({
-      sentence: 'No clear winner over 3 seeds: get p99 from 6 ms (a) to 6.33 ms (b)',
+    expect(answer({ getP99Ms: { a: [5, 6, 7], b: [6, 5, 8] } })).toMatchObject({
+      kind: 'undecided',
       best: [],
       claims: [],
     });
@@ -299,8 +310,11 @@ describe('the answer', () => {
   it('says with a winner that its worst seed is far worse', () => {
     const steady = [20, 21, 20, 22, 20, 21, 20, 22, 20, 21, 20, 22];
     const gamble = steady.map((value, seed) => (seed === 7 ? 95 : value / 20));
-    const { sentence } = answer({ getP99Ms: { steady, gamble } });
-    expect(sentence).toMatch(/^Use gamble: .*; but its worst seed is far worse, 95 ms against 22 ms$/);
+    const decision = answer({ getP99Ms: { steady, gamble } });
+    expect(decision).toMatchObject({
+      best: ['gamble'],
+      caveats: [{ kind: 'worst-seed', ours: { value: 95 }, theirs: { value: 22 } }],
+    });
   });
 
   it('says of a lone variant that it misses an objective only where a seed does', () => {

@@ -1,0 +1,47 @@
+import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
+import { type Answer, answerOf, describeInterruption } from './answer.ts';
+import type { Scorecard } from './scorecard.ts';
+
+export interface Compared {
+  readonly comparison: Comparison;
+  readonly records: readonly RunRecord[];
+  readonly card: Scorecard;
+}
+
+/** What one kind of comparison says first, in the terminal, on the page, in Markdown and in `--json`. */
+export interface Lead {
+  readonly kind: string;
+  /** Without full stops. The first is the headline. */
+  readonly sentences: readonly string[];
+  /** Stands on the page below the sentences, and in the terminal in place of the table of variants. */
+  readonly table?: { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
+  /** The variants to use, if this lead decides that. Its headline then replaces the usual answer. */
+  readonly best?: readonly string[];
+  /** The values behind the sentences, for programs. */
+  readonly facts?: object;
+}
+
+/** Each gives undefined for a comparison that is not of its kind. The most important comes first. */
+const LEADS: readonly ((compared: Compared) => Lead | undefined)[] = [];
+
+/** All that is said before the evidence. */
+export interface Statement {
+  readonly leads: readonly Lead[];
+  readonly answer: Answer;
+  /** Those of the leads, then the answer. The first is the headline. */
+  readonly sentences: readonly string[];
+}
+
+export function leadsOf(compared: Compared): readonly Lead[] {
+  return LEADS.flatMap((lead) => lead(compared) ?? []);
+}
+
+export function statementOf(card: Scorecard, leads: readonly Lead[]): Statement {
+  const usual = answerOf(card);
+  const said = leads.flatMap(({ sentences }) => sentences);
+  const { best, sentences = [] } = leads.find((lead) => lead.best !== undefined) ?? {};
+  if (best === undefined) return { leads, answer: usual, sentences: [...said, usual.sentence] };
+  const interruption = describeInterruption(card);
+  const sentence = [...interruption, ...sentences.slice(0, 1)].join('. ');
+  return { leads, answer: { ...usual, sentence, best }, sentences: [...interruption, ...said] };
+}
