@@ -51,7 +51,7 @@ class GuardedRebalancer implements Rebalancer {
     if (this.#inner.serve === undefined) return [];
     const changes = this.#listed('serve', 'changes', view, () => this.#inner.serve?.(view) ?? []);
     for (const { kind, partition: number, node } of changes) {
-      const partition = view.partitions.find((candidate) => candidate.number === number);
+      const partition = view.partitions[number];
       const accepted = kind === 'prefer' ? partition?.replicas : kind === 'retire' ? partition?.readers : undefined;
       if (!accepted?.includes(node))
         throw this.#watch.failure(
@@ -106,7 +106,7 @@ function isListOf<Item>(value: unknown): value is readonly Item[] {
 function faultIn({ nodes, partitions }: RebalanceView, { partition: number, from, to, cause, why }: PlannedMove) {
   if (!MOVE_CAUSES.includes(cause)) return `found the cause ${String(cause)}; accepted: ${MOVE_CAUSES.join(', ')}`;
   if (typeof why !== 'string') return `found ${String(why)} as why; accepted: a string`;
-  const partition = partitions.find((candidate) => candidate.number === number);
+  const partition = partitions[number];
   if (partition === undefined) return 'there is no such partition';
   if (!partition.replicas.includes(from)) return `${from} holds no replica of it`;
   if (partition.replicas.includes(to)) return `${to} already holds a replica of it`;

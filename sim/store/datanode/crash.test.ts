@@ -151,7 +151,7 @@ describe('corruption on disk', () => {
       rig.run(3_000);
       const reported = rig.metadata.beats.flatMap((beat) => beat.corrupt);
       expect(reported).toEqual([{ id, partition: 7 }]);
-      expect(rig.metadata.lastBeat().digests[0]?.[2]).toBe(2);
+      expect(rig.metadata.lastBeat().digests?.[0]?.[2]).toBe(2);
       expect(isBlock(rig.read(before), before)).toBe(true);
       expect(isBlock(rig.read(after), after)).toBe(true);
     }

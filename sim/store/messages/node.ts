@@ -58,8 +58,8 @@ export interface Heartbeat {
   readonly transfers: readonly TransferReport[];
   /** Commands carried out (or, for transfers, accepted) since the last acknowledged beat. */
   readonly doneCommands: readonly number[];
-  /** XOR digest of the inventory, by partition: O(1) to keep, and it shows a replica that has drifted. */
-  readonly digests: readonly (readonly [partition: number, digest: number, blocks: number])[];
+  /** XOR digest of the inventory, by partition: it shows a replica that has drifted. Modelled nodes send none. */
+  readonly digests: readonly (readonly [partition: number, digest: number, blocks: number])[] | undefined;
   /** The busiest partitions, at most 64 of them: all others count as idle. */
   readonly traffic: readonly PartitionTraffic[];
   readonly controlBytes: number;

@@ -128,6 +128,11 @@ export const metadataConfigSchema = z
       .prefault({})
       .describe('blocks that nobody refers to, and nodes that hold other blocks than they should'),
     planEveryMs: ms(250).describe('time between two rounds of planning'),
+    replanEveryMs: z
+      .number()
+      .positive()
+      .optional()
+      .describe("how long a rebalancer's plan is kept; by default for one round, and in a long run by its size"),
     settleMs: ms(2_000).describe('how long membership must be stable before partitions are rebalanced'),
     hysteresisMs: ms(60_000).describe('minimum time before a rebalanced partition may return to the node that it left'),
     transfers: z
@@ -211,7 +216,7 @@ export const metadataConfigSchema = z
     const nodes = c.expectedNodes ?? c.replication;
     expect(nodes >= c.replication, 'expectedNodes', nodes, `at least replication, ${c.replication}`);
     const atLeast = (field: Extract<keyof typeof c, `${string}Ms`>, name: string, minMs: number) =>
-      expect(c[field] >= minMs, field, c[field], `at least ${name}, ${minMs}`);
+      expect((c[field] ?? 0) >= minMs, field, c[field], `at least ${name}, ${minMs}`);
     atLeast('leaseMs', '3 heartbeats', 3 * c.heartbeatMs);
     atLeast('suspectAfterMs', 'heartbeatMs', c.heartbeatMs);
     atLeast('downAfterMs', 'suspectAfterMs', c.suspectAfterMs);

@@ -1,3 +1,4 @@
+import type { PlannedMove } from '../../algorithms/rebalancers/rebalancer.ts';
 import type { NodeId, TimerHandler } from '../../host.ts';
 import type { ProposalHandler, ReadHandler } from '../raft/replicated-log.ts';
 import { bootstrapIfNew } from './leader/bootstrap.ts';
@@ -110,6 +111,23 @@ export class Planner implements TimerHandler, ReadHandler, ProposalHandler<Comma
     this.control.onRestart(node);
     this.#pacing.onRestart(node);
     this.inventories.onRestart(node);
+  }
+
+  /**
+   * For a simulation that skips time: since the last round these nodes have sent heartbeats without news, and all
+   * transfers have reported progress.
+   */
+  passQuietly(nodes: Iterable<NodeId>): void {
+    const { detector, host, clock } = this.#leader;
+    const nowMs = host.clock.nowMs();
+    for (const node of nodes) detector.beat(node, nowMs);
+    for (const transfer of this.control.transfers.all()) transfer.reportedMs = clock.nowMs();
+    this.#judge.skipRounds();
+  }
+
+  /** The moves left in the last plan; undefined while the membership is changing. */
+  get plannedMoves(): readonly PlannedMove[] | undefined {
+    return this.#rebalancing.remaining;
   }
 
   /** A dry run: the moves that would start now, and their benefit. */

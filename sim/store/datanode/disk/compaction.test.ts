@@ -40,7 +40,7 @@ describe('compaction', () => {
         for (const block of here.values()) expect(isBlock(rig.read(block), block)).toBe(true);
         rig.restart();
         for (const block of here.values()) expect(isBlock(rig.read(block), block)).toBe(true);
-        const counts = rig.metadata.lastBeat().digests.reduce((sum, [, , blocks]) => sum + blocks, 0);
+        const counts = rig.metadata.lastBeat().digests?.reduce((sum, [, , blocks]) => sum + blocks, 0);
         expect(counts).toBe(here.size);
       }),
       { seed: 1, numRuns: 20 },

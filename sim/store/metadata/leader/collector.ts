@@ -55,7 +55,7 @@ export class Collector {
   #orderDrops(): void {
     const { state, outbox, ids } = this.#leader;
     const ordered = new Map<NodeId, ReadonlySet<number>>();
-    for (const partition of state.partitions) {
+    for (const partition of state.unsettled()) {
       for (const node of partition.dropping) {
         const drops = ordered.get(node) ?? dropsIn(outbox.waiting(node));
         ordered.set(node, drops);
@@ -72,7 +72,7 @@ export class Collector {
     const dueMs = clock.nowMs() - settings.garbageGraceMs;
     const batches = new Map<NodeId, BlockAt[]>();
     const deleted: BlockAt[] = [];
-    for (const partition of state.partitions) {
+    for (const partition of state.unsettled()) {
       if (partition.garbage.size === 0) continue;
       const holders = partition.holders();
       for (const { id, sinceMs } of partition.garbage.values()) {

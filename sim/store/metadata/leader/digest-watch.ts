@@ -23,6 +23,7 @@ export class DigestWatch {
 
   /** Called after a heartbeat's reports were applied. */
   onBeat({ id, digests }: Heartbeat, nowMs: number): void {
+    if (digests === undefined) return;
     const reported = this.#reported.get(id)?.fill(0) ?? new Uint8Array(this.#state.partitions.length);
     for (const { 0: number, 1: digest } of digests) {
       reported[number] = 1;
@@ -36,6 +37,7 @@ export class DigestWatch {
 
   /** Finds partitions that a node does not report. Heartbeats list only partitions with blocks, so the node has none of them. */
   compareUnreported(nowMs: number): void {
+    if (this.#reported.size === 0) return;
     for (const partition of this.#state.partitions) {
       for (const node of partition.holders()) {
         const reported = this.#reported.get(node);

@@ -106,12 +106,12 @@ export class FailureDetector {
   #assess(record: NodeRecord, { nowMs, clusterMs, mayMarkDown }: Judgement): Pick<LivenessChange, 'liveness' | 'why'> {
     const { id } = record.description;
     const silentMs = this.silentMs(id, nowMs);
-    const silent = `silent for ${(silentMs / 1_000).toFixed(1)} s`;
+    const silent = () => `silent for ${(silentMs / 1_000).toFixed(1)} s`;
     const returnsMs = nowMs - (this.#admittedMs.get(id) ?? Number.NEGATIVE_INFINITY);
     if (Math.min(silentMs, returnsMs) > this.#settings.downAfterMs && mayMarkDown)
-      return { liveness: 'down', why: silent };
-    if (silentMs > this.#settings.suspectAfterMs) return { liveness: 'suspect', why: silent };
-    if (record.liveness === 'suspect' && !this.#wasHeard(id, nowMs)) return { liveness: 'suspect', why: silent };
+      return { liveness: 'down', why: silent() };
+    if (silentMs > this.#settings.suspectAfterMs) return { liveness: 'suspect', why: silent() };
+    if (record.liveness === 'suspect' && !this.#wasHeard(id, nowMs)) return { liveness: 'suspect', why: silent() };
     if (this.heldMs(record, clusterMs) > 0) return { liveness: 'suspect', why: 'flapping' };
     const reported = this.#peers.verdict(id, nowMs);
     if (reported !== undefined) return { liveness: 'suspect', why: reported };

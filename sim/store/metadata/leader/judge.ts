@@ -26,6 +26,11 @@ export class Judge implements ProposalHandler<CommandResult> {
     if (leader.safeMode.active) this.#reportSafeMode('on', leader.safeMode.describe());
   }
 
+  /** The rounds since the last one were left out on purpose: the leader has not stalled. */
+  skipRounds(): void {
+    this.#lastMs = this.#leader.host.clock.nowMs();
+  }
+
   round(): void {
     const { host, detector, state, settings, clock, safeMode } = this.#leader;
     const nowMs = host.clock.nowMs();

@@ -35,6 +35,10 @@ export class Outbox {
     return next;
   }
 
+  hasOrders(node: NodeId): boolean {
+    return (this.#byNode.get(node)?.size ?? 0) > 0;
+  }
+
   /** The node's pending commands, oldest first. */
   waiting(node: NodeId): Iterable<NodeCommand> {
     return this.#byNode.get(node)?.values() ?? [];

@@ -16,8 +16,8 @@ import type { MetadataState } from '../state/state.ts';
 export class PlacementTargets {
   readonly #settings: MetadataSettings;
   readonly #state: MetadataState;
-  /** The state's revision at the last update. */
-  #revision = -1;
+  /** The nodes at the last update. */
+  #records: readonly NodeRecord[] | undefined;
   #members = '';
   #placedBy: PlacementOrigin | undefined;
   /** The placement that belongs to `#placedBy`, and that of the current members: building them may take a while. */
@@ -37,9 +37,9 @@ export class PlacementTargets {
 
   /** By partition; empty if there are fewer members than replicas. */
   current(): readonly (readonly NodeId[])[] {
-    const { nodes: records, placedBy, revision } = this.#state;
-    if (revision === this.#revision) return this.#targets;
-    this.#revision = revision;
+    const { nodes: records, placedBy } = this.#state;
+    if (records.all() === this.#records && placedBy === this.#placedBy) return this.#targets;
+    this.#records = records.all();
     const nodes = records.all().filter(isMember).map(toPlacementNode);
     const members = JSON.stringify(nodes);
     if (members === this.#members && placedBy === this.#placedBy) return this.#targets;

@@ -19,6 +19,7 @@ import type { Leader } from '../leader/leader.ts';
 import type { Move } from '../state/commands.ts';
 import { isMember } from '../state/node-table.ts';
 import { Alternatives, type Rejection } from './alternatives.ts';
+import { KeptPlan } from './kept-plan.ts';
 import { barredFrom, whyMoveRefused } from './move-check.ts';
 import type { PlacementTargets } from './placement-targets.ts';
 import type { Reservations } from './reservations.ts';
@@ -34,6 +35,11 @@ interface Check {
   readonly later?: string | undefined;
 }
 
+interface Forecasts {
+  readonly bytes: Prediction;
+  readonly heat: Prediction;
+}
+
 /** Initial interval between reports of why nothing moves. It doubles each time. */
 const FIRST_GAP_MS = 5_000;
 
@@ -46,6 +52,7 @@ export class Rebalancing {
   readonly #control: TransferControl;
   readonly #targets: PlacementTargets;
   #built: { readonly choice: object; readonly rebalancer: Rebalancer } | undefined;
+  #kept: KeptPlan | undefined;
   #paused = false;
   /** When it was last reported why nothing moves, and how long that is not repeated. */
   #idleReportedMs = Number.NEGATIVE_INFINITY;
@@ -78,6 +85,7 @@ export class Rebalancing {
       this.#idleGapMs = FIRST_GAP_MS;
       return [];
     }
+    if (this.#kept?.isOutdated(this.#hasTokens()) === false) return this.#continue(this.#kept, reservations, busy);
     // Building the view is most of the work of a quiet round.
     if (this.#rebalancer().restsAtTarget && this.#targets.areReached() && !this.#isIdleReportDue()) {
       this.remaining = [];
@@ -89,6 +97,12 @@ export class Rebalancing {
     for (const [planned, why] of rising) this.#refuse(planned, this.#whyRefused(planned, reservations) ?? why);
     const serving = this.#rebalancer().serve?.(view) ?? [];
     const alternatives = new Alternatives(view, plan, (move) => this.#whyRefused(move, reservations));
+    let forecasts: Forecasts | undefined;
+    const kept = new KeptPlan(this.#leader, plan, (planned) => {
+      forecasts ??= { bytes: predictBalance(view, plan), heat: predictHeat(view, plan) };
+      return this.#begin(planned, forecasts, alternatives.to(planned));
+    });
+    this.#kept = kept;
     /** The reasons for moves that do not start. */
     const held = [...rising.values()];
     if (plan.length + serving.length === 0) {
@@ -97,7 +111,6 @@ export class Rebalancing {
       return [];
     }
     if (this.#pauses()) return [];
-    const forecasts = { bytes: predictBalance(view, plan), heat: predictHeat(view, plan) };
     const moves: Move[] = [];
     const begun = new Set<number>();
     for (const planned of plan) {
@@ -111,14 +124,41 @@ export class Rebalancing {
         continue;
       }
       begun.add(planned.partition);
-      moves.push(this.#begin(planned, forecasts, alternatives.to(planned)));
+      moves.push(kept.begin(planned));
       reservations.add(planned.to, state.partition(planned.partition)?.bytes ?? 0);
     }
+    kept.waiting = plan.filter(({ partition }) => !begun.has(partition));
     if (moves.length > 0) this.#idleGapMs = FIRST_GAP_MS;
     else this.#holdBack(held);
     this.serving = serving.filter(({ partition }) => !busy.has(partition) && !begun.has(partition));
     for (const change of this.serving) this.#serve(change);
     return moves;
+  }
+
+  /** Starts further moves of a kept plan, each checked against the present state. */
+  #continue(kept: KeptPlan, reservations: Reservations, busy: ReadonlySet<number>): Move[] {
+    const { state, clock } = this.#leader;
+    this.remaining = kept.refused.length === 0 ? kept.waiting : kept.waiting.concat(kept.refused);
+    if (kept.waiting.length === 0 || !this.#hasTokens() || this.#pauses()) return [];
+    const nowMs = clock.nowMs();
+    const moves: Move[] = [];
+    const taken = new Set(busy);
+    kept.waiting = kept.waiting.filter((planned) => {
+      if (!this.#hasTokens()) return true;
+      const { partition, from, to, cause, notBeforeMs = 0 } = planned;
+      if (notBeforeMs > nowMs || taken.has(partition) || !this.#control.hasTokens(cause, [from], to)) return true;
+      if (this.#whyRefused(planned, reservations) === undefined) {
+        taken.add(partition);
+        moves.push(kept.begin(planned));
+        reservations.add(to, state.partition(partition)?.bytes ?? 0);
+      } else kept.refused.push(planned);
+      return false;
+    });
+    return moves;
+  }
+
+  #hasTokens(): boolean {
+    return this.#control.transfers.moves < this.#leader.settings.transfers.moves;
   }
 
   /** The rebalancer's explanation, or else how uneven the nodes are. */
@@ -270,11 +310,7 @@ export class Rebalancing {
     return whyMoveRefused(this.#leader, move, reservations) ?? this.#control.whyBackedOff(move.partition, move.to);
   }
 
-  #begin(
-    planned: PlannedMove,
-    forecasts: { readonly bytes: Prediction; readonly heat: Prediction },
-    rejected: readonly Rejection[],
-  ): Move {
+  #begin(planned: PlannedMove, forecasts: Forecasts, rejected: readonly Rejection[]): Move {
     const { partition, from, to, cause, why, asReader } = planned;
     const { before, after } = cause === 'heat' ? forecasts.heat : forecasts.bytes;
     const transferId = this.#leader.ids.next();

@@ -17,7 +17,7 @@ export interface RepairTask {
 export function repairTasks(state: MetadataState, nowMs: number): RepairTask[] {
   const tasks: RepairTask[] = [];
   const isAnyReplaced = state.nodes.all().some(({ replaced }) => replaced);
-  for (const partition of state.partitions) {
+  for (const partition of state.unsettled()) {
     // Fast path for healthy partitions.
     if (partition.missing.size === 0 && !isAnyReplaced) continue;
     let remaining = 0;

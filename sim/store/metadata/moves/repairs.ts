@@ -27,9 +27,12 @@ export class Repairs {
 
   /** @returns the moves to begin, whose partitions are now in `busy`. */
   start(reservations: Reservations, busy: Set<number>): Move[] {
-    const { state, clock } = this.#leader;
+    const { state, clock, settings } = this.#leader;
+    const isFull = () => this.#control.transfers.repairs >= settings.transfers.repairs;
+    if (isFull()) return [];
     const moves: Move[] = [];
     for (const task of repairTasks(state, clock.nowMs())) {
+      if (isFull()) break;
       const reason = this.#whyReplace(task);
       if (reason === undefined) {
         this.#refill(task);

@@ -15,7 +15,11 @@ export class Upkeep {
   readonly #leader: Leader;
   /** Replicas that were reported as incomplete, by partition. */
   readonly #incomplete: Set<NodeId>[] = [];
+  /** The partitions in which a holder lacked blocks in the last round. */
+  #lacking: readonly Partition[] = [];
   readonly #diskIds = new Map<NodeId, string>();
+  /** By draining node: a partition that kept it from leaving. Looking there first spares a search in most rounds. */
+  readonly #lastHeld = new Map<NodeId, Partition>();
 
   constructor(leader: Leader) {
     this.#leader = leader;
@@ -30,7 +34,10 @@ export class Upkeep {
     const nowMs = clock.nowMs();
     this.#reportNewDisks(nowMs);
     const first = this.#incomplete.length === 0 && log.term > 1;
-    for (const partition of state.partitions) {
+    const lacking = state.unsettled().filter(({ missing }) => missing.size > 0);
+    const changed = [...new Set([...this.#lacking, ...lacking])].sort((a, b) => a.number - b.number);
+    this.#lacking = lacking;
+    for (const partition of this.#incomplete.length === 0 ? state.partitions : changed) {
       let reported = this.#incomplete[partition.number];
       if (reported === undefined) {
         reported = new Set(first ? partition.replicas : []);
@@ -73,7 +80,7 @@ export class Upkeep {
   markLostBlocks(): void {
     const { state, clock } = this.#leader;
     const lost: BlockAt[] = [];
-    for (const partition of state.partitions) {
+    for (const partition of state.unsettled()) {
       if (!partition.suspectLoss) continue;
       const { gone, waiting } = lostIn(state, partition, clock.nowMs());
       partition.suspectLoss = waiting;
@@ -86,7 +93,7 @@ export class Upkeep {
   copiesToDrop(): PartitionCopy[] {
     const { state, clock, settings } = this.#leader;
     const drops: PartitionCopy[] = [];
-    for (const partition of state.partitions) {
+    for (const partition of state.unsettled()) {
       for (const [node, sinceMs] of partition.former) {
         if (clock.nowMs() - sinceMs < settings.dropGraceMs || !state.nodes.isUp(node)) continue;
         if (partition.twinsOf(node).some((twin) => state.nodes.get(twin)?.liveness === 'down')) continue;
@@ -103,7 +110,7 @@ export class Upkeep {
   unfitReaders(): ServingChange[] {
     const { state, clock } = this.#leader;
     const unfit: ServingChange[] = [];
-    for (const partition of state.partitions) {
+    for (const partition of state.unsettled()) {
       for (const node of partition.readers) {
         const { membership } = state.nodes.get(node) ?? {};
         const stays = membership === 'active' || membership === 'joining';
@@ -123,18 +130,20 @@ export class Upkeep {
       const { id } = description;
       if (membership === 'joining' && liveness === 'up' && remaining !== undefined) {
         const wanted =
-          remaining.some((move) => move.to === id) ||
-          state.partitions.some((partition) => partition.joining.includes(id));
+          remaining.some((move) => move.to === id) || [...state.moves.values()].some((move) => move.to === id);
         if (!wanted) this.#setMembership(id, 'active', 'has its share');
       } else if (membership === 'draining') {
-        const holds = state.partitions.some((partition) => {
+        const holds = (partition: Partition) => {
           const { replicas, joining, readers } = partition;
           if (replicas.includes(id) || joining.includes(id) || readers.includes(id)) return true;
           if (liveness !== 'down') return partition.former.has(id) || partition.dropping.has(id);
           // A node that has left is never copied from, and one that is down may return with the only copy of a block.
           return partition.former.has(id) && hasWhatReplicasLack(partition, id);
-        });
-        if (!holds) this.#setMembership(id, 'left', 'owns nothing any more');
+        };
+        const last = this.#lastHeld.get(id);
+        const held = last !== undefined && holds(last) ? last : state.partitions.findLast(holds);
+        if (held === undefined) this.#setMembership(id, 'left', 'owns nothing any more');
+        else this.#lastHeld.set(id, held);
       }
     }
   }

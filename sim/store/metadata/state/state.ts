@@ -8,6 +8,7 @@ import { isMember, NodeTable } from './node-table.ts';
 import { ObjectTable } from './object-table.ts';
 import { Partition } from './partition.ts';
 import { TokenTable } from './token-table.ts';
+import { UnsettledPartitions } from './unsettled.ts';
 
 /** Options of the state machine. They are equal on all members and never change. */
 export interface StateOptions {
@@ -56,12 +57,14 @@ export class MetadataState {
   #mapChange = '';
   /** Why the last map was made. */
   lastMapChange = '';
+  readonly #unsettled: UnsettledPartitions;
   #domainLimit: { readonly nodes: object; readonly limit: DomainLimit | undefined } | undefined;
 
   constructor(options: StateOptions) {
     this.options = options;
     this.code = codeIn(options);
     this.partitions = Array.from({ length: options.partitions }, (_, number) => new Partition(number, this.code));
+    this.#unsettled = new UnsettledPartitions(this.partitions, this.nodes);
     this.objects = new ObjectTable(options.listHistory);
     this.tokens = new TokenTable(options.tokenRevisions);
     this.map = { epoch: 0, replication: options.replication, nodes: [], partitions: [] };
@@ -72,8 +75,16 @@ export class MetadataState {
     return this.map.epoch > 0;
   }
 
+  /** A command that changes a partition, but no node, must get it here, or {@link unsettled} misses the change. */
   partition(number: number): Partition | undefined {
-    return this.partitions[number];
+    const partition = this.partitions[number];
+    if (partition !== undefined) this.#unsettled.touch(partition);
+    return partition;
+  }
+
+  /** The partitions with something to repair, drop, collect or watch, by number. */
+  unsettled(): readonly Partition[] {
+    return this.#unsettled.at(this.revision);
   }
 
   /** The most shards of a stripe in one failure domain, as far as the present members allow a limit. */

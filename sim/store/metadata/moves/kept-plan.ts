@@ -1,0 +1,44 @@
+import type { PlannedMove } from '../../../algorithms/rebalancers/rebalancer.ts';
+import type { Leader } from '../leader/leader.ts';
+import type { Move } from '../state/commands.ts';
+
+/** A plan that serves several rounds (`replanEveryMs`), because planning a large cluster takes seconds. */
+export class KeptPlan {
+  /** Moves that wait for their turn. */
+  waiting: readonly PlannedMove[];
+  /** Moves that were refused at their turn. The next plan may name them again. */
+  readonly refused: PlannedMove[] = [];
+  readonly #leader: Leader;
+  readonly #open: (planned: PlannedMove) => Move;
+  readonly #madeMs: number;
+  readonly #revision: number;
+  readonly #rebalancer: object;
+  #hasBegun = false;
+
+  constructor(leader: Leader, moves: readonly PlannedMove[], open: (planned: PlannedMove) => Move) {
+    this.waiting = moves;
+    this.#leader = leader;
+    this.#open = open;
+    this.#madeMs = leader.clock.nowMs();
+    this.#revision = leader.state.revision;
+    this.#rebalancer = leader.settings.rebalancer;
+  }
+
+  begin(planned: PlannedMove): Move {
+    this.#hasBegun = true;
+    return this.#open(planned);
+  }
+
+  /** @param hasTokens - Whether a further move could start. */
+  isOutdated(hasTokens: boolean): boolean {
+    const { state, settings, clock } = this.#leader;
+    const { replanEveryMs = 0, hysteresisMs, rebalancer } = settings;
+    const ageMs = clock.nowMs() - this.#madeMs;
+    if (ageMs >= replanEveryMs || state.membershipChangedMs > this.#madeMs) return true;
+    if (rebalancer !== this.#rebalancer) return true;
+    if (this.waiting.length > 0 || !hasTokens) return false;
+    if (this.#hasBegun) return true;
+    // A plan that started nothing is made again only at rest, and only if the next one may differ.
+    return state.moves.size === 0 && (state.revision !== this.#revision || ageMs >= hysteresisMs);
+  }
+}
