@@ -12,13 +12,15 @@ export function withDrawnCode(input: ScenarioInput, seed: number): ScenarioInput
   const draws = new Draws(seed, 'code');
   const [dataShards, parityShards] = [draws.pick([2, 2, 3, 4, 5, 8]), draws.pick([1, 2, 2, 3])];
   const width = dataShards + parityShards;
-  const { data, rebalancer } = input.cluster;
+  const { data, network, rebalancer } = input.cluster;
   const coded = withCluster(input, {
     code: `${dataShards}+${parityShards}`,
     replication: width,
     writeQuorum: dataShards + draws.whole(1, parityShards),
     data: { ...data, count: Math.max(data.count, width + draws.whole(0, 3)) },
     rebalancer: shardRebalancers().find((name) => name === rebalancer) ?? 'placement-target',
+    // A write loses as many messages as with three copies, or a client that never retries could not fill the store.
+    network: { ...network, lossRate: (Number(network?.lossRate ?? 0) * 3) / width },
     ...(draws.coin(0.25) && { zones: ['a'] }),
   });
   const shardReads = draws.pick([{}, {}, { extra: 1 }, { hedgeAfterMs: 20 }]);

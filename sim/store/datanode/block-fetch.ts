@@ -26,6 +26,7 @@ export class BlockFetch implements CallHandler, TimerHandler {
   readonly #calls = new Map<number, CallId>();
   readonly #shards = new Map<number, Uint8Array>();
   #next = 0;
+  /** A round that brought a shard does not count: rebuilds that compete for busy sources would all fail. */
   #round = 1;
   #timer: TimerId = 0;
   #rebuilding: Job | undefined;
@@ -68,6 +69,7 @@ export class BlockFetch implements CallHandler, TimerHandler {
     this.#readBytes += body.sizeBytes;
     if (position === this.#transfer.position) return this.#deliver(source, body, generation);
     this.#shards.set(position, body.bytes);
+    this.#round = 0;
     if (this.#shards.size < this.#dataShards) this.#ask();
     else this.#rebuild(source, generation);
   }
