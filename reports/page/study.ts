@@ -15,8 +15,12 @@ export interface Study {
     /** A single or layered view with inline data, which is fitted into this width. Colours are the page's: `var(--v0)` to `var(--v7)`, `var(--muted)`. */
     spec(widthPx: number): TopLevelSpec;
   };
-  /** Method, assumptions and limits, in whole sentences. */
+  /** Further pictures and tables, for the page only. */
+  readonly details?: readonly (Study['picture'] | (Study['table'] & { readonly title: string }))[];
+  /** Assumptions, warnings and further results, in whole sentences. */
   readonly notes: readonly string[];
+  /** Notes that the terminal leaves out. Where there are any, the page shows `notes` right below the table. */
+  readonly method?: readonly string[];
   /** The command line that repeats it. */
   readonly command: string;
 }
@@ -25,13 +29,18 @@ export interface Study {
 const WIDTHS_PX = { desktop: 900, phone: 368 };
 
 /** A study as a self-contained page, without scripts. */
-export async function studyPage({ question, sentence, table, picture, notes, command }: Study): Promise<string> {
+export async function studyPage(study: Study): Promise<string> {
+  const { question, sentence, table, picture, details = [], notes, method, command } = study;
+  const parts = [picture, ...details].map((part) =>
+    'spec' in part ? studyFigure(part) : html`<h2>${part.title}</h2>${studyTable(part)}`,
+  );
   return staticPage(
     question,
     html`<p class="answer">${sentence}.</p>
 ${studyTable(table)}
-${await studyFigure(picture)}
-<h2>Method and limits</h2>${notes.map((note) => html`<p>${note}</p>`)}
+${method && html`<ul>${notes.map((note) => html`<li>${note}</li>`)}</ul>`}
+${await Promise.all(parts)}
+<h2>Method and limits</h2>${(method ?? notes).map((note) => html`<p>${note}</p>`)}
 <h2>Repeat it</h2><pre class="study">${command}</pre>`,
   );
 }

@@ -40,6 +40,15 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     examples: ['duel power-of-two ./my-balancer.ts', 'duel ring weighted-rendezvous --figure bytesMoved'],
     load: async () => (await import('./commands/duel.ts')).duelCommand(),
   },
+  'what-if': {
+    summary: 'say what a drain, a loss or new hosts move, and plan a balance',
+    examples: [
+      'what-if --cluster dumps --drain host:host06',
+      'what-if --cluster dumps --add host06=2 --lose osd.50',
+      'what-if --cluster dumps --balance 69%',
+    ],
+    load: async () => (await import('./commands/what-if.ts')).whatIfCommand(),
+  },
   durability: {
     summary: 'estimate the probability to lose data within a year',
     examples: [

@@ -53,10 +53,10 @@ export async function presentStudy(
   figures: object,
   options: StudyOptions,
 ): Promise<void> {
-  const { sentence, notes, command } = study;
+  const { sentence, notes, method = [], command } = study;
   const folder = resolve(root, options.out, name);
   const page = join(folder, 'report.html');
-  const result = { sentence, ...figures, notes, command };
+  const result = { sentence, ...figures, notes: [...notes, ...method], command };
   await writeWhole(page, await studyPage(study));
   await writeWhole(join(folder, 'result.json'), `${JSON.stringify(result, null, 2)}\n`);
   const report = placeOf(root, page);

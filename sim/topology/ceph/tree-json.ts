@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { jsonIn } from '../../input/embedded-json.ts';
 import { isObject } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { Bucket } from './bucket-tree.ts';
+import { parseCephJson } from './json.ts';
 
 /** A node that `ceph osd tree`, `osd df` and `osd df tree` print with `-f json`. */
 const nodeSchema = z.object({
@@ -42,8 +42,7 @@ const ACCEPTED = 'accepted: what ceph osd df tree -f json prints';
 
 /** Parses the hierarchy that Ceph's commands print as JSON. @throws InputError on any other text */
 export function cephJson(text: string): Map<string, Bucket> {
-  // Ceph prints 0/0 as nan, which is not valid JSON.
-  const [value] = jsonIn(text.replace(/:\s*-?nan\b/g, ':0'));
+  const value = parseCephJson(text);
   const fields = isObject(value) ? value : {};
   const nodes = Array.isArray(value) ? value : fields['nodes'];
   if (nodes !== undefined) return ofTree(parsed(z.array(nodeSchema).min(1), nodes, 'nodes'));

@@ -1,0 +1,92 @@
+import { resolve } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { Command } from 'commander';
+import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { writeWhole } from '../../files.ts';
+import { whatIfStudy } from '../../studies/what-if/answer.ts';
+import { assessCeph } from '../../studies/what-if/ceph/assess.ts';
+import type { Question } from '../../studies/what-if/question.ts';
+import { numberBetween, parseNames, refuse, wholeBetween } from '../options.ts';
+import { progressLines } from '../output/progress.ts';
+import { presentStudy, repeatCommand, type StudyOptions, withStudyOptions } from '../output/study.ts';
+
+const CHANGES = ['drain', 'lose', 'reweight', 'add', 'after', 'balance'] as const;
+const MAX_NEW_HOSTS = 200;
+const MAX_BACKFILLS = 64;
+
+export function whatIfCommand(): Command {
+  const command = new Command('what-if')
+    .description('say what a change of your cluster moves, whether it fits, and how long it takes. It only reads files')
+    .requiredOption(
+      '--cluster <path>',
+      'a folder with the JSON of `ceph osd dump`, `osd crush dump`, `osd df tree`, `df`',
+    )
+    .option('--drain <list>', 'mark these out and copy their data, such as osd.5 or host:host06', repeated(String))
+    .option('--lose <list>', 'mark these out and rebuild their data from the other shards', repeated(String))
+    .option('--reweight <list>', 'as `ceph osd reweight`, such as osd.50=0.8', repeated(parseReweight))
+    .option('--add <list>', 'hosts like an existing one: host06, host06=3, or host06=3@rack2', repeated(parseAddition))
+    .option('--after <dir>', 'a folder with the changed OSD map, CRUSH map, or both')
+    .option(
+      '--balance [percent]',
+      'plan moves that bring the fullest disk to this fill; without a value, as far as moves pay',
+      numberBetween((text) => numberIn(text, '%') / 100, 0.0101, 1, 'a fill above 1% and up to 100%, such as 69%'),
+    )
+    .option('--backfill-rate <MB/s>', 'into or out of one disk: a rate or a range (default: 11-60)', parseRates)
+    .option('--max-backfills <n>', 'backfills at once on a disk (default: 1)', wholeBetween(1, MAX_BACKFILLS))
+    .option(
+      '--network <Gbit/s>',
+      'the link of each host (default: 10)',
+      numberBetween((text) => (numberIn(text, 'g|gbit|gbit/s|gbps') * 1e9) / 8, 1e6, 1e12, 'Gbit/s, such as 25'),
+    );
+  return withStudyOptions(command).action(answer);
+}
+
+async function answer(options: Question & StudyOptions, command: Command): Promise<void> {
+  if (!CHANGES.some((change) => options[change]))
+    throw new UserError(`found no change; accepted: one or more of --${CHANGES.join(', --')}`);
+  const root = process.cwd();
+  const { result, scripts = {} } = await assessCeph(options, root, async (stage) => {
+    progressLines('what-if', options)(stage);
+    // Signals are handled only when the event loop turns.
+    await setImmediate();
+  });
+  const paths: string[] = [];
+  for (const [name, text] of Object.entries<string>(scripts)) {
+    const file = resolve(root, options.out, name);
+    await writeWhole(file, text);
+    paths.push(placeOf(root, file));
+  }
+  const study = whatIfStudy(result, options, repeatCommand(command), paths);
+  await presentStudy(root, '.', study, { ...result, scripts: paths }, options);
+}
+
+/** A comma-separated list, whose option may also be given several times. */
+function repeated<T>(parse: (text: string) => T) {
+  return (text: string, earlier: readonly T[] = []) => [...earlier, ...parseNames(text).map((item) => parse(item))];
+}
+
+/** NaN unless the text is a number, with or without one of these units. */
+function numberIn(text: string, units: string): number {
+  return Number(new RegExp(`^(\\d*\\.?\\d+) ?(${units})?$`, 'i').exec(text.trim())?.[1]);
+}
+
+function parseReweight(text: string) {
+  const [, target, factor] = /^(.+?) ?= ?(\d*\.?\d+)$/.exec(text) ?? [];
+  if (target === undefined || Number(factor) > 1) refuse(text, 'a name and a factor from 0 to 1, such as osd.50=0.8');
+  return { target, factor: Number(factor) };
+}
+
+function parseAddition(text: string) {
+  const [, like, count = '1', under] = /^([^=@]+)(?:=([1-9]\d*))?(?:@(.+))?$/.exec(text) ?? [];
+  if (like === undefined || Number(count) > MAX_NEW_HOSTS)
+    refuse(text, `HOST, HOST=COUNT or HOST=COUNT@RACK, with a count from 1 to ${MAX_NEW_HOSTS}`);
+  return { like, count: Number(count), under };
+}
+
+function parseRates(text: string): readonly [number, number] {
+  const rates = text.split(/[-–]/).map((rate) => numberIn(rate, 'mb|mb/s') * 1e6);
+  if (rates.length > 2 || !rates.every((rate) => rate >= 1e5 && rate <= 1e11))
+    refuse(text, 'MB/s from 0.1 to 100000, such as 40 or 20-80');
+  return [Math.min(...rates), Math.max(...rates)];
+}

@@ -1,0 +1,182 @@
+import { sumSimple } from 'simple-statistics';
+import { groupBy } from '../../../collections.ts';
+import { pairsFor, withUpmap } from '../../../topology/ceph/osd-map/pg-mapping.ts';
+import type { Cluster, Disk, Pg } from './cluster.ts';
+import { Fills } from './fills.ts';
+import { canMoveSingly } from './move-order.ts';
+import { allMoves, heldBefore, isLost } from './moves.ts';
+
+/** Disks that are tried for making room, once no disk can take a shard of the fullest. */
+const MAX_DETOURS = 16;
+/** A shard below this share of its disk is not worth an upmap entry. */
+const MIN_SHARD_SHARE = 1e-4;
+
+interface Shard {
+  readonly pg: Pg;
+  /** The planned OSDs of its PG, shared with the PG's other shards. */
+  readonly osds: number[];
+  readonly position: number;
+}
+
+interface Step {
+  readonly shard: Shard;
+  readonly from: Disk;
+  readonly to: Disk;
+}
+
+/**
+ * The cluster with upmap entries that bring its fullest disk to `goal`, or as near as a greedy search comes.
+ *
+ * A pool is full when its fullest disk is, so each point off that disk frees a point of its whole group. Without a goal
+ * the plan ends where further moves would copy more bytes than they free.
+ */
+export function balanced(cluster: Cluster, goal: number | undefined): Cluster {
+  const planner = new Planner(cluster);
+  const inService = [...cluster.disks.values()].filter(({ isIn }) => isIn);
+  const groups = [...groupBy(inService, ({ group }) => group).values()];
+  let reached = 0;
+  for (const group of groups.sort((a, b) => planner.fills.peak(b) - planner.fills.peak(a))) {
+    const capacityBytes = sumSimple(group.map((disk) => disk.capacityBytes));
+    planner.level(group, goal ?? Math.min(reached, cluster.limit), goal === undefined ? 1 / capacityBytes : 0);
+    // One disk that cannot be relieved must not leave others above the limit.
+    planner.cap(group, Math.max(cluster.limit, goal ?? 0));
+    reached = Math.max(reached, planner.fills.peak(group));
+  }
+  return { ...cluster, pgs: cluster.pgs.map((pg) => planner.planned(pg)) };
+}
+
+class Planner {
+  readonly fills: Fills;
+  readonly #cluster: Cluster;
+  readonly #osds = new Map<Pg, number[]>();
+  readonly #shardsOn: ReadonlyMap<number, Set<Shard>>;
+
+  constructor(cluster: Cluster) {
+    const { map, disks, pgs } = cluster;
+    this.#cluster = cluster;
+    this.fills = new Fills(cluster, allMoves(cluster));
+    this.#shardsOn = new Map(Array.from(disks.keys(), (osd) => [osd, new Set()]));
+    for (const pg of pgs) {
+      if (map.upmaps.has(pg.id) || isLost(pg, disks) || !pg.osds.every((osd) => disks.has(osd))) continue;
+      const osds = [...pg.osds];
+      this.#osds.set(pg, osds);
+      for (const [position, osd] of osds.entries()) this.#shardsOn.get(osd)?.add({ pg, osds, position });
+    }
+  }
+
+  /** The PG as Ceph maps it with the planned entry. */
+  planned(pg: Pg): Pg {
+    const osds = this.#osds.get(pg) ?? pg.osds;
+    const isSame = osds.every((osd, position) => heldBefore({ ...pg, before: pg.osds }, position, osd));
+    return isSame ? pg : { ...pg, ...withUpmap(pg, pairsFor(pg.raw, osds) ?? pg.pairs, this.#cluster.map) };
+  }
+
+  /**
+   * Relieves the fullest disk again and again, then takes back the last steps as far as they did not pay.
+   *
+   * @param price - The drop of the fullest disk that is worth one byte.
+   */
+  level(group: Disk[], goal: number, price: number): void {
+    let best = this.fills.peak(group);
+    let unpaid: Step[] = [];
+    for (;;) {
+      const fullest = this.#emptiestFirst(group).at(-1);
+      if (fullest === undefined || this.fills.of(fullest) <= goal) break;
+      const steps = this.#relieve(fullest, group, goal);
+      if (steps.length === 0) break;
+      unpaid.push(...steps);
+      const peak = this.fills.peak(group);
+      if (best - peak > price * sumSimple(unpaid.map(addedBytes))) [best, unpaid] = [peak, []];
+    }
+    for (const step of unpaid.reverse()) this.#undo(step);
+  }
+
+  /** Brings as many disks as possible below `limit`. */
+  cap(group: Disk[], limit: number): void {
+    for (const disk of this.#emptiestFirst(group).toReversed())
+      while (this.fills.of(disk) > limit) if (!this.#shed(disk, this.#emptiestFirst(group), limit, limit)) break;
+  }
+
+  #emptiestFirst(group: Disk[]): readonly Disk[] {
+    return group.sort((a, b) => this.fills.of(a) - this.fills.of(b));
+  }
+
+  /** Takes a shard off a disk, and leaves every disk that it touches below the old fill of this one. */
+  #relieve(disk: Disk, targets: readonly Disk[], goal: number): readonly Step[] {
+    const fill = this.fills.of(disk);
+    const direct = this.#shed(disk, targets, goal, goal) ?? this.#shed(disk, targets, goal, fill);
+    if (direct) return [direct];
+    const shards = this.#movable(disk);
+    const detours = targets.filter((to) => shards.some((shard) => this.#allows({ shard, from: disk, to })));
+    for (const detour of detours.slice(0, MAX_DETOURS)) {
+      const room = this.#shed(detour, targets, 0, fill);
+      const step = room && this.#shed(disk, [detour], goal, fill);
+      if (room && step) return [room, step];
+      if (room) this.#undo(room);
+    }
+    return [];
+  }
+
+  /** Moves one shard to a disk that stays below `ceiling`. `targets` has the emptiest first. */
+  #shed(from: Disk, targets: readonly Disk[], goal: number, ceiling: number): Step | undefined {
+    const excess = (this.fills.of(from) - goal) * from.capacityBytes;
+    const isSettled = ({ pg, position }: Shard) => Number(heldBefore(pg, position, from.id));
+    // Shards that must move anyway cost nothing. Then comes the smallest that reaches the goal, or else the largest.
+    const misfit = ({ pg: { shardBytes } }: Shard) => (shardBytes >= excess ? -1 / shardBytes : 1 / shardBytes);
+    for (const shard of this.#movable(from).sort((a, b) => isSettled(a) - isSettled(b) || misfit(a) - misfit(b))) {
+      const to = this.#targetOf(shard, from, targets, ceiling);
+      if (to) return this.#apply({ shard, from, to });
+    }
+    return undefined;
+  }
+
+  #movable({ id, capacityBytes }: Disk): Shard[] {
+    return [...(this.#shardsOn.get(id) ?? [])].filter(({ pg }) => pg.shardBytes >= MIN_SHARD_SHARE * capacityBytes);
+  }
+
+  /** The disk that holds the shard today, which saves the move; or else the one that ends emptiest. */
+  #targetOf(shard: Shard, from: Disk, targets: readonly Disk[], ceiling: number): Disk | undefined {
+    const { pg, position } = shard;
+    const takes = (to: Disk, below: number) =>
+      this.fills.of(to, pg.shardBytes) < below && this.#allows({ shard, from, to });
+    const holders = pg.before.filter((osd) => heldBefore(pg, position, osd)).map((osd) => this.#cluster.disks.get(osd));
+    const home = holders.find((to) => to && takes(to, ceiling) && targets.includes(to));
+    if (home) return home;
+    let best: Disk | undefined;
+    let below = ceiling;
+    for (const to of targets) {
+      if (this.fills.of(to) >= below) break;
+      if (takes(to, below)) [best, below] = [to, this.fills.of(to, pg.shardBytes)];
+    }
+    return best;
+  }
+
+  #allows({ shard: { pg, osds, position }, from, to }: Step): boolean {
+    if (!pg.rule.keepsSpread(osds, from.id, to.id)) return false;
+    const wanted = osds.with(position, to.id);
+    const { disks } = this.#cluster;
+    return (
+      pg.rule.passesMonitor(wanted) &&
+      pairsFor(pg.raw, wanted) !== undefined &&
+      (canMoveSingly({ ...pg, osds: wanted }, disks) || !canMoveSingly(pg, disks))
+    );
+  }
+
+  #apply(step: Step): Step {
+    const { shard, from, to } = step;
+    shard.osds[shard.position] = to.id;
+    this.#shardsOn.get(from.id)?.delete(shard);
+    this.#shardsOn.get(to.id)?.add(shard);
+    this.fills.apply({ from, to, bytes: shard.pg.shardBytes });
+    return step;
+  }
+
+  #undo({ shard, from, to }: Step): void {
+    this.#apply({ shard, from: to, to: from });
+  }
+}
+
+/** 0 if the shard moves anyway, and negative if the step lets it stay. */
+function addedBytes({ shard: { pg, position }, from, to }: Step): number {
+  return pg.shardBytes * (Number(heldBefore(pg, position, from.id)) - Number(heldBefore(pg, position, to.id)));
+}

@@ -1,0 +1,98 @@
+import { median } from 'simple-statistics';
+import { InputError } from '../../../input/input-error.ts';
+import type { Dumps } from '../../../topology/ceph/osd-map/dumps.ts';
+import { locationsIn, type OsdMap, osdName } from '../../../topology/ceph/osd-map/osd-map.ts';
+import { hashShare, type MappedPg, mapPgs, pgId, stableMod } from '../../../topology/ceph/osd-map/pg-mapping.ts';
+import type { DiskFill } from '../result.ts';
+
+export interface Disk extends Omit<DiskFill, 'percent' | 'percentBefore'> {
+  readonly id: number;
+  readonly deviceClass: string;
+  /** Before the change. */
+  readonly usedBytes: number;
+  /** Whether it can be read after the change. */
+  readonly isUp: boolean;
+}
+
+export interface SizedPg extends MappedPg {
+  readonly shardBytes: number;
+}
+
+/** A PG as it is mapped after the change. */
+export interface Pg extends SizedPg {
+  readonly before: readonly number[];
+}
+
+/** A cluster whose map has changed and whose data has not moved yet. */
+export interface Cluster {
+  readonly map: OsdMap;
+  readonly disks: ReadonlyMap<number, Disk>;
+  readonly pgs: readonly Pg[];
+  /** The backfill-full ratio. */
+  readonly limit: number;
+}
+
+export function sizedPgs(map: OsdMap, { df, pgDump }: Dumps): readonly SizedPg[] {
+  return mapPgs(map).map((pg) => {
+    const stored = df.get(pg.pool.id);
+    if (stored === undefined)
+      throw new InputError(`lacks the pool ${pg.pool.name} in \`ceph df\`; accepted: dumps of one cluster and time`);
+    const bytes = pgDump?.get(pg.id)?.bytes ?? stored * hashShare(pg);
+    return { ...pg, shardBytes: Math.round(bytes / pg.pool.dataShards) };
+  });
+}
+
+/** A PG that is split off starts on the OSDs of its parent. New pools are empty, and left out. */
+export function remappedPgs(pgs: readonly SizedPg[], before: OsdMap, after: OsdMap): readonly Pg[] {
+  for (const old of before.pools)
+    if (
+      !after.pools.some(({ id, pgs, dataShards }) => id === old.id && pgs >= old.pgs && dataShards === old.dataShards)
+    )
+      throw new InputError(
+        `removes the pool ${old.name}, merges its PGs or changes its code; accepted: the same pools, with no fewer PGs`,
+      );
+  const byId = new Map(pgs.map((pg) => [pg.id, pg]));
+  return mapPgs(after).flatMap((pg) => {
+    const pool = before.pools.find(({ id }) => id === pg.pool.id);
+    const old = pool && byId.get(pgId(pool, stableMod(pg.seed, pool.pgs)));
+    if (old === undefined) return [];
+    return { ...pg, before: old.osds, shardBytes: Math.round(old.shardBytes * (hashShare(pg) / hashShare(old))) };
+  });
+}
+
+/** @param newCapacityOf - For a disk without a size in `usage`. If it gives none, the CRUSH weight decides. */
+export function disksOf(
+  before: OsdMap,
+  after: OsdMap,
+  usage: Dumps['osdDf'],
+  newCapacityOf: (osd: number) => number | undefined,
+): Cluster['disks'] {
+  const [old, now] = [locationsIn(before.crush), locationsIn(after.crush)];
+  const bytesPerWeight = [...old].flatMap(([id, { weight }]) => {
+    const { isUp, reweight } = before.osds.get(id) ?? {};
+    if (!isUp || !reweight || weight === 0) return [];
+    const bytes = usage.get(id)?.capacityBytes;
+    if (bytes) return bytes / weight;
+    throw new InputError(`lacks the size of ${osdName(id)} in \`ceph osd df\`; accepted: all OSDs that are up and in`);
+  });
+  if (bytesPerWeight.length === 0) throw new InputError('has no OSD that is up and in; accepted: a running cluster');
+  const scale = median(bytesPerWeight);
+  const classes = new Map([...before.crush.devices, ...after.crush.devices].map((each) => [each.id, each.class]));
+  const hasOneRoot = new Set(Array.from(now.values(), ({ path }) => path[0])).size === 1;
+  const disks = Array.from(new Map([...old, ...now]), ([id, { weight, path }]): Disk => {
+    const { isUp = false, reweight = 0 } = after.osds.get(id) ?? {};
+    const deviceClass = classes.get(id) ?? '';
+    return {
+      id,
+      name: osdName(id),
+      host: (path.find(({ type_name }) => type_name === 'host') ?? path.at(-1))?.name ?? '',
+      deviceClass,
+      group: hasOneRoot ? deviceClass : `${path[0]?.name} ${deviceClass}`.trim(),
+      capacityBytes: usage.get(id)?.capacityBytes || newCapacityOf(id) || Math.round(weight * scale),
+      usedBytes: usage.get(id)?.usedBytes ?? 0,
+      isUp,
+      isIn: isUp && reweight > 0 && weight > 0 && now.has(id),
+    };
+  });
+  return new Map(disks.sort((a, b) => a.id - b.id).map((disk) => [disk.id, disk]));
+}

@@ -1,0 +1,37 @@
+import type { Cluster, Disk } from './cluster.ts';
+import { type Move, movesOf } from './moves.ts';
+
+/** How full each disk is as shards move, as a share of 1. */
+export class Fills {
+  /** By id; an array, because sorting by it is the inner loop of a plan. */
+  readonly #usedBytes: number[] = [];
+  readonly #inService: readonly Disk[];
+
+  constructor({ disks, pgs }: Cluster, moves: readonly Move[] = []) {
+    this.#inService = [...disks.values()].filter(({ isIn }) => isIn);
+    for (const { id, usedBytes } of disks.values()) this.#usedBytes[id] = usedBytes;
+    // A pool whose size was lowered deletes copies that go nowhere.
+    for (const pg of pgs.filter(({ before, pool }) => before.length > pool.size)) {
+      const needed = [...pg.osds, ...movesOf(pg, disks).map(({ from }) => from?.id)];
+      for (const osd of pg.before) if (disks.has(osd) && !needed.includes(osd)) this.#add(osd, -pg.shardBytes);
+    }
+    for (const move of moves) this.apply(move);
+  }
+
+  of({ id, capacityBytes }: Disk, moreBytes = 0): number {
+    return capacityBytes === 0 ? 0 : Math.max(0, (this.#usedBytes[id] ?? 0) + moreBytes) / capacityBytes;
+  }
+
+  peak(disks = this.#inService): number {
+    return disks.reduce((peak, disk) => Math.max(peak, this.of(disk)), 0);
+  }
+
+  apply({ from, to, bytes }: Omit<Move, 'pg'>): void {
+    if (from) this.#add(from.id, -bytes);
+    this.#add(to.id, bytes);
+  }
+
+  #add(osd: number, bytes: number): void {
+    this.#usedBytes[osd] = (this.#usedBytes[osd] ?? 0) + bytes;
+  }
+}

@@ -1,0 +1,70 @@
+import { groupBy } from '../../../collections.ts';
+import type { Cluster, Disk, Pg } from './cluster.ts';
+import { Fills } from './fills.ts';
+import { allMoves, type Move, movesOf } from './moves.ts';
+
+/** Where the shards of PGs lie while their moves are made one by one. */
+class Progress {
+  readonly #osds = new Map<Pg, readonly number[]>();
+
+  keepsRule({ pg, from, to }: Move): boolean {
+    return from === undefined || pg.rule.keepsSpread(this.#osds.get(pg) ?? pg.before, from.id, to.id);
+  }
+
+  apply({ pg, from, to }: Move): void {
+    const osds = this.#osds.get(pg) ?? pg.before;
+    this.#osds.set(pg, from ? osds.with(osds.indexOf(from.id), to.id) : [...osds, to.id]);
+  }
+}
+
+/** False if only several moves together keep the rule, as when two shards trade hosts. */
+export function canMoveSingly(pg: Pg, disks: Cluster['disks']): boolean {
+  const progress = new Progress();
+  const open = new Set(movesOf(pg, disks));
+  for (;;) {
+    const next = [...open].find((move) => progress.keepsRule(move));
+    if (next === undefined) return open.size === 0;
+    progress.apply(next);
+    open.delete(next);
+  }
+}
+
+/**
+ * Orders the moves so that each keeps the rule and finds room, and relieves the fullest disk as early as that allows.
+ * The moves of a PG that cannot be made singly stand together.
+ */
+export function orderedMoves(cluster: Cluster): readonly Move[] {
+  const moves = allMoves(cluster);
+  const [fills, final, progress] = [new Fills(cluster), new Fills(cluster, moves), new Progress()];
+  const batches = [...groupBy(moves, ({ pg }) => pg)].flatMap(([pg, own]) =>
+    canMoveSingly(pg, cluster.disks) ? own.map((move) => [move]) : [own],
+  );
+  let queues = [...groupBy(batches, ([first]) => first?.from)];
+  const takeFirst = (isReady: (batch: readonly Move[]) => boolean) => {
+    for (const [, queue] of queues) {
+      const at = queue.findIndex(isReady);
+      if (at >= 0) return queue.splice(at, 1)[0];
+    }
+    return undefined;
+  };
+  const takeBelow = (ceiling: number) =>
+    takeFirst(
+      (batch) =>
+        batch.every(({ to, bytes }) => fills.of(to, bytes) <= Math.max(ceiling, final.of(to))) &&
+        (batch.length > 1 || batch.every((move) => progress.keepsRule(move))),
+    );
+  const urgency = (source: Disk | undefined) => (source?.isIn ? fills.of(source) : 0);
+  const level = Math.min(final.peak(), cluster.limit);
+  const ordered: Move[] = [];
+  for (;;) {
+    queues = queues.filter(([, queue]) => queue.length > 0).sort(([a], [b]) => urgency(b) - urgency(a));
+    // Where disks wait for each other to make room, one must rise above its final fill for a while.
+    const batch = takeBelow(level) ?? takeBelow(cluster.limit) ?? takeBelow(Infinity) ?? takeFirst(() => true);
+    if (batch === undefined) return ordered;
+    for (const move of batch) {
+      fills.apply(move);
+      progress.apply(move);
+      ordered.push(move);
+    }
+  }
+}

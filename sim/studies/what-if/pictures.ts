@@ -1,0 +1,79 @@
+import type { Study } from '../../../reports/page/study.ts';
+import type { Plan, WhatIf } from './result.ts';
+
+const ROW_PX = 26;
+const DASHED = { type: 'rule' as const, strokeDash: [4, 4] };
+
+export function fillPicture({ disks, limitPercent }: WhatIf): Study['picture'] {
+  const values = disks.flatMap(({ name, host, percentBefore, percent }) =>
+    [
+      { percent: percentBefore, state: 'before' },
+      { percent, state: percent > limitPercent ? 'after, above the limit' : 'after' },
+    ].map((mark) => ({ ...mark, name, host })),
+  );
+  const hosts = [...new Set(disks.map(({ host }) => host))].sort(new Intl.Collator('en', { numeric: true }).compare);
+  const x = { field: 'percent', type: 'quantitative', title: 'fill, %', scale: { zero: false } } as const;
+  return {
+    title: 'The fill of each disk, by host',
+    caption: 'Each tick is a disk: before the change in the upper line, after it in the lower. The limit is dashed.',
+    spec: (widthPx) => ({
+      height: ROW_PX * hosts.length,
+      layer: [
+        {
+          data: { values },
+          mark: {
+            type: 'tick',
+            thickness: 2,
+            size: 9,
+            opacity: 0.8,
+            yOffset: { expr: "datum.state == 'before' ? -5 : 5" },
+          },
+          encoding: {
+            x: { ...x, axis: { orient: 'top', grid: true, tickCount: widthPx / 80 } },
+            y: {
+              field: 'host',
+              type: 'nominal',
+              title: null,
+              scale: { domain: hosts },
+              axis: { labelLimit: 0.3 * widthPx, grid: true, tickBand: 'extent' },
+            },
+            color: {
+              field: 'state',
+              scale: {
+                domain: ['before', 'after', 'after, above the limit'],
+                range: ['var(--base)', 'var(--v0)', 'var(--bad)'],
+              },
+            },
+          },
+        },
+        { data: { values: [{ percent: limitPercent }] }, mark: { ...DASHED, stroke: 'var(--bad)' }, encoding: { x } },
+      ],
+    }),
+  };
+}
+
+export function planPicture({ curve, goalPercent }: Plan): Study['picture'] {
+  const y = { field: 'percent', type: 'quantitative', title: 'fullest disk, %', scale: { zero: false } } as const;
+  return {
+    title: 'The fullest disk as the plan proceeds',
+    caption: `The moves are made in the order of the plan.${goalPercent === null ? '' : ' The goal is dashed.'}`,
+    spec: (widthPx) => ({
+      height: 240,
+      layer: [
+        {
+          data: { values: curve.map(({ bytes, percent }) => ({ terabytes: bytes / 1e12, percent })) },
+          mark: { type: 'line', interpolate: 'step-after', stroke: 'var(--v0)' },
+          encoding: {
+            x: { field: 'terabytes', type: 'quantitative', title: 'data moved, TB', axis: { tickCount: widthPx / 80 } },
+            y,
+          },
+        },
+        {
+          data: { values: goalPercent === null ? [] : [{ percent: goalPercent }] },
+          mark: { ...DASHED, stroke: 'var(--muted)' },
+          encoding: { y },
+        },
+      ],
+    }),
+  };
+}

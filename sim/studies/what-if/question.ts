@@ -1,0 +1,52 @@
+import { formatSome } from '../../../reports/compare/format.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { didYouMean } from '../../names.ts';
+
+/** The options of `evenkeel what-if`. A target is a name such as `osd.5` or `host06`, or `host:host06`. */
+export interface Question {
+  readonly cluster: string;
+  readonly drain?: readonly string[];
+  readonly lose?: readonly string[];
+  readonly reweight?: readonly { readonly target: string; readonly factor: number }[];
+  readonly add?: readonly { readonly like: string; readonly count: number; readonly under: string | undefined }[];
+  readonly after?: string;
+  /** The wanted fill of the fullest disk as a share of 1; true for as low as pays. */
+  readonly balance?: number | true;
+  /** The slowest and the fastest rate of a disk, in bytes a second. */
+  readonly backfillRate?: readonly [number, number];
+  readonly maxBackfills?: number;
+  /** Of each host, in bytes a second. */
+  readonly network?: number;
+}
+
+export interface Rates {
+  readonly diskBytesPerS: number;
+  readonly hostBytesPerS: number;
+  readonly backfillsPerDisk: number;
+}
+
+/** The slow and the fast case. The defaults are hard disks, Ceph's `osd_max_backfills`, and 10 Gbit/s. */
+export function ratesOf({ backfillRate = [11e6, 60e6], maxBackfills = 1, network = 1.25e9 }: Question) {
+  const at = (diskBytesPerS: number): Rates => ({
+    diskBytesPerS,
+    hostBytesPerS: network,
+    backfillsPerDisk: maxBackfills,
+  });
+  return { slow: at(backfillRate[0]), fast: at(backfillRate[1]) };
+}
+
+/** Finds a disk or a failure domain by `name` or `type:name`. @throws UserError */
+export function findTarget<T extends { readonly type: string; readonly name: string }>(
+  flag: string,
+  target: string,
+  known: readonly T[],
+): T {
+  const fullName = ({ type, name }: T) => `${type}:${name}`;
+  const spellings = [target, target.replace(/^(osd:)?(?=\d+$)/, 'osd.')];
+  const [found] = spellings.flatMap((text) => known.filter((each) => each.name === text || fullName(each) === text));
+  if (found) return found;
+  const names = known.map((each) => (target.includes(':') ? fullName(each) : each.name));
+  const examples = new Map(known.map((each) => [each.type, each.type === 'disk' ? each.name : fullName(each)]));
+  const accepted = `a name of the cluster, such as ${formatSome([...examples.values()])}`;
+  throw new UserError(`${flag}: found '${target}'; accepted: ${accepted}${didYouMean(target, names)}`);
+}

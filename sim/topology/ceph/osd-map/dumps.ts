@@ -1,0 +1,186 @@
+import { readdir } from 'node:fs/promises';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { z } from 'zod';
+import { hasJson } from '../../../input/embedded-json.ts';
+import { isObject } from '../../../input/fields.ts';
+import { InputError } from '../../../input/input-error.ts';
+import { readableIssues } from '../../../input/readable-issues.ts';
+import { readText, whyUnreadable } from '../../../input/text.ts';
+import { parseCephJson } from '../json.ts';
+
+const MAX_POOL_SIZE = 64;
+
+/** Names are printed, and a terminal would obey control characters. */
+const name = z.string().transform((text) => text.replace(/\p{Cc}/gu, ' '));
+const count = z.int().min(0);
+const bytes = z.number().min(0);
+const osdLists = z.array(z.object({ pgid: z.string(), osds: z.array(count) })).default([]);
+
+const osdDump = z.object({
+  epoch: count.default(0),
+  backfillfull_ratio: z.number().min(0).max(1).default(0),
+  pools: z.array(
+    z.object({
+      pool: count,
+      pool_name: name,
+      flags: count,
+      type: z.literal([1, 3]),
+      size: count.min(1).max(MAX_POOL_SIZE),
+      min_size: count,
+      crush_rule: count,
+      pg_num: count.min(1),
+      pg_placement_num: count.min(1),
+      pg_num_target: count.optional(),
+      erasure_code_profile: name.default(''),
+    }),
+  ),
+  osds: z.array(z.object({ osd: count, up: z.literal([0, 1]), weight: z.number().min(0).max(1) })),
+  pg_upmap: osdLists,
+  pg_upmap_items: z
+    .array(z.object({ pgid: z.string(), mappings: z.array(z.object({ from: z.int(), to: z.int() })) }))
+    .default([]),
+  pg_temp: osdLists,
+  erasure_code_profiles: z
+    .record(z.string(), z.object({ k: z.coerce.number().int().min(1).optional(), plugin: name.optional() }))
+    .default({}),
+});
+
+const crushDump = z.object({
+  devices: z.array(z.object({ id: count, class: name.default('') })),
+  types: z.array(z.object({ type_id: count, name })),
+  buckets: z.array(
+    z.object({
+      id: z.int().max(-1),
+      name,
+      type_id: count,
+      type_name: name,
+      alg: name,
+      hash: name,
+      items: z.array(z.object({ id: z.int(), weight: count })),
+    }),
+  ),
+  rules: z.array(
+    z.object({
+      rule_id: count,
+      rule_name: name,
+      steps: z.array(z.object({ op: name, item: z.int().optional(), num: z.int().default(0), type: name.optional() })),
+    }),
+  ),
+  tunables: z.object({
+    choose_local_tries: count,
+    choose_local_fallback_tries: count,
+    choose_total_tries: count,
+    chooseleaf_descend_once: count,
+    chooseleaf_vary_r: count,
+    chooseleaf_stable: count,
+  }),
+  choose_args: z.record(z.string(), z.unknown()).default({}),
+});
+
+const diskUsage = z.array(z.object({ id: z.int(), kb: bytes, kb_used: bytes }));
+const osdDf = z.object({ nodes: diskUsage, stray: diskUsage.default([]) }).transform(({ nodes, stray }) => {
+  const disks = [...nodes, ...stray].filter(({ id }) => id >= 0);
+  return new Map(disks.map(({ id, kb, kb_used }) => [id, { capacityBytes: kb * 1024, usedBytes: kb_used * 1024 }]));
+});
+
+const df = z
+  .object({ pools: z.array(z.object({ id: count, stats: z.object({ stored: bytes }) })) })
+  .transform(({ pools }) => new Map(pools.map(({ id, stats }) => [id, stats.stored])));
+
+const pgStat = z.object({
+  pgid: z.string(),
+  up: z.array(count).optional(),
+  stat_sum: z.object({ num_bytes: bytes, num_omap_bytes: bytes.default(0) }),
+});
+const pgDump = z
+  .object({ pg_stats: z.array(pgStat) })
+  .transform(
+    ({ pg_stats }) =>
+      new Map(pg_stats.map(({ pgid, up, stat_sum: sum }) => [pgid, { up, bytes: sum.num_bytes + sum.num_omap_bytes }])),
+  );
+
+const SCHEMAS = { osdDump, crushDump, osdDf, df, pgDump };
+type Kind = keyof typeof SCHEMAS;
+type AllDumps = { readonly [K in Kind]: z.output<(typeof SCHEMAS)[K]> };
+
+/** What Ceph's commands print about a cluster, as far as it decides where data lies and how large it is. */
+export type Dumps = Omit<AllDumps, 'pgDump'> & Partial<AllDumps>;
+
+const COMMANDS: Readonly<Record<Kind, string>> = {
+  osdDump: 'ceph osd dump -f json > osd-dump.json',
+  crushDump: 'ceph osd crush dump -f json > crush-dump.json',
+  osdDf: 'ceph osd df tree -f json > osd-df-tree.json',
+  df: 'ceph df -f json > df.json',
+  pgDump: 'ceph pg dump pgs -f json > pg-dump.json',
+};
+
+/** @throws InputError that names the command for each missing file */
+export async function readDumps(folder: string): Promise<Dumps> {
+  const found = await dumpsIn(folder);
+  const { osdDump, crushDump, osdDf, df } = found;
+  if (osdDump && crushDump && osdDf && df) return { ...found, osdDump, crushDump, osdDf, df };
+  const missing = (['osdDump', 'crushDump', 'osdDf', 'df'] as const).filter((kind) => !found[kind]);
+  throw new InputError(`lacks the output of:${missing.map((kind) => `\n  ${COMMANDS[kind]}`).join('')}`);
+}
+
+/** Reads a folder that holds only the maps that have changed. */
+export async function readChangedDumps(folder: string): Promise<Partial<Dumps>> {
+  const found = await dumpsIn(folder);
+  if (found.osdDump || found.crushDump) return found;
+  throw new InputError(`has no map; accepted: one or both of\n  ${COMMANDS.osdDump}\n  ${COMMANDS.crushDump}`);
+}
+
+async function dumpsIn(folder: string): Promise<Partial<Dumps>> {
+  const entries = await readdir(folder, { withFileTypes: true }).catch((error: NodeJS.ErrnoException) => {
+    throw new InputError(error.code === 'ENOTDIR' ? 'is a file; accepted: a folder' : whyUnreadable(error));
+  });
+  const files = entries.filter((entry) => (entry.isFile() || entry.isSymbolicLink()) && !entry.name.startsWith('.'));
+  const dumps: Partial<Dumps> = {};
+  const sources = new Map<Kind, string>();
+  for (const file of files.map((entry) => entry.name).sort()) {
+    const fields = fieldsOf(await readJson(folder, file));
+    const kind = kindOf(fields);
+    if (kind === undefined) continue;
+    const { data, error } = SCHEMAS[kind].safeParse(fields, { reportInput: true });
+    if (error) throw new InputError(`has a mistake in ${file} at ${readableIssues(error)[0]?.line}`);
+    if (sources.has(kind) && !isDeepStrictEqual(dumps[kind], data))
+      throw new InputError(`has two different dumps of one kind, ${sources.get(kind)} and ${file}; accepted: one`);
+    sources.set(kind, file);
+    Object.assign(dumps, { [kind]: data });
+  }
+  return dumps;
+}
+
+/** Notes and binary maps are skipped. A damaged dump is not: without an optional one the answer would differ. */
+async function readJson(folder: string, file: string): Promise<unknown> {
+  let text = '';
+  try {
+    text = await readText(join(folder, file));
+    if (hasJson(text)) return parseCephJson(text);
+    throw new InputError('is not JSON; accepted: what ceph prints with -f json');
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    if (!/\.json(\.\w+)?$/i.test(file) && !/^\s*\{\s*"/.test(text)) return undefined;
+    throw new InputError(`has a file that cannot be used: ${error.about(file)}`);
+  }
+}
+
+/** The list of PGs stands alone, at the top or within `pg_map`, depending on command and release. */
+function fieldsOf(json: unknown): Readonly<Record<string, unknown>> {
+  if (someHas(json, 'stat_sum')) return { pg_stats: json };
+  if (!isObject(json)) return {};
+  return isObject(json['pg_map']) ? json['pg_map'] : json;
+}
+
+function kindOf(fields: Readonly<Record<string, unknown>>): Kind | undefined {
+  if ('osds' in fields && 'pools' in fields) return 'osdDump';
+  if ('buckets' in fields) return 'crushDump';
+  if (someHas(fields['nodes'], 'kb')) return 'osdDf';
+  if (someHas(fields['pools'], 'stats')) return 'df';
+  return someHas(fields['pg_stats'], 'stat_sum') ? 'pgDump' : undefined;
+}
+
+function someHas(list: unknown, field: string): boolean {
+  return Array.isArray(list) && list.some((item) => isObject(item) && field in item);
+}

@@ -1,0 +1,143 @@
+import { InputError } from '../../../input/input-error.ts';
+import type { Dumps } from './dumps.ts';
+
+/** A weight of 1 in Ceph's fixed point. */
+export const FULL_WEIGHT = 0x10000;
+
+const MAX_PGS = 524_288;
+const ERASURE_CODED = 3;
+const HASHPSPOOL = 1;
+
+export type Crush = Dumps['crushDump'];
+export type Bucket = Crush['buckets'][number];
+
+export interface Pool {
+  readonly id: number;
+  readonly name: string;
+  /** Shards of a PG. The copies of a replicated pool count as shards. */
+  readonly size: number;
+  /** With fewer shards a PG stops serving clients. */
+  readonly minSize: number;
+  /** k of an erasure code; 1 for copies. */
+  readonly dataShards: number;
+  readonly isErasureCoded: boolean;
+  readonly rule: number;
+  readonly pgs: number;
+  /** `pgp_num`: PGs beyond it lie with their parents. */
+  readonly placedPgs: number;
+  readonly hashesPoolId: boolean;
+}
+
+export interface UpmapPair {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** All that decides which OSDs hold a placement group (PG). */
+export interface OsdMap {
+  readonly crush: Crush;
+  readonly pools: readonly Pool[];
+  /** A reweight of 0 marks an OSD out. */
+  readonly osds: ReadonlyMap<number, { readonly reweight: number; readonly isUp: boolean }>;
+  /** `pg_upmap`: all OSDs of a PG. */
+  readonly upmaps: ReadonlyMap<string, readonly number[]>;
+  /** `pg_upmap_items`: replacements of single OSDs. */
+  readonly upmapItems: ReadonlyMap<string, readonly UpmapPair[]>;
+}
+
+/** @throws InputError for a map that cannot be followed exactly */
+export function osdMapOf({ osdDump, crushDump }: Pick<Dumps, 'osdDump' | 'crushDump'>): OsdMap {
+  if (Object.keys(crushDump.choose_args).length > 0)
+    throw new InputError(
+      'has choose_args (weight sets, as the crush-compat balancer writes them); accepted: a CRUSH map without them',
+    );
+  const pgs = osdDump.pools.reduce((sum, pool) => sum + pool.pg_num, 0);
+  if (pgs > MAX_PGS) throw new InputError(`has ${pgs} PGs; accepted: at most ${MAX_PGS}`);
+  requireTree(crushDump);
+  return {
+    crush: crushDump,
+    pools: osdDump.pools.map((pool) => poolOf(pool, osdDump)),
+    osds: new Map(
+      osdDump.osds.map(({ osd, up, weight }) => [osd, { reweight: Math.round(weight * FULL_WEIGHT), isUp: up === 1 }]),
+    ),
+    upmaps: new Map(osdDump.pg_upmap.map(({ pgid, osds }) => [pgid, osds])),
+    upmapItems: new Map(osdDump.pg_upmap_items.map(({ pgid, mappings }) => [pgid, mappings])),
+  };
+}
+
+function poolOf(pool: Dumps['osdDump']['pools'][number], { erasure_code_profiles }: Dumps['osdDump']): Pool {
+  const isErasureCoded = pool.type === ERASURE_CODED;
+  const dataShards = isErasureCoded ? erasure_code_profiles[pool.erasure_code_profile]?.k : 1;
+  if (dataShards === undefined)
+    throw new InputError(
+      `has no k for the erasure code profile '${pool.erasure_code_profile}' of the pool ${pool.pool_name}; ` +
+        'accepted: profiles with k and m',
+    );
+  return {
+    id: pool.pool,
+    name: pool.pool_name,
+    size: pool.size,
+    minSize: pool.min_size,
+    dataShards,
+    isErasureCoded,
+    rule: pool.crush_rule,
+    pgs: pool.pg_num,
+    placedPgs: pool.pg_placement_num,
+    hashesPoolId: (pool.flags & HASHPSPOOL) !== 0,
+  };
+}
+
+/** Maps may be edited by hand. */
+function requireTree({ buckets }: Crush): void {
+  const byId = new Map(buckets.map((bucket) => [bucket.id, bucket]));
+  if (byId.size < buckets.length) throw new InputError('has two buckets with one id; accepted: distinct ids');
+  const visit = (bucket: Bucket, above: readonly Bucket[]) => {
+    if (above.includes(bucket)) throw new InputError(`has the bucket ${bucket.name} within itself; accepted: a tree`);
+    for (const { id } of bucket.items) {
+      const child = byId.get(id);
+      if (child) visit(child, [...above, bucket]);
+      else if (id < 0) throw new InputError(`lacks the bucket ${id}, which ${bucket.name} contains`);
+    }
+  };
+  for (const bucket of buckets) visit(bucket, []);
+}
+
+export function osdName(osd: number): string {
+  return `osd.${osd}`;
+}
+
+/** Ceph keeps a shadow of each bucket for each device class, named like `host1~ssd`. */
+export function realName({ name }: Bucket): string {
+  return name.replace(/~.*/, '');
+}
+
+export function realBuckets({ buckets }: Crush): readonly Bucket[] {
+  return buckets.filter((bucket) => bucket.name === realName(bucket));
+}
+
+export interface Location {
+  /** The CRUSH weight. */
+  readonly weight: number;
+  /** The buckets above the OSD, from the top down. */
+  readonly path: readonly Bucket[];
+}
+
+/** The OSDs below these buckets; by default below all roots. */
+export function locationsIn(crush: Crush, tops = rootsOf(crush)): ReadonlyMap<number, Location> {
+  const byId = new Map(crush.buckets.map((bucket) => [bucket.id, bucket]));
+  const locations = new Map<number, Location>();
+  const visit = (bucket: Bucket, path: readonly Bucket[]) => {
+    for (const { id, weight } of bucket.items) {
+      const child = byId.get(id);
+      if (child) visit(child, [...path, child]);
+      else if (!locations.has(id)) locations.set(id, { weight, path });
+    }
+  };
+  for (const top of tops) visit(top, [top]);
+  return locations;
+}
+
+function rootsOf(crush: Crush): readonly Bucket[] {
+  const children = new Set(crush.buckets.flatMap(({ items }) => items.map(({ id }) => id)));
+  return realBuckets(crush).filter(({ id }) => !children.has(id));
+}

@@ -1,0 +1,147 @@
+import { type CrushBucket, type CrushStep, crushKnobs } from '../../../algorithms/placements/crush/crush-map.ts';
+import { CrushMapper } from '../../../algorithms/placements/crush/crush-mapper.ts';
+import { InputError } from '../../../input/input-error.ts';
+import { type Bucket, type Crush, type Location, locationsIn, type OsdMap, type Pool, realName } from './osd-map.ts';
+
+type DumpedRule = Crush['rules'][number];
+
+/** One `choose` or `chooseleaf`. */
+interface Level {
+  readonly count: number;
+  readonly isLeaf: boolean;
+  /** The failure domain of each OSD; empty if the step chooses OSDs. */
+  readonly domains: ReadonlyMap<number, { readonly id: number; readonly realName: string }>;
+}
+
+/** The steps from a `take` to its `emit`. */
+interface Block {
+  readonly osds: ReadonlyMap<number, Location>;
+  readonly levels: Level[];
+}
+
+/** The CRUSH rule of a pool: where it puts a PG, and which other places it allows. */
+export class PoolRule {
+  readonly #osds: OsdMap['osds'];
+  readonly #steps: readonly CrushStep[];
+  readonly #blocks: readonly Block[];
+  readonly #mapper: CrushMapper;
+  readonly #result: Int32Array;
+  readonly #reweightOf = (osd: number) => this.#osds.get(osd)?.reweight ?? 0;
+
+  /** @throws InputError for a step or a bucket that is not supported */
+  constructor({ crush, osds }: OsdMap, pool: Pool) {
+    const rule = crush.rules.find(({ rule_id }) => rule_id === pool.rule);
+    if (!rule) throw new InputError(`lacks the rule ${pool.rule} of the pool ${pool.name} in its CRUSH map`);
+    this.#osds = osds;
+    this.#steps = rule.steps.map((step) => stepOf(step, rule, crush));
+    this.#blocks = blocksOf(this.#steps, pool.size, crush);
+    this.#result = new Int32Array(pool.size);
+    const { tunables } = crush;
+    this.#mapper = new CrushMapper(takenBy(this.#steps), pool.size, {
+      chooseTotalTries: tunables.choose_total_tries,
+      chooseLocalTries: tunables.choose_local_tries,
+      chooseLocalFallbackTries: tunables.choose_local_fallback_tries,
+      chooseleafDescendOnce: tunables.chooseleaf_descend_once > 0,
+      chooseleafVaryR: tunables.chooseleaf_vary_r,
+      chooseleafStable: tunables.chooseleaf_stable > 0,
+    });
+  }
+
+  osdsOf(input: number): readonly number[] {
+    const found = this.#mapper.map(this.#steps, input, this.#result.length, this.#result, this.#reweightOf);
+    return Array.from(this.#result.subarray(0, found));
+  }
+
+  /**
+   * Whether a monitor keeps an upmap entry with this result. Its check is weaker than the rule: of "three racks, two
+   * hosts in each" it does not count the hosts in a rack.
+   *
+   * Source: Ceph, `OSDMap::check_pg_upmaps` and `CrushWrapper::verify_upmap`.
+   */
+  passesMonitor(osds: readonly number[]): boolean {
+    const isUsable = (osd: number) =>
+      this.#reweightOf(osd) > 0 && this.#blocks.some((block) => block.osds.get(osd)?.weight);
+    const isSpread = ({ count, isLeaf, domains }: Level) => {
+      const used = [...new Set(osds)].flatMap((osd) => domains.get(osd)?.id ?? []);
+      return isLeaf ? new Set(used).size === used.length : new Set(used).size <= count;
+    };
+    const unchecked = [...osds];
+    for (const block of this.#blocks) {
+      const places = block.levels.reduce((product, { count }) => product * count, 1);
+      if (!block.levels.every(isSpread) || !unchecked.splice(0, places).every((osd) => block.osds.has(osd)))
+        return false;
+    }
+    return osds.every(isUsable);
+  }
+
+  /** Whether a PG on `osds` is spread as before, at every step of the rule, once one shard has moved. */
+  keepsSpread(osds: readonly number[], from: number, to: number): boolean {
+    const keeps = ({ domains }: Level) => {
+      const [source, target] = [domains.get(from)?.realName, domains.get(to)?.realName];
+      const shardsIn = (domain?: string) => osds.filter((osd) => domains.get(osd)?.realName === domain).length;
+      return source === target || shardsIn(target) + 1 === shardsIn(source);
+    };
+    return (
+      !osds.includes(to) &&
+      this.#blocks.every((block) => !block.osds.has(from) || (block.osds.has(to) && block.levels.every(keeps)))
+    );
+  }
+}
+
+function stepOf({ op, item, num, type }: DumpedRule['steps'][number], rule: DumpedRule, crush: Crush): CrushStep {
+  const refuse = (step: string, accepted: string): never => {
+    throw new InputError(`has the step ${step} in the rule ${rule.rule_name}; accepted: ${accepted}`);
+  };
+  if (op === 'emit') return { op };
+  if (op === 'take') {
+    const buckets = new Map(crush.buckets.map((bucket) => [bucket.id, bucket]));
+    return { op, bucket: treeOf(buckets.get(item ?? 0) ?? refuse(`take ${item}`, 'take of a bucket'), buckets) };
+  }
+  const knob = crushKnobs.find((known) => known === op);
+  if (knob) return { op: knob, value: num };
+  if (!/^choose(leaf)?_(firstn|indep)$/.test(op)) refuse(op, 'take, choose, chooseleaf, emit and set_…');
+  return {
+    op: op.startsWith('chooseleaf') ? 'chooseleaf' : 'choose',
+    mode: op.endsWith('indep') ? 'indep' : 'firstn',
+    count: num,
+    type: crush.types.find(({ name }) => name === type)?.type_id ?? refuse(`${op} ${type}`, 'a type of the map'),
+  };
+}
+
+function treeOf({ id, name, type_id, alg, hash, items }: Bucket, buckets: ReadonlyMap<number, Bucket>): CrushBucket {
+  if (alg !== 'straw2' || hash !== 'rjenkins1')
+    throw new InputError(`has the bucket ${name} with alg ${alg} and hash ${hash}; accepted: straw2 and rjenkins1`);
+  return {
+    id,
+    type: type_id,
+    items: Int32Array.from(items, (item) => item.id),
+    weights: Float64Array.from(items, (item) => item.weight),
+    children: items.map((item) => buckets.get(item.id)).map((child) => child && treeOf(child, buckets)),
+  };
+}
+
+function takenBy(steps: readonly CrushStep[]): readonly CrushBucket[] {
+  return steps.flatMap((step) => (step.op === 'take' ? step.bucket : []));
+}
+
+function blocksOf(steps: readonly CrushStep[], size: number, crush: Crush): readonly Block[] {
+  // An OSD below several taken buckets belongs to the one with the lowest id, as for a monitor.
+  const below = (tops: readonly CrushBucket[]) =>
+    locationsIn(
+      crush,
+      crush.buckets.filter(({ id }) => tops.some((top) => top.id === id)).sort((a, b) => a.id - b.id),
+    );
+  const all = [...below(takenBy(steps))];
+  const blocks: Block[] = [];
+  for (const step of steps) {
+    if (step.op === 'take') blocks.push({ osds: below([step.bucket]), levels: [] });
+    if (step.op !== 'choose' && step.op !== 'chooseleaf') continue;
+    const domains = all.flatMap(([osd, { path }]) => {
+      const bucket = path.find(({ type_id }) => type_id === step.type);
+      return bucket ? [[osd, { id: bucket.id, realName: realName(bucket) }] as const] : [];
+    });
+    const count = step.count > 0 ? step.count : size + step.count;
+    blocks.at(-1)?.levels.push({ count, isLeaf: step.op === 'chooseleaf', domains: new Map(domains) });
+  }
+  return blocks;
+}
