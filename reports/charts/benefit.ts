@@ -106,10 +106,10 @@ function panel(page: PageData, name: string, layers: readonly Layer[]) {
 function captions({ rebalancing }: VariantData, widthPx: number): Row[] {
   const { movedBytes, isUnfinished, leastBytes, movedBackBytes, p99Ms, stored, requests } = rebalancing;
   const ms = (value: number | null): string => (value === null ? 'no sample' : formatMs(value));
-  const change = (what: string, value: Change | null): readonly [string, string] => {
+  const change = (what: string, value: Change | null, when = 'after'): readonly [string, string] => {
     if (value === null) return [`${what}, peak to mean`, what];
     const [before, after] = [formatNumber(value.before), formatNumber(value.after)];
-    return [`${what}, peak to mean: ${before} before, ${after} after`, `${what}: ${before} → ${after}`];
+    return [`${what}, peak to mean: ${before} before, ${after} ${when}`, `${what}: ${before} → ${after}`];
   };
   const needed = leastBytes === null ? '' : `, ${formatBytes(leastBytes)} needed`;
   const moved = `${formatValue(movedBytes, 'bytes', isUnfinished)} moved${needed}`;
@@ -120,7 +120,7 @@ function captions({ rebalancing }: VariantData, widthPx: number): Row[] {
       `Median bucket’s p99: ${ms(p99Ms.moving)} while data moved, ${ms(p99Ms.still)} otherwise`,
       `p99: ${ms(p99Ms.moving)}, else ${ms(p99Ms.still)}`,
     ],
-    stored: change('Disk usage', stored),
+    stored: change('Disk usage', stored, 'once old copies are freed'),
     requests: change('Requests', requests),
   };
   return Object.entries(texts).map(([panel, [long, short]]) => ({

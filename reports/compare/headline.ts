@@ -21,11 +21,22 @@ function askedFirst(records: readonly RunRecord[]): readonly RegExp[] {
 export function askedFigures(records: readonly RunRecord[]): readonly string[] {
   const named = records[0]?.scenario.answeredBy;
   if (named !== undefined) return named;
+  if (comparesFamily(records, 'placement')) return EVENNESS_AND_COST;
   if (!comparesMoves(records)) return [];
   if (onlyRepairs(records) && records.some(hasRepaired)) return ['timeToFullRedundancyMs'];
   if (records.some(({ figures }) => figures['bytesMovedOverLeast']?.value != null))
-    return ['ownedPeakToMean', 'timeToBalanceMs'];
-  return evensOutData(records) ? ['ownedPeakToMean'] : [];
+    return [...(comparesFamily(records, 'rebalancer') ? EVENNESS_AND_COST : ['ownedPeakToMean']), 'timeToBalanceMs'];
+  return evensOutData(records) ? EVENNESS_AND_COST : [];
+}
+
+const EVENNESS_AND_COST = ['ownedPeakToMean', 'bytesMoved'];
+
+/** Whether the variants differ in this kind of algorithm, or in its options. */
+function comparesFamily(records: readonly RunRecord[], family: 'placement' | 'rebalancer'): boolean {
+  const choices = records.map(({ variant }) =>
+    String(Object.entries(variant.settings).filter(([path]) => path.startsWith(`cluster.${family}`))),
+  );
+  return new Set(choices).size > 1;
 }
 
 /** Whether the variants differ in what is moved, when, or how fast. */
@@ -87,12 +98,16 @@ export function headlineFigures(records: readonly RunRecord[], limit = 4): strin
   const informative = new Set(
     directed.map(([key]) => key).filter((key) => (records.length > 1 ? values(key).size > 1 : !values(key).has(null))),
   );
+  const asked = askedFigures(records);
+  // Placements and rebalancers are not ranked by latency. Its objectives still decide which of them may win.
+  if (asked.includes('bytesMoved') && first.figures['ownedPeakToMean'])
+    return asked.filter((key, i) => i === 0 || informative.has(key) || first.figures[key]?.atLeast).slice(0, limit);
   const expected = records.flatMap(({ variant }) => variant.expected?.figures ?? []);
   const chosen = new Set(
     [...first.scenario.slo, ...expected].map(({ figure }) => figure).filter((key) => informative.has(key)),
   );
   // Equal lower bounds say that no variant finished.
-  for (const key of askedFigures(records)) if (informative.has(key) || first.figures[key]?.atLeast) chosen.add(key);
+  for (const key of asked) if (informative.has(key) || first.figures[key]?.atLeast) chosen.add(key);
   for (const pattern of askedFirst(records)) {
     const match = directed.find(
       ([key, figure]) => informative.has(key) && (pattern.test(key) || pattern.test(figure.label)),

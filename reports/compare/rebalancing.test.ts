@@ -41,3 +41,14 @@ it('reports no change where nothing moved', () => {
   const summary = rebalancing(syntheticRecord('p2c', 1, { buckets: 10, calm: true }));
   expect(summary).toMatchObject({ stored: null, requests: null, p99Ms: { moving: null } });
 });
+
+it('leaves bytes that wait to be freed out of the evenness after the moves', () => {
+  const record = syntheticRecord('p2c', 1, { buckets: 3, calm: true });
+  const { stored } = rebalancing({
+    ...record,
+    ledger: { ...record.ledger, movedBytes: { join: [0, 50, 0] } },
+    imbalance: { ...record.imbalance, storedPeakToMean: [1.9, 1.8, 1.72] },
+    figures: { ownedPeakToMean: { label: '', unit: 'ratio', better: 'lower', value: 1.17 } },
+  });
+  expect(stored).toEqual({ before: 1.9, after: 1.17 });
+});

@@ -23,6 +23,8 @@ export function rebalancing(record: RunRecord) {
   const where = (wanted: (i: number) => boolean): number | null =>
     median(p99.filter((value, i) => value !== null && i >= warm && wanted(i)));
   const storedUntil = (end: number) => imbalance.storedPeakToMean.slice(0, end).findLast((value) => value !== null);
+  // Disks still hold the replicas that moved away, until those are freed. Older records know only the disks.
+  const ownedAtEnd = record.figures['ownedPeakToMean']?.value ?? storedUntil(buckets.count);
   const movedBytes = record.figures['bytesMoved']?.value ?? arrived.reduce((sum, bytes) => sum + bytes, 0);
   return {
     movedBytes,
@@ -35,7 +37,7 @@ export function rebalancing(record: RunRecord) {
     /** The median over time of the p99: while bytes arrived, and while none did. */
     p99Ms: { moving: where((i) => (arrived[i] ?? 0) > 0), still: where((i) => arrived[i] === 0) },
     /** Peak to mean before the first byte arrived, and at the end of the run. */
-    stored: first < 0 ? null : change(storedUntil(first), storedUntil(buckets.count)),
+    stored: first < 0 ? null : change(storedUntil(first), ownedAtEnd),
     /** Null in records of older releases. */
     timeToBalance: record.figures['timeToBalanceMs'] ?? null,
     requests:

@@ -48,11 +48,17 @@ export interface ResolvedVariant {
 /**
  * Loads a scenario by its name in the catalogue or by the path of its file, and checks it.
  *
+ * @param shownAs - Its name in errors, for a generated file that the user never sees.
  * @throws UserError on an unknown name, a file without a scenario, or any mistake in it: file, path, found, accepted.
  */
-export async function loadScenario(root: string, reference: string, sets: readonly string[]): Promise<LoadedScenario> {
+export async function loadScenario(
+  root: string,
+  reference: string,
+  sets: readonly string[],
+  shownAs?: string,
+): Promise<LoadedScenario> {
   const found = await findScenario(root, reference);
-  const file = placeOf(root, found);
+  const file = shownAs ?? placeOf(root, found);
   const settings = settingsOf(sets, root);
   const written = await readScenario(found, file);
   return withLines(written, settings, async () => {

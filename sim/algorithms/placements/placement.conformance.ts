@@ -52,8 +52,9 @@ export function placementConformance<Options>(given: CustomPlacement<Options>, p
     it('refuses a count that the nodes cannot serve', () => {
       const placement = build(cluster(3, 1));
       for (const count of [0, -1, 4, 1.5, Number.NaN]) {
-        expect(() => placement.replicas(0, count)).toThrow(RangeError);
-        expect(() => placement.replicas(0, count)).toThrow(`count: found ${count}`);
+        const rule = `Rule: on 3 nodes, replicas(0, ${count}) throws a RangeError with 'count: found ${count}'`;
+        expect(() => placement.replicas(0, count), rule).toThrow(RangeError);
+        expect(() => placement.replicas(0, count), rule).toThrow(`count: found ${count}`);
       }
       expect(placement.replicas(0, 3).nodes).toHaveLength(3);
     });

@@ -203,8 +203,9 @@ export function rebalancerConformance<Options>(
     });
 
     it.skipIf(promises.drains === false)('empties nodes that are to leave, before anything else', () => {
-      check(changing, (shape) => {
-        const view = withSpareCapacity(viewOf({ ...shape, down: [] }));
+      const allUp = changing.map((shape) => ({ ...shape, down: [] }));
+      check(allUp, (shape) => {
+        const view = withSpareCapacity(viewOf(shape));
         const plan = build().plan(view);
         const lastDrain = plan.findLastIndex(({ cause }) => cause === 'drain');
         demandOfMoves(

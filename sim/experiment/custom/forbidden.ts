@@ -52,11 +52,11 @@ export function forbidNondeterminism(): void {
 }
 
 /** Runs `work` under {@link forbidNondeterminism}, and leaves the thread as it was. */
-export function withoutNondeterminism(work: () => void): void {
+export function withoutNondeterminism<Result>(work: () => Result): Result {
   if (replaced.length > 0) return work();
   forbidNondeterminism();
   try {
-    work();
+    return work();
   } finally {
     allowNondeterminism();
   }

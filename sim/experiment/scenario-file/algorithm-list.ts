@@ -56,19 +56,36 @@ function expanded(setting: Setting, root: string): readonly Setting[] {
   if (setting.path === 'machine') return machineSettings(readMachineFile(root, String(setting.value)));
   const list = lists.get(setting.path);
   if (list === undefined) return [setting];
-  const variants = [...choicesIn(setting, list.shipped)].map(([variant, choice]) => {
-    const { name } = choice;
-    const file = isPath(name) ? resolve(root, name) : undefined;
-    if (file !== undefined && !statSync(file, { throwIfNoEntry: false })?.isFile())
-      throw new UserError(`--${setting.path}: found '${name}'; accepted: an existing file, relative to ${root}`);
-    return [variant, { [list.family]: { ...choice, name: file ?? name } }] as const;
-  });
+  const variants = [...choicesIn(setting, list.shipped)].map(
+    ([variant, choice]) => [variant, { [list.family]: located(choice, root, `--${setting.path}`) }] as const,
+  );
   return [
     { path: 'variants', value: Object.fromEntries(variants) },
     { path: 'baseline', value: variants[0]?.[0] },
     // Predictions refer to the replaced variants.
     NO_PREDICTIONS,
   ];
+}
+
+/**
+ * One algorithm, written as an item of a list, with the name of its variant.
+ *
+ * @throws UserError for an unknown name or a missing file.
+ */
+export function oneAlgorithm(family: Family, word: string, root: string): Choice & { readonly variant: string } {
+  const setting = parseSetting(`${family}s=${word}`);
+  const [first, ...more] = choicesIn(setting, lists.get(setting.path)?.shipped ?? [], family, []);
+  if (first === undefined || more.length > 0)
+    throw new UserError(`${family}: found '${word}'; accepted: one algorithm`);
+  return { variant: first[0], ...located(first[1], root, family) };
+}
+
+/** The choice with the full path of its file, if it has one. */
+function located(choice: Choice, root: string, place: string): Choice {
+  if (!isCustom(choice)) return choice;
+  const name = resolve(root, choice.name);
+  if (statSync(name, { throwIfNoEntry: false })?.isFile()) return { ...choice, name };
+  throw new UserError(`${place}: found '${choice.name}'; accepted: an existing file, relative to ${root}`);
 }
 
 export function isAlgorithmList(set: string): boolean {
@@ -90,31 +107,36 @@ export function narrowedTo(variants: readonly string[], set: string): string | u
 }
 
 /** The algorithms of a list, by variant name. */
-function choicesIn({ path, value }: Setting, shipped: readonly string[]): ReadonlyMap<string, Choice> {
+function choicesIn(
+  { path, value }: Setting,
+  shipped: readonly string[],
+  place = `--${path}`,
+  keywords = [ALL],
+): ReadonlyMap<string, Choice> {
   // This is broken JSON: its quotes were single, curly, or removed by the shell.
   if (typeof value === 'string' && /^\s*[[{]/.test(value))
     throw new UserError(
-      `--${path}: found ${value}, which is not valid JSON; accepted: names in double quotes, such as '[{"name":"${shipped[0]}","options":{}}]'`,
+      `${place}: found ${value}, which is not valid JSON; accepted: names in double quotes, such as '[{"name":"${shipped[0]}","options":{}}]'`,
     );
-  const accepted = `accepted: ${ALL}, the path of a file such as ./mine.ts, ${shipped.join(', ')}`;
+  const accepted = `accepted: ${[...keywords, 'the path of a file such as ./mine.ts', ...shipped].join(', ')}`;
   const items: readonly unknown[] =
     typeof value === 'string' ? value.split(',').map((name) => name.trim()) : [value].flat();
   const choices = items
     .flatMap((item): readonly unknown[] => (item === ALL ? shipped : item === '' ? [] : [item]))
     .map((item) => {
       const choice = typeof item === 'string' ? { name: item } : item;
-      if (!isChoice(choice)) throw new UserError(`--${path}: found ${JSON.stringify(choice)}; ${accepted}`);
+      if (!isChoice(choice)) throw new UserError(`${place}: found ${JSON.stringify(choice)}; ${accepted}`);
       const { name } = choice;
       if (isPath(name) || shipped.includes(name)) return choice;
-      throw new UserError(`--${path}: found '${name}'${didYouMean(name, [ALL, ...shipped])}; ${accepted}`);
+      throw new UserError(`${place}: found '${name}'${didYouMean(name, [...keywords, ...shipped])}; ${accepted}`);
     });
-  if (choices.length === 0) throw new UserError(`--${path}: found none; ${accepted}`);
+  if (choices.length === 0) throw new UserError(`${place}: found none; ${accepted}`);
   const byVariant = new Map<string, Choice>();
   for (const choice of [...choices.filter(isCustom), ...choices.filter((each) => !isCustom(each))]) {
     const variant = variantName(choice);
     const before = byVariant.get(variant) ?? choice;
     if (before.name !== choice.name)
-      throw new UserError(`--${path}: found two that are called '${variant}'; accepted: a file of another name`);
+      throw new UserError(`${place}: found two that are called '${variant}'; accepted: a file of another name`);
     byVariant.set(variant, choice);
   }
   return byVariant;

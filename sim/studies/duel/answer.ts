@@ -1,6 +1,7 @@
 import type { TopLevelSpec } from 'vega-lite';
 import { ERROR } from '../../../reports/compare/certainty.ts';
 import { formatList, formatValue, inSentence, NO_SAMPLE, shorten } from '../../../reports/compare/format.ts';
+import { failsMore } from '../../../reports/compare/margins.ts';
 import { type PairedDifference, pairedDifference, withBounds } from '../../../reports/compare/paired.ts';
 import { describeSize } from '../../../reports/compare/verdict.ts';
 import type { Study } from '../../../reports/page/study.ts';
@@ -41,10 +42,8 @@ export function standingOf(variant: string, trials: readonly Trial[]) {
 
 /**
  * Applies the test of `compare`. Only one direction counts, which halves its error, so both findings of a duel together keep {@link ERROR}.
- *
- * @param slack - How much less available the opponent may be and still win.
  */
-export function judge(subject: Standing, opponent: Standing, better: Figure['better'], slack: number): Judged {
+export function judge(subject: Standing, opponent: Standing, better: Figure['better']): Judged {
   const difference = pairedDifference(opponent.values, subject.values);
   const objection = (): string | null => {
     if (difference === null || difference.pairs < subject.values.length) return 'the figure lacks samples';
@@ -53,7 +52,7 @@ export function judge(subject: Standing, opponent: Standing, better: Figure['bet
       return `${subject.variant} is still ahead`;
     if (opponent.atLeast) return `${opponent.variant} did not finish within the run`;
     if (opponent.violated.length > 0) return `${opponent.variant} violated ${formatList(opponent.violated)}`;
-    return opponent.availability < subject.availability - slack ? `${opponent.variant} fails more requests` : null;
+    return failsMore(opponent.availability, subject.availability) ? `${opponent.variant} fails more requests` : null;
   };
   const reason = objection();
   return {
@@ -170,11 +169,6 @@ function notesOf({ family, worst, base, cases, trials, violation }: DuelFigures)
     }),
     `Both ran as ${family}s. Each case adds ingredients to the base case: ${base.nodes} healthy data nodes and ${base.rate} evenly spread gets/s for ${base.seconds} s. The search tried ${cases} cases in ${trials} trials; worse cases may exist, and --cases or --seed looks further.`,
     `Figures are means over ${base.subject.values.length} seeds that the search did not use. A difference is that of the algorithm that the row names, or of ${base.subject.variant} in the base case. Between equal algorithms, at most one duel in twenty confirms anything.`,
-    ...(family === 'balancer'
-      ? []
-      : [
-          'Seeds vary the traffic, not the hashes of nodes and partitions, so a finding holds for this layout. To see whether it holds for others, reproduce it with --set cluster.partitions=256.',
-        ]),
   ];
 }
 

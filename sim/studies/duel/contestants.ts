@@ -1,28 +1,26 @@
-import { isAbsolute, relative } from 'node:path';
-import { z } from 'zod';
+import { isAbsolute, relative, resolve } from 'node:path';
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import { isPath } from '../../experiment/custom/load-parts.ts';
 import { importPart } from '../../experiment/custom/part-file.ts';
 import { type Family, families, type ScenarioInput } from '../../experiment/scenario.ts';
-import { settingsOf } from '../../experiment/scenario-file/algorithm-list.ts';
-import { UserError } from '../../experiment/user-error.ts';
+import { oneAlgorithm } from '../../experiment/scenario-file/algorithm-list.ts';
 import type { Pair } from './duel.ts';
-
-const choiceSchema = z.object({ name: z.string(), options: z.record(z.string(), z.unknown()).optional() });
-const variantsSchema = z.record(z.string(), z.record(z.string(), choiceSchema));
+import { familyOfFile } from './family-of-file.ts';
 
 /** One side of a duel. `name` is that of a shipped algorithm, or the full path of a file. */
-export interface Contestant extends z.infer<typeof choiceSchema> {
-  readonly variant: string;
-}
+export type Contestant = ReturnType<typeof oneAlgorithm>;
 
 const SHIPPED = { balancer: balancers, placement: placements, rebalancer: rebalancers };
 
-/** The first family that ships the most of these algorithms. A file does not say what it holds. */
-export function familyOf(words: readonly string[]): Family {
+/** The family of a custom algorithm among these; else the first that ships the most of them. */
+export async function familyOf(root: string, words: readonly string[]): Promise<Family> {
   const names = words.map((word) => /"name"\s*:\s*"([^"]*)"/.exec(word)?.[1] ?? word);
+  for (const name of names.filter(isPath)) {
+    const family = await familyOfFile(resolve(root, name));
+    if (family !== undefined) return family;
+  }
   const known = (family: Family) => names.filter((name) => SHIPPED[family].has(name)).length;
   return families.reduce((best, family) => (known(family) > known(best) ? family : best));
 }
@@ -39,24 +37,12 @@ export async function contestantsOf(root: string, family: Family, words: Pair<st
 }
 
 async function contestantOf(root: string, family: Family, word: string): Promise<Contestant> {
-  const [first, ...more] = Object.entries(listed(root, family, word));
-  const choice = first?.[1][family];
-  if (first === undefined || choice === undefined || more.length > 0)
-    throw new UserError(`${family}: found '${word}'; accepted: one algorithm`);
+  const choice = oneAlgorithm(family, word, root);
   if (isPath(choice.name)) await importPart(family, choice.name, word, family);
   // Some placements refuse unequal weights, which the search draws.
   const options = { unequalWeights: 'ignore', ...choice.options };
   const isWeightless = family === 'placement' && placements.get(choice.name)?.options.safeParse(options).success;
-  return { variant: first[0], ...choice, ...(isWeightless ? { options } : {}) };
-}
-
-function listed(root: string, family: Family, word: string): z.infer<typeof variantsSchema> {
-  try {
-    return variantsSchema.safeParse(settingsOf([`${family}s=${word}`], root)[0]?.value).data ?? {};
-  } catch (error) {
-    if (!(error instanceof UserError)) throw error;
-    throw new UserError(error.message.replace(`--${family}s`, family).replace('accepted: all, ', 'accepted: '));
-  }
+  return { ...choice, ...(isWeightless ? { options } : {}) };
 }
 
 /** Fit for the name of a scenario or a file. */

@@ -54,10 +54,10 @@ describe('the search of a duel', () => {
 });
 
 describe('the contestants of a duel', () => {
-  it('belong to the family that ships their names', () => {
-    expect(familyOf(['rendezvous', './mine.ts'])).toBe('balancer');
-    expect(familyOf(['rendezvous', '{"name":"ring"}'])).toBe('placement');
-    expect(familyOf(['power-of-two', 'hot-keys'])).toBe('rebalancer');
+  it('belong to the family that ships their names', async () => {
+    expect(await familyOf('.', ['rendezvous', './mine.ts'])).toBe('balancer');
+    expect(await familyOf('.', ['rendezvous', '{"name":"ring"}'])).toBe('placement');
+    expect(await familyOf('.', ['power-of-two', 'hot-keys'])).toBe('rebalancer');
   });
 
   it.each([

@@ -1,3 +1,4 @@
+import { failsMore } from '../../../reports/compare/margins.ts';
 import type { Family } from '../../experiment/scenario.ts';
 import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
 import type { Figure } from '../../record/schema.ts';
@@ -51,8 +52,6 @@ const SEARCH_SEEDS = [1_000_001, 1_000_002, 1_000_003];
 const OFFSPRING = 5;
 /** Share of its score that a case may lose by shrinking. */
 const SLACK = 0.25;
-/** How much less available the better contestant may be. Latencies leave failed requests out, so failing fast would win otherwise. */
-export const AVAILABILITY_SLACK = 0.005;
 
 /** Added to both values before their ratio is taken, since a figure may be 0. */
 const NEGLIGIBLE: Readonly<Record<Figure['unit'], number>> = {
@@ -123,7 +122,7 @@ function gapOf(play: Play, side: 0 | 1): Gap {
     const [one, other] = await play(ingredients, seed);
     const [loser, winner] = side === 0 ? [one, other] : [other, one];
     const { value, atLeast, unit, better } = winner.figure;
-    const isFit = winner.violated.length === 0 && winner.availability >= loser.availability - AVAILABILITY_SLACK;
+    const isFit = winner.violated.length === 0 && !failsMore(winner.availability, loser.availability);
     if (!isFit || atLeast || value === null || loser.figure.value === null) return -Infinity;
     const gap = Math.log((loser.figure.value + NEGLIGIBLE[unit]) / (value + NEGLIGIBLE[unit]));
     return better === 'lower' ? gap : -gap;

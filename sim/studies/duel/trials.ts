@@ -5,7 +5,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { loadScenario } from '../../experiment/load.ts';
 import type { ScenarioInput } from '../../experiment/scenario.ts';
 import { type RunTrials, withTrialRunner } from '../../experiment/sweep/trial-runner.ts';
-import { isUserError, UserError } from '../../experiment/user-error.ts';
+import { isUserError } from '../../experiment/user-error.ts';
 import type { RunRecord } from '../../record/schema.ts';
 
 /** Runs all variants of a scenario on one seed, and gives their records. */
@@ -43,9 +43,7 @@ export async function withScenarioRunner<T>(
     // Workers load a scenario from its file, since algorithms are code and can't be sent.
     const reference = join(scratch, `${turn}.json`);
     await writeFile(reference, JSON.stringify(input));
-    const loaded = await loadScenario(root, reference, []).catch((error: unknown) => {
-      throw isUserError(error) ? new UserError(error.message.replaceAll(`${reference}: `, '')) : error;
-    });
+    const loaded = { ...(await loadScenario(root, reference, [], 'duel')), file: reference };
     const subject = { root, reference, loaded, variants: Object.keys(input.variants), seeds: [seed] };
     return run(subject, { runTwice: turn === 0 || seed === 1 }).catch((error: unknown) => {
       throw isUserError(error) ? new ContestantFailure(error.message, input, seed) : error;

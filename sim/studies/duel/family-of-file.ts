@@ -1,0 +1,32 @@
+import { runInNewContext } from 'node:vm';
+import { completed, isDefinition, parseOptions } from '../../algorithms/algorithm.ts';
+import { CallWatch, leaveAllCalls } from '../../experiment/custom/call-watch.ts';
+import { withoutNondeterminism } from '../../experiment/custom/forbidden.ts';
+import { CALL_LIMIT_MS } from '../../experiment/custom/hang-watch.ts';
+import { importPart } from '../../experiment/custom/part-file.ts';
+import type { Family } from '../../experiment/scenario.ts';
+
+const NODES = ['a', 'b', 'c'].map((zone, i) => ({ id: `data-${i + 1}`, weight: 1, zone, rack: zone, host: zone }));
+const METHODS = [
+  ['placement', 'replicas'],
+  ['rebalancer', 'plan'],
+] as const;
+
+/**
+ * Recognises a placement or a rebalancer by what its `create` returns, since the definitions of all families look alike.
+ * Undefined for a balancer, and for a broken file, whose mistake is reported when the duel loads it.
+ */
+export async function familyOfFile(file: string): Promise<Family | undefined> {
+  try {
+    const { definition: given } = await importPart('placement', file, file, 'duel');
+    if (!isDefinition<unknown, object>(given)) return undefined;
+    const definition = completed(given);
+    const options = parseOptions('placement', definition, {});
+    const create = () => new CallWatch('placement', given.name).run('create', () => definition.create(NODES, options));
+    const built = withoutNondeterminism(() => runInNewContext('create()', { create }, { timeout: CALL_LIMIT_MS }));
+    return 'pick' in built ? undefined : METHODS.find(([, method]) => method in built)?.[0];
+  } catch {
+    leaveAllCalls();
+    return undefined;
+  }
+}

@@ -1,0 +1,189 @@
+import { rm } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { stringify } from 'yaml';
+import type { Family, ScenarioInput } from '../../experiment/scenario.ts';
+import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { quoted } from '../../experiment/sweep/command.ts';
+import { StagedFolder } from '../../experiment/sweep/staged-folder.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { writeWhole } from '../../files.ts';
+import { commandLine } from '../../installation.ts';
+import { didYouMean } from '../../names.ts';
+import { FIGURES } from '../../record/figures.ts';
+import { type CheckResult, isViolated, type RunRecord } from '../../record/schema.ts';
+import { SCRIPT_CHECK } from '../../search/judge.ts';
+import { circumstances, type DuelFigures, judge, standingOf } from './answer.ts';
+import { BASES, type Case, scenarioOf } from './cases.ts';
+import { type Contestant, contestantsOf, familyOf, slugOf, variantsOf } from './contestants.ts';
+import { both, duel, type Finding, type Outcome, type Pair, type Play } from './duel.ts';
+import { ContestantFailure, type RunScenario, withScenarioRunner } from './trials.ts';
+
+export interface MatchOptions {
+  readonly family?: Family;
+  readonly figure?: string;
+  readonly cases?: number;
+  readonly seed: number;
+  readonly confirm: number;
+  readonly jobs?: number;
+  readonly out: string;
+  readonly interrupt: AbortSignal;
+  readonly onProgress: (text: string) => void;
+}
+
+export const USUAL_FIGURE: Readonly<Record<Family, string>> = {
+  balancer: 'getP99Ms',
+  placement: 'ownedPeakToMean',
+  rebalancer: 'busyPeakToMean',
+};
+
+function figureOf(name: string): DuelFigures['figure'] {
+  // An algorithm that leaves work undone would win in bytesMovedOverLeast.
+  const known = FIGURES.filter((each) => each.better !== 'neither' && each.name !== 'bytesMovedOverLeast');
+  const found = known.find((each) => each.name === name);
+  if (found !== undefined) return { name, label: found.label, unit: found.unit, better: found.better };
+  const names = known.map((each) => each.name);
+  throw new UserError(`--figure: found '${name}'${didYouMean(name, names)}; accepted: ${names.join(', ')}`);
+}
+
+/** The contestants, the figure and the output folder. */
+interface Match {
+  readonly root: string;
+  readonly folder: string;
+  readonly family: Family;
+  readonly pair: Pair<Contestant>;
+  readonly figure: DuelFigures['figure'];
+}
+
+interface Violation {
+  readonly ingredients: Case;
+  readonly variant: string;
+  readonly seed: number;
+  readonly checks: readonly CheckResult[];
+}
+
+/** Plays a duel between two algorithms as the user named them, and saves the scenarios that it finds. */
+export async function playMatch(root: string, words: Pair<string>, options: MatchOptions) {
+  const family = options.family ?? (await familyOf(root, words));
+  const figure = figureOf(options.figure ?? USUAL_FIGURE[family]);
+  const pair = await contestantsOf(root, family, words);
+  const name = pair.map(slugOf).join('-vs-');
+  const match = { root, folder: resolve(root, options.out, name), family, pair, figure };
+  // A folder that can't be written must show before the search.
+  await (await StagedFolder.claim(resolve(root, options.out), name)).drop();
+
+  const { worst, plain, tried, trials, violations } = await search(match, options);
+  await rm(join(match.folder, `${FAILURE}.yaml`), { force: true });
+  const { nodes, seconds, rate } = BASES[family];
+  const { subject, opponent, difference } = judged(match, 0, plain);
+  const incorrect = violations.filter(({ checks }) => checks.some(({ kind }) => kind === 'correctness'));
+  const gravest = incorrect.length > 0 ? incorrect : violations;
+  const [smallest] = gravest.toSorted((a, b) => a.ingredients.length - b.ingredients.length);
+  const violation = smallest && {
+    variant: smallest.variant,
+    checks: smallest.checks.map(({ id }) => id),
+    command: await saveFailure(match, scenarioOf(family, smallest.ingredients), smallest.seed),
+  };
+  const figures: DuelFigures = {
+    family,
+    figure,
+    worst: await both((side) => saveFinding(match, side, worst[side])),
+    base: { nodes, seconds, rate, subject, opponent, difference },
+    cases: tried,
+    trials,
+    violation: violation ?? null,
+  };
+  return { name, figures, violated: smallest?.checks ?? [] };
+}
+
+/** A line of progress after so many trials. */
+const PROGRESS_EVERY = 20;
+
+async function search(match: Match, options: MatchOptions) {
+  const { cases = BASES[match.family].cases } = options;
+  const plan = { family: match.family, seed: options.seed, cases, seeds: options.confirm };
+  const violations: Violation[] = [];
+  let trials = 0;
+  let stage = '';
+  const show = (text: string) => {
+    stage = text;
+    options.onProgress(`${stage}; ${trials} trials done`);
+  };
+  const playWith =
+    (run: RunScenario): Play =>
+    async (ingredients, seed) => {
+      const outcomes = await playing(match, run, violations)(ingredients, seed);
+      trials += outcomes.length;
+      if (trials % PROGRESS_EVERY === 0) show(stage);
+      return outcomes;
+    };
+  try {
+    const result = await withScenarioRunner(match.root, options, options.interrupt, (run) =>
+      duel(plan, playWith(run), show),
+    );
+    return { ...result, trials, violations };
+  } catch (error) {
+    if (!(error instanceof ContestantFailure)) throw error;
+    const replay = await saveFailure(match, error.input, error.seed);
+    const hint = options.family === undefined ? `\nboth ran as ${match.family}s; --family changes that` : '';
+    throw new UserError(`${error.message}${hint}\nreplay: ${replay}`);
+  }
+}
+
+/** Plays cases as scenarios, and adds to `violations`. */
+function playing({ family, pair, figure }: Match, run: RunScenario, violations: Violation[]): Play {
+  return async (ingredients, seed) => {
+    const records = await run({ ...scenarioOf(family, ingredients), variants: variantsOf(family, pair) }, seed);
+    const outcomeOf = ({ variant }: Contestant): Outcome => {
+      const { figures, checks: all = [] }: Partial<RunRecord> =
+        records.find((each) => each.variant.name === variant) ?? {};
+      const violated = all.filter(isViolated);
+      const checks = violated.filter(({ id }) => id !== SCRIPT_CHECK);
+      if (checks.length > 0) violations.push({ ingredients, variant, seed, checks });
+      return {
+        figure: figures?.[figure.name] ?? { ...figure, value: null },
+        availability: figures?.['availability']?.value ?? 0,
+        violated: violated.map(({ id }) => id),
+      };
+    };
+    return [outcomeOf(pair[0]), outcomeOf(pair[1])];
+  };
+}
+
+function judged({ pair, figure }: Match, side: 0 | 1, outcomes: readonly Pair<Outcome>[]) {
+  const standing = (of: 0 | 1) =>
+    standingOf(
+      pair[of].variant,
+      outcomes.map((each) => each[of]),
+    );
+  return judge(standing(side), standing(side === 0 ? 1 : 0), figure.better);
+}
+
+async function saveFinding(match: Match, side: 0 | 1, { ingredients, drawn, outcomes }: Finding) {
+  const verdict = judged(match, side, outcomes);
+  const { subject, opponent, reason } = verdict;
+  const texts = ingredients.map(({ text }) => text);
+  const file = await save(match, {
+    ...scenarioOf(match.family, ingredients),
+    name: `worst-for-${slugOf(match.pair[side])}`,
+    question: `Does ${subject.variant} lose to ${opponent.variant} ${circumstances(texts)}?`,
+    hypothesis: reason === null ? 'It does: a duel confirmed it.' : `A duel did not confirm it: ${reason}.`,
+    baseline: opponent.variant,
+    answeredBy: [match.figure.name],
+    seeds: outcomes.length,
+  });
+  return { ingredients: texts, drawn, ...verdict, file, command: `${commandLine('compare')} ${quoted(file)}` };
+}
+
+const FAILURE = 'failure';
+
+/** Gives the command that replays the trial. */
+async function saveFailure(match: Match, input: ScenarioInput, seed: number): Promise<string> {
+  const file = await save(match, { ...input, name: FAILURE, question: `What fails on seed ${seed}?` });
+  return `${commandLine('run')} ${quoted(file)} --seeds ${seed},`;
+}
+
+async function save({ root, folder, family, pair }: Match, input: ScenarioInput): Promise<string> {
+  const file = join(folder, `${input.name}.yaml`);
+  await writeWhole(file, stringify({ ...input, variants: variantsOf(family, pair, folder) }));
+  return placeOf(root, file);
+}
