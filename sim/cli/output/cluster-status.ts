@@ -48,8 +48,8 @@ function describeProblem(problem: Problem, { replication }: ClusterStatus): stri
       return 'metadata has no leader: a majority of its nodes must run and reach each other';
     case 'no-map':
       return 'the cluster is new, and waits for all its data nodes';
-    case 'no-gateway':
-      return 'no gateway answers';
+    case 'none-up':
+      return `no ${problem.role} node is up`;
     case 'safe-mode':
       return `safe mode holds repairs back: ${problem.waitsFor}`;
     case 'lost-blocks':

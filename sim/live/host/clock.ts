@@ -20,7 +20,7 @@ const LONGEST_STEP_MS = 2_147_483_647;
 export class LiveTimers implements Timers {
   readonly #lifeline: Lifeline;
   readonly #clock: Clock;
-  readonly #pending = new Map<TimerId, NodeJS.Timeout>();
+  readonly #pending = new Map<TimerId, NodeJS.Timeout | undefined>();
   #lastId = 0;
 
   constructor(lifeline: Lifeline, clock: Clock) {
@@ -34,7 +34,8 @@ export class LiveTimers implements Timers {
     }
     if (this.#lifeline.ended) return 0;
     const id = ++this.#lastId;
-    this.#wait(id, this.#clock.nowMs() + delayMs, handler, tag);
+    if (delayMs === 0) this.#soon(id, handler, tag);
+    else this.#wait(id, this.#clock.nowMs() + delayMs, handler, tag);
     return id;
   }
 
@@ -47,6 +48,12 @@ export class LiveTimers implements Timers {
   close(): void {
     for (const timeout of this.#pending.values()) clearTimeout(timeout);
     this.#pending.clear();
+  }
+
+  /** setTimeout would wait for a millisecond. */
+  #soon(id: TimerId, handler: TimerHandler, tag: number): void {
+    this.#pending.set(id, undefined);
+    setImmediate(() => this.#pending.delete(id) && handler.onTimer(tag));
   }
 
   #wait(id: TimerId, dueMs: number, handler: TimerHandler, tag: number): void {

@@ -12,11 +12,18 @@ export function hostAndPort({ host, port }: Address): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 
+/** Carries frames, in order, until it breaks. */
+export interface Link {
+  /** False if the frame was not queued. */
+  send(frame: Frame): boolean;
+  destroy(): void;
+}
+
 /** Is notified of what happens on a connection. */
 export interface ConnectionOwner {
-  onFrame(frame: Frame, connection: Connection): void;
+  onFrame(frame: Frame, connection: Link): void;
   /** Called once, when the connection is closed or could not be made; `established` says whether it ever worked. */
-  onClosed(connection: Connection, established: boolean): void;
+  onClosed(connection: Link, established: boolean): void;
 }
 
 /** More than this waiting to be sent means that the peer does not keep up. */
@@ -24,16 +31,20 @@ const MAX_QUEUED_BYTES = 64 * 1024 * 1024;
 /** A machine that loses power closes no connections; probes find that out. */
 const KEEP_ALIVE_MS = 10_000;
 
-/** A connection to a peer that carries frames, in order, until it breaks. */
-export class Connection {
+/** All sockets read into this between frames. */
+const SCRATCH = Buffer.allocUnsafeSlow(64 * 1024);
+
+/** A link over a socket. */
+export class Connection implements Link {
   readonly #socket: Socket;
   readonly #owner: ConnectionOwner;
-  readonly #reader = new FrameReader();
+  readonly #reader: FrameReader;
   #established: boolean;
   #closed = false;
 
   /** Takes over a socket that is connected, or is about to be. */
-  constructor(socket: Socket, owner: ConnectionOwner) {
+  constructor(socket: Socket, owner: ConnectionOwner, reader = new FrameReader()) {
+    this.#reader = reader;
     this.#socket = socket;
     this.#owner = owner;
     this.#established = !socket.connecting;
@@ -50,12 +61,22 @@ export class Connection {
 
   static to({ host, port }: Address, secret: string | undefined, owner: ConnectionOwner): Connection {
     const limit = setTimeout(() => connection.destroy(), CONNECT_LIMIT_MS);
-    const socket = openSocket(host, port, secret, () => {
+    const reader = new FrameReader();
+    // A large reply is read straight into its frame.
+    const onread = {
+      buffer: () => reader.gap ?? SCRATCH,
+      callback(length: number, target: Buffer) {
+        const piece = target.subarray(0, length);
+        connection.#receive(target === SCRATCH ? Buffer.from(piece) : piece);
+        return true;
+      },
+    };
+    const socket = openSocket(host, port, secret, onread, () => {
       clearTimeout(limit);
       connection.#established = true;
     });
     socket.on('close', () => clearTimeout(limit));
-    const connection: Connection = new Connection(socket, owner);
+    const connection: Connection = new Connection(socket, owner, reader);
     return connection;
   }
 

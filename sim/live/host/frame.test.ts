@@ -29,8 +29,10 @@ describe('frames', () => {
         const received: Frame[] = [];
         let at = 0;
         for (const cut of cuts) {
-          received.push(...reader.push(wire.subarray(at, at + cut)));
-          at = Math.min(at + cut, wire.length);
+          const [sent, gap] = [wire.subarray(at, at + cut), cut % 2 === 0 ? reader.gap : undefined];
+          const piece = gap === undefined ? sent : gap.subarray(0, sent.copy(gap));
+          received.push(...reader.push(piece));
+          at += piece.length;
         }
         received.push(...reader.push(wire.subarray(at)));
         expect(received).toEqual(frames);

@@ -53,10 +53,14 @@ export function encodeFrame(frame: Frame): Uint8Array[] {
 
 /** Puts frames together from the pieces in which a socket delivers them. */
 export class FrameReader {
-  #pieces: Buffer[] = [];
-  #waitingBytes = 0;
-  /** Length of the next frame, or of its prefix while that is incomplete. */
-  #neededBytes = PREFIX_BYTES;
+  /** Has the length of the frame that is arriving, or of its prefix while that is incomplete. */
+  #partial: Buffer | undefined;
+  #filledBytes = 0;
+
+  /** The place of the bytes that the arriving frame lacks. A piece that is read into it needs no copy. */
+  get gap(): Buffer | undefined {
+    return this.#partial?.subarray(this.#filledBytes);
+  }
 
   /**
    * Takes what has arrived and returns the frames that are now complete. Their bodies may be views of `piece`.
@@ -64,21 +68,32 @@ export class FrameReader {
    * @throws Error if that is not the protocol; the connection is then of no more use.
    */
   push(piece: Buffer): Frame[] {
-    this.#pieces.push(piece);
-    this.#waitingBytes += piece.length;
-    if (this.#waitingBytes < this.#neededBytes) return [];
-    const bytes = this.#pieces.length === 1 ? piece : Buffer.concat(this.#pieces, this.#waitingBytes);
     const frames: Frame[] = [];
     let at = 0;
-    for (;;) {
-      this.#neededBytes = bytes.length - at < PREFIX_BYTES ? PREFIX_BYTES : frameBytes(bytes, at);
-      if (bytes.length - at < this.#neededBytes) break;
-      frames.push(decode(bytes, at, at + this.#neededBytes));
-      at += this.#neededBytes;
+    while (this.#partial !== undefined) {
+      const partial = this.#partial;
+      const taken = piece.buffer === partial.buffer ? piece.length : piece.copy(partial, this.#filledBytes, at);
+      at += taken;
+      this.#filledBytes += taken;
+      if (this.#filledBytes < partial.length) return frames;
+      this.#partial = undefined;
+      this.#cut(partial, 0, frames);
     }
-    this.#waitingBytes = bytes.length - at;
-    this.#pieces = this.#waitingBytes === 0 ? [] : [bytes.subarray(at)];
+    this.#cut(piece, at, frames);
     return frames;
+  }
+
+  /** Adds the whole frames in `bytes` to `frames`, and keeps the rest. */
+  #cut(bytes: Buffer, start: number, frames: Frame[]): void {
+    for (let at = start; at < bytes.length; ) {
+      const length = bytes.length - at < PREFIX_BYTES ? PREFIX_BYTES : frameBytes(bytes, at);
+      if (at + length <= bytes.length) frames.push(decode(bytes, at, at + length));
+      else {
+        this.#partial = Buffer.allocUnsafeSlow(length);
+        this.#filledBytes = bytes.copy(this.#partial, 0, at);
+      }
+      at += length;
+    }
   }
 }
 

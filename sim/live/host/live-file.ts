@@ -82,7 +82,7 @@ export class LiveFile {
         this.#reads.delete(read);
         resolve(result);
       };
-      const begin = ({ fd }: FileHandle) => readFully(fd, new Uint8Array(lengthBytes), offset, 0, end);
+      const begin = ({ fd }: FileHandle) => readFully(fd, unfilledBytes(lengthBytes), offset, 0, end);
       if (rewrite === undefined && this.#handle !== undefined) return begin(this.#handle);
       Promise.resolve(rewrite?.done)
         .then(() => this.#open())
@@ -195,6 +195,11 @@ export async function writeFully(file: FileHandle, bytes: Uint8Array, offset: nu
     const { bytesWritten } = await file.write(bytes, done, bytes.length - done, offset + done);
     done += bytesWritten;
   }
+}
+
+/** A read fills all of them or fails, so nobody sees their old content. */
+function unfilledBytes(length: number): Uint8Array {
+  return new Uint8Array(Buffer.allocUnsafeSlow(length).buffer);
 }
 
 /** Fills `bytes` from `offset` on, of which `doneBytes` are there. A `FileHandle`'s own read costs more processor time. */

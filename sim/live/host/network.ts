@@ -11,9 +11,10 @@ import type {
   NodeId,
   Service,
 } from '../../host.ts';
-import { type Address, Connection, type ConnectionOwner } from './connection.ts';
+import { type Address, Connection, type ConnectionOwner, type Link } from './connection.ts';
 import type { Frame } from './frame.ts';
 import type { Lifeline } from './lifeline.ts';
+import { localLink } from './local-link.ts';
 import { isLoopback, socketServer } from './transport.ts';
 
 export interface LiveNetworkOptions {
@@ -87,10 +88,7 @@ export class LiveNetwork implements Network {
       setImmediate(onListenFailed, new Error(`${listen.host} is beyond loopback, which needs a cluster secret`));
       return;
     }
-    const server = socketServer(
-      secret,
-      (socket) => new Connection(socket, new Client(this.#lifeline, this.#clock, () => this.#service)),
-    );
+    const server = socketServer(secret, (socket) => new Connection(socket, this.#newClient()));
     server.on('connection', (socket) => {
       this.#accepted.add(socket);
       socket.on('close', () => this.#accepted.delete(socket));
@@ -122,6 +120,10 @@ export class LiveNetwork implements Network {
     });
   }
 
+  #newClient(): Client {
+    return new Client(this.#lifeline, this.#clock, () => this.#service);
+  }
+
   #allows({ host }: Address): boolean {
     return this.#options.secret !== undefined || isLoopback(host);
   }
@@ -131,7 +133,10 @@ export class LiveNetwork implements Network {
     if (known !== undefined) return known;
     const address = this.#options.addressOf(id);
     if (address === undefined || !this.#allows(address)) return undefined;
-    const peer = new Peer(address, this.#options.secret, {
+    const isItself = id === this.#options.id && this.#service !== undefined;
+    const connect = (owner: ConnectionOwner) =>
+      isItself ? localLink(owner, this.#newClient()) : Connection.to(address, this.#options.secret, owner);
+    const peer = new Peer(connect, {
       onReply: (call, response) => {
         const open = this.#take(call);
         open?.handler.onReply(open.tag, response);
@@ -179,20 +184,20 @@ interface PeerEvents {
 
 /** A node that this one calls. */
 class Peer implements ConnectionOwner {
-  readonly connection: Connection;
+  readonly connection: Link;
   readonly #events: PeerEvents;
 
-  constructor(address: Address, secret: string | undefined, events: PeerEvents) {
+  constructor(connect: (owner: ConnectionOwner) => Link, events: PeerEvents) {
     this.#events = events;
-    this.connection = Connection.to(address, secret, this);
+    this.connection = connect(this);
   }
 
-  onFrame(frame: Frame, connection: Connection): void {
+  onFrame(frame: Frame, connection: Link): void {
     if (frame.type === 'reply') this.#events.onReply(frame.call, frame.message);
     else connection.destroy();
   }
 
-  onClosed(_connection: Connection, established: boolean): void {
+  onClosed(_connection: Link, established: boolean): void {
     this.#events.onClosed(this, established);
   }
 }
@@ -211,7 +216,7 @@ class Client implements ConnectionOwner {
     this.#service = service;
   }
 
-  onFrame(frame: Frame, connection: Connection): void {
+  onFrame(frame: Frame, connection: Link): void {
     if (this.#lifeline.ended) return;
     if (frame.type === 'hello') {
       this.#from = frame.from;

@@ -1,5 +1,5 @@
 import { hkdfSync } from 'node:crypto';
-import { BlockList, connect, createServer, isIPv6, type Server, type Socket } from 'node:net';
+import { BlockList, connect, createServer, isIPv6, type OnReadOpts, type Server, type Socket } from 'node:net';
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
 
 /** Sockets between nodes: plain TCP, or TLS in which both sides prove that they have the cluster's secret. */
@@ -24,8 +24,15 @@ function keyOf(secret: string): Buffer {
   return Buffer.from(hkdfSync('sha256', secret, '', 'evenkeel cluster', 32));
 }
 
-export function openSocket(host: string, port: number, secret: string | undefined, onOpen: () => void): Socket {
-  if (secret === undefined) return connect({ host, port }, onOpen);
+/** Plain TCP delivers to `onread`, TLS by the event `data`. */
+export function openSocket(
+  host: string,
+  port: number,
+  secret: string | undefined,
+  onread: OnReadOpts,
+  onOpen: () => void,
+): Socket {
+  if (secret === undefined) return connect({ host, port, onread }, onOpen);
   const pskCallback = () => ({ psk: keyOf(secret), identity: 'evenkeel' });
   // There is no certificate whose name could be checked.
   return connectTls({ host, port, ...PRE_SHARED, pskCallback, checkServerIdentity: () => undefined }, onOpen);

@@ -9,6 +9,8 @@ import { S3Error } from './errors.ts';
 /** Limits on what all requests together have under way in the store. The rest waits, and TCP slows its senders down. */
 const MAX_OPEN_BYTES = 8 * 1024 * 1024;
 const MAX_OPEN_OPERATIONS = 64;
+/** Enough to keep several data nodes busy for one download. */
+const BLOCKS_AHEAD = 3;
 
 export type Page = Pick<Extract<Result, { kind: 'page' }>, 'entries' | 'prefixes' | 'next'>;
 
@@ -91,17 +93,15 @@ export class Store {
     return all;
   }
 
-  /** The bytes of one version, block by block. The next block is fetched while the consumer takes one. */
+  /** The bytes of one version, block by block. The next blocks are fetched while the consumer takes one. */
   async *read(version: ObjectVersion, wanted: ByteRange): AsyncGenerator<Uint8Array> {
-    let current: Promise<Result> | undefined;
+    const reads: Promise<Result>[] = [];
     for (const range of byBlock(version, wanted)) {
-      const next = awaitedLater(
-        this.#run(range.lengthBytes, (handler) => this.client.read(version, range, handler, 0)),
-      );
-      if (current !== undefined) yield expectResult('object', await current).body.bytes;
-      current = next;
+      reads.push(awaitedLater(this.#run(range.lengthBytes, (handler) => this.client.read(version, range, handler, 0))));
+      const oldest = reads.length > BLOCKS_AHEAD ? reads.shift() : undefined;
+      if (oldest !== undefined) yield expectResult('object', await oldest).body.bytes;
     }
-    if (current !== undefined) yield expectResult('object', await current).body.bytes;
+    for (const read of reads) yield expectResult('object', await read).body.bytes;
   }
 
   async #run(sizeBytes: number, start: (handler: OutcomeHandler) => void): Promise<Result> {

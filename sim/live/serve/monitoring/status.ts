@@ -37,14 +37,15 @@ export interface NodeState extends Omit<NodeConfig, 'capacity' | 'drain' | 'fold
 }
 
 export type Problem =
-  | { readonly kind: 'no-leader' | 'no-map' | 'no-gateway' }
+  | { readonly kind: 'no-leader' | 'no-map' }
+  | { readonly kind: 'none-up'; readonly role: 'gateway' | 'data' }
   | { readonly kind: 'safe-mode'; readonly waitsFor: string }
   | { readonly kind: 'lost-blocks'; readonly blocks: number }
   | { readonly kind: 'short-partitions'; readonly partitions: number; readonly lacking: number }
   | { readonly kind: 'node'; readonly node: string; readonly state: NodeState['state'] | Fullness | 'unregistered' };
 
 const MAX_HOT_KEYS = 10;
-const FATAL: readonly Problem['kind'][] = ['no-leader', 'no-map', 'no-gateway'];
+const FATAL: readonly Problem['kind'][] = ['no-leader', 'no-map', 'none-up'];
 
 export function statusOf(survey: Survey): ClusterStatus {
   const { config, state, processes } = survey;
@@ -96,7 +97,8 @@ function nodeStates({ config, state, processes }: Survey): NodeState[] {
 function* problemsOf({ state }: Survey, nodes: readonly NodeState[]): Generator<Problem> {
   if (state === undefined) yield { kind: 'no-leader' };
   else if (state.map.epoch === 0) yield { kind: 'no-map' };
-  if (!nodes.some((node) => node.role === 'gateway' && node.state === 'up')) yield { kind: 'no-gateway' };
+  for (const role of ['gateway', 'data'] as const)
+    if (!nodes.some((node) => node.role === role && node.state === 'up')) yield { kind: 'none-up', role };
   if (state?.lostBlocks) yield { kind: 'lost-blocks', blocks: state.lostBlocks };
   for (const [lacking, partitions] of [...(state?.partitionsLacking.entries() ?? [])].reverse())
     if (lacking > 0 && partitions > 0) yield { kind: 'short-partitions', partitions, lacking };
