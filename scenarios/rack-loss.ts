@@ -14,7 +14,8 @@ export default defineScenario({
     data: { count: 12, disk: { seek: '12ms' } },
     partitions: 64,
     // The default wait of a minute before a repair would outlast the run.
-    settings: { metadata: { replaceAfterMs: 10_000 } },
+    // In an imported cluster a rack may be a whole zone, whose repair would wait for an operator.
+    settings: { metadata: { replaceAfterMs: 10_000, zoneGuard: { wholeZone: true } } },
   },
   traffic: {
     rate: 150,

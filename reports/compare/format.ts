@@ -37,8 +37,9 @@ export function formatMs(ms: number): string {
   const size = Math.abs(ms);
   if (size < 1000) return `${formatNumber(ms)} ms`;
   if (size < 300_000) return `${formatNumber(ms / 1000)} s`;
-  if (size < 3 * 3_600_000) return `${formatNumber(ms / 60_000)} min`;
-  return `${formatNumber(ms / 3_600_000)} h`;
+  if (size < 2 * 3_600_000) return `${formatNumber(ms / 60_000)} min`;
+  if (size < 48 * 3_600_000) return `${formatNumber(ms / 3_600_000)} h`;
+  return `${formatNumber(ms / 86_400_000)} days`;
 }
 
 /** A share of one as a percentage: `41 %`. */

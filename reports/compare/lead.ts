@@ -1,5 +1,6 @@
 import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
 import { type Answer, answerOf, describeInterruption } from './answer.ts';
+import { longRunLead, standInLead } from './long-run.ts';
 import type { Scorecard } from './scorecard.ts';
 
 export interface Compared {
@@ -22,7 +23,7 @@ export interface Lead {
 }
 
 /** Each gives undefined for a comparison that is not of its kind. The most important comes first. */
-const LEADS: readonly ((compared: Compared) => Lead | undefined)[] = [];
+const LEADS: readonly ((compared: Compared) => Lead | undefined)[] = [longRunLead, standInLead];
 
 /** All that is said before the evidence. */
 export interface Statement {

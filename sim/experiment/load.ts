@@ -67,7 +67,7 @@ export async function loadScenario(
       found,
       root,
       file,
-      settings.some(({ path }) => path.split('.')[0] === 'faults'),
+      settings.map(({ path }) => path),
     );
     const custom = await withCustomParts(cluster.raw, found, root, file);
     const { raw, warnings } = await withFailureLogs(custom, root, file);

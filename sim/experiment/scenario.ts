@@ -13,7 +13,7 @@ import {
   wholeFromOne,
   wholeFromZero,
 } from '../input/fields.ts';
-import { byteSize, duration } from '../input/units.ts';
+import { byteSize, duration, parseByteSize, quantity } from '../input/units.ts';
 import { RUN_STATES } from '../record/schema.ts';
 import {
   cpuSpecSchema,
@@ -137,6 +137,10 @@ const client = strict({
     .describe('the metadata members that serve reads'),
 });
 
+const stored = quantity("a size such as '1pb', a percentage such as '70%', imported or none", (value) =>
+  /^(imported|none|\d+(\.\d+)? ?%)$/.test(value) ? value : parseByteSize(value),
+).refine((value) => Number.parseFloat(String(value)) !== 0, 'accepted: more than 0, or none');
+
 const clusterSchema = strict({
   zones: z
     .array(text)
@@ -185,6 +189,12 @@ const clusterSchema = strict({
     .default(DEFAULT_WRITE_QUORUM)
     .describe('W: replicas on which a write is durable before it is acknowledged; under a code k+m, 2 means k + 1'),
   partitions: wholeFromOne.default(256).describe('units of placement, a power of two'),
+  stored: stored
+    .optional()
+    .describe(
+      'bytes on the disks, all replicas counted, which a long run moves: a size, a percentage, imported or none; ' +
+        'imported by default if the question is about moves or repair',
+    ),
   balancer: balancer.prefault('power-of-two'),
   placement: placement.prefault('weighted-rendezvous'),
   layout: z

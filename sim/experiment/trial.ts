@@ -12,10 +12,14 @@ import { faultSpecs } from './faults/faults.ts';
 import { faultRegistry } from './faults/operations.ts';
 import { scaledToOutages } from './faults/scaled-repair.ts';
 import type { ResolvedVariant } from './load.ts';
+import { playLongTrial } from './long-run/long-trial.ts';
+import { withStandIn } from './long-run/stand-in.ts';
+import { replicaBytesOf } from './long-run/start/start.ts';
 import { convergenceMs } from './observation/convergence-time.ts';
 import { withDeterminism } from './observation/determinism-check.ts';
 import { Observation } from './observation/observation.ts';
 import type { TrialStage, TrialWatcher } from './observation/watcher.ts';
+import { isLongRun, playedSpan } from './real-size.ts';
 import type { Trial } from './trial-input.ts';
 import { UserError } from './user-error.ts';
 import { Causality } from './workload/causality.ts';
@@ -74,7 +78,9 @@ function withExpected(record: RunRecord): RunRecord {
 
 /** The part of {@link runTrial} that is virtual time only, on traffic that was opened before with {@link trafficOf}. */
 export function playTrial(trial: Trial, plan: TrafficPlan, watcher: TrialWatcher = {}): RunRecord {
-  return new TrialRun(trial, plan, watcher).run();
+  const { scenario } = trial.variant;
+  if (isLongRun(scenario)) return playLongTrial(trial, plan, watcher);
+  return withStandIn(new TrialRun(trial, plan, watcher).run(), scenario);
 }
 
 /**
@@ -89,6 +95,7 @@ export async function checkTrial(root: string, variant: ResolvedVariant): Promis
     const found = `${Math.round(plan.expectedRequests)} requests in ${plan.durationMs / 1_000} s (${plan.describe()})`;
     throw new UserError(`traffic: found ${found}; accepted: at least ${LEAST_RATE} a second: raise rate or timeScale`);
   }
+  if (isLongRun(variant.scenario)) replicaBytesOf(variant.scenario.cluster);
   const run = new TrialRun({ root, variant, seed: 1, command: '' }, plan, {});
   // Only workers run a custom layer: they can be ended if it hangs.
   if (!hasCustomLayer(variant.scenario)) run.boot();
@@ -100,8 +107,8 @@ export async function checkTrial(root: string, variant: ResolvedVariant): Promis
  * @throws TrafficError if a file can't be read, or the traffic would be empty; UserError if none of it would be measured.
  */
 export async function trafficOf(root: string, { scenario }: ResolvedVariant, seed: number): Promise<TrafficPlan> {
-  const { traffic, duration, warmup } = scenario;
-  const plan = await openTraffic(traffic, { root, seed, durationMs: duration });
+  const { duration, warmup } = playedSpan(scenario);
+  const plan = await openTraffic(scenario.traffic, { root, seed, durationMs: duration });
   if (plan.durationMs > warmup) return plan;
   throw new UserError(
     `traffic: over after ${Number((plan.durationMs / 1_000).toPrecision(3))} s, before the warm-up is, ${warmup / 1_000} s, so that nothing would be measured (${plan.describe()}); accepted: traffic that lasts longer: a lower timeScale, more loops, a longer duration`,

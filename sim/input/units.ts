@@ -6,7 +6,7 @@ import type { TimeUnit } from './moments.ts';
 
 export const durationText = /^\d+(\.\d+)? ?(ms|s|sec|m|min|h|hr|d)$/;
 // Without flags, which JSON Schema lacks.
-export const byteSizeText = /^(\d+(?:\.\d+)?) ?(?:[bB]ytes|BYTES|[bB]|([kmgtKMGT])(?:[iI]?[bB])?)$/;
+export const byteSizeText = /^(\d+(?:\.\d+)?) ?(?:[bB]ytes|BYTES|[bB]|([kmgtpKMGTP])(?:[iI]?[bB])?)$/;
 
 function isDurationText(value: string): value is ms.StringValue {
   return durationText.test(value);
@@ -18,7 +18,7 @@ export function parseDuration(value: string): number | undefined {
 }
 
 /** Bytes of `512b`, `64kb`, `64 KiB`, `64K`, `1.5mb`, `2gb`, `1tb` (1 kb is 1,024 bytes, as 1 KiB); undefined for any other text. */
-function parseByteSize(value: string): number | undefined {
+export function parseByteSize(value: string): number | undefined {
   const [, count, prefix = ''] = byteSizeText.exec(value) ?? [];
   return count === undefined ? undefined : (bytes.parse(`${count}${prefix}b`) ?? undefined);
 }

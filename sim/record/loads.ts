@@ -1,6 +1,7 @@
 import type { Buckets } from './buckets.ts';
 import { CODE_FIGURES } from './code-figures.ts';
 import { FIGURES, figuresOf, type Measured } from './figures.ts';
+import { LONG_RUN_FIGURES } from './long-run-figures.ts';
 import { type EndedOperation, Operations } from './operations.ts';
 import type { Figure } from './schema.ts';
 
@@ -12,6 +13,7 @@ export function figureNames(loads: readonly string[]): readonly string[] {
   return [
     ...FIGURES.map(({ name }) => name),
     ...Object.keys(CODE_FIGURES),
+    ...Object.keys(LONG_RUN_FIGURES),
     ...loads.flatMap((load) => PER_LOAD.map((figure) => `${load}.${figure}`)),
   ];
 }

@@ -3,6 +3,7 @@ import { loggedSchema, operationSchema, phaseSchema, requestSchema } from './sch
 import { decisionSchema, faultSchema } from './schema/events.ts';
 import { count, ms, RECORD_VERSION } from './schema/fields.ts';
 import { hotspotSchema, imbalanceSchema, nodeSchema } from './schema/load.ts';
+import { longRunSchema, standInSchema } from './schema/long-run.ts';
 import { durabilitySchema, ledgerSchema } from './schema/redundancy.ts';
 import { checkSchema, figureSchema, limitsSchema, RUN_STATES } from './schema/verdicts.ts';
 
@@ -97,6 +98,8 @@ export const recordSchema = z.strictObject({
     .array(z.strictObject({ policy: z.string(), why: z.string(), nodes: z.array(z.string()) }))
     .optional()
     .describe('policies that had disabled themselves at the end of the run; absent if none had'),
+  longRun: longRunSchema.optional().describe('present in a long run, where all series are of one short window'),
+  standIn: standInSchema.optional(),
   checks: z.array(checkSchema),
   notes: z.array(z.string()).describe('limitations: what was thinned or not measured'),
 });
@@ -113,5 +116,6 @@ export * from './schema/comparison.ts';
 export * from './schema/events.ts';
 export { RECORD_VERSION } from './schema/fields.ts';
 export * from './schema/load.ts';
+export * from './schema/long-run.ts';
 export * from './schema/redundancy.ts';
 export * from './schema/verdicts.ts';

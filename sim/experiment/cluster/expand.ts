@@ -12,6 +12,7 @@ import { importSchema } from '../cluster-import.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 import type { Rewritten, Warning } from '../warning.ts';
+import { importedPartitions, largestClass, willRunLong } from './imported-size.ts';
 import { layOutDevices } from './layout.ts';
 import { withStandIns } from './stand-ins.ts';
 
@@ -21,7 +22,7 @@ import { withStandIns } from './stand-ins.ts';
  * @param file - The scenario's file.
  * @param started - The working directory. The import is relative to it, or else to the scenario.
  * @param place - The scenario's name in errors.
- * @param keepsFaults - Whether the faults were written for this cluster, so that an unknown node is an error.
+ * @param setPaths - What the command line has set. That is meant for this cluster, and is not fitted to it.
  * @throws UserError if the file is missing or describes no cluster.
  */
 export async function withImportedCluster(
@@ -29,7 +30,7 @@ export async function withImportedCluster(
   file: string,
   started: string,
   place: string,
-  keepsFaults = false,
+  setPaths: readonly string[] = [],
 ): Promise<Rewritten & { readonly reading?: string }> {
   if (!isObject(raw) || !isObject(raw['cluster']) || raw['cluster']['import'] === undefined)
     return { raw, warnings: [] };
@@ -46,7 +47,8 @@ export async function withImportedCluster(
   const path = resolve(started, name);
   try {
     const text = await readText(existsSync(path) ? path : resolve(dirname(file), name));
-    const topology = readTopology(text, options);
+    const listed = readTopology(text, options);
+    const topology = willRunLong(raw, listed) ? largestClass(listed) : listed;
     const layout = layOutDevices(topology.devices, options);
     const { zones, data } = layout;
     const replicas = replicasOn(data.count, cluster);
@@ -57,9 +59,11 @@ export async function withImportedCluster(
     const imported = {
       ...cluster,
       ...replicas,
+      ...(setPaths.includes('cluster.partitions') ? {} : importedPartitions(raw, topology)),
       zones,
       data: { weight: data.weight, ...own, count: data.count, overrides },
     };
+    const keepsFaults = setPaths.some((set) => set.split('.')[0] === 'faults');
     const { faults, warnings } = keepsFaults ? { faults: {}, warnings: [] } : faultsOn(data.count, raw, own);
     return {
       raw: { ...raw, ...faults, cluster: imported },

@@ -5,10 +5,10 @@ import { FaultRegistry, WORLD_FAULTS } from '../../simulator/faults/registry.ts'
 import type { EventId } from '../../simulator/kernel/kernel.ts';
 import type { MetadataRequest } from '../../store/messages/metadata.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { OperatorOrders } from './operator-orders.ts';
+import { type Consoles, OperatorOrders } from './operator-orders.ts';
 
 /** The cluster that operations work on; undefined while a scenario is only being checked. */
-export type ClusterSource = () => Cluster | undefined;
+export type ClusterSource = () => (Consoles & Pick<Cluster, 'dataNodes' | 'gatewayViews'>) | undefined;
 
 const NODE_ORDER = { counts: 'orders accepted', target: 'nodes', duration: 'none', params: {} } as const;
 const QUERY = { counts: 'questions answered', target: 'none', duration: 'none', params: {} } as const;
@@ -186,7 +186,7 @@ export function faultRegistry(cluster: ClusterSource): FaultRegistry {
 }
 
 /** Gateways reload their configuration, which has not changed, and forget everything else. */
-export function reload(cluster: () => Cluster | undefined) {
+export function reload(cluster: ClusterSource) {
   return defineFault({
     kind: 'reload',
     summary:

@@ -43,8 +43,10 @@ export function withDeterminism(record: RunRecord, trial: Trial, plan: TrafficPl
   compare('fingerprint of a second run', record.fingerprint, again.fingerprint);
   const difference = firstDifference(JSON.stringify(record), JSON.stringify(again));
   compare('record of a second run', difference[0], difference[1]);
-  const alone = unwatchedFingerprint(trial, plan, watched.originMs);
-  compare('fingerprint at the end of traffic, without observers', watched.fingerprint, alone);
+  if (record.longRun === undefined) {
+    const alone = unwatchedFingerprint(trial, plan, watched.originMs);
+    compare('fingerprint at the end of traffic, without observers', watched.fingerprint, alone);
+  }
   const result = tally.result(`${tally.evaluated} comparisons`);
   return { ...record, checks: [...record.checks, result] };
 }

@@ -5,6 +5,8 @@ import { leastMoveBytes } from '../../algorithms/rebalancers/shared/lower-bound.
 import type { PartitionBytes } from '../../check/redundancy/partition-bytes.ts';
 import type { NodeId } from '../../host.ts';
 
+type Stored = Pick<PartitionBytes, 'total' | 'meanBytes' | 'bytes'>;
+
 /** Finished nodes may be this far from their fair share. The HDFS balancer, for one, stops at 10 %. */
 const MAX_SHORTFALL = 0.15;
 
@@ -13,14 +15,14 @@ const MAX_SHORTFALL = 0.15;
  * what a node that joins, or gets more weight, must be given for its fair share. A byte that goes from a leaver to a joiner counts once.
  */
 export class MembershipBytes {
-  readonly #stored: PartitionBytes;
+  readonly #stored: Stored;
   /** The bytes that each node owned when it last went down or was drained. */
   readonly #heldAtDeparture = new Map<NodeId, number>();
   #demandedBytes = 0;
   #first: ClusterMap | undefined;
   #map: ClusterMap | undefined;
 
-  constructor(stored: PartitionBytes) {
+  constructor(stored: Stored) {
     this.#stored = stored;
   }
 

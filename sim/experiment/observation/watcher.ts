@@ -19,6 +19,8 @@ export const TRIAL_ACTIVITIES = [
   'playing the traffic',
   'waiting for the cluster to settle',
   'checking the data',
+  'moving the data',
+  'measuring latency',
 ] as const;
 export type TrialActivity = (typeof TRIAL_ACTIVITIES)[number];
 

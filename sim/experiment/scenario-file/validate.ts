@@ -19,6 +19,7 @@ import { clientConfigSchema } from '../../store/client/config.ts';
 import { MAX_PARTITIONS, metadataConfigSchema } from '../../store/metadata/config.ts';
 import type { CustomCheck, CustomFigure } from '../custom-parts.ts';
 import { faultSpecs } from '../faults/faults.ts';
+import { isLongRun, realSizeMistakes } from '../real-size.ts';
 import { dataNodeIds, type Scenario } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 import { codeMistakes } from './code-mistakes.ts';
@@ -36,6 +37,7 @@ export function checkScenario(place: string, scenario: Scenario): void {
     ...customMistakes('figure', 'figures', scenario.figures, () => figureNames([])),
     ...customMistakes('check', 'checks.custom', scenario.checks.custom, checkIds),
     ...timeMistakes(scenario),
+    ...realSizeMistakes(scenario),
     ...faultMistakes(scenario),
     ...variantMistakes(scenario),
     ...unknownMeasures(scenario),
@@ -140,10 +142,13 @@ function timeMistakes({ warmup, duration }: Scenario): string[] {
   return warmup < duration ? [] : [`warmup: found ${warmup} ms; accepted: less than duration, ${duration} ms`];
 }
 
-function faultMistakes({ faults, duration }: Scenario): string[] {
+function faultMistakes(scenario: Scenario): string[] {
+  const { faults, duration } = scenario;
   try {
     return faultSpecs(faults).flatMap(({ atMs }, position) =>
-      atMs < duration ? [] : [`faults.${position}.at: found ${atMs} ms; accepted: before the end, ${duration} ms`],
+      atMs < duration || isLongRun(scenario)
+        ? []
+        : [`faults.${position}.at: found ${atMs} ms; accepted: before the end, ${duration} ms`],
     );
   } catch (error) {
     if (error instanceof UserError) return error.message.split('\n');

@@ -10,7 +10,16 @@ export const figureSchema = z.strictObject({
   atLeast: z.literal(true).optional().describe('the run ended first: the value is a lower bound'),
 });
 
-const LATENCIES = ['getP50Ms', 'getP99Ms', 'getP999Ms', 'putP50Ms', 'putP99Ms', 'allP99Ms', 'worstP99Ms'];
+const LATENCIES = [
+  'getP50Ms',
+  'getP99Ms',
+  'getP999Ms',
+  'putP50Ms',
+  'putP99Ms',
+  'allP99Ms',
+  'worstP99Ms',
+  'getP99BeforeMs',
+];
 
 /** Whether a figure, or one of a load (`batch.getP99Ms`), times successful operations and leaves out failed ones. */
 export function isLatency(name: string): boolean {

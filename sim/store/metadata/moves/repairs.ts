@@ -1,3 +1,4 @@
+import type { ClusterMap, MapNode } from '../../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../../host.ts';
 import { byName } from '../../../names.ts';
 import type { Leader } from '../leader/leader.ts';
@@ -18,6 +19,7 @@ export class Repairs {
   readonly #leader: Leader;
   readonly #control: TransferControl;
   readonly #targets: PlacementTargets;
+  #ranking: { readonly map: ClusterMap; readonly nodes: readonly MapNode[] } | undefined;
 
   constructor(leader: Leader, control: TransferControl, targets: PlacementTargets) {
     this.#leader = leader;
@@ -175,29 +177,42 @@ export class Repairs {
     return other === undefined ? '' : `; warning: it shares zone ${zone} with ${other}`;
   }
 
-  /** Placement's choice first, then nodes that keep the zones apart, the one that holds least for its weight first. */
+  /**
+   * Placement's choice first, then nodes that keep the zones apart, the one that holds least for its weight first. A
+   * host that has a copy already comes last, unless the placement itself puts two on one.
+   */
   *#candidates(replicas: readonly NodeId[], from: NodeId, partition: number): Generator<NodeId, void> {
     const { state } = this.#leader;
-    const records = state.nodes.all();
-    const preferred = (this.#targets.current()[partition] ?? []).filter((node) => !replicas.includes(node));
-    // Ranking the others takes a pass over all partitions, and they are rarely needed.
+    const placeOf = (node: NodeId) => state.nodes.get(node)?.description;
+    const staying = replicas.filter((node) => node !== from);
+    const sharesHost = (node: NodeId, others: readonly NodeId[]) =>
+      !state.code.striped && others.some((other) => placeOf(other)?.host === placeOf(node)?.host);
+    const target = this.#targets.current()[partition] ?? [];
+    const offTarget = staying.filter((node) => !target.includes(node));
+    const preferred = target.filter((node) => !replicas.includes(node) && !sharesHost(node, offTarget));
     yield* preferred;
-    const zones = new Set(
-      replicas.filter((node) => node !== from).map((node) => state.nodes.get(node)?.description.zone),
-    );
+    const zones = new Set(staying.map((node) => placeOf(node)?.zone));
+    const inSameZone: NodeId[] = [];
+    for (const { id, zone } of this.#emptiestFirst()) {
+      if (replicas.includes(id) || preferred.includes(id)) continue;
+      if (zones.has(zone)) inSameZone.push(id);
+      else yield id;
+    }
+    for (const id of inSameZone) if (!sharesHost(id, staying)) yield id;
+    for (const id of inSameZone) if (sharesHost(id, staying)) yield id;
+  }
+
+  /** This takes a pass over all partitions, so it is done once for each map, and only if it is needed. */
+  #emptiestFirst(): readonly MapNode[] {
+    const { map } = this.#leader.state;
+    if (this.#ranking?.map === map) return this.#ranking.nodes;
     const held = new Map<NodeId, number>();
-    for (const { replicas: owners, joining } of state.partitions) {
-      for (const node of owners) held.set(node, (held.get(node) ?? 0) + 1);
+    for (const { replicas, joining } of map.partitions) {
+      for (const node of replicas) held.set(node, (held.get(node) ?? 0) + 1);
       for (const node of joining) held.set(node, (held.get(node) ?? 0) + 1);
     }
-    const others = records
-      .filter(({ description: { id } }) => !replicas.includes(id) && !preferred.includes(id))
-      .map(({ description: { id, zone }, weight }) => ({
-        id,
-        shared: zones.has(zone) ? 1 : 0,
-        load: (held.get(id) ?? 0) / weight,
-      }))
-      .sort((a, b) => a.shared - b.shared || a.load - b.load || byName(a.id, b.id));
-    yield* others.map(({ id }) => id);
+    const load = ({ id, weight }: MapNode) => (held.get(id) ?? 0) / weight;
+    this.#ranking = { map, nodes: map.nodes.toSorted((a, b) => load(a) - load(b) || byName(a.id, b.id)) };
+    return this.#ranking.nodes;
   }
 }

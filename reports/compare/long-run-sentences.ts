@@ -1,0 +1,154 @@
+import { sum } from 'simple-statistics';
+import { type Bound, type LongRunRecord, NEARLY_FULL, type Obstacle } from '../../sim/record/schema.ts';
+import {
+  counted,
+  formatBytes,
+  formatList,
+  formatMs,
+  formatNumber,
+  formatPercent,
+  formatSome,
+  shorten,
+} from './format.ts';
+import type { LongRecord } from './long-run-case.ts';
+
+/** A bound is named if it held for this share of the time. */
+const MIN_BOUND_SHARE = 0.2;
+const MAX_EVENTS = 4;
+
+/** What happened, how much moved, and how long that took or why it stopped. */
+export function outcome({ longRun, figures, scenario }: LongRecord): string {
+  const { events, obstacle, leftBytes } = longRun;
+  const read = (name: string) => figures[name]?.value ?? 0;
+  const moved = formatBytes(read('bytesMoved'));
+  const [repairMs, balanceMs] = [read('timeToFullRedundancyMs'), read('timeToBalanceMs')];
+  const lost = read('lostPartitions');
+  const parts = lost > 0 ? [`the data of ${lost} of ${counted(scenario.partitions, 'partition')} is lost`] : [];
+  if (obstacle !== undefined) {
+    const left = leftBytes > 0 ? `${formatBytes(leftBytes)} left` : 'work left';
+    parts.push(`${obstacle.kind === 'space' ? 'it does not fit' : 'it does not finish'}: ${moved} moved, ${left}`);
+  } else {
+    const isRepair = repairMs > 0 && !figures['timeToFullRedundancyMs']?.atLeast;
+    const took = isRepair && formatMs(repairMs) === formatMs(balanceMs) ? '' : ` in ${formatMs(balanceMs)}`;
+    parts.push(read('bytesMoved') === 0 ? 'no data moves' : `${moved} move${took}`);
+    if (isRepair) parts.push(`redundancy is back after ${formatMs(repairMs)}`);
+  }
+  const causes = formatSome(
+    events.map(({ what }) => shorten(what, 60)),
+    MAX_EVENTS,
+  );
+  return `${events.length === 0 ? 'Without a fault' : `With ${causes}`}, ${formatList(parts)}`;
+}
+
+export function whyStuck(obstacle: Obstacle, { assumed }: LongRunRecord): string {
+  switch (obstacle.kind) {
+    case 'space': {
+      const { setting, limit, neededFill } = obstacle;
+      const rule = `capacity.${setting}, ${formatPercent(limit)}`;
+      const mean = `The remaining disks would be ${formatPercent(neededFill, 3)} full`;
+      return neededFill > limit
+        ? `${mean}; the limit is ${rule}`
+        : `${mean} on average, but those that are to take the rest would pass ${rule}`;
+    }
+    case 'zoneGuard':
+      return `zoneGuard forbids the repair: ${obstacle.why}`;
+    case 'refused':
+      return `Metadata refuses it: ${shorten(obstacle.why, 200)}`;
+    case 'planner':
+      return `No further move is planned: ${shorten(obstacle.why, 200)}`;
+    case 'paused':
+      return 'Transfers are paused';
+    case 'endless':
+      return 'The rebalancer moves the same partitions again and again, so the run was stopped';
+    case 'latency':
+      return `No move begins while get p99 is over transfers.clientP99LimitMs, ${formatMs(assumed.transfers.clientP99LimitMs)}`;
+  }
+}
+
+export function speed(run: LongRunRecord): string[] {
+  const totalMs = sum(run.bounds.map(({ ms }) => ms));
+  const named = run.bounds
+    .filter(({ ms }, i) => i === 0 || ms >= MIN_BOUND_SHARE * totalMs)
+    .slice(0, 2)
+    .map((bound, i) => `${limit(bound, run)} for ${formatPercent(bound.ms / totalMs)}${i === 0 ? ' of the time' : ''}`);
+  return named.length === 0 ? [] : [`The speed is bound by ${named.join(', and by ')}`];
+}
+
+function limit({ by, where, places }: Bound, { assumed: { transfers }, throttled }: LongRunRecord): string {
+  const place = (one: string, many: string) =>
+    places > 1 ? `${many} (most of all ${shorten(where)})` : `${one} ${shorten(where)}`;
+  const rate = perSecond(transfers.bytesPerSecond);
+  switch (by) {
+    case 'repairs':
+    case 'moves':
+      return `transfers.${by} (${transfers[by]} at once, ${rate} each)`;
+    case 'perNode':
+      return `transfers.perNode (${transfers.perNode} at once on ${places > 1 ? 'disks such as ' : ''}${shorten(where)}, ${rate} each)`;
+    case 'bytesPerSecond':
+      return `transfers.bytesPerSecond (${rate} for each of the few open transfers)`;
+    case 'latency':
+      return (
+        `transfers.clientP99LimitMs (${formatMs(transfers.clientP99LimitMs)}, which slows each transfer to about ` +
+        `${perSecond(throttled?.bytesPerSecond ?? 0)}; without it the run ends at ${formatMs(throttled?.unthrottledEndMs ?? 0)})`
+      );
+    case 'disk':
+      return place('the disk', 'the disks');
+    case 'link':
+      return place('the link of', "the hosts' links");
+    case 'uplink':
+      return place('the uplink of', "the racks' uplinks");
+    case 'waiting':
+      return 'waiting (replaceAfterMs, holdMs or a pause)';
+  }
+}
+
+export function fill({ disks, obstacle }: LongRunRecord): string[] {
+  const serving = disks.flatMap(({ after, ...disk }) => (after === null ? [] : { ...disk, after }));
+  const [fullest] = serving.toSorted((a, b) => b.after - a.after);
+  if (fullest === undefined) return [];
+  const { id, name, host, before, after } = fullest;
+  const over = (moment: 'before' | 'after') => disks.filter((disk) => (disk[moment] ?? 0) > NEARLY_FULL).length;
+  const label = host === id || host === name ? shorten(name) : `${shorten(name)} on ${shorten(host)}`;
+  return [
+    `${obstacle === undefined ? 'It fits: the' : 'The'} fullest disk, ${label}, ends at ${formatPercent(after, 3)} ` +
+      `(${formatPercent(before ?? 0, 3)} before); ${over('after')} of ${counted(serving.length, 'disk')} ` +
+      `end over ${formatPercent(NEARLY_FULL)} (${over('before')} before)`,
+  ];
+}
+
+export function latency({ figures, longRun }: LongRecord): string {
+  const [before, during] = [figures['getP99BeforeMs']?.value, figures['getP99Ms']?.value];
+  if (before == null || during == null) return 'The traffic has too few gets for a p99';
+  const moment = longRun.bounds.length === 0 ? 'after' : 'while most is moving';
+  const load = `${formatNumber(longRun.assumed.requestsPerS)} requests/s`;
+  return `Get p99 is ${formatMs(before)} before and ${formatMs(during)} ${moment}, at ${load}`;
+}
+
+/** What would otherwise go unnoticed. */
+export function warnings({ assumed: { unmatched }, crowded, offTarget, obstacle }: LongRunRecord): string[] {
+  const some = formatSome(
+    unmatched.map((name) => shorten(name)),
+    5,
+  );
+  return [
+    crowded > 0 && `${counted(crowded, 'partition')} ended with too many replicas on one host`,
+    offTarget > 0 &&
+      obstacle === undefined &&
+      `${counted(offTarget, 'replica')} could not reach the placement's target`,
+    unmatched.length > 0 && `Keeping replicas apart gives ${some} another fill at the start than your file has`,
+  ].filter((sentence) => sentence !== false);
+}
+
+export function assumptions({ assumed }: LongRunRecord): string {
+  const { storedBytes, code, replicaBytes, diskBytesPerS, linkBytesPerS, uplinkBytesPerS } = assumed;
+  const form = code.includes('+') ? `${code} shards` : counted(Number(code), 'replica');
+  const uplinks = uplinkBytesPerS === undefined ? '' : `, rack uplinks of ${perSecond(uplinkBytesPerS)}`;
+  return (
+    `Assumed: ${formatBytes(storedBytes)} on the disks, as ${form} of ${formatBytes(replicaBytes)} a partition; ` +
+    `disks of ${perSecond(diskBytesPerS)}, host links of ${perSecond(linkBytesPerS)}${uplinks}`
+  );
+}
+
+function perSecond(bytes: number): string {
+  return `${formatBytes(bytes)}/s`;
+}

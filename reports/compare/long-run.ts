@@ -1,0 +1,50 @@
+import type { RunRecord } from '../../sim/record/schema.ts';
+import { answerOf } from './answer.ts';
+import { formatBytes, formatSome, shorten } from './format.ts';
+import type { Compared, Lead } from './lead.ts';
+import { describedRun, type LongRecord, longRecords } from './long-run-case.ts';
+import { assumptions, fill, latency, outcome, speed, warnings, whyStuck } from './long-run-sentences.ts';
+import type { Scorecard } from './scorecard.ts';
+
+export function leadingRun(records: readonly RunRecord[], card: Scorecard): LongRecord | undefined {
+  return describedRun(longRecords(records), [card.baseline, ...answerOf(card).best, ...card.variants]);
+}
+
+/** The answer of a comparison on a cluster's real bytes. */
+export function longRunLead({ records, card }: Compared): Lead | undefined {
+  const record = leadingRun(records, card);
+  if (record === undefined) return undefined;
+  const { longRun, variant, seed } = record;
+  const { obstacle } = longRun;
+  const { course, disks, ...facts } = longRun;
+  const which = [
+    ...(card.variants.length > 1 ? [`variant ${shorten(variant.name)}`] : []),
+    ...(card.seeds.length > 1 ? [`the worst of ${card.seeds.length} seeds`] : []),
+  ];
+  const stuck = longRecords(records).filter((other) => other.longRun.obstacle?.kind === 'space');
+  const others = [...new Set(stuck.map((other) => shorten(other.variant.name)))];
+  return {
+    kind: 'long-run',
+    sentences: [
+      `${outcome(record)}${which.length === 0 ? '' : ` (${which.join(', ')})`}`,
+      ...(obstacle === undefined ? speed(longRun) : [whyStuck(obstacle, longRun)]),
+      ...fill(longRun),
+      ...(obstacle === undefined && others.length > 0 ? [`It does not fit with ${formatSome(others)}`] : []),
+      latency(record),
+      ...warnings(longRun),
+      assumptions(longRun),
+    ],
+    facts: { variant: variant.name, seed, ...facts },
+  };
+}
+
+/** Says that an answer about moves is not about the imported cluster's bytes. */
+export function standInLead({ records }: Compared): Lead | undefined {
+  const standIn = records.find((record) => record.standIn !== undefined)?.standIn;
+  if (standIn === undefined) return undefined;
+  const { simulatedBytes, realBytes, why } = standIn;
+  const sentence =
+    `${formatBytes(simulatedBytes)} stood in for your ${formatBytes(realBytes)}, because ${why}: ` +
+    'data moved and times to repair or balance are not those of your cluster';
+  return { kind: 'stand-in', sentences: [sentence], facts: standIn };
+}

@@ -1,0 +1,61 @@
+import { sum } from 'simple-statistics';
+import { z } from 'zod';
+import { parseCode } from '../../algorithms/codes/code.ts';
+import { groupBy } from '../../collections.ts';
+import type { Topology } from '../../topology/read.ts';
+import { asksAboutMoves, partitionsFor, unplayablePart } from '../real-size.ts';
+import { scenarioSchema } from '../scenario.ts';
+
+/** Fits a scenario, as it is written, to the cluster that it imports. The check of the whole reports its mistakes. */
+
+/** Enough to give every disk some of an ordinary trial's load. */
+const MIN_REPLICAS_PER_DISK = 16;
+
+const { answeredBy, faults, cluster } = scenarioSchema.shape;
+const { stored, replication, code } = cluster.shape;
+const writtenSchema = z.object({
+  answeredBy,
+  faults,
+  cluster: z.object({
+    ...{ stored, replication, code, partitions: z.number().optional() },
+    data: z.object({ count: z.number().optional() }).optional(),
+  }),
+});
+
+export function willRunLong(raw: unknown, { devices }: Topology): boolean {
+  const written = writtenSchema.safeParse(raw).data;
+  if (written === undefined) return false;
+  if (written.cluster.stored !== undefined) return written.cluster.stored !== 'none';
+  // A failure log becomes crashes.
+  const others = written.faults.filter((fault) => fault.kind !== 'failure-log' || (fault['timeScale'] ?? 1) !== 1);
+  const hasBytes = devices.some(({ usedBytes = 0 }) => usedBytes > 0);
+  return hasBytes && asksAboutMoves(written) && unplayablePart({ faults: others }) === undefined;
+}
+
+/** Data does not move between classes of disks, so a long run takes the class that holds most. */
+export function largestClass(topology: Topology): Topology {
+  const classes = Array.from(
+    groupBy(topology.devices, ({ deviceClass }) => deviceClass),
+    ([name, devices]) => ({ name, devices, bytes: sum(devices.map(({ usedBytes, weight }) => usedBytes ?? weight)) }),
+  );
+  const [largest, ...others] = classes.filter(({ name }) => name !== '').sort((a, b) => b.bytes - a.bytes);
+  if (largest === undefined || others.length === 0) return topology;
+  const left = topology.devices.length - largest.devices.length;
+  const warning = `class ${largest.name} holds most; ${left} other disks are left out (cluster.import.class)`;
+  return { ...topology, devices: largest.devices, warnings: [...topology.warnings, warning] };
+}
+
+/** A number of partitions that was chosen for the scenario's own nodes does not hold for those that replace them. */
+export function importedPartitions(raw: unknown, topology: Topology): { partitions?: number } {
+  const { devices } = topology;
+  const written = writtenSchema.safeParse(raw).data?.cluster;
+  if (written === undefined) return {};
+  const isReplaced = written.data?.count !== undefined;
+  const width = parseCode(written.code ?? written.replication)?.width ?? written.replication;
+  if (willRunLong(raw, topology))
+    return isReplaced || written.partitions === undefined ? { partitions: partitionsFor(devices.length, width) } : {};
+  const least = partitionsFor(devices.length, width, MIN_REPLICAS_PER_DISK);
+  return isReplaced && least > (written.partitions ?? cluster.shape.partitions.parse(undefined))
+    ? { partitions: least }
+    : {};
+}

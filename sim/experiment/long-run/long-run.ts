@@ -1,0 +1,200 @@
+import { sum } from 'simple-statistics';
+import type { NodeId, TraceEvent } from '../../host.ts';
+import { CappedList } from '../../record/cluster/capped-list.ts';
+import { roundTime } from '../../record/round.ts';
+import { type Decision, OPERATOR } from '../../record/schema.ts';
+import { Kernel } from '../../simulator/kernel/kernel.ts';
+import type { StoreEvent } from '../../store/events.ts';
+import { isGroupRequest, isReadRequest } from '../../store/messages/metadata.ts';
+import { isAdminQuery } from '../../store/metadata/admin-handler.ts';
+import type { TrafficPlan } from '../../traffic/plan.ts';
+import { LiveRoles } from '../cluster/live-roles.ts';
+import { MembershipBytes } from '../observation/membership.ts';
+import type { TrialScenario } from '../scenario.ts';
+import { loadByPartition } from './model/client-load.ts';
+import { Copies } from './model/copies.ts';
+import { Hardware } from './model/hardware.ts';
+import { MemoryMetadata } from './model/memory-metadata.ts';
+import { ModelCluster } from './model/model-cluster.ts';
+import { RoundSchedule } from './model/round-schedule.ts';
+import { type Cue, Script } from './model/script.ts';
+import { Bounds } from './observers/bounds.ts';
+import { BusiestMoment } from './observers/busiest-moment.ts';
+import { History } from './observers/history.ts';
+import { Redundancy } from './observers/redundancy.ts';
+import { blockBytesOf } from './start/settings.ts';
+import type { Start } from './start/start.ts';
+
+/** A plan is kept for the time of one transfer for each so many replicas, since its cost grows with them. */
+const REPLICAS_PER_PLAN_LIFE = 1_536;
+/** Transfers end in batches of this share of their length at the most, which so many replicas reach. */
+const MAX_BATCH_SHARE = 0.25;
+const FULL_BATCH_REPLICAS = 30_000;
+/** A rebalancer that moves each replica of a partition more often than this for each fault goes in circles. */
+const MAX_MOVES_PER_FAULT = 4;
+const MAX_DECISIONS = 200;
+const MAX_REJECTED = 12;
+
+export interface LongRunInput {
+  readonly scenario: TrialScenario;
+  readonly seed: number;
+  readonly start: Start;
+  readonly plan: TrafficPlan;
+  /** A further limit for each transfer. */
+  readonly paceBytesPerS?: number;
+}
+
+/** Plays a scenario's faults against the real metadata leader and modelled data nodes, until nothing moves any more. */
+export class LongRun {
+  readonly start: Start;
+  readonly kernel: Kernel;
+  readonly script: Script;
+  readonly metadata: MemoryMetadata;
+  readonly cluster: ModelCluster;
+  readonly copies: Copies;
+  readonly redundancy: Redundancy;
+  readonly membership: MembershipBytes;
+  readonly bounds: Bounds;
+  readonly busiest: BusiestMoment;
+  readonly history = new History();
+  readonly decisions = new CappedList<Decision>(MAX_DECISIONS);
+  /** Why metadata refused operators' orders. */
+  readonly refusals: string[] = [];
+  isEndless = false;
+  readonly #rounds: RoundSchedule;
+  /** By partition. */
+  readonly #timesCopied: Uint32Array;
+  readonly #maxTimesCopied: number;
+
+  constructor({ scenario, seed, start, plan, paceBytesPerS = Infinity }: LongRunInput) {
+    const { cluster, faults } = scenario;
+    const { settings, replicaBytes, disks } = start;
+    const replicas = settings.partitions * settings.replication;
+    const fastest = Math.max(...disks.map(({ spec }) => spec.bandwidthBytesPerS));
+    const transferMs = (1_000 * replicaBytes) / Math.min(settings.transfers.bytesPerSecond, paceBytesPerS, fastest);
+    const { replanEveryMs = (transferMs * replicas) / REPLICAS_PER_PLAN_LIFE } = settings;
+    const blockBytes = blockBytesOf(cluster);
+    const roles = { names: new LiveRoles().names, resolve: (role: string) => this.#nodesIn(role) };
+    this.start = start;
+    this.kernel = new Kernel(String(seed));
+    this.script = new Script(this.kernel, scenario, disks, roles, (event) => this.#onEvent(event));
+    this.metadata = new MemoryMetadata(this.script.host, { ...settings, replanEveryMs });
+    this.copies = new Copies(transferMs * MAX_BATCH_SHARE * Math.min(1, replicas / FULL_BATCH_REPLICAS));
+    this.cluster = new ModelCluster(start, {
+      metadata: this.metadata,
+      copies: this.copies,
+      hardware: new Hardware(cluster.network, blockBytes / settings.dataShards),
+      clientLoads: loadByPartition(plan, seed, settings.partitions, blockBytes),
+      prefersFirst: cluster.balancer.name === 'primary-first',
+      paceBytesPerS,
+    });
+    this.redundancy = new Redundancy(this.metadata.state, this.cluster.nodes);
+    const total = replicaBytes * settings.partitions;
+    this.membership = new MembershipBytes({ total, meanBytes: replicaBytes, bytes: () => replicaBytes });
+    this.bounds = new Bounds(this.metadata);
+    this.busiest = new BusiestMoment(this.metadata.state, this.cluster.nodes);
+    this.#rounds = new RoundSchedule(this.metadata, this.cluster, transferMs);
+    this.#timesCopied = new Uint32Array(settings.partitions);
+    this.#maxTimesCopied = MAX_MOVES_PER_FAULT * settings.replication * (faults.length + 1);
+  }
+
+  play(onProgress: (share: number) => void = () => {}): this {
+    const { kernel, copies, metadata, membership } = this;
+    membership.setMap(metadata.state.map);
+    membership.begin();
+    this.#exchange();
+    const isOver = () => this.script.isOver && copies.open.size === 0 && this.#rounds.hasRested(kernel.nowMs);
+    while (!isOver() && !this.isEndless) {
+      const { map } = metadata.state;
+      const nodes = metadata.state.nodes.all();
+      this.#advance();
+      if (kernel.nowMs >= this.#rounds.nextMs) this.#round();
+      if (metadata.state.nodes.all() !== nodes) for (const each of [map, metadata.state.map]) membership.setMap(each);
+      const done = copies.writtenBytes / this.start.replicaBytes;
+      onProgress(done / (1 + done + this.redundancy.missing + (metadata.planner.plannedMoves?.length ?? 0)));
+    }
+    membership.setMap(metadata.state.map);
+    return this;
+  }
+
+  /** Lets time pass until the next round, fault, or start or end of a transfer. */
+  #advance(): void {
+    const { kernel, copies, cluster } = this;
+    const fromMs = kernel.nowMs;
+    const cues = this.script.runUntil(Math.min(this.#rounds.nextMs, copies.plan(fromMs)));
+    const { nowMs } = kernel;
+    this.busiest.consider(fromMs, copies.running, this.redundancy.underReplicated.partitions.size);
+    this.bounds.ran(copies.running, nowMs - fromMs);
+    if (copies.running.length > 0) this.history.copied(fromMs, nowMs);
+    const ended = copies.advance(fromMs, nowMs);
+    if (ended.length + cues.length === 0) return;
+    cluster.keepLeases();
+    for (const copy of ended) {
+      const { partition } = copy.order;
+      const times = (this.#timesCopied[partition] ?? 0) + 1;
+      this.#timesCopied[partition] = times;
+      this.isEndless ||= times > this.#maxTimesCopied;
+      kernel.mix(nowMs + partition);
+      cluster.onCopied(copy);
+    }
+    if (cues.some((cue) => 'event' in cue || !isAdminQuery(cue.request))) this.history.onFault(nowMs, this.#hasWork());
+    for (const cue of cues) this.#follow(cue);
+    this.#exchange();
+    this.#rounds.wake(nowMs);
+  }
+
+  #round(): void {
+    const { metadata, copies } = this;
+    const { transfers } = metadata.planner.control;
+    const work = () => [transfers.repairs, transfers.moves, copies.open.size, metadata.state.nodes.all()];
+    const before = work();
+    this.cluster.keepLeases();
+    metadata.round();
+    this.#exchange();
+    const hasChanged = work().some((value, i) => value !== before[i]);
+    this.#rounds.afterRound(this.kernel.nowMs, hasChanged, copies.open.size > 0);
+  }
+
+  #exchange(): void {
+    const { nowMs } = this.kernel;
+    this.redundancy.update(this.cluster.report(), nowMs);
+    this.history.note(nowMs, this.copies.writtenBytes, this.redundancy.underReplicated.partitions.size);
+  }
+
+  #hasWork(): boolean {
+    const planned = this.metadata.planner.plannedMoves?.length ?? Number(this.history.hasFaults);
+    return this.copies.open.size + this.redundancy.missing + planned > 0;
+  }
+
+  #follow(cue: Cue): void {
+    if ('event' in cue) this.cluster.onFault(cue.node, cue.event);
+    else if (!isReadRequest(cue.request) && !isGroupRequest(cue.request)) {
+      const reply = this.metadata.ask(OPERATOR, cue.request);
+      if (reply.kind === 'admin.refused' && cue.request.kind !== 'admin.undrain') this.refusals.push(reply.detail);
+      cue.answer(reply);
+    }
+  }
+
+  #nodesIn(role: string): readonly NodeId[] {
+    if (role === 'hottest') {
+      const heats = [...this.cluster.nodes.values()]
+        .filter(({ process }) => process === 'serving')
+        .map(({ disk, traffic }) => ({ id: disk.id, heat: sum(traffic.map(({ requestsPerS }) => requestsPerS)) }));
+      const [hottest] = heats.sort((a, b) => b.heat - a.heat);
+      return hottest === undefined ? [] : [hottest.id];
+    }
+    const roles = new LiveRoles();
+    const epoch: StoreEvent = { kind: 'epoch', map: this.metadata.state.map, why: '' };
+    roles.onEvent('', epoch);
+    return roles.resolve(role);
+  }
+
+  #onEvent(traced: TraceEvent): void {
+    const event = traced as StoreEvent;
+    // A full cluster begins with a finding on each of its disks.
+    if (event.kind !== 'decision' || (this.kernel.nowMs === 0 && event.by === 'capacity')) return;
+    const { by, subject, chose, why, rejected } = event;
+    const atMs = roundTime(this.kernel.nowMs);
+    this.decisions.add({ atMs, by, subject, chose, why, rejected: rejected.slice(0, MAX_REJECTED) }, by === OPERATOR);
+  }
+}

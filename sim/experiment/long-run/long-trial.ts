@@ -1,0 +1,94 @@
+import { sum } from 'simple-statistics';
+import { FaultsFiredCheck } from '../../check/faults-fired.ts';
+import { mapValues } from '../../collections.ts';
+import { LONG_RUN_FIGURES } from '../../record/long-run-figures.ts';
+import { roundTime, roundValue } from '../../record/round.ts';
+import type { CheckResult, Figure, LongRunRecord, RunRecord } from '../../record/schema.ts';
+import type { TrafficPlan } from '../../traffic/plan.ts';
+import { withSeededLayout } from '../cluster/seeded-layout.ts';
+import type { TrialWatcher } from '../observation/watcher.ts';
+import type { Trial } from '../trial-input.ts';
+import { LongRun, type LongRunInput } from './long-run.ts';
+import type { Moment } from './moment.ts';
+import { namer } from './results/events.ts';
+import { longRunValues } from './results/figures.ts';
+import { summaryOf } from './results/summary.ts';
+import { startOf } from './start/start.ts';
+import { playWindow, type Window } from './window.ts';
+
+/** A window that copies this share of what the flows expect was not slowed to speak of. */
+const MIN_UNTHROTTLED_SHARE = 0.9;
+
+export function longRunInput({ variant: { scenario }, seed }: Trial, plan: TrafficPlan): LongRunInput {
+  return { scenario, seed, plan, start: startOf(withSeededLayout(scenario, seed).cluster, seed) };
+}
+
+/**
+ * A trial on the cluster's real bytes. Its record is that of the window in which most is moving, with the long run's
+ * figures of moves and redundancy, its decisions, and the section `longRun`.
+ */
+export function playLongTrial(trial: Trial, plan: TrafficPlan, watcher: TrialWatcher = {}): RunRecord {
+  const moving = (share: number) => watcher.onProgress?.('moving the data', share);
+  const measuring = (done: number) => (share: number) => watcher.onProgress?.('measuring latency', done + share / 2);
+  const input = longRunInput(trial, plan);
+  const { owners, disks, settings } = input.start;
+  const unthrottled = new LongRun(input).play(moving);
+  const { moment } = unthrottled.busiest;
+  const down = disks.filter(({ standby }) => standby).map(({ id }) => id);
+  const before = playWindow(trial, plan, { owners, down, transfers: [] }, measuring(0));
+  const during = moment === undefined ? before : playWindow(trial, plan, moment, measuring(0.5));
+  const pace = moment && paceIn(during, moment, settings.transfers.leastBytesPerSecond);
+  const run = pace === undefined ? unthrottled : new LongRun({ ...input, paceBytesPerS: pace }).play(moving);
+
+  const longRun: LongRunRecord = summaryOf(run, input);
+  const p99Ms = before.record.figures['getP99Ms']?.value ?? null;
+  if (pace !== undefined) {
+    longRun.throttled = { bytesPerSecond: pace, unthrottledEndMs: roundTime(unthrottled.history.lastChangeMs) };
+    // While p99 is over the limit only repairs begin, and here it is over the limit without any transfer.
+    const hasMoves = moment?.transfers.some(({ from }) => from !== undefined && !moment.down.includes(from));
+    if (hasMoves && (p99Ms ?? 0) > settings.transfers.clientP99LimitMs) longRun.obstacle ??= { kind: 'latency' };
+  }
+  const { record } = during;
+  run.kernel.stream(record.fingerprint);
+  return {
+    ...record,
+    fingerprint: run.kernel.fingerprint(),
+    figures: withValues(record.figures, { ...longRunValues(run, longRun), getP99BeforeMs: { value: p99Ms } }),
+    decisions: decisionsOf(run),
+    checks: [...record.checks, faultsFired(run)],
+    longRun,
+  };
+}
+
+/** The mean rate of a transfer in a window, if the latency limit has lowered it. */
+function paceIn({ throttledBytesPerS }: Window, { transfers }: Moment, leastBytesPerS: number): number | undefined {
+  const expected = sum(transfers.map(({ bytesPerS }) => bytesPerS));
+  if (throttledBytesPerS === undefined || throttledBytesPerS >= MIN_UNTHROTTLED_SHARE * expected) return undefined;
+  return roundValue(Math.max(leastBytesPerS, throttledBytesPerS / transfers.length));
+}
+
+function withValues(figures: RunRecord['figures'], values: Record<string, Pick<Figure, 'value' | 'atLeast'>>) {
+  const all = { ...figures, ...mapValues(LONG_RUN_FIGURES, (about): Figure => ({ ...about, value: null })) };
+  return mapValues(all, (figure, name): Figure => {
+    const { label, unit, better } = figure;
+    return values[name] === undefined ? figure : { label, unit, better, ...values[name] };
+  });
+}
+
+function decisionsOf({ decisions: { entries, omitted }, start }: LongRun): RunRecord['decisions'] {
+  const named = namer(start.disks);
+  return {
+    entries: entries.map(({ atMs, by, subject, chose, why, rejected }) => ({
+      ...{ atMs, by, subject: named(subject), chose: named(chose), why: named(why) },
+      rejected: rejected.map((other) => ({ option: named(other.option), why: named(other.why) })),
+    })),
+    omitted,
+  };
+}
+
+function faultsFired({ script: { faults } }: LongRun): CheckResult {
+  const check = new FaultsFiredCheck();
+  const struck = faults.windows().map((window) => ({ ...window, targets: [...window.targets] }));
+  check.close(faults.planned().length, struck);
+  return check.result();
+}

@@ -1,0 +1,82 @@
+import { fairRates, type Load } from '../../../simulator/flows/fair-rates.ts';
+import type { TransferCommand } from '../../../store/datanode/transfer.ts';
+import type { Device } from './hardware.ts';
+import type { ModelNode } from './model-node.ts';
+
+/** A transfer of one replica, as a flow. */
+export interface Copy {
+  readonly order: TransferCommand;
+  readonly to: ModelNode;
+  readonly startMs: number;
+  readonly maxBytesPerS: number;
+  sources: readonly ModelNode[];
+  loads: readonly Load<Device>[];
+  leftBytes: number;
+  bytesPerS: number;
+  bottleneck: Device | undefined;
+}
+
+/** The open transfers of a long run, and the bytes that they have carried. */
+export class Copies {
+  readonly open = new Map<number, Copy>();
+  /** Those that carry bytes until the time that {@link plan} gave. */
+  running: readonly Copy[] = [];
+  writtenBytes = 0;
+  repairReadBytes = 0;
+  readonly #batchMs: number;
+  #ending: { readonly atMs: number; readonly copies: readonly Copy[] } = { atMs: Infinity, copies: [] };
+  #isStale = false;
+
+  /**
+   * @param batchMs - Transfers that end within this time end together, which spares rounds of planning. They end at
+   *   the mean of their times, so that the batch as a whole neither gains nor loses.
+   */
+  constructor(batchMs: number) {
+    this.#batchMs = batchMs;
+  }
+
+  /** A path or a capacity has changed. */
+  invalidate(): void {
+    this.#isStale = true;
+  }
+
+  /** Shares out the hardware. @returns When a transfer next starts or ends. */
+  plan(nowMs: number): number {
+    const all = [...this.open.values()];
+    const running = all.filter(({ startMs }) => startMs <= nowMs);
+    if (this.#isStale || running.length !== this.running.length || running.some((copy, i) => copy !== this.running[i]))
+      this.#share(running, nowMs);
+    return all.reduce((ms, { startMs }) => (startMs > nowMs ? Math.min(ms, startMs) : ms), this.#ending.atMs);
+  }
+
+  /** @returns The transfers that are complete, and no longer open. */
+  advance(fromMs: number, toMs: number): readonly Copy[] {
+    // One that waits for its batch runs into credit, which brings the batch forward if it is planned again.
+    for (const copy of this.running) this.#carry(copy, (copy.bytesPerS * (toMs - fromMs)) / 1_000);
+    const ended = toMs < this.#ending.atMs ? [] : this.#ending.copies;
+    for (const copy of ended) {
+      this.#carry(copy, copy.leftBytes);
+      this.open.delete(copy.order.transferId);
+    }
+    return ended;
+  }
+
+  #share(running: readonly Copy[], nowMs: number): void {
+    const rates = fairRates(running);
+    for (const [i, copy] of running.entries()) Object.assign(copy, rates[i]);
+    const leftMs = ({ leftBytes, bytesPerS }: Copy) => (1_000 * leftBytes) / bytesPerS;
+    const firstMs = running.reduce((ms, copy) => Math.min(ms, leftMs(copy)), Infinity);
+    const copies = running.filter((copy) => leftMs(copy) <= firstMs + this.#batchMs);
+    const meanMs = copies.reduce((ms, copy) => ms + leftMs(copy), 0) / copies.length;
+    this.#ending = { atMs: copies.length === 0 ? Infinity : nowMs + Math.max(0, meanMs), copies };
+    this.running = running;
+    this.#isStale = false;
+  }
+
+  #carry(copy: Copy, bytes: number): void {
+    const carried = Math.max(0, Math.min(bytes, copy.leftBytes));
+    copy.leftBytes -= bytes;
+    this.writtenBytes += carried;
+    if (copy.order.cause === 'repair') this.repairReadBytes += carried * copy.sources.length;
+  }
+}

@@ -1,0 +1,97 @@
+import type { Load } from '../../../simulator/flows/fair-rates.ts';
+import { meanOf } from '../../../simulator/sampler.ts';
+import type { DiskSpec } from '../../../simulator/spec.ts';
+import type { ClusterSpec } from '../../scenario.ts';
+import { type Disk, rackName } from '../start/disks.ts';
+import type { ClientLoad } from './client-load.ts';
+
+/** Disks serve first come, first served, so transfers get a little even of one that clients overload. */
+const MIN_FREE_SHARE = 0.05;
+
+/** A disk, or one direction of a link. Its unit is a second of its time. */
+export class Device {
+  readonly kind: 'disk' | 'link' | 'uplink';
+  readonly name: string;
+  clientShare = 0;
+
+  constructor(kind: Device['kind'], name: string) {
+    this.kind = kind;
+    this.name = name;
+  }
+
+  get capacity(): number {
+    return Math.max(MIN_FREE_SHARE, 1 - this.clientShare);
+  }
+}
+
+/** What a byte costs on the disks and links of a cluster. Clients take their share first. */
+export class Hardware {
+  readonly #network: ClusterSpec['network'];
+  readonly #pieceBytes: number;
+  readonly #devices = new Map<string, Device>();
+  readonly #clientLoads = new Map<Disk, readonly Load<Device>[]>();
+
+  /** @param pieceBytes - Transfers pay one seek and one sync for so many bytes. */
+  constructor(network: ClusterSpec['network'], pieceBytes: number) {
+    this.#network = network;
+    this.#pieceBytes = pieceBytes;
+  }
+
+  /** The cost of writing one byte to `to`, for which one is read from each source. */
+  path(sources: readonly Disk[], to: Disk): Load<Device>[] {
+    const perByte = (disk: Disk, access: 'seekMs' | 'syncMs') => ({
+      resource: this.#disk(disk),
+      factor: busySeconds(disk.spec, meanOf(disk.spec[access]) / this.#pieceBytes, 1),
+    });
+    const loads: Load<Device>[] = [perByte(to, 'syncMs')];
+    for (const from of sources) {
+      loads.push(perByte(from, 'seekMs'));
+      if (from.host !== to.host) loads.push(this.#link(from, 'out', 1), this.#link(to, 'in', 1));
+      if (from.zone !== to.zone || from.rack !== to.rack)
+        loads.push(this.#uplink(from, 'out', 1), this.#uplink(to, 'in', 1));
+    }
+    return loads;
+  }
+
+  setClientLoad(disk: Disk, { reads, readBytes, writes, writtenBytes }: ClientLoad): void {
+    const { spec } = disk;
+    const accessMs = reads * meanOf(spec.seekMs) + writes * meanOf(spec.syncMs);
+    const loads = [
+      { resource: this.#disk(disk), factor: busySeconds(spec, accessMs, readBytes + writtenBytes) },
+      this.#link(disk, 'out', readBytes),
+      this.#link(disk, 'in', writtenBytes),
+      this.#uplink(disk, 'out', readBytes),
+      this.#uplink(disk, 'in', writtenBytes),
+    ];
+    for (const { resource, factor } of this.#clientLoads.get(disk) ?? []) resource.clientShare -= factor;
+    for (const { resource, factor } of loads) resource.clientShare += factor;
+    this.#clientLoads.set(disk, loads);
+  }
+
+  #disk({ id, name }: Disk): Device {
+    return this.#device(id, 'disk', name);
+  }
+
+  #link({ host }: Disk, direction: 'in' | 'out', bytes: number): Load<Device> {
+    const resource = this.#device(`link ${direction} ${host}`, 'link', host);
+    return { resource, factor: bytes / this.#network.bandwidthPerS };
+  }
+
+  #uplink({ zone, rack }: Disk, direction: 'in' | 'out', bytes: number): Load<Device> {
+    const name = rackName({ zone, rack });
+    const resource = this.#device(`uplink ${direction} ${name}`, 'uplink', name);
+    return { resource, factor: bytes / (this.#network.rackUplinkPerS ?? Infinity) };
+  }
+
+  #device(key: string, kind: Device['kind'], name: string): Device {
+    const device = this.#devices.get(key) ?? new Device(kind, name);
+    this.#devices.set(key, device);
+    return device;
+  }
+}
+
+/** Accesses overlap as far as the queue is deep, but all bytes pass one channel. */
+function busySeconds({ bandwidthBytesPerS, queueDepth }: DiskSpec, accessMs: number, bytes: number): number {
+  const transferS = bytes / bandwidthBytesPerS;
+  return Math.max(transferS, (accessMs / 1_000 + transferS) / queueDepth);
+}

@@ -1,0 +1,101 @@
+import type { Host, NodeId } from '../../../host.ts';
+import type { LeaderRequest, MetadataReply } from '../../../store/messages/metadata.ts';
+import type { NodeDescription } from '../../../store/messages/node.ts';
+import type { MetadataSettings } from '../../../store/metadata/config.ts';
+import { Leader } from '../../../store/metadata/leader/leader.ts';
+import { Planner } from '../../../store/metadata/planner.ts';
+import { MetadataService } from '../../../store/metadata/service.ts';
+import { MetadataMachine } from '../../../store/metadata/state/apply.ts';
+import type { Command, CommandResult, ObjectRow } from '../../../store/metadata/state/commands.ts';
+import type { MetadataState } from '../../../store/metadata/state/state.ts';
+import type { ProposalHandler, ReadHandler, ReplicatedLog } from '../../../store/raft/replicated-log.ts';
+
+/** The real metadata leader on a log in memory. It answers at once, and plans only when it is told to. */
+export class MemoryMetadata {
+  readonly state: MetadataState;
+  readonly leader: Leader;
+  readonly planner: Planner;
+  readonly #log: MemoryLog;
+  readonly #service: MetadataService;
+
+  constructor(host: Host, settings: MetadataSettings) {
+    const machine = new MetadataMachine(settings);
+    const untimed = { ...host, timers: { after: () => 0, cancel: () => {} }, abort: host.abort.bind(host) };
+    this.state = machine.state;
+    this.#log = new MemoryLog(machine);
+    this.leader = new Leader(untimed, settings, this.state, this.#log, this.#log.term);
+    this.planner = new Planner(this.leader);
+    this.#service = new MetadataService(this.leader, this.planner);
+  }
+
+  /** Makes the first map, and stores one block in each partition. */
+  found(nodes: readonly NodeDescription[], replicaBytes: number): void {
+    const { leader, planner, state } = this;
+    const atMs = leader.clock.nowMs();
+    leader.propose({ kind: 'cluster.found', atMs, cluster: 'long-run' });
+    // A request would build the placement once for each node.
+    for (const node of nodes) leader.propose({ kind: 'node.register', atMs, node, knownDisk: '', liveness: 'up' });
+    this.#log.commit();
+    planner.createMapIfReady();
+    this.#log.commit();
+    const { striped, dataShards, width } = state.code;
+    const stripe = { dataShards, lengthBytes: 1, checksums: new Array<number>(width).fill(0) };
+    const objects = state.partitions.map(({ number, replicas }): ObjectRow => {
+      const block = [`data.1.${number}`, number, replicaBytes * dataShards, 0, replicas] as const;
+      return [`partition-${number}`, [striped ? [...block, stripe] : block]];
+    });
+    leader.propose({ kind: 'objects.load', atMs, objects });
+    this.#log.commit();
+  }
+
+  ask(from: NodeId, request: LeaderRequest): MetadataReply {
+    let answer: MetadataReply | undefined;
+    const reply = (message: MetadataReply) => {
+      answer = message;
+    };
+    this.#service.take(request, { from, deadlineMs: Infinity, aborted: false, onAbort: () => {}, reply });
+    this.#log.commit();
+    if (answer === undefined) throw new Error(`${request.kind} got no answer`);
+    return answer;
+  }
+
+  round(): void {
+    this.planner.onTimer();
+    this.#log.commit();
+    // The planner collects in every fourth round, which may be hours away here.
+    this.planner.collector.round();
+    this.#log.commit();
+  }
+}
+
+class MemoryLog implements ReplicatedLog<Command, CommandResult> {
+  readonly isLeader = true;
+  readonly term = 1;
+  readonly leader = undefined;
+  revision = 0;
+  readonly #machine: MetadataMachine;
+  readonly #proposals: [Command, ProposalHandler<CommandResult>, number][] = [];
+
+  constructor(machine: MetadataMachine) {
+    this.#machine = machine;
+  }
+
+  propose(command: Command, handler: ProposalHandler<CommandResult>, tag: number): void {
+    this.#proposals.push([command, handler, tag]);
+  }
+
+  /** Applies what was proposed, and what is proposed meanwhile. */
+  commit(): void {
+    for (const [command, handler, tag] of this.#proposals)
+      handler.onApplied(tag, this.#machine.apply(++this.revision, command));
+    this.#proposals.length = 0;
+  }
+
+  read(handler: ReadHandler, tag: number): void {
+    handler.onReadable(tag);
+  }
+
+  isFreshWithin(): boolean {
+    return true;
+  }
+}

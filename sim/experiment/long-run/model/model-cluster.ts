@@ -1,0 +1,208 @@
+import type { ClusterMap } from '../../../algorithms/cluster-map.ts';
+import type { NodeId } from '../../../host.ts';
+import type { DiskEvent, WorldEvent } from '../../../simulator/events.ts';
+import type { TransferCommand } from '../../../store/datanode/transfer.ts';
+import type { NodeCommand, PartitionTraffic } from '../../../store/messages/node.ts';
+import type { Start } from '../start/start.ts';
+import { type ClientLoad, noLoad } from './client-load.ts';
+import type { Copies, Copy } from './copies.ts';
+import type { Hardware } from './hardware.ts';
+import type { MemoryMetadata } from './memory-metadata.ts';
+import { ModelNode } from './model-node.ts';
+
+export interface Surroundings {
+  readonly metadata: MemoryMetadata;
+  readonly hardware: Hardware;
+  readonly copies: Copies;
+  readonly clientLoads: ReadonlyMap<number, ClientLoad>;
+  /** Whether all reads go to the first replica, instead of evenly to all. */
+  readonly prefersFirst: boolean;
+  /** A limit for each transfer, beside that of its order. */
+  readonly paceBytesPerS: number;
+}
+
+/** The data nodes of a long run. They carry out metadata's orders, and send a heartbeat only when they have news. */
+export class ModelCluster {
+  readonly nodes: ReadonlyMap<NodeId, ModelNode>;
+  /** Why metadata does not let a node in. */
+  readonly refusals = new Map<NodeId, string>();
+  readonly #around: Surroundings;
+  readonly #replicaBytes: number;
+  /** Partitions whose owners or copies have changed since the last {@link report}. */
+  readonly #changed: Set<number>;
+  #map: ClusterMap;
+
+  constructor({ disks, owners, replicaBytes, usedBytes }: Start, around: Surroundings) {
+    const held = new Map(disks.map(({ id }): [NodeId, number[]] => [id, []]));
+    for (const [partition, ids] of owners.entries()) for (const id of ids) held.get(id)?.push(partition);
+    const nodes = disks.map(
+      (disk) => new ModelNode(disk, held.get(disk.id) ?? [], replicaBytes, usedBytes.get(disk.id) ?? 0),
+    );
+    this.nodes = new Map(nodes.map((node) => [node.disk.id, node]));
+    this.#around = around;
+    this.#replicaBytes = replicaBytes;
+    this.#changed = new Set(owners.keys());
+    const founders = nodes.filter(({ disk }) => !disk.standby).map(({ description }) => description);
+    around.metadata.found(founders, replicaBytes);
+    this.#map = around.metadata.state.map;
+    this.keepLeases();
+    for (const node of nodes) this.#beat(node);
+  }
+
+  /** Stands for the heartbeats without news since the last call. */
+  keepLeases(): void {
+    const serving: NodeId[] = [];
+    for (const { process, disk } of this.nodes.values()) if (process === 'serving') serving.push(disk.id);
+    this.#around.metadata.planner.passQuietly(serving);
+  }
+
+  onFault(id: NodeId, event: WorldEvent | DiskEvent): void {
+    const node = this.nodes.get(id);
+    if (node === undefined) return;
+    for (const partition of node.held) this.#changed.add(partition);
+    if (event.kind === 'disk-wiped') node.wipe();
+    else if (event.kind === 'process-started') {
+      node.process = 'registering';
+      node.incarnation = event.incarnation;
+    } else {
+      node.stop();
+      const { open } = this.#around.copies;
+      for (const [transferId, copy] of open) {
+        if (copy.to === node) open.delete(transferId);
+        else if (copy.sources.includes(node)) this.#route(copy);
+      }
+    }
+  }
+
+  onCopied({ order, to }: Pick<Copy, 'order' | 'to'>): void {
+    to.held.add(order.partition);
+    this.#changed.add(order.partition);
+    this.#end(order, to, '');
+  }
+
+  /** Exchanges news and orders with metadata. @returns The partitions that have changed since the last call. */
+  report(): readonly number[] {
+    const { leader, state } = this.#around.metadata;
+    for (const node of this.nodes.values()) {
+      if (node.process === 'registering') this.#register(node);
+      if (node.endedTransfers.length > 0 || leader.outbox.hasOrders(node.disk.id)) this.#beat(node);
+    }
+    if (state.map !== this.#map) {
+      const before = this.#map.partitions;
+      this.#map = state.map;
+      state.map.partitions.forEach((entry, number) => {
+        if (entry !== before[number]) this.#changed.add(number);
+      });
+    }
+    const changed = [...this.#changed];
+    this.#changed.clear();
+    const asked = changed.filter((number) => this.#around.clientLoads.has(number));
+    for (const id of new Set(asked.flatMap((number) => state.partitions[number]?.holders() ?? []))) this.#load(id);
+    return changed;
+  }
+
+  #register(node: ModelNode): void {
+    const { id } = node.disk;
+    const reply = this.#around.metadata.ask(id, { kind: 'node.register', node: node.description, cluster: '' });
+    if (reply.kind !== 'node.registered') {
+      this.refusals.set(id, 'detail' in reply ? reply.detail : reply.kind);
+      return;
+    }
+    this.refusals.delete(id);
+    node.process = 'serving';
+    for (const partition of node.held) this.#changed.add(partition);
+    this.#beat(node);
+  }
+
+  #beat(node: ModelNode): void {
+    if (node.process !== 'serving') return;
+    const { metadata } = this.#around;
+    do {
+      const reply = metadata.ask(node.disk.id, node.heartbeat(metadata.state.map.epoch));
+      if (reply.kind !== 'node.beat') throw new Error(`${node.disk.id} has lost its lease in a long run`);
+      for (const order of reply.commands) this.#obey(node, order);
+    } while (node.doneCommands.length > 0);
+  }
+
+  #obey(node: ModelNode, order: NodeCommand): void {
+    const { open } = this.#around.copies;
+    node.doneCommands.push(order.commandId);
+    if (order.kind === 'drop-partition') node.held.delete(order.partition);
+    else if (order.kind === 'cancel-transfer') open.delete(order.transferId);
+    else if (order.kind === 'transfer' && !open.has(order.transferId)) this.#begin(order, node);
+  }
+
+  #begin(order: TransferCommand, to: ModelNode): void {
+    const { copies, metadata, paceBytesPerS } = this.#around;
+    const { host, settings } = metadata.leader;
+    let neededBytes = to.usedBytes + this.#replicaBytes;
+    for (const other of copies.open.values()) if (other.to === to) neededBytes += this.#replicaBytes;
+    if (to.held.has(order.partition)) this.onCopied({ order, to });
+    else if (neededBytes > order.fillTo * to.disk.spec.capacityBytes) this.#end(order, to, 'no-space');
+    else
+      this.#route({
+        ...{ order, to, sources: [], loads: [], leftBytes: this.#replicaBytes, bytesPerS: 0, bottleneck: undefined },
+        // A real node gets the order with its next regular heartbeat.
+        startMs: host.clock.nowMs() + settings.heartbeatMs / 2,
+        maxBytesPerS: Math.min(order.bytesPerSecond, paceBytesPerS),
+      });
+  }
+
+  /** Reads from the first sources of the order that answer: one for a copy, k for a shard that is rebuilt. */
+  #route(copy: Copy): void {
+    const { copies, hardware, metadata } = this.#around;
+    const { order, to } = copy;
+    const partition = metadata.state.partitions[order.partition];
+    const live = order.sources.filter((id) => this.nodes.get(id)?.serves(order.partition));
+    const reads = partition?.readsFor(partition.positionOf(to.disk.id), live) ?? [];
+    copy.sources = reads.flatMap((id) => this.nodes.get(id) ?? []);
+    const disks = copy.sources.map(({ disk }) => disk);
+    copy.loads = hardware.path(disks, to.disk);
+    copies.invalidate();
+    if (reads.length > 0) copies.open.set(order.transferId, copy);
+    else {
+      copies.open.delete(order.transferId);
+      this.#end(order, to, 'no source answers');
+    }
+  }
+
+  #end({ transferId, partition, blocks }: TransferCommand, to: ModelNode, failure: string): void {
+    const verified = failure === '' ? blocks.map(({ id }) => id) : [];
+    to.endedTransfers.push({
+      ...{ transferId, partition, state: failure === '' ? 'done' : 'failed', verified, detail: failure },
+      copiedBlocks: verified.length,
+      copiedBytes: verified.length * this.#replicaBytes,
+    });
+  }
+
+  /** Works out what clients ask of a node, and tells hardware and metadata. */
+  #load(id: NodeId): void {
+    const node = this.nodes.get(id);
+    if (node === undefined) return;
+    const { clientLoads, hardware, copies, metadata, prefersFirst } = this.#around;
+    const { partitions, code } = metadata.state;
+    const total = noLoad();
+    const traffic: PartitionTraffic[] = [];
+    for (const partition of node.held) {
+      const load = clientLoads.get(partition);
+      if (load === undefined) continue;
+      const { replicas = [], readers = [] } = partitions[partition] ?? {};
+      const live = replicas.concat(readers).filter((other) => this.nodes.get(other)?.serves(partition));
+      const rank = live.indexOf(id);
+      if (rank < 0) continue;
+      const share = prefersFirst || code.striped ? Number(rank < code.dataShards) : 1 / live.length;
+      const bytesPerS = (share * load.readBytes) / code.dataShards;
+      const writtenBytesPerS = load.writtenBytes / code.dataShards;
+      total.reads += share * load.reads;
+      total.readBytes += bytesPerS;
+      total.writes += load.writes;
+      total.writtenBytes += writtenBytesPerS;
+      const requestsPerS = share * load.reads + load.writes;
+      traffic.push({ partition, requestsPerS, bytesPerS, writtenBytesPerS, topKeyPerS: share * load.topKeyReads });
+    }
+    hardware.setClientLoad(node.disk, total);
+    copies.invalidate();
+    node.setTraffic(traffic);
+    this.#beat(node);
+  }
+}

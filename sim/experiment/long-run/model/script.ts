@@ -1,0 +1,81 @@
+import type { Host, NodeId, TraceEvent } from '../../../host.ts';
+import type { DiskEvent, WorldEvent } from '../../../simulator/events.ts';
+import { FaultInjector } from '../../../simulator/faults/injector.ts';
+import type { DynamicTargets } from '../../../simulator/faults/targets.ts';
+import type { Kernel } from '../../../simulator/kernel/kernel.ts';
+import { type TraceListener, World } from '../../../simulator/world.ts';
+import type { MetadataReply, MetadataRequest } from '../../../store/messages/metadata.ts';
+import { machineOf } from '../../cluster/machines.ts';
+import { faultSpecs } from '../../faults/faults.ts';
+import { faultRegistry } from '../../faults/operations.ts';
+import type { Console } from '../../faults/operator-orders.ts';
+import type { TrialScenario } from '../../scenario.ts';
+import { UserError } from '../../user-error.ts';
+import type { Disk } from '../start/disks.ts';
+
+/** What a fault does: something to a node, or an operator's request. */
+export type Cue =
+  | { readonly node: NodeId; readonly event: WorldEvent | DiskEvent }
+  | { readonly request: MetadataRequest; answer(reply: MetadataReply): void };
+
+/** Plays a scenario's faults on machines without processes, and lists what they do. */
+export class Script {
+  readonly faults: FaultInjector;
+  /** A machine that no fault reaches, for metadata and the operator. */
+  readonly host: Host;
+  readonly #kernel: Kernel;
+  readonly #cues: Cue[] = [];
+
+  /** @throws UserError if a target matches no data node. */
+  constructor(
+    kernel: Kernel,
+    { cluster: { network }, faults }: TrialScenario,
+    disks: readonly Disk[],
+    dynamic: DynamicTargets,
+    trace: (event: TraceEvent) => void,
+  ) {
+    const worldWith = (listener: TraceListener) =>
+      new World(kernel, { latency: network.latency, bandwidthBytesPerS: network.bandwidthPerS, lossRate: 0 }, listener);
+    this.#kernel = kernel;
+    this.host = hostIn(worldWith((_node, event) => trace(event)));
+    const world = worldWith((node, event) => this.#cues.push({ node, event: event as WorldEvent | DiskEvent }));
+    for (const { id, zone, rack, host, standby } of disks) {
+      world.addNode({ id, role: 'data', zone, rack, host, ...machineOf('data') }, () => {});
+      if (!standby) world.start(id);
+    }
+    this.#cues.length = 0;
+    const ask: Console['metadata']['ask'] = (request, _deadlineMs, handler, tag) => {
+      this.#cues.push({ request, answer: (reply) => handler.onMetadata(tag, reply) });
+    };
+    const clients = [{ host: this.host, metadata: { ask } }];
+    const operated = { clients, livingClients: clients, dataNodes: new Map(), gatewayViews: new Map() };
+    const registry = faultRegistry(() => operated);
+    // To metadata, a node that asks to leave is drained.
+    const played = faults.map((fault) => (fault.kind === 'leave' ? { ...fault, kind: 'drain' } : fault));
+    try {
+      this.faults = new FaultInjector(world, registry, faultSpecs(played, registry), { dynamic });
+    } catch (error) {
+      throw error instanceof Error ? new UserError(error.message) : error;
+    }
+    this.faults.arm();
+  }
+
+  get isOver(): boolean {
+    return this.#kernel.pendingCount === 0;
+  }
+
+  /** Lets time pass, up to the limit or the next fault. */
+  runUntil(limitMs: number): Cue[] {
+    if (!this.#kernel.runUntil(() => this.#cues.length > 0, limitMs)) this.#kernel.run(limitMs);
+    return this.#cues.splice(0);
+  }
+}
+
+function hostIn(world: World): Host {
+  const hosts: Host[] = [];
+  const place = { id: 'metadata-1', role: 'metadata', zone: '-', rack: '-' };
+  world.addNode({ ...place, ...machineOf('metadata') }, (host) => hosts.push(host));
+  world.start(place.id);
+  if (hosts[0] === undefined) throw new Error(`${place.id} did not boot`);
+  return hosts[0];
+}

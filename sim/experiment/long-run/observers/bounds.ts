@@ -1,0 +1,45 @@
+import { sum } from 'simple-statistics';
+import { roundTime } from '../../../record/round.ts';
+import type { Bound } from '../../../record/schema.ts';
+import type { Copy } from '../model/copies.ts';
+import type { MemoryMetadata } from '../model/memory-metadata.ts';
+
+/** Books the time of a long run to what kept it from going faster. */
+export class Bounds {
+  readonly #metadata: MemoryMetadata;
+  readonly #ms = new Map<Bound['by'], Map<string, number>>();
+
+  constructor(metadata: MemoryMetadata) {
+    this.#metadata = metadata;
+  }
+
+  /** Each of the transfers that ran for this time has an equal say. */
+  ran(copies: readonly Copy[], ms: number): void {
+    for (const copy of copies) this.#book(ms / copies.length, ...this.#boundOf(copy));
+  }
+
+  longestFirst(waitedMs: number): Bound[] {
+    const waiting: Bound = { by: 'waiting', ms: roundTime(waitedMs), where: '', places: 0 };
+    const booked = Array.from(this.#ms, ([by, places]) => {
+      const [where] = [...places].reduce((a, b) => (b[1] > a[1] ? b : a));
+      return { by, ms: roundTime(sum([...places.values()])), where, places: where === '' ? 0 : places.size };
+    });
+    return [...booked, waiting].filter(({ ms }) => ms > 0).sort((a, b) => b.ms - a.ms);
+  }
+
+  #boundOf({ bottleneck, order, maxBytesPerS, to, sources }: Copy): [by: Bound['by'], where?: string] {
+    if (bottleneck !== undefined) return [bottleneck.kind, bottleneck.name];
+    if (maxBytesPerS < order.bytesPerSecond) return ['latency'];
+    const limits = this.#metadata.leader.settings.transfers;
+    const { transfers } = this.#metadata.planner.control;
+    const pool = order.cause === 'repair' ? 'repairs' : 'moves';
+    if (transfers[pool] >= limits[pool]) return [pool];
+    const busy = [to, ...sources].find(({ disk }) => transfers.load(disk.id) >= limits.perNode);
+    return busy === undefined ? ['bytesPerSecond'] : ['perNode', busy.disk.name];
+  }
+
+  #book(ms: number, by: Bound['by'], where = ''): void {
+    const places = this.#ms.get(by) ?? new Map<string, number>();
+    this.#ms.set(by, places.set(where, (places.get(where) ?? 0) + ms));
+  }
+}

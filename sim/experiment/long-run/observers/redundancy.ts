@@ -1,0 +1,63 @@
+import type { NodeId } from '../../../host.ts';
+import type { MetadataState } from '../../../store/metadata/state/state.ts';
+import type { ModelNode } from '../model/model-node.ts';
+
+/** The partitions that are in some state, and for how long any was. */
+class Spell {
+  readonly partitions = new Set<number>();
+  #sinceMs: number | undefined;
+  readonly #endedMs: number[] = [];
+
+  set(partition: number, isIn: boolean): void {
+    if (isIn) this.partitions.add(partition);
+    else this.partitions.delete(partition);
+  }
+
+  tick(nowMs: number): void {
+    if (this.partitions.size > 0) this.#sinceMs ??= nowMs;
+    else if (this.#sinceMs !== undefined) {
+      this.#endedMs.push(nowMs - this.#sinceMs);
+      this.#sinceMs = undefined;
+    }
+  }
+
+  lengthsMs(endMs: number): number[] {
+    return [...this.#endedMs, Math.max(0, endMs - (this.#sinceMs ?? endMs))];
+  }
+}
+
+/** Redundancy by what the disks hold, whatever metadata believes. */
+export class Redundancy {
+  readonly underReplicated = new Spell();
+  readonly unavailable = new Spell();
+  readonly lost = new Spell();
+  /** Replicas that are missing and can be rebuilt. */
+  missing = 0;
+  readonly #missingIn: Uint16Array;
+  readonly #state: MetadataState;
+  readonly #nodes: ReadonlyMap<NodeId, ModelNode>;
+
+  constructor(state: MetadataState, nodes: ReadonlyMap<NodeId, ModelNode>) {
+    this.#state = state;
+    this.#nodes = nodes;
+    this.#missingIn = new Uint16Array(state.partitions.length);
+  }
+
+  update(changed: readonly number[], nowMs: number): void {
+    const { width, dataShards } = this.#state.code;
+    for (const number of changed) {
+      const partition = this.#state.partitions[number];
+      if (partition === undefined) continue;
+      const good = partition.replicas.filter((id) => this.#nodes.get(id)?.serves(number)).length;
+      const stored = partition.holders().filter((id) => this.#nodes.get(id)?.held.has(number));
+      const missing = good < dataShards ? 0 : width - good;
+      this.missing += missing - (this.#missingIn[number] ?? 0);
+      this.#missingIn[number] = missing;
+      this.underReplicated.set(number, good < width);
+      this.unavailable.set(number, good < dataShards);
+      this.lost.set(number, partition.distinct(stored).length < dataShards);
+    }
+    this.underReplicated.tick(nowMs);
+    this.unavailable.tick(nowMs);
+  }
+}

@@ -1,0 +1,47 @@
+import { groupBy } from '../../../collections.ts';
+import type { LongRunRecord } from '../../../record/schema.ts';
+import type { LongRun } from '../long-run.ts';
+import { type Disk, rackName } from '../start/disks.ts';
+
+const MAX_NAMED = 3;
+
+const VERBS: Readonly<Record<string, readonly [start: string, end: string]>> = {
+  crash: ['lost', 'back'],
+  'wipe-disk': ['wiped', 'back empty'],
+  drain: ['drained', 'kept after all'],
+  'add-nodes': ['added', ''],
+  'set-weight': ['reweighted', ''],
+  'pause-moves': ['paused', 'resumed'],
+};
+
+/** The faults that struck and ended, in order of time and by the user's names. */
+export function eventsOf({ script, start: { disks } }: LongRun): LongRunRecord['events'] {
+  const events = script.faults.windows().flatMap(({ kind, targets, startMs, endMs }) => {
+    const [started, ended] = VERBS[kind] ?? [];
+    if (started === undefined) return [];
+    const named = disks.filter(({ id }) => targets.includes(id));
+    const added = kind === 'add-nodes' ? named.filter(({ standby }) => standby) : [];
+    const who = kind === 'pause-moves' ? 'moves' : nameOf(added.length > 0 ? added : named, disks);
+    const first = { atMs: startMs, what: `${who} ${kind === 'crash' && endMs !== null ? 'down' : started}` };
+    return endMs === null ? [first] : [first, { atMs: endMs, what: `${who} ${ended}` }];
+  });
+  return events.sort((a, b) => a.atMs - b.atMs);
+}
+
+/** The host, rack or zone that these disks make up, or else their names or their number. */
+function nameOf(struck: readonly Disk[], all: readonly Disk[]): string {
+  const count = `${struck.length} disks`;
+  const domains = { host: ({ host }: Disk) => host, rack: rackName, zone: ({ zone }: Disk) => zone };
+  for (const [level, domainOf] of Object.entries(struck.length > 1 ? domains : {})) {
+    const [name, ...others] = groupBy(struck, domainOf).keys();
+    const isWhole = all.every((disk) => domainOf(disk) !== name || disk.standby || struck.includes(disk));
+    if (name && others.length === 0 && isWhole) return `${name.includes(level) ? '' : `${level} `}${name} (${count})`;
+  }
+  return struck.length > MAX_NAMED || struck.length === 0 ? count : struck.map(({ name }) => name).join(', ');
+}
+
+/** Replaces the ids in a sentence of the store with the user's names. */
+export function namer(disks: readonly Disk[]): (text: string) => string {
+  const names = new Map(disks.map(({ id, name }) => [id, name]));
+  return (text) => text.replace(/\bdata-\d+\b/g, (id) => names.get(id) ?? id);
+}

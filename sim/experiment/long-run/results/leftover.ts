@@ -1,0 +1,57 @@
+import { sum } from 'simple-statistics';
+import { createRebalancer } from '../../../algorithms/rebalancers/registry.ts';
+import type { NodeId } from '../../../host.ts';
+import { roundValue } from '../../../record/round.ts';
+import type { LongRunRecord, Obstacle } from '../../../record/schema.ts';
+import { isMember } from '../../../store/metadata/state/node-table.ts';
+import type { LongRun } from '../long-run.ts';
+
+export type Leftover = Pick<LongRunRecord, 'leftBytes' | 'obstacle' | 'offTarget'>;
+
+/** The work that a long run has left undone, and why, as read from the cluster. */
+export function leftoverOf(run: LongRun): Leftover {
+  const { metadata, membership, redundancy, start } = run;
+  const { state, planner, leader } = metadata;
+  const { name, options } = leader.settings.rebalancer;
+  const targets = planner.targets.current();
+  const awaiting = createRebalancer(name, options).restsAtTarget
+    ? state.partitions.flatMap(({ number, replicas }) => targets[number]?.filter((id) => !replicas.includes(id)) ?? [])
+    : undefined;
+  const isDraining = (id: NodeId) => state.nodes.isUp(id) && state.nodes.get(id)?.membership === 'draining';
+  const undrained = sum(state.partitions.map(({ replicas }) => replicas.filter(isDraining).length));
+  const leastBytes = membership.least();
+  const isShort = leastBytes !== null && (membership.isShortOfShare(targets) || planner.holdsBackMoves());
+  const shortBytes = isShort ? Math.max(start.replicaBytes, Math.round(leastBytes - run.copies.writtenBytes)) : 0;
+  const leftBytes = Math.max((redundancy.missing + undrained) * start.replicaBytes, shortBytes);
+  const [refusal] = [...run.refusals, ...run.cluster.refusals.values()];
+  const found = { leftBytes, offTarget: awaiting?.length ?? 0 };
+  if (run.isEndless) return { ...found, obstacle: { kind: 'endless' } };
+  if (refusal !== undefined) return { ...found, obstacle: { kind: 'refused', why: refusal } };
+  return leftBytes === 0 ? found : { ...found, obstacle: obstacleTo(run, awaiting) };
+}
+
+/** @param awaiting - The nodes that lack a replica of their target, if the rebalancer follows the placement. */
+function obstacleTo({ metadata, redundancy, start }: LongRun, awaiting: readonly NodeId[] | undefined): Obstacle {
+  const { state, planner, leader } = metadata;
+  const { capacity, partitions, replication, transfers } = leader.settings;
+  const isRepair = redundancy.missing > 0;
+  const isPaused = isRepair
+    ? state.paused.repair || transfers.repairs === 0
+    : state.paused.rebalance || transfers.moves === 0;
+  if (isPaused) return { kind: 'paused' };
+  const members = state.nodes.all().filter((record) => isMember(record) && record.liveness === 'up');
+  const [blocker] = leader.blockers.values();
+  if (isRepair && blocker !== undefined)
+    return { kind: members.length < replication ? 'planner' : 'zoneGuard', why: blocker };
+  const remainingBytes = sum(members.map(({ description }) => description.capacityBytes));
+  const neededFill = roundValue((partitions * replication * start.replicaBytes) / remainingBytes);
+  const setting = isRepair ? 'repair' : 'noBackfill';
+  const { moves, whyNone } = planner.planNow();
+  const receivers = isRepair
+    ? members.map(({ description }) => description.id)
+    : (awaiting ?? moves.map(({ to }) => to));
+  const isFull = (id: NodeId) => leader.usage.whyTooFull(id, start.replicaBytes, isRepair) !== undefined;
+  if (neededFill > capacity[setting] || receivers.some(isFull))
+    return { kind: 'space', setting, limit: capacity[setting], neededFill };
+  return { kind: 'planner', why: isRepair ? 'no node can take the replicas' : (whyNone?.why ?? moves[0]?.held ?? '') };
+}

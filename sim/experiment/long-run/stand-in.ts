@@ -1,0 +1,15 @@
+import { sum } from 'simple-statistics';
+import type { RunRecord } from '../../record/schema.ts';
+import { asksAboutMoves, importedBytes, unplayablePart } from '../real-size.ts';
+import type { TrialScenario } from '../scenario.ts';
+
+/** Marks an ordinary trial whose moves could be taken for those of the imported cluster's data. */
+export function withStandIn(record: RunRecord, scenario: TrialScenario): RunRecord {
+  const realBytes = Math.round(importedBytes(scenario.cluster));
+  if (realBytes === 0 || !asksAboutMoves(scenario)) return record;
+  const disks = record.nodes.filter(({ role }) => role === 'data');
+  const simulatedBytes = Math.round(sum(disks.map(({ series }) => series.storedBytes[0] ?? 0)));
+  const part = unplayablePart(scenario);
+  const why = part === undefined ? 'cluster.stored is none' : `a long run cannot play ${part}`;
+  return { ...record, standIn: { simulatedBytes, realBytes, why } };
+}

@@ -1,0 +1,43 @@
+import type { PlacementNode } from '../../../algorithms/placements/placement.ts';
+import type { DiskSpec } from '../../../simulator/spec.ts';
+import { layOut, machineFor } from '../../cluster/components.ts';
+import type { ClusterSpec } from '../../scenario.ts';
+
+/** A data node of a long run. */
+export interface Disk extends PlacementNode {
+  /** What the user calls it. */
+  readonly name: string;
+  readonly standby: boolean;
+  readonly spec: DiskSpec;
+}
+
+export function disksOf(cluster: ClusterSpec): readonly Disk[] {
+  return layOut(cluster)
+    .filter(({ role }) => role === 'data')
+    .map((node) => {
+      const { name = node.id, host = node.id } = cluster.data.overrides[node.id] ?? {};
+      return { ...node, name, host, spec: machineFor(node, cluster).disk };
+    });
+}
+
+type Place = Pick<PlacementNode, 'zone' | 'rack' | 'host'>;
+
+const SHARES_DOMAIN: readonly ((a: Place, b: Place) => boolean)[] = [
+  (a, b) => a.zone === b.zone,
+  (a, b) => a.zone === b.zone && a.rack === b.rack,
+  (a, b) => a.host === b.host,
+];
+
+/** Whether `to` can take the replica of `from` without sharing its zone, rack or host with more of the others. */
+export function keepsDomains(owners: readonly Place[], from: Place, to: Place): boolean {
+  if (owners.includes(to)) return false;
+  return SHARES_DOMAIN.every((shares) => {
+    const neighbours = (place: Place) => owners.filter((other) => other !== from && shares(other, place)).length;
+    return neighbours(to) <= neighbours(from);
+  });
+}
+
+/** An import calls a level that it lacks `all`. */
+export function rackName({ zone, rack }: Omit<Place, 'host'>): string {
+  return [...new Set([zone, rack])].filter((name) => name !== 'all').join('/');
+}

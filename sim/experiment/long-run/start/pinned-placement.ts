@@ -1,0 +1,65 @@
+import type { PlacementDefinition, PlacementNode } from '../../../algorithms/placements/placement.ts';
+import type { NodeId } from '../../../host.ts';
+import { keepsDomains } from './disks.ts';
+
+/** A partition that starts on other owners than the placement's, position by position. */
+export interface Exception {
+  readonly computed: readonly PlacementNode[];
+  readonly actual: readonly PlacementNode[];
+  /** From 0 to 1. A disk that keeps less of its weight than this gives the replica back. */
+  readonly luck: number;
+}
+
+/** The placement with exceptions, which count as on target like Ceph's upmap entries. */
+export function pinned(
+  definition: PlacementDefinition<unknown>,
+  exceptions: ReadonlyMap<number, Exception>,
+  initial: readonly PlacementNode[],
+): PlacementDefinition<unknown> {
+  if (exceptions.size === 0) return definition;
+  const weights = new Map(initial.map(({ id, weight }) => [id, weight]));
+  return {
+    ...definition,
+    name: `pinned-${definition.name}`,
+    create(nodes, options, before) {
+      const placement = definition.create(nodes, options, before);
+      const members = new Map(nodes.map((node) => [node.id, node]));
+      const hasGrown = ({ id, weight }: PlacementNode) => weight > (weights.get(id) ?? 0);
+      return {
+        replicas(partition, count) {
+          const set = placement.replicas(partition, count);
+          const exception = exceptions.get(partition);
+          return exception === undefined
+            ? set
+            : { ...set, nodes: withException(set.nodes, exception, members, hasGrown) };
+        },
+        ...(placement.table && { table: placement.table.bind(placement) }),
+      };
+    },
+  };
+}
+
+function withException(
+  target: readonly NodeId[],
+  { computed, actual, luck }: Exception,
+  members: ReadonlyMap<NodeId, PlacementNode>,
+  hasGrown: (node: PlacementNode) => boolean,
+): readonly NodeId[] {
+  const keptWeight = ({ id, weight }: PlacementNode) => (members.get(id)?.weight ?? 0) / weight;
+  const isAmong = (nodes: readonly PlacementNode[], id: NodeId) => nodes.some((node) => node.id === id);
+  const isUntouched = target.every((id) => isAmong(computed, id)) && actual.every((node) => keptWeight(node) >= 1);
+  if (isUntouched) return actual.map(({ id }) => id);
+  const owners = target.flatMap((id) => members.get(id) ?? []);
+  for (const [position, from] of computed.entries()) {
+    const holder = actual[position] ?? from;
+    const to = members.get(holder.id);
+    if (holder === from || to === undefined || keptWeight(holder) <= luck) continue;
+    // A disk that leaves or shrinks cannot give away a replica that it never held, so its successor does not get it.
+    const succeeds = (node: PlacementNode) =>
+      keptWeight(from) < 1 && !isAmong(computed, node.id) && !isAmong(actual, node.id) && !hasGrown(node);
+    const candidates = owners.filter(target.includes(from.id) ? ({ id }) => id === from.id : succeeds);
+    const displaced = candidates.find((node) => keepsDomains(owners, node, to));
+    if (displaced !== undefined) owners[owners.indexOf(displaced)] = to;
+  }
+  return owners.map(({ id }) => id);
+}

@@ -1,0 +1,58 @@
+import type { RandomStream } from '../../../host.ts';
+import { type Disk, keepsDomains } from './disks.ts';
+
+/** The number of replicas that a disk should start with. */
+export interface Quota {
+  readonly disk: Disk;
+  readonly min: number;
+  readonly max: number;
+}
+
+interface Holder extends Quota {
+  /** The owners of each partition that it holds. */
+  readonly held: Disk[][];
+}
+
+/**
+ * Changes `owners` until each disk is within its quota, as far as failure domains allow. A change that helps both of
+ * its disks comes before one that helps one, so that few are needed.
+ */
+export function reassign(owners: readonly Disk[][], quotas: readonly Quota[], random: RandomStream): void {
+  const byDisk = new Map(quotas.map((quota): [Disk, Holder] => [quota.disk, { ...quota, held: [] }]));
+  for (const disks of owners) for (const disk of disks) byDisk.get(disk)?.held.push(disks);
+  const holders = [...byDisk.values()];
+  const exchange = (giveDownTo: 'min' | 'max', takeUpTo: 'min' | 'max') => {
+    for (const giver of holders) {
+      let takers = holders;
+      while (giver.held.length > giver[giveDownTo]) {
+        takers = takers.filter((taker) => taker.held.length < taker[takeUpTo]);
+        const taker = choose(takers, giver, random);
+        if (taker === undefined) break;
+        if (!handOver(giver, taker, random)) takers = takers.filter((other) => other !== taker);
+      }
+    }
+  };
+  exchange('max', 'min');
+  exchange('max', 'max');
+  exchange('min', 'min');
+}
+
+/** A replica that stays in its host or zone gets in the way of no later choice of the placement. */
+function choose(takers: readonly Holder[], giver: Holder, random: RandomStream): Holder | undefined {
+  const within = (domain: 'host' | 'zone') => takers.filter(({ disk }) => disk[domain] === giver.disk[domain]);
+  const nearest = [within('host'), within('zone'), takers].find((list) => list.length > 0);
+  return nearest?.[random.below(nearest.length)];
+}
+
+function handOver({ held, disk: from }: Holder, taker: Holder, random: RandomStream): boolean {
+  const first = random.below(held.length);
+  for (let step = 0; step < held.length; step++) {
+    const at = (first + step) % held.length;
+    const owners = held[at];
+    if (owners === undefined || !keepsDomains(owners, from, taker.disk)) continue;
+    owners[owners.indexOf(from)] = taker.disk;
+    taker.held.push(...held.splice(at, 1));
+    return true;
+  }
+  return false;
+}

@@ -1,0 +1,18 @@
+import { clientConfigSchema } from '../../../store/client/config.ts';
+import type { MetadataSettings } from '../../../store/metadata/config.ts';
+import { componentOf, layOut } from '../../cluster/components.ts';
+import type { ClusterSpec } from '../../scenario.ts';
+
+/** The settings that the full store would give its metadata service. */
+export function metadataOf(cluster: ClusterSpec): MetadataSettings {
+  const nodes = layOut(cluster);
+  for (const node of nodes) {
+    const { role, config } = componentOf(node, nodes, cluster);
+    if (role === 'metadata') return config;
+  }
+  throw new Error('the cluster has no metadata node');
+}
+
+export function blockBytesOf({ settings }: ClusterSpec): number {
+  return clientConfigSchema.shape.blockBytes.parse(settings.client['blockBytes']);
+}

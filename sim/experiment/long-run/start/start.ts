@@ -1,0 +1,129 @@
+import { sum } from 'simple-statistics';
+import { findAlgorithm } from '../../../algorithms/algorithm.ts';
+import { createPlacement, placements } from '../../../algorithms/placements/registry.ts';
+import type { NodeId } from '../../../host.ts';
+import { Kernel } from '../../../simulator/kernel/kernel.ts';
+import type { MetadataSettings } from '../../../store/metadata/config.ts';
+import { partitionsFor } from '../../real-size.ts';
+import type { ClusterSpec } from '../../scenario.ts';
+import { UserError } from '../../user-error.ts';
+import { type Disk, disksOf } from './disks.ts';
+import { type Exception, pinned } from './pinned-placement.ts';
+import { type Quota, reassign } from './reassign.ts';
+import { metadataOf } from './settings.ts';
+
+/** The cluster at time 0 of a long run. */
+export interface Start {
+  readonly disks: readonly Disk[];
+  /** With the placement that gives `owners`. */
+  readonly settings: MetadataSettings;
+  readonly owners: readonly (readonly NodeId[])[];
+  /** All partitions are of one size, as hashing makes them when each has many objects. */
+  readonly replicaBytes: number;
+  /** By disk in service. An imported disk has its own figure, which is less than a replica from what it owns. */
+  readonly usedBytes: ReadonlyMap<NodeId, number>;
+  readonly reassigned: number;
+  /** Disks that could not be given their imported fill. */
+  readonly unmatched: readonly Disk[];
+}
+
+/** @throws UserError if the stored bytes, or one replica of them, do not fit. */
+export function replicaBytesOf(cluster: ClusterSpec): number {
+  const { stored, partitions, replication } = cluster;
+  const disks = disksOf(cluster).filter(({ standby }) => !standby);
+  const capacities = disks.map(({ spec }) => spec.capacityBytes);
+  let storedBytes = sum(disks.map(({ spec }) => spec.foreignBytes ?? 0));
+  if (typeof stored === 'number') storedBytes = stored;
+  else if (stored?.endsWith('%')) storedBytes = (Number.parseFloat(stored) / 100) * sum(capacities);
+  if (storedBytes > sum(capacities))
+    throw new UserError(
+      `cluster.stored: found ${terabytes(storedBytes)}; accepted: at most what the disks hold, ` +
+        `${terabytes(sum(capacities))}; raise cluster.data.disk.capacity or cluster.data.count`,
+    );
+  const replicaBytes = Math.ceil(storedBytes / partitions / replication);
+  const smallest = disks.reduce((a, b) => (b.spec.capacityBytes < a.spec.capacityBytes ? b : a));
+  if (replicaBytes <= smallest.spec.capacityBytes) return replicaBytes;
+  const enough = partitionsFor(storedBytes / smallest.spec.capacityBytes, replication);
+  throw new UserError(
+    `cluster.partitions: found ${partitions}, so one replica of ${terabytes(replicaBytes)} is larger than ` +
+      `${smallest.name}, ${terabytes(smallest.spec.capacityBytes)}; use --set cluster.partitions=${enough}`,
+  );
+}
+
+/** @throws UserError if the bytes do not fit. */
+export function startOf(cluster: ClusterSpec, seed: number): Start {
+  const settings = metadataOf(cluster);
+  const replicaBytes = replicaBytesOf(cluster);
+  const disks = disksOf(cluster);
+  const serving = disks.filter(({ standby }) => !standby);
+  const computed = computedOwners(cluster, serving);
+  const isImported = (cluster.stored ?? 'imported') === 'imported';
+  const quotas = isImported ? importedQuotas(serving, replicaBytes) : cappedQuotas(serving, replicaBytes, settings);
+  const random = new Kernel(String(seed)).stream('initial-fill');
+  const owners = computed.map((nodes) => [...nodes]);
+  reassign(owners, quotas, random);
+
+  const exceptions = new Map<number, Exception>();
+  const counts = new Map<Disk, number>();
+  let reassigned = 0;
+  for (const [partition, actual] of owners.entries()) {
+    for (const disk of actual) counts.set(disk, (counts.get(disk) ?? 0) + 1);
+    const before = computed[partition] ?? [];
+    const changed = actual.filter((disk) => !before.includes(disk)).length;
+    if (changed > 0) exceptions.set(partition, { computed: before, actual, luck: random.next() });
+    reassigned += changed;
+  }
+  const fills = quotas.map(({ disk, min, max }) => {
+    const count = counts.get(disk) ?? 0;
+    const isMatched = min <= count && count <= max;
+    return { disk, isMatched, bytes: isImported && isMatched ? (disk.spec.foreignBytes ?? 0) : count * replicaBytes };
+  });
+  const overfull = fills.find(({ disk, bytes }) => bytes > disk.spec.capacityBytes);
+  if (overfull !== undefined)
+    throw new UserError(
+      `cluster.stored: to keep ${cluster.replication} replicas apart, ${overfull.disk.name} would have to hold ` +
+        `${terabytes(overfull.bytes)} in ${terabytes(overfull.disk.spec.capacityBytes)}; ` +
+        'accepted: fewer bytes, fewer replicas, more partitions, or failure domains of more equal size',
+    );
+  const name = pinned(findAlgorithm('placement', placements, cluster.placement.name), exceptions, serving);
+  return {
+    disks,
+    settings: { ...settings, placement: { ...settings.placement, name } },
+    owners: owners.map((nodes) => nodes.map(({ id }) => id)),
+    replicaBytes,
+    usedBytes: new Map(fills.map(({ disk, bytes }) => [disk.id, bytes])),
+    reassigned,
+    unmatched: isImported ? fills.filter(({ isMatched }) => !isMatched).map(({ disk }) => disk) : [],
+  };
+}
+
+function computedOwners({ placement, partitions, replication }: ClusterSpec, disks: readonly Disk[]): Disk[][] {
+  const nodes = disks.map(({ id, weight, zone, rack, host }) => ({ id, weight, zone, rack, host }));
+  const algorithm = createPlacement(placement.name, placement.options, nodes);
+  const byId = new Map(disks.map((disk) => [disk.id, disk]));
+  return Array.from({ length: partitions }, (_, partition) =>
+    algorithm.replicas(partition, replication).nodes.flatMap((id) => byId.get(id) ?? []),
+  );
+}
+
+function importedQuotas(disks: readonly Disk[], replicaBytes: number): Quota[] {
+  return disks.map((disk) => {
+    // Sizes are whole bytes, so an exact multiple may come out a hair off.
+    const replicas = Number(((disk.spec.foreignBytes ?? 0) / replicaBytes).toFixed(3));
+    return { disk, min: Math.floor(replicas), max: Math.ceil(replicas) };
+  });
+}
+
+/** Hashing alone overfills some disks of a full cluster. Its operators would have kept them below `nearFull`. */
+function cappedQuotas(disks: readonly Disk[], replicaBytes: number, settings: MetadataSettings): Quota[] {
+  const { partitions, replication, capacity } = settings;
+  const meanFill = (partitions * replication * replicaBytes) / sum(disks.map(({ spec }) => spec.capacityBytes));
+  return disks.map((disk) => {
+    const room = disk.spec.capacityBytes / replicaBytes;
+    return { disk, min: 0, max: Math.max(Math.floor(capacity.nearFull * room), Math.ceil(meanFill * room)) };
+  });
+}
+
+function terabytes(bytes: number): string {
+  return `${Number((bytes / 1e12).toPrecision(3))} TB`;
+}

@@ -1,0 +1,186 @@
+import { z } from 'zod';
+import { blockName, partitionOf } from '../../algorithms/hashes/hash.ts';
+import type { PlannedMove, Rebalancer } from '../../algorithms/rebalancers/rebalancer.ts';
+import { checkIds } from '../../check/check-set.ts';
+import { mapValues } from '../../collections.ts';
+import type { RunRecord } from '../../record/schema.ts';
+import { FaultInjector } from '../../simulator/faults/injector.ts';
+import { Kernel } from '../../simulator/kernel/kernel.ts';
+import type { StoreEvent } from '../../store/events.ts';
+import type { TrafficPlan } from '../../traffic/plan.ts';
+import type { StoredObject } from '../../traffic/request.ts';
+import { Cluster } from '../cluster/cluster.ts';
+import { faultRegistry } from '../faults/operations.ts';
+import { Observation } from '../observation/observation.ts';
+import { playedSpan } from '../real-size.ts';
+import type { ClusterSpec } from '../scenario.ts';
+import type { Trial } from '../trial-input.ts';
+import { UserError } from '../user-error.ts';
+import { fillInBulk } from '../workload/bulk-fill.ts';
+import { TrafficDriver } from '../workload/driver.ts';
+import { fill } from '../workload/fill.ts';
+import type { Moment } from './moment.ts';
+import { blockBytesOf, metadataOf } from './start/settings.ts';
+
+const MAX_SETUP_MS = 3_600_000;
+const MAX_LINGER_MS = 15_000;
+const NEVER_MS = 1e12;
+/** A transfer may run this much faster than expected, and still have blocks to copy until the end. */
+const BALLAST_RESERVE = 1.25;
+/** The other checks judge moves and redundancy, which a window stages. */
+const CLIENT_CHECKS = ['I2', 'I2-linearizable', 'I3', 'I6', 'I11', 'I15', 'I16'];
+
+export interface Window {
+  /** Its figures of requests are those of the moment. Its figures of moves and redundancy mean nothing. */
+  readonly record: RunRecord;
+  /** What all transfers together copied after the warm-up, if the latency limit slowed them. */
+  readonly throttledBytesPerS: number | undefined;
+}
+
+/**
+ * Plays the traffic against the full store, as it is at one moment. The store holds only the traffic's objects, and as
+ * many blocks as the moment's transfers can copy meanwhile.
+ */
+export function playWindow(
+  { variant, ...trial }: Trial,
+  plan: TrafficPlan,
+  moment: Moment,
+  onProgress: (share: number) => void = () => {},
+): Window {
+  const { duration, warmup } = playedSpan(variant.scenario);
+  const spec = frozen(variant.scenario.cluster, moment);
+  const scenario = { ...variant.scenario, duration, warmup, faults: [], cluster: spec };
+  const kernel = new Kernel(String(trial.seed));
+  const seen = { fromMs: Infinity, copiedBytes: 0, isThrottled: false };
+  const cluster = new Cluster(kernel, scenario, (node, traced) => {
+    observation.onEvent(node, traced);
+    const event = traced as StoreEvent;
+    if (event.kind === 'copied' && kernel.nowMs >= seen.fromMs) seen.copiedBytes += event.sizeBytes;
+    seen.isThrottled ||= event.kind === 'decision' && event.by === 'throttle';
+  });
+  const observation = new Observation({ ...trial, variant: { ...variant, scenario } }, kernel, cluster, plan);
+  const runUntil = (isDone: () => boolean) => {
+    if (!kernel.runUntil(isDone, kernel.nowMs + MAX_SETUP_MS))
+      throw new UserError(`${scenario.name}/${variant.name}: the store could not be set up to measure latency`);
+  };
+  const preload = observation.preload.bind(observation);
+  cluster.start();
+  runUntil(() => cluster.ready);
+  fill(cluster, { ...scenario, fill: scenario.fill ?? 'fastest' }, plan, runUntil, preload);
+  const leadMs = 2 * metadataOf(spec).heartbeatMs;
+  fillInBulk(cluster, ballast(spec, moment, leadMs + duration), runUntil, preload);
+  stage(cluster, spec, moment, runUntil);
+
+  const originMs = Math.ceil((kernel.nowMs + leadMs) / observation.everyMs) * observation.everyMs;
+  kernel.run(originMs);
+  const faults = new FaultInjector(
+    cluster.world,
+    faultRegistry(() => cluster),
+    [],
+  );
+  observation.begin(originMs, faults);
+  seen.fromMs = originMs + warmup;
+  const loads = plan.loads((purpose) => kernel.stream(purpose));
+  const driver = new TrafficDriver(
+    kernel,
+    cluster.clients,
+    loads,
+    originMs,
+    observation.onLoadOperation.bind(observation),
+  );
+  driver.start();
+  for (let percent = 1; percent <= 100; percent++) {
+    kernel.run(originMs + duration * (percent / 100));
+    onProgress(percent / 100);
+  }
+  observation.end();
+  const copiedBytesPerS = (1_000 * seen.copiedBytes) / (duration - warmup);
+  kernel.runUntil(() => driver.answered >= driver.sent, kernel.nowMs + MAX_LINGER_MS);
+  observation.close();
+  const { sent, answered, openWrites, openByLoad } = driver;
+  const end = { faults, sent, answered, openWrites, openByLoad, readBack: [], requests: undefined };
+  const record = observation.record({ ...end, fingerprint: kernel.fingerprint() });
+  const builtIn = checkIds();
+  return {
+    record: {
+      ...record,
+      checks: record.checks.filter(({ id }) => CLIENT_CHECKS.includes(id) || !builtIn.includes(id)),
+    },
+    throttledBytesPerS: seen.isThrottled ? copiedBytesPerS : undefined,
+  };
+}
+
+/** The cluster with the moment's owners, empty disks, and a planner that starts nothing by itself. */
+function frozen(cluster: ClusterSpec, { owners, down, transfers }: Moment): ClusterSpec {
+  const { data, settings } = cluster;
+  const owning = new Set(owners.flat());
+  const isAbsent = (id: string) => down.includes(id) && !owning.has(id);
+  let count = data.count + data.standby;
+  while (count > data.count && isAbsent(`data-${count}`)) count--;
+  const empty = <Node extends Pick<typeof data, 'disk'>>(node: Node) => ({
+    ...node,
+    disk: { ...node.disk, used: 0, capacity: Number.MAX_SAFE_INTEGER },
+  });
+  const open = transfers.length + 1;
+  const metadata = {
+    ...settings.metadata,
+    ...{ replaceAfterMs: NEVER_MS, replanEveryMs: NEVER_MS, settleMs: 1 },
+    transfers: { ...metadataOf(cluster).transfers, repairs: open, moves: open, perNode: open },
+  };
+  return {
+    ...cluster,
+    data: { ...empty(data), count, standby: 0, overrides: mapValues(data.overrides, empty) },
+    placement: given({ replicas: (partition: number) => ({ nodes: owners[partition] ?? [] }) }),
+    rebalancer: given<Rebalancer>({ plan: () => [], restsAtTarget: true }),
+    settings: { ...settings, metadata },
+  };
+}
+
+/** Stops the nodes that are down, waits until metadata knows, and starts the transfers. */
+function stage(cluster: Cluster, spec: ClusterSpec, moment: Moment, runUntil: (isDone: () => boolean) => void): void {
+  const { world, metadataViews } = cluster;
+  const refilled = new Set(moment.transfers.filter(({ from }) => from === undefined).map(({ to }) => to));
+  const stopped = [...moment.down.filter((id) => world.has(id)), ...refilled];
+  for (const id of stopped) world.crash(id, { mode: 'machine' });
+  const settings = metadataOf(spec);
+  const knownMs = world.kernel.nowMs + settings.heartbeatMs + (stopped.length > 0 ? settings.downAfterMs : 0);
+  runUntil(() => world.kernel.nowMs >= knownMs);
+  for (const id of refilled) {
+    world.wipeDisk(id);
+    world.restart(id);
+  }
+  // No rule of balance applies to these causes.
+  const moves = moment.transfers.flatMap(({ partition, from, to }): PlannedMove[] => {
+    if (from === undefined) return [];
+    return [
+      { partition, from, to, cause: moment.down.includes(from) ? 'repair' : 'leave', why: 'open at this moment' },
+    ];
+  });
+  const plan: Rebalancer['plan'] = ({ partitions }) =>
+    moves.filter(({ partition, from }) => partitions[partition]?.replicas.includes(from));
+  const rebalancer = { ...given({ plan }), options: { moves: moves.length } };
+  if (moves.length > 0) for (const view of metadataViews.values()) view.reconfigure({ ...settings, rebalancer });
+}
+
+/** Objects of one block each, in the partitions that move. */
+function* ballast(cluster: ClusterSpec, { transfers }: Moment, forMs: number): Generator<StoredObject> {
+  const sizeBytes = blockBytesOf(cluster);
+  const shardBytes = sizeBytes / metadataOf(cluster).dataShards;
+  const wanted = new Uint32Array(cluster.partitions);
+  for (const { partition, bytesPerS } of transfers)
+    wanted[partition] = Math.ceil((BALLAST_RESERVE * bytesPerS * forMs) / 1_000 / shardBytes);
+  for (let i = 0, left = wanted.reduce((a, b) => a + b, 0); left > 0; i++) {
+    const key = `~${i}`;
+    const partition = partitionOf(blockName(key, 0), cluster.partitions);
+    const count = wanted[partition] ?? 0;
+    if (count === 0) continue;
+    wanted[partition] = count - 1;
+    left--;
+    yield { key, sizeBytes };
+  }
+}
+
+function given<Instance>(instance: Instance) {
+  const about = { name: 'moment', summary: 'One moment of a long run.', source: '-', complexity: '-', weakness: '-' };
+  return { name: { ...about, options: z.unknown(), create: () => instance }, options: {} };
+}

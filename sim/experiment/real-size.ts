@@ -1,0 +1,83 @@
+import { z } from 'zod';
+import { MAX_PARTITIONS } from '../store/metadata/config.ts';
+import type { ClusterSpec, FaultInput, TrialScenario } from './scenario.ts';
+
+/** Decides whether a scenario is played on the cluster's real bytes, as a long run. */
+
+const MOVE_FIGURES = [
+  ...['bytesMoved', 'bytesMovedOverLeast', 'repairBytesRead', 'storedPeakToMean', 'ownedPeakToMean'],
+  ...['timeToBalanceMs', 'balanceCopyingMs', 'balanceWaitingMs', 'timeToFullRedundancyMs', 'underReplicatedSeconds'],
+  ...['fullestDisk', 'nearlyFullDisks', 'getP99BeforeMs'],
+];
+const MEMBERSHIP_FAULTS = ['drain', 'leave', 'add-nodes', 'set-weight'];
+const LONG_RUN_FAULTS = ['crash', 'wipe-disk', ...MEMBERSHIP_FAULTS, 'pause-moves', 'ask-status', 'ask-plan'];
+const NO_DATA_NODE = /^(rack-of:)?(all|leader|role:(?!data$).*|(gateway|metadata|client)-\d+)$/;
+
+/** A window of the full store costs its length times the number of nodes. */
+const MAX_WINDOW_NODE_MS = 12_000_000;
+const MAX_WINDOW_MS = 60_000;
+const MIN_WINDOW_MS = 8_000;
+
+/** As Ceph aims for. One replica is then about a hundredth of a disk's data. */
+const REPLICAS_PER_DISK = 100;
+
+type Question = Pick<TrialScenario, 'answeredBy' | 'faults'>;
+
+export function asksAboutMoves({ answeredBy = [], faults }: Question): boolean {
+  return (
+    answeredBy.some((figure) => MOVE_FIGURES.includes(figure)) ||
+    faults.some(({ kind }) => MEMBERSHIP_FAULTS.includes(kind))
+  );
+}
+
+/** The bytes in use on imported disks, which are those with a name. */
+export function importedBytes({ data }: ClusterSpec): number {
+  return Object.values(data.overrides).reduce((sum, { name, disk }) => sum + (name ? (disk?.used ?? 0) : 0), 0);
+}
+
+/** What a long run cannot play of this scenario; undefined if it can play all. */
+export function unplayablePart({ faults, outages }: Pick<TrialScenario, 'faults' | 'outages'>): string | undefined {
+  if (outages !== undefined && outages.timeScale !== 1) return 'outages that are played faster than they happened';
+  for (const fault of faults) {
+    if (!LONG_RUN_FAULTS.includes(fault.kind)) return `the fault ${fault.kind}`;
+    const other = targetsOf(fault).find((name) => NO_DATA_NODE.test(name));
+    if (other !== undefined) return `a ${fault.kind} of ${other}`;
+  }
+  return undefined;
+}
+
+export function isLongRun(scenario: TrialScenario): boolean {
+  const { cluster } = scenario;
+  if (cluster.stored !== undefined) return cluster.stored !== 'none';
+  return importedBytes(cluster) > 0 && asksAboutMoves(scenario) && unplayablePart(scenario) === undefined;
+}
+
+/** An explicit `cluster.stored` is refused where the default would fall back to an ordinary trial. */
+export function realSizeMistakes(scenario: TrialScenario): string[] {
+  const { stored = 'none' } = scenario.cluster;
+  if (stored === 'none') return [];
+  if (stored === 'imported' && importedBytes(scenario.cluster) === 0)
+    return ['cluster.stored: found imported, but no imported disk has used bytes; accepted: a size or a percentage'];
+  const part = unplayablePart(scenario);
+  if (part === undefined) return [];
+  const accepted = `${LONG_RUN_FAULTS.join(', ')} on data nodes, or cluster.stored: none`;
+  return [`cluster.stored: a long run cannot play ${part}; accepted: ${accepted}`];
+}
+
+/** For how long the full store plays the traffic: in a long run, each of its windows. */
+export function playedSpan(scenario: TrialScenario): Pick<TrialScenario, 'duration' | 'warmup'> {
+  const { duration, warmup, cluster } = scenario;
+  const affordableMs = 1_000 * Math.floor(MAX_WINDOW_NODE_MS / cluster.data.count / 1_000);
+  const maxMs = Math.min(MAX_WINDOW_MS, Math.max(MIN_WINDOW_MS, affordableMs));
+  if (duration <= maxMs || !isLongRun(scenario)) return { duration, warmup };
+  return { duration: maxMs, warmup: Math.min(warmup, maxMs / 4) };
+}
+
+export function partitionsFor(disks: number, replication: number, replicasPerDisk = REPLICAS_PER_DISK): number {
+  return 1 << Math.round(Math.log2(Math.min(MAX_PARTITIONS, Math.max(1, (disks * replicasPerDisk) / replication))));
+}
+
+function targetsOf({ target }: FaultInput): readonly string[] {
+  const drawnFrom = z.object({ of: z.unknown() }).safeParse(target).data?.of;
+  return [drawnFrom ?? target].flat().filter((name) => typeof name === 'string');
+}

@@ -1,0 +1,80 @@
+import { z } from 'zod';
+import { count, ms } from './fields.ts';
+
+/** A disk counts as nearly full above this share. */
+export const NEARLY_FULL = 0.9;
+
+const boundSchema = z.strictObject({
+  by: z
+    .enum(['repairs', 'moves', 'perNode', 'bytesPerSecond', 'latency', 'disk', 'link', 'uplink', 'waiting'])
+    .describe('a setting of `transfers`, the latency limit, a piece of hardware, or time without any transfer'),
+  ms: z.number(),
+  where: z.string().describe("the disk, host or rack that it was for longest; '' for the whole cluster"),
+  places: count.describe('disks, hosts or racks that it was at some time'),
+});
+
+const obstacleSchema = z.discriminatedUnion('kind', [
+  z.strictObject({
+    kind: z.literal('space'),
+    setting: z.enum(['repair', 'noBackfill']).describe('of `capacity`'),
+    limit: z.number(),
+    neededFill: z.number().describe('all stored bytes over the capacity that remains'),
+  }),
+  z.strictObject({ kind: z.enum(['zoneGuard', 'refused', 'planner']), why: z.string() }),
+  z.strictObject({ kind: z.enum(['paused', 'endless', 'latency']) }),
+]);
+
+/** Repair and rebalancing of a cluster's real bytes. Times run from 0 of the scenario, for as long as it took. */
+export const longRunSchema = z.strictObject({
+  assumed: z.strictObject({
+    storedBytes: count.describe('on the disks, all replicas counted'),
+    code: z.string().describe('3 for three copies, or 8+3'),
+    replicaBytes: count,
+    diskBytesPerS: z.number().describe('the median'),
+    linkBytesPerS: z.number(),
+    uplinkBytesPerS: z.number().optional(),
+    requestsPerS: z.number(),
+    transfers: z.strictObject({
+      repairs: count,
+      moves: count,
+      perNode: count,
+      bytesPerSecond: z.number(),
+      clientP99LimitMs: z.number(),
+    }),
+    reassigned: count.describe("replicas that start on another disk than the placement's, to give each disk its fill"),
+    unmatched: z.array(z.string()).describe('disks that failure domains keep more than one replica from their fill'),
+  }),
+  events: z.array(z.strictObject({ atMs: ms, what: z.string().describe("a fault, by the user's names") })),
+  endMs: ms.describe('when the last thing happened'),
+  leftBytes: count.describe('work that was never done'),
+  obstacle: obstacleSchema.optional().describe('why not; absent if all is done'),
+  offTarget: count.describe('replicas that a rebalancer which follows the placement could not bring to their target'),
+  crowded: count.describe('partitions that the loss of one host would harm more than at the start'),
+  bounds: z.array(boundSchema).describe('what limited the speed, the longest first'),
+  throttled: z
+    .strictObject({ bytesPerSecond: z.number(), unthrottledEndMs: ms })
+    .optional()
+    .describe('the rate to which the latency limit slowed each transfer in the window'),
+  windowAtMs: ms.describe('the moment at which the rest of the record was measured'),
+  course: z.array(z.strictObject({ atMs: ms, leftBytes: count, underReplicated: count })),
+  disks: z.array(
+    z.strictObject({
+      id: z.string(),
+      name: z.string(),
+      host: z.string(),
+      before: z.number().nullable().describe('share of its capacity in use; null while it is not in service'),
+      after: z.number().nullable(),
+    }),
+  ),
+});
+
+/** An ordinary trial that was asked about the moves of a cluster whose real bytes are known. */
+export const standInSchema = z.strictObject({
+  simulatedBytes: count,
+  realBytes: count,
+  why: z.string(),
+});
+
+export type LongRunRecord = z.infer<typeof longRunSchema>;
+export type Bound = z.infer<typeof boundSchema>;
+export type Obstacle = z.infer<typeof obstacleSchema>;
