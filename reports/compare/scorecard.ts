@@ -119,7 +119,9 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
   const expectations = expectationsOf(judged);
   const slos = sloOutcomes(judged);
   const fitness = fitnessOf(judged, slos);
-  const asksForOwn = comparison.own.includes(trials.baseline);
+  const asksForOwn = comparison.own.includes(trials.baseline) && comparison.sweep === undefined;
+  // The best value of a sweep may be any, however many there are.
+  const isRanked = asksForOwn || (trials.variants.length > MOST_SIDE_BY_SIDE && comparison.sweep === undefined);
   const isExpectedToFail = (variant: string) => expectations.shown.some((wrong) => wrong.variant === variant);
   const alike = identicalGroups(trials);
   const eligible = fitness.contenders
@@ -141,7 +143,7 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
     endsBeforeMoves: trials.ran().every(endsBeforeMoves),
     dataNodes,
     wholeRunEvenness: wholeRunEvenness(trials),
-    rows: compareFigures(trials, eligible, pairsOf(trials, asksForOwn), error, fitness),
+    rows: compareFigures(trials, eligible, pairsOf(trials, isRanked), error, fitness),
     fitness,
     alike,
     checks: checkOutcomes(finished),
@@ -235,9 +237,8 @@ const LEAST_NEEDED: Readonly<Record<string, number>> = { bytesMovedOverLeast: 1 
 type Pairs = readonly (readonly [one: string, other: string])[];
 
 /** All pairs of variants; where the question is how one of them does, or there are many, its pairs with each other. */
-function pairsOf({ variants, baseline }: Trials, asksForOwn: boolean): Pairs {
-  if (asksForOwn || variants.length > MOST_SIDE_BY_SIDE)
-    return variants.filter((variant) => variant !== baseline).map((variant) => [baseline, variant]);
+function pairsOf({ variants, baseline }: Trials, isRanked: boolean): Pairs {
+  if (isRanked) return variants.filter((variant) => variant !== baseline).map((variant) => [baseline, variant]);
   return variants.flatMap((one, i) => variants.slice(i + 1).map((other) => [one, other] as const));
 }
 

@@ -33,6 +33,7 @@ export interface PageParts {
   readonly statement: Statement;
   /** Set if there are too many variants to draw them all. */
   readonly standings: Standings | null;
+  readonly sweep: Html | null;
   readonly page: PageData;
   readonly drawings: ReadonlyMap<string, Drawing>;
 }
@@ -45,7 +46,7 @@ interface Section {
 }
 
 /** The page's body: the result first, then its evidence, then the replay commands. */
-export function body({ comparison, trials: all, card, statement, standings, page, drawings }: PageParts): Html {
+export function body({ comparison, trials: all, card, statement, standings, sweep, page, drawings }: PageParts): Html {
   const trials = standings === null ? all : onlyOf(all, standings.closer);
   const shown = drawnRecords(trials, page.seed);
   const lead = shown[page.baseline] ?? shown[0];
@@ -57,6 +58,7 @@ export function body({ comparison, trials: all, card, statement, standings, page
     return first === undefined ? null : html`${first}${afterFirst}${rest}`;
   };
   const sections: readonly Section[] = [
+    { id: 'sweep', label: 'Sweep', content: sweep },
     { id: 'live', label: 'Live', content: liveSection(comparison.live) },
     {
       id: 'scorecard',

@@ -16,6 +16,7 @@ import { escapeHtml } from './html.ts';
 import type { ReportSummary } from './index-page.ts';
 import { body } from './layout.ts';
 import { digest, pageStyle } from './style.ts';
+import { sweepSection } from './sweep.ts';
 
 /** What a report is made of: `comparison.json` and the records it names. */
 export interface ReportInput {
@@ -50,6 +51,7 @@ export async function renderReport({ comparison, records }: ReportInput): Promis
   const drawings = new Map<string, Drawing>();
   for (const chart of CHARTS) if (chart.drawable(page)) drawings.set(chart.id, await draw(chart, page));
 
+  const sweep = await sweepSection(comparison, card);
   const [scripts, style] = await Promise.all([pageScripts(), pageStyle()]);
   const specs = Object.fromEntries([...drawings].map(([id, { spec }]) => [id, spec]));
   const summary: ReportSummary = {
@@ -84,7 +86,7 @@ export async function renderReport({ comparison, records }: ReportInput): Promis
 </head>
 <body>
 ${PATTERNS.text}
-${body({ comparison, trials, card, statement, standings: ranks, page, drawings }).text}
+${body({ comparison, trials, card, statement, standings: ranks, sweep, page, drawings }).text}
 <script type="application/json" id="summary">${JSON.stringify(summary).replaceAll('<', '\\u003c')}</script>
 <script type="text/plain" id="payload">${pack(JSON.stringify({ page, specs }))}</script>
 <script type="text/plain" id="application">${scripts.application.packed}</script>

@@ -4,6 +4,7 @@ import type { Mutant } from '../mutants/mutant.ts';
 import { MUTANTS } from '../mutants/mutants.ts';
 import { didYouMean } from '../names.ts';
 import { CODE_FIGURES } from '../record/code-figures.ts';
+import type { SweepAxis } from '../record/schema/comparison.ts';
 import { withImportedCluster } from './cluster/expand.ts';
 import { withNamesResolved } from './cluster/fault-targets.ts';
 import { withCustomParts } from './custom/load-parts.ts';
@@ -15,6 +16,7 @@ import { readScenario, withFilesBeside, withLines } from './scenario-file/read.t
 import { type Setting, withSetting } from './scenario-file/set-path.ts';
 import { shapeOf } from './scenario-file/shape.ts';
 import { checkScenario } from './scenario-file/validate.ts';
+import { withSweptVariants } from './swept-variants.ts';
 import { UserError } from './user-error.ts';
 import type { Warning } from './warning.ts';
 
@@ -26,6 +28,10 @@ export interface LoadedScenario {
   readonly raw: unknown;
   /** `--set` texts, as they were given. */
   readonly sets: readonly string[];
+  /** The variants in the order of a YAML or JSON file; an object puts names that are numbers first. */
+  readonly writtenOrder?: readonly string[] | undefined;
+  /** With a `sweep`: the variants that it made, and which value each has. */
+  readonly sweep?: { readonly axis: SweepAxis; readonly variants: ReadonlyMap<string, ResolvedVariant> };
   /** Warnings about an imported cluster or a failure log. */
   readonly warnings?: readonly Warning[];
   /** How an imported cluster was read, in one line. */
@@ -61,20 +67,33 @@ export async function loadScenario(
   const file = shownAs ?? placeOf(root, found);
   const settings = settingsOf(sets, root);
   const written = await readScenario(found, file);
-  return withLines(written, settings, async () => {
-    const cluster = await withImportedCluster(
-      applySettings(withFilesBeside(written.raw, found, root), settings),
-      found,
-      root,
-      file,
-      settings.map(({ path }) => path),
-    );
-    const custom = await withCustomParts(cluster.raw, found, root, file);
-    const { raw, warnings } = await withFailureLogs(custom, root, file);
-    const scenario = parseScenario(file, raw, settings);
-    checkScenario(file, scenario);
-    for (const variant of Object.keys(scenario.variants)) resolveVariant({ file, scenario, raw, sets }, variant);
-    return { file, scenario, raw, sets, warnings: [...cluster.warnings, ...warnings], clusterReading: cluster.reading };
+  const load = (settings: readonly Setting[]) =>
+    withLines(written, settings, async (): Promise<LoadedScenario> => {
+      const cluster = await withImportedCluster(
+        applySettings(withFilesBeside(written.raw, found, root), settings),
+        found,
+        root,
+        file,
+        settings.map(({ path }) => path),
+      );
+      const custom = await withCustomParts(cluster.raw, found, root, file);
+      const { raw, warnings } = await withFailureLogs(custom, root, file);
+      const scenario = parseScenario(file, raw, settings);
+      checkScenario(file, scenario);
+      for (const variant of Object.keys(scenario.variants)) resolveVariant({ file, scenario, raw, sets }, variant);
+      return {
+        file,
+        scenario,
+        raw,
+        sets,
+        warnings: [...cluster.warnings, ...warnings],
+        clusterReading: cluster.reading,
+        writtenOrder: settings.some(({ path }) => path === 'variants') ? undefined : written.text?.keysOf('variants'),
+      };
+    });
+  return withSweptVariants(await load(settings), {
+    load: ({ path, value }) => load([...settings, ...settingsOf([`${path}=${JSON.stringify(value)}`], root)]),
+    resolve: parseVariant,
   });
 }
 
@@ -84,7 +103,7 @@ export async function loadScenario(
  * @throws UserError if there is no such variant, or its settings make the scenario wrong.
  */
 export function resolveVariant(loaded: LoadedScenario, name: string): ResolvedVariant {
-  const byName = resolved.get(loaded) ?? new Map<string, ResolvedVariant>();
+  const byName = resolved.get(loaded) ?? new Map(loaded.sweep?.variants);
   const variant = byName.get(name) ?? parseVariant(loaded, name);
   resolved.set(loaded, byName.set(name, variant));
   return variant;
@@ -93,7 +112,7 @@ export function resolveVariant(loaded: LoadedScenario, name: string): ResolvedVa
 /** A comparison asks for each variant some twenty times. */
 const resolved = new WeakMap<LoadedScenario, Map<string, ResolvedVariant>>();
 
-function parseVariant(loaded: LoadedScenario, name: string): ResolvedVariant {
+function parseVariant(loaded: LoadedScenario, name: string, overrides: readonly Setting[] = []): ResolvedVariant {
   const variant = loaded.scenario.variants[name];
   if (variant === undefined) {
     const known = Object.keys(loaded.scenario.variants);
@@ -107,6 +126,7 @@ function parseVariant(loaded: LoadedScenario, name: string): ResolvedVariant {
       return choice === undefined ? [] : [{ path: `cluster.${field}`, value: choice }];
     }),
     ...Object.entries(variant.set).map(([path, value]) => ({ path, value })),
+    ...overrides,
   ];
   const place = `${loaded.file}: variants.${name}`;
   // The other variants were validated at load time. Validating them again for each variant would be quadratic.
@@ -114,7 +134,7 @@ function parseVariant(loaded: LoadedScenario, name: string): ResolvedVariant {
   const whole = parseScenario(place, applySettings(loaded.raw, alone), settings);
   checkScenario(place, whole);
   if (needsCodeFigures(loaded.scenario)) whole.cluster.code ??= String(whole.cluster.replication);
-  const { variants, baseline, seeds, gate, ...scenario } = whole;
+  const { variants, sweep, baseline, seeds, gate, ...scenario } = whole;
   const defect = MUTANTS.find(({ id }) => id === variant.defect);
   return {
     name,

@@ -244,6 +244,12 @@ const variantSchema = strict({
   expect: expectation.optional(),
 });
 
+const MAX_SWEPT_VALUES = 50;
+
+const sweptValues = z
+  .array(z.unknown(), accepted('a list of values'))
+  .refine(({ length }) => length >= 2 && length <= MAX_SWEPT_VALUES, `accepted: 2 to ${MAX_SWEPT_VALUES} values`);
+
 export const DEFAULT_SEEDS = 5;
 
 export const scenarioSchema = strict({
@@ -284,6 +290,11 @@ export const scenarioSchema = strict({
   variants: z
     .record(z.string(), variantSchema)
     .refine((value) => Object.keys(value).length > 0, 'accepted: at least one variant'),
+  sweep: z
+    .record(text, sweptValues, accepted('a path with its values, such as { cluster.partitions: [16, 64] }'))
+    .refine((paths) => Object.keys(paths).length === 1, 'accepted: one path')
+    .nullish()
+    .describe('one path in the scenario with a list of values; every variant runs with each value'),
   baseline: text.optional().describe('the variant that the others are compared with; the first one by default'),
   seeds: z
     .union([wholeFromOne, z.literal('auto')], accepted('a whole number from 1, or auto'))
@@ -352,7 +363,7 @@ export type ScenarioInput = z.input<typeof scenarioSchema>;
  */
 export type Scenario = z.output<typeof scenarioSchema>;
 /** The part of a scenario that one trial needs: no other variants, no objectives. */
-export type TrialScenario = Omit<Scenario, 'variants' | 'baseline' | 'seeds' | 'gate'>;
+export type TrialScenario = Omit<Scenario, 'variants' | 'sweep' | 'baseline' | 'seeds' | 'gate'>;
 export type ClusterSpec = Scenario['cluster'];
 export type Expectation = z.output<typeof expectation>;
 export const families = ['balancer', 'placement', 'rebalancer'] as const;

@@ -191,6 +191,7 @@ async function comparisonOf(plan: SweepPlan, trials: readonly TrialReport[]): Pr
     warnings: [...(plan.warnings ?? [])],
     ...(plan.resemblance === undefined ? {} : { resemblance: plan.resemblance }),
     ...(plan.replay === undefined ? {} : { replay: plan.replay }),
+    ...(plan.loaded.sweep === undefined ? {} : { sweep: plan.loaded.sweep.axis }),
     environment: await environment(plan.root),
   };
 }

@@ -1,4 +1,4 @@
-import { Command, Option } from 'commander';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import { leadsOf } from '../../../reports/compare/lead.ts';
 import { scorecard } from '../../../reports/compare/scorecard.ts';
 import { comparisonMarkdown } from '../../../reports/export/markdown.ts';
@@ -21,14 +21,20 @@ export function compareCommand(): Command {
   const command = new Command('compare')
     .description("compare a scenario's variants over several seeds, and write the report")
     .argument('<scenario>', 'a name that `list` shows, or the path of a file')
+    .option('--sweep <path=values>', 'run each value of a setting, such as cluster.partitions=16,64,1024', onlyOnce)
     .addOption(shardOption().conflicts(['watch', 'open']))
     .addOption(
       new Option(
         '--against <revision>',
         'compare one variant with itself at another revision instead, down to the first event that differs',
-      ).conflicts(['shard', 'trace']),
+      ).conflicts(['shard', 'trace', 'sweep']),
     );
   return withResultFiles(withRunOptions(command, 'reports/out')).action(compare);
+}
+
+function onlyOnce(text: string, earlier: string | undefined): string {
+  if (earlier !== undefined) throw new InvalidArgumentError('accepted: one sweep; vary a second setting by variants');
+  return text;
 }
 
 async function compare(reference: string, options: CompareOptions): Promise<void> {

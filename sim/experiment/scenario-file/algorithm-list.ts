@@ -88,13 +88,9 @@ function located(choice: Choice, root: string, place: string): Choice {
   throw new UserError(`${place}: found '${choice.name}'; accepted: an existing file, relative to ${root}`);
 }
 
-export function isAlgorithmList(set: string): boolean {
-  return lists.has(parseSetting(set).path);
-}
-
 /**
  * The list with these variants only, so that the command of a trial does not depend on the other variants; undefined for any
- * other setting.
+ * other setting, or if the list has none of them, as under a sweep.
  */
 export function narrowedTo(variants: readonly string[], set: string): string | undefined {
   const setting = parseSetting(set);
@@ -102,6 +98,7 @@ export function narrowedTo(variants: readonly string[], set: string): string | u
   if (list === undefined) return undefined;
   const choices = choicesIn(setting, list.shipped);
   const kept = variants.flatMap((variant) => choices.get(variant) ?? []);
+  if (kept.length === 0) return undefined;
   const isPlain = kept.every(({ options }) => options === undefined);
   return `${setting.path}=${isPlain ? kept.map(({ name }) => name).join(',') : JSON.stringify(kept)}`;
 }

@@ -25,6 +25,12 @@ export class ScenarioText {
     }
   }
 
+  /** The keys of a field at the top, as they are written. */
+  keysOf(field: string): readonly string[] {
+    const node = this.#resolved(this.#document.get(field));
+    return isMap(node) ? node.items.map(({ key }) => String(key)) : [];
+  }
+
   /** The position, as `:12:5`, of the path with which a message begins, or of the unknown key that it names. */
   placeOf(message: string): string {
     let node = this.#resolved(this.#document.contents);

@@ -1,5 +1,5 @@
 import { commandLine } from '../../installation.ts';
-import { isAlgorithmList, narrowedTo } from '../scenario-file/algorithm-list.ts';
+import { narrowedTo } from '../scenario-file/algorithm-list.ts';
 
 /** The command line that runs the same trials again, as the README writes commands. */
 export function reproductionCommand(
@@ -10,7 +10,7 @@ export function reproductionCommand(
   seeds: readonly number[] | 'auto',
 ): string {
   // A list names the variants already, unless more of them are set beside it.
-  const isListed = sets.some(isAlgorithmList) && !sets.some((set) => set.startsWith('variants'));
+  const isListed = sets.some((set) => narrowedTo(variants, set)) && !sets.some((set) => set.startsWith('variants'));
   const settings = sets.map((set) => {
     const list = narrowedTo(variants, set);
     return list === undefined ? `--set ${quoted(set)}` : quoted(`--${list}`);

@@ -85,6 +85,17 @@ const liveSchema = z.strictObject({
 export type LiveComparison = z.infer<typeof liveSchema>;
 export type LiveFigure = z.infer<typeof liveFigureSchema>;
 
+const sweepSchema = z.strictObject({
+  path: z.string(),
+  setting: z.string().describe('the last word of the path'),
+  values: z.array(z.string()).describe('in the order given'),
+  lines: z
+    .array(z.strictObject({ name: z.string(), variants: z.array(z.string()).describe('one for each value') }))
+    .describe("the scenario's own variants"),
+});
+
+export type SweepAxis = z.infer<typeof sweepSchema>;
+
 /** `comparison.json`, which a comparison writes beside its records. Only this file describes the machine. */
 export const comparisonSchema = z.strictObject({
   version: z.literal(RECORD_VERSION),
@@ -116,6 +127,7 @@ export const comparisonSchema = z.strictObject({
     .describe('settings that are valid but probably unintended'),
   resemblance: resemblanceSchema.optional().describe('present if the traffic is a log with latencies'),
   replay: replaySchema.optional().describe('absent where the traffic is not one recorded trace'),
+  sweep: sweepSchema.optional().describe('which value of a swept setting each variant has'),
   live: liveSchema.optional().describe('written by evenkeel live'),
   environment: z.strictObject({
     evenkeel: z.string(),

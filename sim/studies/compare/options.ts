@@ -12,6 +12,8 @@ export interface SessionOptions
   readonly isFixed?: boolean;
   readonly variants?: readonly string[];
   readonly set: readonly string[];
+  /** `path=value,value`. */
+  readonly sweep?: string;
   readonly trace?: string;
   /** The variant that the traced cluster is assumed to run. */
   readonly current?: string;

@@ -3,9 +3,10 @@ import { nextRound } from '../../../reports/compare/race.ts';
 import { scorecard } from '../../../reports/compare/scorecard.ts';
 import { hasCustomAlgorithms } from '../../experiment/custom/load-parts.ts';
 import { lint } from '../../experiment/lint/lint.ts';
-import { type LoadedScenario, resolveVariant } from '../../experiment/load.ts';
+import { type LoadedScenario, loadScenario, resolveVariant } from '../../experiment/load.ts';
 import { DEFAULT_SEEDS } from '../../experiment/scenario.ts';
 import { listNames } from '../../experiment/scenario-file/algorithm-list.ts';
+import { sweepSetting } from '../../experiment/scenario-file/set-path.ts';
 import { firstSeeds, type Round, type SweepPlan } from '../../experiment/sweep/sweep-plan.ts';
 import { checkTrial } from '../../experiment/trial.ts';
 import { UserError, withErrorPrefix } from '../../experiment/user-error.ts';
@@ -40,7 +41,7 @@ export async function planSession(
 ): Promise<PlannedSession> {
   const loaded = await loadSession(root, reference, options);
   const known = Object.keys(loaded.scenario.variants);
-  const variants = options.variants ?? known;
+  const variants = chosenVariants(loaded, options.variants);
   const { current } = options;
   const named = variants.map((name) => ['variants', name] as const);
   for (const [option, name] of current === undefined ? named : [...named, ['current', current] as const]) {
@@ -56,7 +57,9 @@ export async function planSession(
       await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkTrial(root, variant));
   }
   const wanted = options.seeds ?? defaultSeeds ?? loaded.scenario.seeds;
-  const isSequential = wanted === 'auto' && variants.length > 1 && options.shard === undefined && !options.isFixed;
+  // A curve needs the same seeds at every value.
+  const isSequential =
+    wanted === 'auto' && !loaded.sweep && variants.length > 1 && options.shard === undefined && !options.isFixed;
   const fixed = wanted === 'auto' ? DEFAULT_SEEDS : wanted;
   const seeds = typeof fixed === 'number' ? firstSeeds(isSequential ? LOOKS[0].seeds : fixed) : fixed;
   return {
@@ -71,11 +74,21 @@ export async function planSession(
 }
 
 /** The scenario with all that the command line changes in it. */
-export function loadSession(root: string, reference: string, options: SessionOptions): Promise<LoadedScenario> {
+export async function loadSession(root: string, reference: string, options: SessionOptions): Promise<LoadedScenario> {
   const lists = listNames.flatMap((list) => (options[list] === undefined ? [] : [`${list}=${options[list]}`]));
   // `--set` comes last, since it may refer to variants that a list creates.
   const sets = [...lists, ...fileSettings(options), ...options.set];
-  return loadWithTraffic(root, reference, sets, options);
+  const loaded = await loadWithTraffic(root, reference, sets, options);
+  if (options.sweep === undefined) return loaded;
+  return loadScenario(root, reference, [...loaded.sets, sweepSetting(options.sweep)]);
+}
+
+/** Under a sweep, the name of one of the scenario's variants stands for all its values. */
+function chosenVariants({ scenario, sweep, writtenOrder = [] }: LoadedScenario, names?: readonly string[]): string[] {
+  const known = Object.keys(scenario.variants);
+  const lineOf = (name: string) => sweep?.axis.lines.find((line) => line.name === name)?.variants ?? [name];
+  const written = writtenOrder.flatMap(lineOf).filter((name) => known.includes(name));
+  return [...new Set(names?.flatMap(lineOf) ?? (written.length === known.length ? written : known))];
 }
 
 function planNextRound(comparison: Comparison, records: readonly RunRecord[]): Round | undefined {

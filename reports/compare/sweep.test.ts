@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { comparing, cutShort } from '../testdata/comparing.ts';
+import { scorecard } from './scorecard.ts';
+import { sweepLead } from './sweep.ts';
+
+const NOISE = [0, 2, 1, 3, 0, 1];
+const around = (...means: number[]) =>
+  Object.fromEntries(means.map((mean, i) => [`v${i}`, NOISE.map((_, seed) => mean + (NOISE[(seed + i) % 6] ?? 0))]));
+
+/** A higher throttle repairs faster and costs clients more. */
+function lead(maxP99: number, { times = [800, 400, 200], unfinished = '', own = '' } = {}) {
+  const made = comparing(
+    { timeToBalanceMs: around(...times), getP99Ms: around(20, 30, 90) },
+    { answeredBy: ['timeToBalanceMs', 'getP99Ms'], slo: [{ figure: 'getP99Ms', max: maxP99 }], own: [own] },
+  );
+  const comparison = { ...made.comparison, sweep: { path: 'v', setting: 'v', values: [], lines: [] } };
+  const records = cutShort(made.records, unfinished);
+  return sweepLead({ comparison, records, card: scorecard(comparison, records) });
+}
+
+it.each([
+  [100, 'best', ['v2']],
+  [50, 'best', ['v1']],
+  [25, 'best', ['v0']],
+  [10, 'none-fits', []],
+])('takes the fastest value that keeps p99 within %i ms', (max, kind, best) => {
+  expect(lead(max)).toMatchObject({ best, facts: { kind, figure: 'timeToBalanceMs' } });
+});
+
+it('tests all pairs for a custom algorithm too', () => {
+  expect(lead(100, { own: 'v0' })?.best).toEqual(['v2']);
+});
+
+it('recommends no value that did not finish, and none by chance', () => {
+  expect(lead(100, { unfinished: 'v2' })?.best).toEqual(['v1']);
+  expect(lead(100, { times: [400, 400.1, 400.2] })).toMatchObject({ best: [], facts: { kind: 'unsure' } });
+});

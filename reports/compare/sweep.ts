@@ -1,0 +1,114 @@
+import { answeringRow, directedHeadlines, failingMore } from './deciding-figure.ts';
+import { formatLimits, formatList, formatSome, formatValue, inSentence, shorten } from './format.ts';
+import type { Compared, Lead } from './lead.ts';
+import { cellOf, ranked, type Scorecard, type ScorecardRow } from './scorecard.ts';
+
+/** Which value of a swept setting to use. */
+interface SweepDecision {
+  /** `unsure`: the first has the best mean, but that may be chance. */
+  readonly kind: 'none-fits' | 'unsure' | 'best';
+  readonly figure: string;
+  /** The best mean among the variants that did their job, then those that it does not beat significantly. */
+  readonly leaders: readonly string[];
+}
+
+const MAX_COLUMNS = 3;
+const MAX_NAMED = 5;
+
+export function sweepLead({ comparison, card }: Compared): Lead | undefined {
+  const row = decidingRow(card);
+  if (comparison.sweep === undefined || row === undefined || card.variants.length === 1) return undefined;
+  const decision = decideSweep(row, card);
+  return {
+    kind: 'sweep',
+    sentences: [...phraseSweep(decision, row, card), ...describeUnfit(card)],
+    table: tableOf(card),
+    best: decision.kind === 'best' ? decision.leaders : [],
+    facts: decision,
+  };
+}
+
+/** The deciding figure, those with an objective, and the other headlines. */
+export function leadingRows(card: Scorecard): readonly ScorecardRow[] {
+  const limited = card.rows.filter(({ figure }) => card.slos.some((slo) => slo.figure === figure));
+  return [...new Set([decidingRow(card) ?? [], limited.filter(varies), directedHeadlines(card)].flat())];
+}
+
+export function varies({ cells }: ScorecardRow): boolean {
+  return new Set(cells.map(({ mean }) => mean)).size > 1;
+}
+
+/** Objectives only limit the choice. Within them, the first figure that the scenario asks for decides. */
+function decidingRow(card: Scorecard): ScorecardRow | undefined {
+  const rows = directedHeadlines(card);
+  const asked = card.fitness.asked.flatMap((name) => rows.filter(({ figure }) => figure === name));
+  return asked.find(varies) ?? answeringRow(card);
+}
+
+function decideSweep(row: ScorecardRow, card: Scorecard): SweepDecision {
+  const { fit, unfit, isBeyondChance } = card.fitness;
+  const failing = failingMore(row, card);
+  const candidates = ranked(row, fit).filter((variant) => !failing.includes(variant));
+  const [first] = candidates;
+  if (first === undefined) return { kind: 'none-fits', figure: row.figure, leaders: [] };
+  const beats = ({ apart }: ScorecardRow, other: string) =>
+    apart.some(({ better, worse }) => better === first && worse === other);
+  const leaders = candidates.filter((variant) => !beats(row, variant));
+  const surelyMisses = unfit.some(({ variant, missed }) =>
+    card.rows.some((each) => missed.includes(each.figure) && beats(each, variant)),
+  );
+  const isSure = leaders.length < fit.length || isBeyondChance || surelyMisses;
+  return { kind: isSure ? 'best' : 'unsure', figure: row.figure, leaders };
+}
+
+function phraseSweep({ kind, leaders }: SweepDecision, row: ScorecardRow, card: Scorecard): string[] {
+  const [first = '', ...close] = leaders;
+  if (kind === 'none-fits') return [card.slos.length > 0 ? 'No value meets the objectives' : 'No value did its job'];
+  const within = card.slos.length > 0 ? ' within the objectives' : '';
+  const values = leadingRows(card)
+    .slice(0, 2)
+    .map((each) => `${inSentence(each.label)} ${meanText(each, first)}`);
+  const found = `${within}: ${values.join(', ')}`;
+  if (card.seeds.length === 1) return [`On one seed, ${shorten(first)} is best${found}`];
+  if (kind === 'unsure')
+    return [`No clear winner over ${card.seeds.length} seeds; ${shorten(first)} has the best mean${found}`];
+  const tie = `No significant difference in ${inSentence(row.label)} separates it from ${namesOf(close)}`;
+  return [`${shorten(first)} is best${found}`, ...(close.length > 0 ? [tie] : [])];
+}
+
+function describeUnfit({ slos, rows, fitness }: Scorecard): string[] {
+  const missed = rows.flatMap(({ figure, label, unit }) => {
+    const failed = slos.filter((slo) => slo.figure === figure && slo.failedSeeds.length > 0);
+    const who = namesOf(failed.map(({ variant }) => variant));
+    const limits = new Set(failed.map(({ max, min }) => formatLimits(max, min, unit)));
+    const limit = formatList([...limits], 'or');
+    return failed.length === 0 ? [] : `The objective for ${inSentence(label)}, ${limit}, is missed by ${who}`;
+  });
+  const others = fitness.unfit.filter((each) => each.missed.length === 0);
+  const reasons = [...new Set(others.map(({ why }) => why))].map(
+    (why) => `${namesOf(others.filter((each) => each.why === why).map(({ variant }) => variant))} ${why}`,
+  );
+  return [...missed, ...reasons];
+}
+
+function tableOf(card: Scorecard): NonNullable<Lead['table']> {
+  const columns = leadingRows(card).slice(0, MAX_COLUMNS);
+  return {
+    head: ['variant', ...columns.map(({ label }) => label)],
+    rows: card.variants.map((variant) => {
+      const { missed = [] } = card.fitness.unfit.find((each) => each.variant === variant) ?? {};
+      const cell = (row: ScorecardRow) => `${meanText(row, variant)}${missed.includes(row.figure) ? ' ✗' : ''}`;
+      return [shorten(variant), ...columns.map(cell)];
+    }),
+  };
+}
+
+function meanText(row: ScorecardRow, variant: string): string {
+  const { mean = null, atLeast } = cellOf(row, variant) ?? {};
+  return formatValue(mean, row.unit, atLeast);
+}
+
+function namesOf(variants: readonly string[]): string {
+  const names = variants.map((variant) => shorten(variant));
+  return formatSome(names, MAX_NAMED);
+}
