@@ -33,6 +33,19 @@ export class Buckets {
     return Math.min(this.count - 1, Math.max(0, Math.floor(nowMs / this.widthMs)));
   }
 
+  /**
+   * Groups the buckets into windows of at least `minBuckets`, or as near as the run allows. None spans the end of
+   * warm-up. Gives the index of the first bucket after each.
+   */
+  windowEnds(minBuckets: number, warmupMs: number): ReadonlySet<number> {
+    const measured = Math.min(this.count, Math.ceil(warmupMs / this.widthMs));
+    const divide = (from: number, to: number) => {
+      const length = Math.max(1, Math.floor((to - from) / Math.max(1, Math.ceil(minBuckets))));
+      return Array.from({ length }, (_, i) => from + Math.round(((i + 1) * (to - from)) / length));
+    };
+    return new Set([...divide(0, measured), ...divide(measured, this.count)]);
+  }
+
   zeros(): number[] {
     return new Array<number>(this.count).fill(0);
   }

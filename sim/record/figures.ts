@@ -17,9 +17,8 @@ export interface Measured extends Pick<RunRecord, 'operations' | 'phases' | 'imb
   readonly faults: readonly FaultRecord[];
   /** Results of client operations, by bucket. */
   readonly track: LatencyTrack;
-  /** Evenness of the data nodes' load over all buckets together: used if single buckets have too few requests. */
+  /** Evenness of the data nodes' load over all buckets together. */
   readonly wholeRun: WholeRun;
-  readonly hasThinBuckets: boolean;
   /** Evenness of the data that the cluster map assigns to the nodes when the traffic ends. */
   readonly ownedPeakToMean: number | null;
   /** By bucket: whether a join or drain was unfinished at its end. Moves come in waves, so none may have been open then. */
@@ -65,16 +64,16 @@ export const FIGURES: readonly FigureRule[] = [
     run.track.worstP99Ms(Math.ceil(run.warmupMs / run.buckets.widthMs)),
   ),
   rule('peakToMean', 'Requests, peak to mean', 'ratio', 'lower', (run) =>
-    run.hasThinBuckets ? (run.wholeRun.requests?.peakToMean ?? null) : meanOf(measured(run, run.imbalance.peakToMean)),
+    meanOf(measured(run, run.imbalance.peakToMean)),
   ),
   rule('worstPeakToMean', 'Requests, worst peak to mean', 'ratio', 'lower', (run) =>
-    run.hasThinBuckets ? null : greatest(measured(run, run.imbalance.peakToMean)),
+    greatest(measured(run, run.imbalance.peakToMean)),
   ),
   rule('randomPeakToMean', 'Requests, peak to mean of pure chance', 'ratio', 'neither', (run) =>
-    run.hasThinBuckets ? run.wholeRun.random : meanOf(measured(run, run.imbalance.random)),
+    meanOf(measured(run, run.imbalance.random)),
   ),
   rule('cov', 'Requests, coefficient of variation', 'ratio', 'lower', (run) =>
-    run.hasThinBuckets ? (run.wholeRun.requests?.cov ?? null) : meanOf(measured(run, run.imbalance.cov)),
+    meanOf(measured(run, run.imbalance.cov)),
   ),
   rule('busyPeakToMean', 'Busy time, peak to mean', 'ratio', 'lower', (run) => run.wholeRun.busy?.peakToMean ?? null),
   rule('bytesPeakToMean', 'Bytes, peak to mean', 'ratio', 'lower', (run) => run.wholeRun.bytes?.peakToMean ?? null),

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { planPhases } from './phases.ts';
+import { operation } from '../testdata/recorder-stage.ts';
+import type { OperationEvent } from './operations.ts';
+import { Phases, planPhases } from './phases.ts';
 
 const names = (...args: Parameters<typeof planPhases>) =>
   planPhases(...args).map(({ name, startMs, endMs }) => `${name} ${startMs}-${endMs}`);
@@ -59,4 +61,21 @@ describe('planPhases', () => {
       for (const [i, phase] of phases.entries()) expect(phase.startMs).toBe(phases[i - 1]?.endMs ?? 0);
     }
   });
+});
+
+it('ends the phase of a join when its data has moved', () => {
+  const phases = new Phases(
+    { durationMs: 100, warmupMs: 0 },
+    [{ kind: 'add-nodes', name: 'join', startMs: 10, endMs: null }],
+    [],
+  );
+  phases.closePhase(10);
+  phases.record(operation() as OperationEvent, 20);
+  phases.endMigrations(40);
+  for (const calledMs of [39, 50]) phases.record(operation() as OperationEvent, calledMs);
+  expect(phases.finish()).toMatchObject([
+    { name: 'before', requests: 0 },
+    { name: 'during join', endMs: 40, requests: 2 },
+    { name: 'after join', startMs: 40, requests: 1 },
+  ]);
 });

@@ -7,6 +7,7 @@ import type { PhaseRecord } from './schema.ts';
 
 /** A fault as scheduled. */
 export interface PlannedFault {
+  readonly kind?: string;
   /** Short and readable: "crash data-3". */
   readonly name: string;
   readonly startMs: number;
@@ -70,15 +71,27 @@ function nameAt(atMs: number, faults: readonly PhaseSpan[]): string {
   return latest === undefined ? 'before' : `after ${latest.name}`;
 }
 
+/** Faults that last until their data has moved. */
+const MIGRATIONS: readonly unknown[] = ['add-nodes', 'drain'];
+
+interface RunSpan {
+  readonly durationMs: number;
+  readonly warmupMs: number;
+}
+
 /** Results by phase. Operations belong to the phase in which they started. */
 export class Phases {
-  readonly #phases: { readonly span: PhaseSpan; readonly outcomes: Outcomes; peakToMean: number | null }[];
+  #phases: { readonly span: PhaseSpan; readonly outcomes: Outcomes; peakToMean: number | null }[];
+  #faults: readonly PlannedFault[];
+  readonly #run: RunSpan;
   readonly #span: LoadSpan;
   #recent = 0;
   #open = 0;
 
-  constructor(spans: readonly PhaseSpan[], dataNodes: readonly TrackedNode[]) {
-    this.#phases = spans.map((span) => ({ span, outcomes: new Outcomes(), peakToMean: null }));
+  constructor(run: RunSpan, faults: readonly PlannedFault[], dataNodes: readonly TrackedNode[]) {
+    this.#run = run;
+    this.#faults = faults;
+    this.#phases = planPhases(run.durationMs, run.warmupMs, faults).map(emptyPhase);
     this.#span = new LoadSpan(dataNodes);
   }
 
@@ -104,6 +117,18 @@ export class Phases {
     this.#span.restart(nowMs);
   }
 
+  /** The joins and drains so far are complete, which no plan could know: the rest of the run is cut anew. */
+  endMigrations(nowMs: number): void {
+    const isOver = ({ kind, startMs, endMs }: PlannedFault) =>
+      MIGRATIONS.includes(kind) && startMs < nowMs && endMs === null;
+    this.#faults = this.#faults.map((fault) => (isOver(fault) ? { ...fault, endMs: nowMs } : fault));
+    const spans = planPhases(this.#run.durationMs, this.#run.warmupMs, this.#faults);
+    const begun = this.#phases.filter(({ span }) => span.startMs < nowMs);
+    // Near the limit on phases, the new plan may cut the past differently.
+    if (spans.filter(({ startMs }) => startMs < nowMs).length !== begun.length) return;
+    this.#phases = spans.map((span, i) => ({ ...(begun[i] ?? emptyPhase(span)), span }));
+  }
+
   finish(): PhaseRecord[] {
     return this.#phases.map(({ span, outcomes, peakToMean }) => ({
       ...span,
@@ -113,6 +138,10 @@ export class Phases {
       peakToMean: roundGap(peakToMean),
     }));
   }
+}
+
+function emptyPhase(span: PhaseSpan) {
+  return { span, outcomes: new Outcomes(), peakToMean: null };
 }
 
 function holds({ startMs, endMs }: PhaseSpan, atMs: number): boolean {

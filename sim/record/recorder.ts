@@ -4,18 +4,19 @@ import type { StoreEvent } from '../store/events.ts';
 import { Buckets } from './buckets.ts';
 import { ClusterHistory } from './cluster/cluster-history.ts';
 import type { GaugeSource } from './cluster/gauges.ts';
+import { Heat } from './cluster/heat.ts';
 import { toHotspot } from './cluster/hot-subject.ts';
 import { Hotspots } from './cluster/hotspots.ts';
 import { Imbalance, ownedPeakToMean, storedPeakToMean } from './cluster/imbalance.ts';
 import { Ledger } from './cluster/ledger.ts';
 import { NodeSeries } from './cluster/node-series.ts';
 import { type NodeInfo, NodeTable, type ProcessState } from './cluster/node-table.ts';
-import { hasThinBuckets, wholeRun } from './cluster/whole-run.ts';
+import { wholeRun } from './cluster/whole-run.ts';
 import { codeFigures } from './code-figures.ts';
 import { figuresOf, isStillRepairing, type Measured } from './figures.ts';
 import { LoadFigures } from './loads.ts';
 import { type EndedOperation, type OperationEvent, Operations, type Unanswered } from './operations.ts';
-import { Phases, type PlannedFault, planPhases } from './phases.ts';
+import { Phases, type PlannedFault } from './phases.ts';
 import { runStateOf } from './run-state.ts';
 import { type CheckResult, type FaultRecord, type MoveCause, RECORD_VERSION, type RunRecord } from './schema.ts';
 
@@ -29,7 +30,7 @@ export interface RecorderInput extends Pick<RunRecord, 'scenario' | 'variant' | 
   readonly bucketWidthMs?: number;
   /** Longest time that an operation may take. */
   readonly deadlineMs: number;
-  /** With too few requests, evenness is computed over the whole run, not by bucket. */
+  /** Decides over how many buckets evenness is measured; one by default. */
   readonly expectedRequests?: number;
   /** Names of the loads that have figures of their own. */
   readonly loads?: readonly string[];
@@ -77,6 +78,7 @@ export class Recorder {
   readonly #nodeSeries: readonly NodeSeries[];
   readonly #imbalance: Imbalance;
   readonly #hotspots: Hotspots;
+  readonly #heat: Heat;
   readonly #ledger: Ledger;
   readonly #history: ClusterHistory;
   readonly #gauges: GaugeSource;
@@ -91,7 +93,6 @@ export class Recorder {
   #attempted = 0;
   readonly #lookups = { reads: 0, cached: 0 };
   readonly #stripeReads = { all: 0, degraded: 0 };
-  readonly #hasThinBuckets: boolean;
 
   constructor(input: RecorderInput, gauges: GaugeSource) {
     const { durationMs, warmupMs, hotspot, partitions } = input.scenario;
@@ -104,17 +105,13 @@ export class Recorder {
     const { all, data } = this.#table;
     this.#operations = new Operations(this.buckets);
     this.#loads = new LoadFigures(input.loads ?? [], this.buckets, input.scenario);
-    this.#phases = new Phases(planPhases(durationMs, warmupMs, input.faultsPlanned), data);
+    this.#phases = new Phases(input.scenario, input.faultsPlanned, data);
     this.#nodeSeries = all.map((node) => new NodeSeries(node, gauges, this.buckets));
-    this.#imbalance = new Imbalance(data, gauges, this.buckets);
+    this.#imbalance = new Imbalance(data, gauges, this.buckets, warmupMs, input.expectedRequests);
+    this.#heat = new Heat(data, this.buckets, warmupMs);
     this.#hotspots = new Hotspots(hotspot, durationMs, partitions, data, warmupMs);
     this.#ledger = new Ledger(this.buckets, () => storedPeakToMean(data, gauges));
     this.#history = new ClusterHistory(this.#table, this.#ledger, this.buckets, { warmupMs, durationMs });
-    this.#hasThinBuckets = hasThinBuckets(
-      input.expectedRequests ?? Number.POSITIVE_INFINITY,
-      this.buckets.count,
-      data.filter(({ process }) => process !== 'absent').length,
-    );
     this.#scheduleNext();
   }
 
@@ -200,7 +197,6 @@ export class Recorder {
       ...{ ...span, runState, operations, phases, imbalance, ledger, durability, redundancy, elections },
       track: this.#operations.track,
       wholeRun: wholeRun(this.#nodeSeries.map((series) => series.total(this.#endMs - measuredFromMs))),
-      hasThinBuckets: this.#hasThinBuckets,
       ownedPeakToMean: this.#ownedPeakToMean,
       migrating: this.#migrating,
       hasMovesLeft: (end.hasMovesLeft ?? this.#history.isJoining) || this.#history.isHalfway,
@@ -225,7 +221,7 @@ export class Recorder {
       buckets: { widthMs: this.buckets.widthMs, count: this.buckets.count },
       ...{ figures, runState, operations, phases },
       nodes: this.#nodeSeries.map((series) => series.toRecord()),
-      ...{ imbalance, hotspots },
+      ...{ imbalance, hotspots, heat: this.#heat.windows },
       faults: [...end.faults],
       ...{ durability, ledger },
       ...(end.requests === undefined ? {} : { requests: end.requests }),
@@ -252,6 +248,7 @@ export class Recorder {
     const node = this.#table.get(nodeId);
     node.requests++;
     if (!event.ok) node.errors++;
+    this.#heat.served(node, event.key, event.partition);
     this.#hotspots.served(node, event.key, event.partition);
   }
 
@@ -288,10 +285,13 @@ export class Recorder {
   #closeBucket(atMs: number): void {
     this.#operations.closeBucket(this.#bucket);
     this.#imbalance.closeBucket(this.#bucket, atMs);
+    this.#heat.closeBucket(this.#bucket, atMs);
     const isMeasured = this.buckets.startMs(this.#bucket) >= this.#warmupMs;
     for (const series of this.#nodeSeries) series.closeBucket(this.#bucket, atMs, isMeasured);
     this.#bucket++;
-    this.#migrating.push(this.#history.isJoining || this.#history.isHalfway);
+    const isMigrating = this.#history.isJoining || this.#history.isHalfway;
+    if (!isMigrating && this.#migrating.at(-1)) this.#phases.endMigrations(atMs);
+    this.#migrating.push(isMigrating);
     if (this.#bucket === this.buckets.count)
       this.#ownedPeakToMean = ownedPeakToMean(this.#table.data, this.#gauges, this.#history.partitions);
     this.#history.startBucket(this.#bucket);

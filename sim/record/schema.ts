@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { loggedSchema, operationSchema, phaseSchema, requestSchema } from './schema/clients.ts';
 import { decisionSchema, faultSchema } from './schema/events.ts';
 import { count, ms, RECORD_VERSION } from './schema/fields.ts';
-import { hotspotSchema, imbalanceSchema, nodeSchema } from './schema/load.ts';
+import { heatWindowSchema, hotspotSchema, imbalanceSchema, nodeSchema } from './schema/load.ts';
 import { longRunSchema, standInSchema } from './schema/long-run.ts';
 import { durabilitySchema, ledgerSchema } from './schema/redundancy.ts';
 import { checkSchema, figureSchema, limitsSchema, RUN_STATES } from './schema/verdicts.ts';
@@ -81,6 +81,7 @@ export const recordSchema = z.strictObject({
   nodes: z.array(nodeSchema),
   imbalance: imbalanceSchema,
   hotspots: z.array(hotspotSchema),
+  heat: z.array(heatWindowSchema).optional().describe('absent in older records'),
   faults: z.array(faultSchema),
   durability: durabilitySchema,
   ledger: ledgerSchema,

@@ -1,4 +1,4 @@
-import type { TraceEvent } from '../host.ts';
+import type { Message, TraceEvent } from '../host.ts';
 import type { DamagedPlace } from './disk-damage.ts';
 
 /** How a process ends: alone, or with its machine (power loss: peers get no notice). */
@@ -27,3 +27,6 @@ export type DiskEvent = TraceEvent &
     /** All that it held is gone. */
     | { readonly kind: 'disk-wiped'; readonly files: number }
   );
+
+/** A fault refused a request in the name of a node, whose process never saw it. */
+export type RefusalEvent = TraceEvent & { readonly kind: 'request-refused'; readonly request: Message };

@@ -1,6 +1,6 @@
-import type { Boot, NodeId, RandomStream, TraceEvent } from '../host.ts';
+import type { Boot, Message, NodeId, RandomStream, TraceEvent } from '../host.ts';
 import type { DiskDamage } from './disk-damage.ts';
-import type { CrashMode, DiskEvent, WorldEvent } from './events.ts';
+import type { CrashMode, DiskEvent, RefusalEvent, WorldEvent } from './events.ts';
 import { Fabric, type MessageCounts } from './fabric.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { type Place, SimulatedNode } from './node.ts';
@@ -183,7 +183,11 @@ export class World {
     this.#report(node, { kind: 'process-ended', incarnation, mode, cause, reason });
   }
 
-  #report(node: SimulatedNode, event: WorldEvent | DiskEvent): void {
+  reportRefusal(node: SimulatedNode, request: Message): void {
+    this.#report(node, { kind: 'request-refused', request });
+  }
+
+  #report(node: SimulatedNode, event: WorldEvent | DiskEvent | RefusalEvent): void {
     this.#trace(node.id, event);
   }
 }

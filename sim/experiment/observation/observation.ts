@@ -6,11 +6,13 @@ import { niceBucketWidthMs } from '../../record/buckets.ts';
 import type { EndedOperation, Unanswered } from '../../record/operations.ts';
 import { Recorder } from '../../record/recorder.ts';
 import type { CheckResult, FaultRecord, RunRecord } from '../../record/schema.ts';
-import type { DiskEvent, WorldEvent } from '../../simulator/events.ts';
+import type { DiskEvent, RefusalEvent, WorldEvent } from '../../simulator/events.ts';
 import type { FaultInjector } from '../../simulator/faults/injector.ts';
 import type { Kernel, KernelObserver } from '../../simulator/kernel/kernel.ts';
 import { clientConfigSchema } from '../../store/client/config.ts';
+import { refusedEvent } from '../../store/datanode/block-service.ts';
 import type { StoreEvent } from '../../store/events.ts';
+import type { DataRequest } from '../../store/messages/block.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { CustomMeasures } from '../custom/measures.ts';
@@ -103,7 +105,7 @@ export class Observation implements KernelObserver {
   /** Events must arrive in order. The kinds that each request causes come first: they say nothing about the cluster's state. */
   onEvent(node: NodeId, traced: TraceEvent): void {
     if (this.#stage === 'closed') return;
-    const event = traced as StoreEvent | WorldEvent | DiskEvent;
+    const event = traced as StoreEvent | WorldEvent | DiskEvent | RefusalEvent;
     switch (event.kind) {
       case 'served':
       case 'attempt':
@@ -117,6 +119,8 @@ export class Observation implements KernelObserver {
       case 'process-paused':
       case 'process-ended':
         return this.#onWorldEvent(node, event);
+      case 'request-refused':
+        return this.#onRefusal(node, event);
       case 'disk-corrupted':
       case 'disk-wiped':
         return this.#onDiskEvent(node, event);
@@ -147,9 +151,11 @@ export class Observation implements KernelObserver {
     this.#recorder = new Recorder(
       {
         ...describeTrial(this.#trial, this.#plan),
-        nodes: this.#cluster.nodes.map(({ standby, ...node }) =>
-          standby ? { ...node, fromMs: Number.POSITIVE_INFINITY } : node,
-        ),
+        nodes: this.#cluster.nodes.map(({ standby, ...node }) => ({
+          ...node,
+          name: this.#trial.variant.scenario.cluster.data.overrides[node.id]?.name,
+          ...(standby && { fromMs: Number.POSITIVE_INFINITY }),
+        })),
         faultsPlanned,
         bucketWidthMs: this.everyMs,
         expectedRequests: this.#plan.expectedRequests,
@@ -231,6 +237,13 @@ export class Observation implements KernelObserver {
     }
     this.#checker.nodeState(node, state, this.#kernel.nowMs, incarnation);
     if (this.#stage === 'recording') this.#recorder?.nodeState(node, state, this.#nowMs());
+  }
+
+  /** It counts as the node's own refusals do. */
+  #onRefusal(node: NodeId, { request }: RefusalEvent): void {
+    const event =
+      this.#cluster.world.node(node).spec.role === 'data' ? refusedEvent(request as DataRequest) : undefined;
+    if (event !== undefined) this.#recorder?.onEvent(node, event, this.#nowMs());
   }
 
   #onDiskEvent(node: NodeId, event: DiskEvent): void {

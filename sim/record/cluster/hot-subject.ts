@@ -68,7 +68,7 @@ export class HotSubject {
   /** The run ends: the open episode, if any. */
   close(): HotEpisode | null {
     const episode = this.#track.episode;
-    return episode === null ? null : this.#finish(episode, null);
+    return episode === null ? null : this.#finish(episode, this.#track.isCooling ? episode.hotUntilMs : null);
   }
 
   #noteHot(total: number, leaderLoad: number): void {

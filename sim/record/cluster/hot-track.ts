@@ -37,7 +37,8 @@ function significant(load: number, fair: number): boolean {
 /**
  * Tracks the load of one subject over windows of equal length. An episode begins when over the last `windows` of
  * them the oldest, the newest and three quarters of all exceed the factor, their sum does too, and it is
- * significant. It ends when their mean falls below 0.85 of the factor, or when the fair share is 0.
+ * significant. Its end needs as much evidence, or a steady load near the factor would flicker: the load must stay
+ * significantly below 0.85 of the factor (a cumulative sum, Page 1954). It also ends when the fair share is 0.
  */
 export class HotTrack {
   readonly #rule: HotRule;
@@ -45,6 +46,8 @@ export class HotTrack {
   readonly #fairs: number[] = [];
   #pendingLoad = 0;
   #pendingFair = 0;
+  /** Sums since the load fell below the exit level without making up for it. */
+  #dip = { load: 0, fair: 0 };
   #episode: Episode | null = null;
 
   constructor(rule: HotRule) {
@@ -58,6 +61,11 @@ export class HotTrack {
   /** True if neither the episode nor any recent window is hot: the track can be dropped. */
   get idle(): boolean {
     return this.#episode === null && !this.#loads.some((load, i) => this.#hot(load, this.#fairs[i] ?? 0));
+  }
+
+  /** Whether the load has been clearly below the factor, if not yet clearly below the exit level. */
+  get isCooling(): boolean {
+    return significant(this.#rule.factor * this.#dip.fair, this.#dip.load);
   }
 
   /** One more window has ended. Returns the episode that ended with it. */
@@ -90,6 +98,7 @@ export class HotTrack {
       fair,
       peakFactor: Math.max(load / fair, ...peaks),
     };
+    this.#dip = { load: 0, fair: 0 };
     this.#pendingLoad = 0;
     this.#pendingFair = 0;
   }
@@ -97,7 +106,11 @@ export class HotTrack {
   #continue(episode: Episode, load: number, fair: number, endMs: number): Episode | null {
     this.#pendingLoad += load;
     this.#pendingFair += fair;
-    if (this.#hot(load, fair)) {
+    const exit = EXIT * this.#rule.factor;
+    const dip = { load: this.#dip.load + load, fair: this.#dip.fair + fair };
+    const isInDip = dip.load < exit * dip.fair;
+    this.#dip = isInDip ? dip : { load: 0, fair: 0 };
+    if (!isInDip && this.#hot(load, fair)) {
       episode.load += this.#pendingLoad;
       episode.fair += this.#pendingFair;
       episode.hotUntilMs = endMs;
@@ -109,7 +122,8 @@ export class HotTrack {
     if (recentFair > 0) {
       episode.peakFactor = Math.max(episode.peakFactor, recentLoad / recentFair, this.#peakOf(load, fair));
     }
-    if (fair > 0 && recentLoad >= EXIT * this.#rule.factor * recentFair) return null;
+    const hasCooled = recentLoad < exit * recentFair && significant(exit * dip.fair, dip.load);
+    if (fair > 0 && !hasCooled) return null;
     this.#episode = null;
     return episode;
   }

@@ -136,6 +136,17 @@ describe('Hotspots', () => {
     expect(found.length).toBe(1);
   });
 
+  it.each([0.155, 0.167, 0.18])('takes a key with a steady share of %d, near the factor, for one hotspot', (share) => {
+    const found = play({
+      nodes: 12,
+      seconds: 60,
+      perSecond: 500,
+      forMs: 1_000,
+      key: (_, random) => (random() < share ? 'celebrity' : undefined),
+    });
+    expect(found.filter(({ subject }) => subject === 'key')).toMatchObject([{ id: 'celebrity', endMs: null }]);
+  });
+
   it('names hot key, its partition and the node, the share of the key, and that it cooled', () => {
     const busy = between(5_000, 15_000);
     const crowd = (at: number, random: () => number) => busy(at) && random() < 0.6;

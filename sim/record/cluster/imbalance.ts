@@ -33,19 +33,34 @@ export function ownedPeakToMean(
   return storedPeakToMean(nodes, { storedBytes: (node) => owned.get(node) ?? 0 });
 }
 
-/** With fewer requests per node in a bucket, evenness only measures chance: the series has a gap there. */
-export const FEWEST_REQUESTS_PER_NODE = 2;
+/** With so many requests per node, chance gives a peak to mean of 1.12 on 12 nodes and 1.18 on 100. */
+const WINDOW_REQUESTS_PER_NODE = 200;
+/** With fewer requests per node in a window, evenness only measures chance: the series has a gap there. */
+const MIN_REQUESTS_PER_NODE = 2;
 
 const MEASURES = ['peakToMean', 'cov', 'jain', 'gini'] as const;
 
-/** How evenly requests and bytes are spread over the data nodes, by bucket. A node counts by the time it was live. */
+/**
+ * How evenly the data nodes share bytes, by bucket, and requests, by windows of buckets. Windows follow from the
+ * expected requests, so that all seeds are treated alike. A node counts by the time it was live.
+ */
 export class Imbalance {
   readonly #nodes: readonly TrackedNode[];
   readonly #gauges: GaugeSource;
   readonly #span: LoadSpan;
   readonly #series: RunRecord['imbalance'];
+  readonly #windowEnds: ReadonlySet<number>;
+  #windowStart = 0;
 
-  constructor(nodes: readonly TrackedNode[], gauges: GaugeSource, buckets: Buckets) {
+  constructor(
+    nodes: readonly TrackedNode[],
+    gauges: GaugeSource,
+    buckets: Buckets,
+    warmupMs: number,
+    expectedRequests = Number.POSITIVE_INFINITY,
+  ) {
+    const wanted = WINDOW_REQUESTS_PER_NODE * nodes.filter(({ process }) => process !== 'absent').length;
+    this.#windowEnds = buckets.windowEnds((buckets.count * wanted) / expectedRequests, warmupMs);
     this.#nodes = nodes;
     this.#gauges = gauges;
     this.#span = new LoadSpan(nodes);
@@ -53,15 +68,18 @@ export class Imbalance {
   }
 
   closeBucket(index: number, nowMs: number): void {
+    this.#series.storedPeakToMean[index] = roundGap(storedPeakToMean(this.#nodes, this.#gauges));
+    if (!this.#windowEnds.has(index + 1)) return;
+    const [from, to] = [this.#windowStart, index + 1];
+    this.#windowStart = to;
     const loads = this.#span.loads(nowMs).map(({ requests, weight }) => ({ load: requests, weight }));
     this.#span.restart(nowMs);
-    this.#series.storedPeakToMean[index] = roundGap(storedPeakToMean(this.#nodes, this.#gauges));
     const requests = loads.reduce((sum, { load }) => sum + load, 0);
-    const result = requests < FEWEST_REQUESTS_PER_NODE * loads.length ? null : evenness(loads);
+    const result = requests < MIN_REQUESTS_PER_NODE * loads.length ? null : evenness(loads);
     if (result === null) return;
-    for (const measure of MEASURES) this.#series[measure][index] = roundGap(result[measure]);
+    for (const measure of MEASURES) this.#series[measure].fill(roundGap(result[measure]), from, to);
     const weights = loads.map(({ weight }) => weight);
-    this.#series.random[index] = roundGap(randomPeakToMean(requests, weights));
+    this.#series.random.fill(roundGap(randomPeakToMean(requests, weights)), from, to);
   }
 
   finish(): RunRecord['imbalance'] {

@@ -85,9 +85,9 @@ export class NodeSeries {
   }
 
   toRecord(): NodeRecord {
-    const { id, role, zone, rack, weight } = this.#node.info;
+    const { id, name, role, zone, rack, weight } = this.#node.info;
     const { requests, bytes, busyShare } = this.total(0);
     const total = { requests, bytes: roundValue(bytes), busyShare: roundValue(busyShare) };
-    return { id, role, zone, rack, weight, total, series: this.#series };
+    return { id, ...(name === undefined ? {} : { name }), role, zone, rack, weight, total, series: this.#series };
   }
 }

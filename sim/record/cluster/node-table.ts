@@ -4,6 +4,7 @@ import { NODE_STATES, type NodeRecord, type NodeState } from '../schema.ts';
 /** A node, as described to the recorder. */
 export interface NodeInfo {
   readonly id: NodeId;
+  readonly name?: string | undefined;
   readonly role: NodeRecord['role'];
   readonly zone: string;
   readonly rack: string;

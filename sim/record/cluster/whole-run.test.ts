@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { input, served, stage } from '../../testdata/recorder-stage.ts';
 
 /** Two nodes with as many requests each: one is busy for 80 % of the time, the other for 20 %. The first of 10 s is warm-up. */
-function uneven(expectedRequests: number) {
-  const { gauges, recorder, at, tickTo, finish } = stage(input({}, { expectedRequests }));
+function uneven() {
+  const { gauges, recorder, at, tickTo, finish } = stage(input());
   for (const id of ['data-2', 'data-3']) recorder.nodeState(id, 'down', 0);
   for (let second = 1; second <= 10; second++) {
     // Warm-up is the other way round.
@@ -19,7 +19,7 @@ function uneven(expectedRequests: number) {
 
 describe('the evenness of a whole run', () => {
   it('shows a node that does most of the work for as many requests', () => {
-    const { figures, nodes } = uneven(20);
+    const { figures, nodes } = uneven();
     const values = ['peakToMean', 'busyPeakToMean', 'bytesPeakToMean'].map((name) => figures[name]?.value);
     expect(values).toEqual([1, 1.6, 1.6]);
     expect(nodes.filter(({ role }) => role === 'data').map(({ total }) => total)).toEqual([
@@ -28,10 +28,5 @@ describe('the evenness of a whole run', () => {
       { requests: 0, bytes: 0, busyShare: 0 },
       { requests: 0, bytes: 0, busyShare: 0 },
     ]);
-  });
-
-  it('takes the place of that of single buckets where few requests are expected in one', () => {
-    expect(uneven(79).figures['worstPeakToMean']?.value).toBeNull();
-    expect(uneven(80).figures['worstPeakToMean']?.value).toBe(1);
   });
 });

@@ -1,8 +1,6 @@
 import type { NodeRecord } from '../schema.ts';
 import { type Evenness, evenness } from './evenness.ts';
-import { FEWEST_REQUESTS_PER_NODE } from './imbalance.ts';
 import type { TrackedNode } from './node-table.ts';
-import { randomPeakToMean } from './random-peak.ts';
 
 /** With fewer requests per node in the whole run, evenness mostly measures chance. */
 const FEWEST_IN_ALL = 10;
@@ -18,30 +16,17 @@ export interface NodeTotal extends NonNullable<NodeRecord['total']> {
 
 /** Evenness of the data nodes' load over the whole run, after warm-up. Null with too few requests. */
 export interface WholeRun {
-  readonly requests: Evenness | null;
-  /** Expected peak to mean of the requests under random load balancing. */
-  readonly random: number | null;
   readonly bytes: Evenness | null;
   readonly busy: Evenness | null;
 }
 
-/** Requests and bytes are relative to weight. Busy time is not: a node of twice the weight is as busy with twice the load. */
+/** Bytes are relative to weight. Busy time is not: a node of twice the weight is as busy with twice the load. */
 export function wholeRun(totals: readonly NodeTotal[]): WholeRun {
   const nodes = totals.filter(({ node, liveShare }) => node.info.role === 'data' && liveShare >= LEAST_LIVE);
   const requests = nodes.reduce((sum, total) => sum + total.requests, 0);
-  if (requests < FEWEST_IN_ALL * nodes.length) return { requests: null, random: null, bytes: null, busy: null };
-  const weights = nodes.map(({ node, liveShare }) => node.info.weight * liveShare);
-  const spread = (load: (total: NodeTotal) => number) =>
-    evenness(nodes.map((total, i) => ({ load: load(total), weight: weights[i] ?? 0 })));
+  if (requests < FEWEST_IN_ALL * nodes.length) return { bytes: null, busy: null };
   return {
-    requests: spread((total) => total.requests),
-    random: randomPeakToMean(requests, weights),
-    bytes: spread((total) => total.bytes),
+    bytes: evenness(nodes.map(({ bytes, node, liveShare }) => ({ load: bytes, weight: node.info.weight * liveShare }))),
     busy: evenness(nodes.map(({ busyShare, liveShare }) => ({ load: busyShare * liveShare, weight: liveShare }))),
   };
-}
-
-/** True if buckets have too few requests to measure their evenness. Uses the expected number, so that all seeds and variants are treated alike. */
-export function hasThinBuckets(expectedRequests: number, buckets: number, dataNodes: number): boolean {
-  return expectedRequests / buckets < FEWEST_REQUESTS_PER_NODE * dataNodes;
 }

@@ -6,6 +6,7 @@ export const NODE_STATES = ['absent', 'up', 'draining', 'paused', 'down', 'left'
 
 export const nodeSchema = z.strictObject({
   id: z.string(),
+  name: z.string().optional().describe('its name in an imported cluster, such as osd.5'),
   role: z.enum(['client', 'gateway', 'metadata', 'data']),
   zone: z.string(),
   rack: z.string(),
@@ -30,7 +31,7 @@ export const nodeSchema = z.strictObject({
   }),
 });
 
-/** How uneven the load of data nodes was. */
+/** How uneven the load of data nodes was. For requests, each bucket holds the value of its window. */
 export const imbalanceSchema = z.strictObject({
   peakToMean: gappySeries.describe('requests per weight of data nodes; null below 2 requests per node'),
   cov: gappySeries.describe('coefficient of variation'),
@@ -53,6 +54,25 @@ export const hotspotSchema = z.strictObject({
   ended: z.string().describe('what ended it, or "still hot at the end"'),
 });
 
+/** What the data nodes were asked for in a window of time. */
+export const heatWindowSchema = z.strictObject({
+  startMs: ms,
+  endMs: ms,
+  nodes: z
+    .array(
+      z.strictObject({
+        id: z.string(),
+        requests: count,
+        partitions: z.array(z.strictObject({ partition: count, requests: count })).describe('the busiest three'),
+        keys: z
+          .array(z.strictObject({ key: z.string(), partition: count, requests: count }))
+          .describe('the busiest three; counts are lower bounds (streaming top-k)'),
+      }),
+    )
+    .describe('those that got any request'),
+});
+
+export type HeatWindow = z.infer<typeof heatWindowSchema>;
 export type NodeState = (typeof NODE_STATES)[number];
 export type NodeRecord = z.infer<typeof nodeSchema>;
 export type Hotspot = z.infer<typeof hotspotSchema>;

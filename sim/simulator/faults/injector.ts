@@ -62,7 +62,7 @@ export class FaultInjector {
   }
 
   /** The scheduled faults, in the scenario's time. An end of null means the end of the run. */
-  planned(): { readonly name: string; readonly startMs: number; readonly endMs: number | null }[] {
+  planned() {
     return this.#faults.map((fault) => fault.plan());
   }
 
@@ -119,9 +119,14 @@ class ScheduledFault implements EventHandler {
     };
   }
 
-  plan(): { readonly name: string; readonly startMs: number; readonly endMs: number | null } {
-    const { durationMs } = this.#bound.spec;
-    return { name: this.#what(), startMs: this.atMs, endMs: durationMs === undefined ? null : this.atMs + durationMs };
+  plan() {
+    const { kind, durationMs } = this.#bound.spec;
+    return {
+      kind,
+      name: this.#what(),
+      startMs: this.atMs,
+      endMs: durationMs === undefined ? null : this.atMs + durationMs,
+    };
   }
 
   line(): string {

@@ -1,5 +1,5 @@
 import type { Exchange, Message, Service } from '../../host.ts';
-import type { EventSink } from '../events.ts';
+import type { EventSink, StoreEvent } from '../events.ts';
 import { type DataRefusal, type DataReply, type DataRequest, isProbeRequest } from '../messages/block.ts';
 import { faultInRequest, isDataRequest } from '../messages/block-shapes.ts';
 import { Stepwise } from '../stripes/stepwise.ts';
@@ -115,10 +115,17 @@ export class BlockService implements Service {
   }
 
   reject(request: DataRequest, exchange: Exchange, refusal: DataReply): void {
-    if (request.kind === 'block.read') this.served('read', request.key, request.partition, 0, false);
-    if (request.kind === 'block.add' || (request.kind === 'block.update' && 'base' in request)) {
-      this.served('write', request.key, request.block.partition, request.block.sizeBytes, false);
-    }
+    const event = refusedEvent(request);
+    if (event !== undefined) this.events.emit(event);
     exchange.reply(refusal);
   }
+}
+
+/** What the recorder learns of a refused request; undefined unless it is a client's read or write. */
+export function refusedEvent(request: DataRequest): StoreEvent | undefined {
+  if (request.kind === 'block.read')
+    return { kind: 'served', op: 'read', key: request.key, partition: request.partition, sizeBytes: 0, ok: false };
+  if (request.kind !== 'block.add' && !(request.kind === 'block.update' && 'base' in request)) return undefined;
+  const { partition, sizeBytes } = request.block;
+  return { kind: 'served', op: 'write', key: request.key, partition, sizeBytes, ok: false };
 }

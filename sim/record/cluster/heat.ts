@@ -1,0 +1,51 @@
+import type { Buckets } from '../buckets.ts';
+import type { HeatWindow } from '../schema.ts';
+import type { TrackedNode } from './node-table.ts';
+import { TopK } from './top-k.ts';
+
+const MAX_WINDOWS = 12;
+/** Nodes × windows: a larger cluster gets fewer windows. */
+const MAX_CELLS = 600;
+const KEYS_TRACKED = 64;
+const NAMED = 3;
+
+/** The busiest partitions and keys of each data node, in a few windows of time, whether or not anything is hot. */
+export class Heat {
+  readonly windows: HeatWindow[] = [];
+  readonly #windowEnds: ReadonlySet<number>;
+  readonly #counts = new Map<TrackedNode, { readonly partitions: Map<number, number>; readonly keys: TopK }>();
+
+  constructor(dataNodes: readonly TrackedNode[], buckets: Buckets, warmupMs: number) {
+    const windows = Math.min(MAX_WINDOWS, MAX_CELLS / dataNodes.length);
+    this.#windowEnds = buckets.windowEnds(buckets.count / windows, warmupMs);
+    for (const node of dataNodes) this.#counts.set(node, { partitions: new Map(), keys: new TopK(KEYS_TRACKED) });
+  }
+
+  served(node: TrackedNode, key: string, partition: number): void {
+    const counts = this.#counts.get(node);
+    counts?.partitions.set(partition, (counts.partitions.get(partition) ?? 0) + 1);
+    counts?.keys.add(`${partition} ${key}`);
+  }
+
+  closeBucket(index: number, nowMs: number): void {
+    if (!this.#windowEnds.has(index + 1)) return;
+    const nodes: HeatWindow['nodes'] = [];
+    for (const [node, { partitions, keys }] of this.#counts) {
+      if (keys.total === 0) continue;
+      const byPartition = Array.from(partitions, ([partition, requests]) => ({ partition, requests }));
+      const byKey = keys.top(KEYS_TRACKED).map(({ key: entry, weight, error }) => ({
+        key: entry.slice(entry.indexOf(' ') + 1),
+        partition: Number.parseInt(entry, 10),
+        requests: weight - error,
+      }));
+      nodes.push({ id: node.info.id, requests: keys.total, partitions: busiest(byPartition), keys: busiest(byKey) });
+      partitions.clear();
+      keys.clear();
+    }
+    this.windows.push({ startMs: this.windows.at(-1)?.endMs ?? 0, endMs: nowMs, nodes });
+  }
+}
+
+function busiest<T extends { readonly requests: number }>(all: T[]): T[] {
+  return all.sort((a, b) => b.requests - a.requests).slice(0, NAMED);
+}
