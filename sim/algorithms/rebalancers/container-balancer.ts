@@ -31,18 +31,18 @@ const options = z.strictObject({
   maxBytes: z
     .number()
     .positive()
-    .default(500 * GIB)
-    .describe('Maximum bytes in flight.'),
+    .optional()
+    .describe('Maximum bytes in flight; by default 500 GiB, or the largest replica.'),
   maxBytesEntering: z
     .number()
     .positive()
-    .default(26 * GIB)
-    .describe('Maximum bytes in flight to one node.'),
+    .optional()
+    .describe('Maximum bytes in flight to one node; by default 26 GiB, or the largest replica.'),
   maxBytesLeaving: z
     .number()
     .positive()
-    .default(26 * GIB)
-    .describe('Maximum bytes in flight from one node.'),
+    .optional()
+    .describe('Maximum bytes in flight from one node; by default 26 GiB, or the largest replica.'),
   holdMs,
 });
 
@@ -75,6 +75,7 @@ function balance(layout: Layout, chosen: Options, view: RebalanceView): void {
   const unbalanced = classify(layout, chosen);
   const { maxInvolved, over, under } = unbalanced;
   const iteration = new Iteration(view);
+  const caps = capsOf(chosen, layout.largestBytes());
   const sources = new Set(over);
   while (sources.size > 0) {
     const { involved } = iteration;
@@ -82,13 +83,22 @@ function balance(layout: Layout, chosen: Options, view: RebalanceView): void {
     const [from] = fullestFirst([...sources]);
     if (from === undefined) break;
     const targets = under.filter(({ id }) => involved + 1 < maxInvolved || iteration.entering.has(id));
-    const step = stepFrom(from, targets, layout, unbalanced, iteration, chosen);
+    const step = stepFrom(from, targets, layout, unbalanced, iteration, caps);
     if (step === undefined) sources.delete(from);
     else {
       iteration.add(from.id, step.to.id, step.partition.bytes);
       layout.plan(step, `${from.id} is too full, ${step.to.id} is the emptiest that may take it`);
     }
   }
+}
+
+/** Ozone's defaults suit containers of 5 GB. Below one replica they would let nothing move. */
+function capsOf({ maxBytes, maxBytesEntering, maxBytesLeaving }: Options, replicaBytes: number) {
+  return {
+    maxBytes: maxBytes ?? Math.max(500 * GIB, replicaBytes),
+    maxBytesEntering: maxBytesEntering ?? Math.max(26 * GIB, replicaBytes),
+    maxBytesLeaving: maxBytesLeaving ?? Math.max(26 * GIB, replicaBytes),
+  };
 }
 
 function whyNone(layout: Layout, chosen: Options): string {
@@ -120,7 +130,7 @@ function stepFrom(
   layout: Layout,
   { lower, upper }: ReturnType<typeof classify>,
   { leaving, entering, bytes: inFlight }: Iteration,
-  { maxBytes, maxBytesEntering, maxBytesLeaving }: Options,
+  { maxBytes, maxBytesEntering, maxBytesLeaving }: ReturnType<typeof capsOf>,
 ): Step | undefined {
   const takers = fullestFirst(targets).reverse();
   for (const partition of layout.openOn(from).sort(largestFirst)) {
@@ -159,7 +169,7 @@ export const containerBalancer: RebalancerDefinition<Options> = {
   summary:
     'Moves the largest partitions off nodes far above the mean utilisation to nodes far below it, few nodes at a time.',
   source: 'Apache Ozone 2.2: ContainerBalancerTask, FindSourceGreedy, FindTargetGreedyByUsageInfo',
-  complexity: 'O(moves × nodes × partitions) per plan',
+  complexity: 'O(moves × nodes × partitions of a node) per plan',
   weakness:
     'By default it moves nothing in a cluster of fewer than ten nodes, nor where nodes are too full but none is too empty. Knows capacity, not weight.',
   options,

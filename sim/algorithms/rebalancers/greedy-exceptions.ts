@@ -1,14 +1,6 @@
 import { z } from 'zod';
 import type { RebalancerDefinition } from './rebalancer.ts';
-import {
-  holdMs,
-  type Layout,
-  type LayoutNode,
-  type LayoutPartition,
-  type Step,
-  zonesAfter,
-  zonesNow,
-} from './shared/layout.ts';
+import { holdMs, keepsZones, type Layout, type LayoutNode, type LayoutPartition, type Step } from './shared/layout.ts';
 import { dataBesideShare, layoutRebalancer, replicasBesideShare } from './shared/standstill.ts';
 
 const options = z.strictObject({
@@ -184,7 +176,7 @@ function* stepsFrom(from: LayoutNode, layout: Layout, zones: readonly (readonly 
   for (const partition of layout.openOn(from))
     for (const nodes of zones) {
       const [emptiest] = nodes;
-      if (emptiest === undefined || zonesAfter({ partition, from, to: emptiest }) < zonesNow(partition)) continue;
+      if (emptiest === undefined || !keepsZones({ partition, from, to: emptiest })) continue;
       const to = nodes.find((node) => layout.allows({ partition, from, to: node }));
       if (to !== undefined) yield { partition, from, to };
     }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { RebalancerDefinition } from './rebalancer.ts';
 import { holdMs, type Layout, type LayoutNode } from './shared/layout.ts';
-import { heatOf, type Run, runsOf } from './shared/runs.ts';
+import { heatOf, type Run, runsOn } from './shared/runs.ts';
 import { layoutRebalancer, requestsBesideShare } from './shared/standstill.ts';
 
 const options = z.strictObject({
@@ -89,12 +89,6 @@ function partThat(fits: (heat: number) => boolean, run: Run, from: LayoutNode): 
   return part.length > 0 ? part : partThat(fits, hotter, from);
 }
 
-function runsOn(layout: Layout, node: LayoutNode): Run[] {
-  return runsOf(layout)
-    .map((run) => run.filter(({ open, owners }) => open && owners.includes(node)))
-    .filter((run) => run.length > 0);
-}
-
 /**
  * DynamoDB's balancing by heat: a node that serves more than its share gives away its hottest range. A range that is too hot to
  * move as a whole is split where half of its traffic lies on either side, not in the middle of its keys, as often as needed. If a
@@ -110,7 +104,7 @@ export const heatSplit: RebalancerDefinition<Options> = {
   summary: 'Moves the hottest ranges off busy nodes, and splits those that are too hot to move as one.',
   source:
     'DynamoDB (Elhemali et al., USENIX ATC 2022), sections 4.3 and 4.4: storage nodes balanced by throughput, split for consumption',
-  complexity: 'O(busy nodes × partitions × (log partitions + nodes)) per plan',
+  complexity: 'O(moves × nodes × (log nodes + partitions of a node)) per plan',
   weakness: 'One hot key stays as hot as it was, ranges are never merged again, and bytes are ignored.',
   options,
   create: layoutRebalancer(balance, whyNone, requestsBesideShare),

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
 import { evacuate, holdMs, Layout, type LayoutNode, type LayoutPartition, minBy } from './shared/layout.ts';
+import { Ranking } from './shared/ranking.ts';
 import { replicasBesideShare, requestsBesideShare, standstill } from './shared/standstill.ts';
 
 const options = z.strictObject({
@@ -73,8 +74,9 @@ class Round {
   }
 
   #moveReplica(partition: LayoutPartition, from: LayoutNode): void {
-    const targets = this.layout.nodes.filter((to) => this.layout.allows({ partition, from, to }));
     const heat = heatOf(partition);
+    if (heat < LEAST_REPLICA * from.heat) return;
+    const targets = this.layout.nodes.filter((to) => this.layout.allows({ partition, from, to }));
     const to = this.#bestTarget(from, targets, () => heat, LEAST_REPLICA);
     if (to === undefined || this.#lead(from, to) + OVERSHOOT * this.#options.leastDifferencePerS < 2 * heat) return;
     this.layout.plan(
@@ -160,7 +162,7 @@ export const leaseholders: RebalancerDefinition<Options> = {
   summary: 'Takes leases, then replicas, off nodes that serve more than the mean; evens out the number of replicas.',
   source:
     'CockroachDB: StoreRebalancer and bestStoreToMinimizeLoadDelta (pkg/kv/kvserver, 24.3), and the replicate queue’s range count',
-  complexity: 'O(nodes × partitions × (log partitions + nodes)) per plan',
+  complexity: 'O(partitions × nodes) per plan',
   weakness:
     'A partition that is too hot for any node stays where it is; without a balancer that honours leases half of it is idle.',
   options,
@@ -189,19 +191,21 @@ function evenCounts(layout: Layout, threshold: number, mayServe: MayServe): void
   const replicas = members.reduce((sum, node) => sum + node.replicas, 0);
   const excess = (node: LayoutNode) => node.replicas - node.share * replicas;
   const margin = (node: LayoutNode) => Math.max(LEAST_MARGIN, threshold * node.share * replicas);
-  for (;;) {
-    const byExcess = [...members].sort((a, b) => excess(b) - excess(a));
-    const anyLacks = byExcess.some((node) => node.accepts && excess(node) < -margin(node));
-    const givers = byExcess.filter((node) => excess(node) > (anyLacks ? 0 : margin(node)));
-    const moved = givers.some((from) => {
-      const takers = byExcess.filter((to) => excess(to) < 0 && excess(from) - excess(to) > 1).reverse();
-      return takers.some((to) => moveCoolest(layout, from, to, mayServe));
-    });
-    if (!moved) return;
+  const byExcess = new Ranking(members, (node) => -excess(node));
+  const giveOne = (from: LayoutNode): boolean => {
+    const mayTake = (to: LayoutNode) => excess(to) < 0 && excess(from) - excess(to) > 1;
+    const to = byExcess.items.findLast((node) => mayTake(node) && moveCoolest(layout, from, node, mayServe));
+    if (to !== undefined) byExcess.update(from, to);
+    return to !== undefined;
+  };
+  for (let moved = true; moved; ) {
+    const anyLacks = byExcess.items.findLast((node) => node.accepts && excess(node) < -margin(node)) !== undefined;
+    moved = byExcess.items.some((from) => excess(from) > (anyLacks ? 0 : margin(from)) && giveOne(from));
   }
 }
 
 function moveCoolest(layout: Layout, from: LayoutNode, to: LayoutNode, mayServe: MayServe): boolean {
+  if (!layout.mayGive(from, to)) return false;
   const served = ({ owners, heat }: LayoutPartition) => heat[owners.indexOf(from)] ?? 0;
   let coolest: LayoutPartition | undefined;
   for (const partition of layout.openOn(from)) {

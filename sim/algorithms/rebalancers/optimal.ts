@@ -77,7 +77,7 @@ function takeWithoutRising(layout: Layout, steps: readonly Step[]): void {
 
 /** Total distance of members from their limits, with a tolerance of one partition. */
 function miss(layout: Layout, limits: Limits): number {
-  const largest = layout.partitions.reduce((most, { bytes }) => Math.max(most, bytes), 0);
+  const largest = layout.largestBytes();
   let missed = 0;
   for (const node of layout.members()) {
     missed += Math.max(0, node.bytes - limits.upper(node) * rounding - largest);

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { murmur3Word } from '../hashes/hash.ts';
 import type { PlannedMove, RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
-import { holdMs, Layout, type LayoutNode, type LayoutPartition, occupied, zonesAfter } from './shared/layout.ts';
+import { getsOwnZone, holdMs, Layout, type LayoutNode, type LayoutPartition, occupied } from './shared/layout.ts';
 import { percent, standstill } from './shared/standstill.ts';
 
 const options = z.strictObject({
@@ -49,9 +49,9 @@ function draw(
   { draws, seed }: Options,
 ): LayoutNode | undefined {
   const able = layout.nodes.filter((to) => layout.allowsEvacuation({ partition, from, to }));
-  const zones = able.map((to) => ({ partition, from, to })).map((step) => (layout.crowds(step) ? 0 : zonesAfter(step)));
-  const most = Math.max(...zones);
-  const best = able.filter((_, at) => zones[at] === most);
+  const safe = able.filter((to) => !layout.crowds({ partition, from, to }));
+  const apart = safe.filter((to) => getsOwnZone({ partition, from, to }));
+  const best = [apart, safe].find(({ length }) => length > 0) ?? able;
   const drawn = Array.from(
     { length: draws },
     (_, n) => best[murmur3Word(partition.number, draws * seed + n) % best.length],

@@ -43,3 +43,19 @@ export const rebalancers: AlgorithmRegistry<undefined, Rebalancer> = registryOf<
 export function createRebalancer(choice: string | RebalancerDefinition<unknown>, options: unknown): Rebalancer {
   return createAlgorithm('rebalancer', rebalancers, choice, options, undefined);
 }
+
+export interface ClusterSize {
+  readonly nodes: number;
+  readonly partitions: number;
+  readonly zones: number;
+}
+
+/** Nodes × partitions up to which a plan takes a few seconds. `goals` searches long if zones keep it from a goal. */
+const MAX_SIZE_OF_OPTIMAL = 300_000;
+const MAX_SIZE_OF_GOALS_IN_ZONES = 2_000_000;
+
+/** Whether a shipped rebalancer plans too slowly for a run of this size. */
+export function isTooSlow(name: string, { nodes, partitions, zones }: ClusterSize): boolean {
+  if (name === optimal.name) return nodes * partitions > MAX_SIZE_OF_OPTIMAL;
+  return name === goals.name && zones > 1 && nodes * partitions > MAX_SIZE_OF_GOALS_IN_ZONES;
+}

@@ -3,6 +3,8 @@ import type { RebalancerDefinition } from './rebalancer.ts';
 import { fullPercent, holdMs, type Layout, type LayoutNode, meanPercent, sized } from './shared/layout.ts';
 import { fullBesideMean, layoutRebalancer } from './shared/standstill.ts';
 
+const DEFAULT_BYTES_PER_NODE = 10 * 1024 * 1024 * 1024;
+
 const options = z.strictObject({
   thresholdPercent: z
     .number()
@@ -13,8 +15,8 @@ const options = z.strictObject({
   maxBytesPerNode: z
     .number()
     .positive()
-    .default(10 * 1024 * 1024 * 1024)
-    .describe('Most bytes that one node gives or takes in one plan.'),
+    .optional()
+    .describe('Most bytes that one node gives or takes in one plan; by default 10 GiB, or the largest replica.'),
   holdMs,
 });
 
@@ -34,6 +36,7 @@ const matchers: readonly Matcher[] = [(a, b) => a.zone === b.zone && a.rack === 
 function balance(layout: Layout, chosen: Options): void {
   const members = sized(layout);
   const mean = meanPercent(members);
+  const { maxBytesPerNode = Math.max(DEFAULT_BYTES_PER_NODE, layout.largestBytes()) } = chosen;
   const over: Party[] = [];
   const above: Party[] = [];
   const below: Party[] = [];
@@ -41,7 +44,7 @@ function balance(layout: Layout, chosen: Options): void {
   for (const node of members) {
     const difference = fullPercent(node) - mean;
     const far = Math.abs(difference) > chosen.thresholdPercent;
-    const party = { node, left: allowanceOf(node, difference, chosen) };
+    const party = { node, left: Math.min(maxBytesPerNode, allowanceOf(node, difference, chosen)) };
     if (difference > 0) (far ? over : above).push(party);
     else (far ? under : below).push(party);
   }
@@ -61,15 +64,15 @@ function whyNone(layout: Layout, { thresholdPercent }: Options): string {
   return `${far.length} nodes are not within ${limit}, but no partition is small enough to move without overshooting it, or may go where there is room`;
 }
 
-function allowanceOf(node: LayoutNode, difference: number, { thresholdPercent, maxBytesPerNode }: Options): number {
+function allowanceOf(node: LayoutNode, difference: number, { thresholdPercent }: Options): number {
   const bytes = (Math.min(thresholdPercent, Math.abs(difference)) * node.capacityBytes) / 100;
   const room = difference < 0 ? node.capacityBytes - Math.max(node.bytes, node.usedBytes) : bytes;
-  return Math.min(maxBytesPerNode, room, bytes);
+  return Math.min(room, bytes);
 }
 
 function exchange(layout: Layout, giver: Party, taker: Party, matches: Matcher): void {
   let allowance = Math.min(giver.left, taker.left);
-  if (allowance <= 0 || !matches(giver.node, taker.node)) return;
+  if (allowance <= 0 || !matches(giver.node, taker.node) || !layout.mayGive(giver.node, taker.node)) return;
   const { node: from } = giver;
   const { node: to } = taker;
   const why = `${from.id} is fuller than the mean, ${to.id} is emptier`;
@@ -96,7 +99,7 @@ export const threshold: RebalancerDefinition<Options> = {
   name: 'threshold',
   summary: "Moves data until each node's utilisation is within a threshold of the mean, rack by rack first.",
   source: 'HDFS: org.apache.hadoop.hdfs.server.balancer.Balancer, dfs.balancer.max-size-to-move',
-  complexity: 'O(nodes² × partitions) per plan',
+  complexity: 'O(nodes × partitions) per plan',
   weakness:
     'The threshold is in points of capacity: a cluster that is nearly empty counts as balanced. Knows capacity, not weight.',
   options,

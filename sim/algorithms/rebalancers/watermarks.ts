@@ -10,6 +10,7 @@ import {
   occupied,
   type Step,
 } from './shared/layout.ts';
+import { Ranking } from './shared/ranking.ts';
 import { percent, standstill } from './shared/standstill.ts';
 
 const share = (fallback: number) => z.number().gt(0).max(1).default(fallback);
@@ -106,41 +107,42 @@ class Watermarks implements Rebalancer {
     }
   }
 
-  /** From the heaviest node to the lightest; where none of its partitions may go there, through a shrinking window of nodes. */
+  /** From the heaviest node that can give a partition to the lightest that may take it. */
   #balance(layout: Layout): void {
     const members = layout.members();
     const weigh = (node: LayoutNode) => this.#weigh(node);
-    const byWeight = () => [...members].sort((a, b) => weigh(a) - weigh(b));
-    const largest = layout.partitions.reduce((most, { bytes }) => Math.max(most, bytes), 0);
-    const threshold = this.#options.threshold * this.#weigh({ replicas: 1, bytes: largest });
-    let nodes = byWeight();
-    let low = 0;
-    let high = nodes.length - 1;
-    while (low < high) {
-      const [to, from] = [nodes[low], nodes[high]];
-      if (from === undefined || to === undefined) return;
-      const delta = weigh(from) - weigh(to);
-      const isEven = delta <= threshold + rounding;
-      const next = nodes[high - 1];
-      const [least] = nodes;
-      const others = low > 0 && high > 1 && next !== undefined && least !== undefined;
-      if (isEven && !(others && weigh(next) - weigh(least) > threshold)) return;
-      const partition = isEven ? undefined : this.#last(layout, from, to);
-      if (partition !== undefined) {
-        layout.plan({ partition, from, to }, `${from.id} weighs ${delta.toFixed(2)} more than ${to.id}`);
-        nodes = byWeight();
-        low = 0;
-        high = nodes.length - 1;
-      } else if (low < high - 1 && !isEven) low += 1;
-      else {
-        low = 0;
-        high -= 1;
+    const byWeight = new Ranking(members, weigh);
+    const threshold = this.#options.threshold * this.#weigh({ replicas: 1, bytes: layout.largestBytes() });
+    const areUneven = (from: LayoutNode, to: LayoutNode) => weigh(from) - weigh(to) > threshold + rounding;
+    /** Nodes that could give nothing to any lighter one. They are tried again only when that may have changed. */
+    const stuck = new Set<LayoutNode>();
+    const stepFrom = (from: LayoutNode): Step | undefined => {
+      for (const to of byWeight.items) {
+        if (!areUneven(from, to)) break;
+        const partition = this.#last(layout, from, to);
+        if (partition !== undefined) return { partition, from, to };
       }
+      return undefined;
+    };
+    for (;;) {
+      const from = byWeight.items.findLast((node) => !stuck.has(node));
+      if (from === undefined) return;
+      const step = stepFrom(from);
+      if (step === undefined) {
+        stuck.add(from);
+        continue;
+      }
+      const { to } = step;
+      layout.plan(step, `${from.id} weighs ${(weigh(from) - weigh(to)).toFixed(2)} more than ${to.id}`);
+      byWeight.update(from, to);
+      for (const node of stuck)
+        if (node === to || (areUneven(node, from) && layout.mayGive(node, from))) stuck.delete(node);
     }
   }
 
   /** The highest-numbered partition that may move there. */
   #last(layout: Layout, from: LayoutNode, to: LayoutNode): LayoutPartition | undefined {
+    if (occupied(to) > this.#low(to) || !layout.mayGive(from, to)) return undefined;
     return layout.openOn(from).findLast((partition) => this.#mayTake(layout, { partition, from, to }));
   }
 
@@ -179,7 +181,7 @@ export const watermarks: RebalancerDefinition<Options> = {
   name: 'watermarks',
   summary: 'Moves partitions off disks over a high watermark, to none over a low one, and evens out their number.',
   source: 'Elasticsearch: DiskThresholdDecider and BalancedShardsAllocator (8.17, without write load)',
-  complexity: 'O(moves × nodes × partitions) per plan',
+  complexity: 'O(moves × nodes × partitions of a node) per plan',
   weakness: 'Every node counts alike: it knows no weights, and bytes hardly count below the watermarks.',
   options,
   create: (_context, chosen) => new Watermarks(chosen),

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { byName } from '../../names.ts';
 import type { RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
 import { evacuate, holdMs, Layout, type LayoutNode, type LayoutPartition } from './shared/layout.ts';
+import { Ranking } from './shared/ranking.ts';
 import { heatOf, type Run, runsOf } from './shared/runs.ts';
 import { dataBesideShare, requestsBesideShare, standstill } from './shared/standstill.ts';
 
@@ -117,29 +118,36 @@ class Plan {
 
   #move(slices: readonly Run[], churn: number): void {
     let budget = churn;
+    const slicesOn = new Map(this.layout.members().map((node): [LayoutNode, Run[]] => [node, []]));
+    for (const slice of slices) for (const owner of slice[0]?.owners ?? []) slicesOn.get(owner)?.push(slice);
+    const byLoad = new Ranking(
+      this.layout.members().filter(({ share }) => share > 0),
+      (node) => -this.#relative(node),
+    );
     for (;;) {
-      const best = this.#best(slices, budget);
+      const [from] = byLoad.items;
+      const best = from && this.#best(from, slicesOn.get(from) ?? [], budget);
       if (best === undefined) return;
       budget -= best.slice.length;
       this.#carryOut(best, `the best relief for ${best.from.id}, the most loaded node`);
+      byLoad.update(best.from, best.to);
     }
   }
 
   /** The weight of a move is its benefit, by how much it lowers the fuller of its two nodes, for each key that it churns. */
-  #best(slices: readonly Run[], budget: number): SliceMove | undefined {
-    let from: LayoutNode | undefined;
-    for (const node of this.layout.members())
-      if (node.share > 0 && (from === undefined || this.#relative(node) > this.#relative(from))) from = node;
-    if (from === undefined) return undefined;
+  #best(from: LayoutNode, slices: readonly Run[], budget: number): SliceMove | undefined {
     const before = this.#relative(from);
     let best: SliceMove | undefined;
     let most = this.#options.leastGain;
     for (const slice of slices) {
       if (slice.length > budget || !slice.every(({ open, owners }) => open && owners.includes(from))) continue;
       const load = this.#loadOf(slice, from);
+      const relieved = this.#relative(from, -load);
       for (const to of this.layout.nodes) {
+        // No receiver makes a move worth more than the relief of its giver.
+        if ((before - relieved) / slice.length <= most) break;
         if (!to.accepts) continue;
-        const after = Math.max(this.#relative(from, -load), this.#relative(to, load));
+        const after = Math.max(relieved, this.#relative(to, load));
         const weight = (before - after) / slice.length;
         if (weight <= most || !this.#allows({ slice, from, to })) continue;
         most = weight;

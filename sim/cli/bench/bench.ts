@@ -3,6 +3,7 @@ import Table from 'cli-table3';
 import { type BalancerBenchRow, runBalancerBench } from '../../algorithms/balancers/balancer.bench.ts';
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { type PlacementBenchRow, runPlacementBench } from '../../algorithms/placements/placement.bench.ts';
+import { CHANGES, type RebalancerBenchRow, runRebalancerBench } from '../../algorithms/rebalancers/rebalancer.bench.ts';
 import { arrivals, type RivalBenchRow, runRivalBench } from '../../algorithms/rivals.bench.ts';
 import {
   type FullStackFigures,
@@ -48,6 +49,12 @@ const GROUPS: readonly BenchmarkGroup[] = [
     alone: false,
     nodeOptions: ['--expose-gc'],
     run: async () => placementsTable(await runPlacementBench(25)),
+  },
+  {
+    name: 'rebalancers',
+    about: 'processor time of one plan for 1,000 disks, 5 PB and 32,768 partitions',
+    alone: false,
+    run: () => rebalancersTable(runRebalancerBench()),
   },
   {
     name: 'rivals',
@@ -182,6 +189,16 @@ function placementsTable(rows: readonly PlacementBenchRow[]): string {
     const costs = [nsPerLookup.toFixed(0), times, nsPerOwner.toFixed(0), buildMs.toFixed(2), kilobytes(bytes)];
     table.push([placement, nodes, zones, ...costs]);
   }
+  return table.toString();
+}
+
+function rebalancersTable(rows: readonly RebalancerBenchRow[]): string {
+  const table = tableOf(
+    ['rebalancer', ...CHANGES.flatMap(({ event, zones }) => [`${event}, zones: ${zones}, ms`, 'moves'])],
+    1,
+  );
+  for (const { rebalancer, plans } of rows)
+    table.push([rebalancer, ...plans.flatMap((plan) => (plan ? [plan.ms.toFixed(0), plan.moves] : ['too slow', '']))]);
   return table.toString();
 }
 

@@ -157,14 +157,16 @@ function isPossible(replica: Replica, to: Member): boolean {
 
 /**
  * The store's conditions on a plan beside its goals: one change for each partition, space for the first of two exchanged replicas
- * while the second is still there, and no node above the fullest one before.
+ * while the second is still there, racks and hosts kept apart, and no node above the fullest one before.
  */
 export class StoreRules implements Rules {
+  readonly #cluster: Cluster;
   readonly #resource: Resource;
   readonly #highest: number;
 
   /** @param resource - The resource whose current maximum, relative to share, no node may exceed. */
   constructor(cluster: Cluster, resource: Resource) {
+    this.#cluster = cluster;
     this.#resource = resource;
     this.#highest = Math.max(...cluster.members.map((member) => this.#relative(member, 0)));
   }
@@ -180,6 +182,8 @@ export class StoreRules implements Rules {
 
   accepts(action: Action): boolean {
     if (action.kind === 'lead') return this.#raisesNone(action.to, flowOf(action, this.#resource));
+    if (this.#cluster.crowds(action.replica, action.to)) return false;
+    if (action.kind === 'swap' && this.#cluster.crowds(action.other, action.from)) return false;
     const isFirst = action.kind === 'move' || firstOf(action) === action.replica;
     const [{ load }, to] = isFirst ? [action.replica, action.to] : [action.other, action.from];
     return to.load.disk + load.disk <= to.capacity.disk && this.#raisesNone(to, load[this.#resource]);

@@ -167,6 +167,10 @@ export class Cluster {
     return member.movable;
   }
 
+  crowds({ partition, origin }: Replica, to: Member): boolean {
+    return this.#layout.crowds({ partition: partition.layout, from: origin.node, to: to.node });
+  }
+
   mayHandOver({ layout, movedLately }: Partition): boolean {
     return this.hasLeaders && !movedLately && this.#layout.mayPrefer(layout);
   }

@@ -9,11 +9,12 @@ import { ranked } from './transfers.ts';
  * Source: `RackAwareGoal`.
  */
 export function zonesApart(cluster: Cluster): Goal {
+  const oneOfEachZone = [...new Map(cluster.members.map((member) => [member.node.zone, member])).values()];
   return {
     optimise(attempts) {
       for (const member of cluster.members) {
         for (const replica of cluster.movable(member)) {
-          if (!replica.sharesZone(member)) continue;
+          if (!replica.sharesZone(member) || oneOfEachZone.every((other) => replica.sharesZone(other))) continue;
           const takers = cluster.members.filter((to) => !replica.sharesZone(to));
           attempts.move(replica, takers);
         }

@@ -81,10 +81,20 @@ export function exchange(
   isEnough: () => boolean,
 ): void {
   const queue = [...partners].sort(compare);
+  let offered = own();
+  /** Zones that no offered replica may enter. */
+  const closed = new Set<string>();
   for (let partner = queue.shift(); partner !== undefined; partner = queue.shift()) {
+    const { zone } = partner.node;
+    if (closed.has(zone) || !offered.some((replica) => replica.keepsZones(partner))) {
+      closed.add(zone);
+      continue;
+    }
     const others = theirs(partner);
-    if (!own().some((replica) => attempts.swap(replica, others) !== undefined)) continue;
+    if (!offered.some((replica) => attempts.swap(replica, others) !== undefined)) continue;
     if (isEnough()) return;
+    offered = own();
+    closed.clear();
     queue.push(partner);
     queue.sort(compare);
   }

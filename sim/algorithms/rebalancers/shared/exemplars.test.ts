@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RebalanceNode, RebalanceView } from '../rebalancer.ts';
-import { createRebalancer } from '../registry.ts';
+import { createRebalancer, rebalancers } from '../registry.ts';
 
 /** Tests each algorithm's distinctive behaviour on tiny clusters. Disks hold 100 bytes. */
 
@@ -256,5 +256,35 @@ describe('why nothing moves', () => {
     ]);
     const [rule] = whyNone('threshold', view(pair, { full: [60], empty: [] }));
     expect(rule).toMatch(/^2 nodes are not within .* no partition is small enough/);
+  });
+});
+
+it.each([
+  ['threshold', { maxBytesPerNode: 1e10 }],
+  ['container-balancer', { maxBytesEntering: 1e10 }],
+])('%s moves a replica that is larger than its default caps, but obeys %j', (name, cap) => {
+  const nodes = [...'abcdefghij'].map((id) => node(id, { capacityBytes: 2e13 }));
+  const held = nodes.map(({ id }, at) => [id, Array<number>([16, 0][at] ?? 8).fill(1e12)]);
+  const seen = view(nodes, Object.fromEntries(held));
+  expect([plan(name, seen).length, plan(name, seen, cap).length]).toEqual([1, 0]);
+});
+
+describe.each(['host', 'rack'] as const)('within one zone, replicas stay on their own %s', (domain) => {
+  it.each([...rebalancers.keys()])('under %s', (name) => {
+    for (const membership of ['active', 'draining'] as const) {
+      // The emptiest node is beside the other replica of every partition of a1.
+      const nodes = ['a1', 'a2', 'b1', 'b2'].map((id) =>
+        node(id, { [domain]: id[0], ...(id === 'a1' && { membership }) }),
+      );
+      const single = view(nodes, { a1: tens(6), a2: tens(2) });
+      const partitions = single.partitions.map((each) => ({
+        ...each,
+        replicas: [...each.replicas, 'b1'],
+        target: ['a2', 'b1'],
+      }));
+      const moves = plan(name, { ...single, replication: 2, partitions });
+      expect(moves.filter((move) => /a. → b|b. → a/.test(move))).toEqual([]);
+      if (membership === 'draining' && name !== 'none') expect(moves).toContain('0: a1 → a2');
+    }
   });
 });

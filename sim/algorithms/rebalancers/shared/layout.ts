@@ -61,6 +61,10 @@ export class Layout {
   readonly transfers: ServingChange[] = [];
   readonly #holdMs: number;
   readonly #nowMs: number;
+  /** By node and zone: whether any of its partitions could go there when that was first asked. */
+  readonly #reaches = new Map<LayoutNode, Map<string, boolean>>();
+  /** Built at the first use. It stays valid, since a partition is closed when its owners change. */
+  #byOwner: Map<LayoutNode, LayoutPartition[]> | undefined;
   readonly #domainLimit: DomainLimit | undefined;
 
   /** @param holdMs - A partition that moved less than this ago is moved for balance only later. */
@@ -98,17 +102,40 @@ export class Layout {
 
   /** The node's movable partitions, by number. */
   openOn(node: LayoutNode): LayoutPartition[] {
-    return this.partitions.filter(({ open, owners }) => open && owners.includes(node));
+    if (this.#byOwner === undefined) {
+      this.#byOwner = new Map(this.nodes.map((each) => [each, []]));
+      for (const partition of this.partitions)
+        for (const owner of partition.owners) this.#byOwner.get(owner)?.push(partition);
+    }
+    return this.#byOwner.get(node)?.filter(({ open }) => open) ?? [];
   }
 
-  /** Whether the step keeps the contract: towards a node that accepts and has room, and into no fewer zones. */
+  /** A quick test for a pair of nodes: if it fails, {@link allows} refuses every step between them. */
+  mayGive(from: LayoutNode, to: LayoutNode): boolean {
+    if (!to.accepts || from.zone === to.zone) return to.accepts;
+    const reaches = this.#reaches.get(from) ?? new Map<string, boolean>();
+    const known = reaches.get(to.zone);
+    if (known !== undefined) return known;
+    const may = this.openOn(from).some((partition) => keepsZones({ partition, from, to }));
+    this.#reaches.set(from, reaches.set(to.zone, may));
+    return may;
+  }
+
+  largestBytes(): number {
+    return this.partitions.reduce((most, { bytes }) => Math.max(most, bytes), 0);
+  }
+
+  /** Whether the step keeps the contract: towards a node that accepts and has room, and into no fewer domains. */
   allows(step: Step): boolean {
-    return this.allowsEvacuation(step) && zonesAfter(step) >= zonesNow(step.partition) && !this.crowds(step);
+    return this.allowsEvacuation(step) && keepsZones(step) && !this.crowds(step);
   }
 
-  /** Whether the step puts more shards into one failure domain than an erasure code may lose. */
-  crowds({ partition, from, to }: Step): boolean {
-    return exceedsLimit(this.#domainLimit, partition.owners, to, from);
+  /** Whether the step leaves replicas in fewer racks or hosts, or more shards in a domain than their code may lose. */
+  crowds(step: Step): boolean {
+    const { partition, from, to } = step;
+    if (this.#domainLimit !== undefined) return exceedsLimit(this.#domainLimit, partition.owners, to, from);
+    const near = nearness(step, to);
+    return near >= RACK && near > nearness(step, from);
   }
 
   /** Like `allows`, for replicas that must leave their node whatever that does to the spread over zones. */
@@ -153,12 +180,31 @@ export class Layout {
   }
 }
 
-export function zonesNow({ owners }: LayoutPartition): number {
-  return new Set(owners.map(({ zone }) => zone)).size;
+/** How near two nodes are: the smallest failure domain that they share. */
+const [APART, ZONE, RACK, HOST] = [0, 1, 2, 3];
+
+/** How near a node is to the nearest replica that stays. */
+function nearness({ partition, from }: Step, node: LayoutNode): number {
+  let nearest = APART;
+  for (const owner of partition.owners) {
+    if (owner === from || owner.zone !== node.zone) continue;
+    nearest = Math.max(nearest, owner.rack !== node.rack ? ZONE : owner.host !== node.host ? RACK : HOST);
+  }
+  return nearest;
 }
 
-export function zonesAfter({ partition, from, to }: Step): number {
-  return new Set(partition.owners.map((owner) => (owner === from ? to.zone : owner.zone))).size;
+/** Whether the partition spans no fewer failure domains of this kind after the step. */
+function keepsApart(step: Step, domain: number): boolean {
+  return nearness(step, step.to) < domain || nearness(step, step.from) >= domain;
+}
+
+export function keepsZones(step: Step): boolean {
+  return keepsApart(step, ZONE);
+}
+
+/** Whether no replica that stays is in the receiver's zone. */
+export function getsOwnZone(step: Step): boolean {
+  return nearness(step, step.to) === APART;
 }
 
 function take(node: LayoutNode, bytes: number, heat: number, replicas = 1): void {
@@ -204,28 +250,46 @@ export function ownersOf({ replicas, joining, leaving }: RebalancePartition): re
 
 /**
  * Plans the replicas that must leave nodes that no longer belong, before any move for balance. Each goes to the node that keeps
- * it in most zones and, of those, would be least full for its share.
+ * it in most domains and, of those, would be least full for its share.
  */
 export function evacuate(layout: Layout): void {
+  const takers = layout.members().filter(({ accepts }) => accepts);
+  const zones = [...new Set(takers.map(({ zone }) => zone))];
+  /** The takers in each set of zones. */
+  const within = new Map<string, readonly LayoutNode[]>();
   for (const partition of layout.partitions) {
     const from = partition.owners.find((owner) => !owner.belongs);
     if (from === undefined || !partition.open) continue;
-    const to = evacuationTarget(layout, partition, from);
+    const free = zones.filter((zone) => partition.owners.every((owner) => owner === from || owner.zone !== zone));
+    const key = JSON.stringify(free);
+    const apart = within.get(key) ?? takers.filter(({ zone }) => free.includes(zone));
+    within.set(key, apart);
+    const fits = (to: LayoutNode) => layout.allowsEvacuation({ partition, from, to });
+    const suits = (to: LayoutNode) => fits(to) && !layout.crowds({ partition, from, to });
+    const to =
+      emptiest(apart, partition, suits) ??
+      emptiest(takers, partition, suits) ??
+      emptiest(takers, partition, (to) => fits(to) && keepsApart({ partition, from, to }, HOST)) ??
+      emptiest(takers, partition, fits);
     if (to !== undefined) layout.plan({ partition, from, to }, `${from.id} is leaving`);
   }
 }
 
-function evacuationTarget(layout: Layout, partition: LayoutPartition, from: LayoutNode): LayoutNode | undefined {
-  let best: { readonly to: LayoutNode; readonly zones: number; readonly fullness: number } | undefined;
-  for (const to of layout.nodes) {
-    const step = { partition, from, to };
-    if (!layout.allowsEvacuation(step)) continue;
-    const zones = layout.crowds(step) ? 0 : zonesAfter(step);
-    const fullness = (to.bytes + partition.bytes) / to.share;
-    const better = best === undefined || zones > best.zones || (zones === best.zones && fullness < best.fullness);
-    if (better) best = { to, zones, fullness };
+/** The node that would be least full with the partition. `may` is asked only of those that beat the best so far. */
+function emptiest(
+  nodes: readonly LayoutNode[],
+  { bytes }: LayoutPartition,
+  may: (node: LayoutNode) => boolean,
+): LayoutNode | undefined {
+  let best: LayoutNode | undefined;
+  let least = 0;
+  for (const node of nodes) {
+    const fullness = (node.bytes + bytes) / node.share;
+    if ((best !== undefined && fullness >= least) || !may(node)) continue;
+    best = node;
+    least = fullness;
   }
-  return best?.to;
+  return best;
 }
 
 /** Includes partitions that have left but are still on its disk, and data that is planned for it. */

@@ -11,9 +11,24 @@ export function runsOf({ partitions }: Layout): Run[] {
   const runs: LayoutPartition[][] = [];
   let last: LayoutPartition | undefined;
   for (const partition of partitions) {
-    if (last !== undefined && haveSameOwners(last, partition)) runs.at(-1)?.push(partition);
+    if (haveSameOwners(last, partition)) runs.at(-1)?.push(partition);
     else runs.push([partition]);
     last = partition;
+  }
+  return runs;
+}
+
+/** The movable parts of the runs of one node. */
+export function runsOn(layout: Layout, node: LayoutNode): Run[] {
+  const runs: LayoutPartition[][] = [];
+  let end = 0;
+  for (const partition of layout.openOn(node)) {
+    if (partition.number >= end) {
+      runs.push([]);
+      end = partition.number + 1;
+      while (haveSameOwners(layout.partitions[end], partition)) end++;
+    }
+    runs.at(-1)?.push(partition);
   }
   return runs;
 }
@@ -28,6 +43,6 @@ export function heatOf(run: Run, node?: LayoutNode): number {
   return sum;
 }
 
-function haveSameOwners(a: LayoutPartition, b: LayoutPartition): boolean {
-  return a.owners.length === b.owners.length && a.owners.every((owner) => b.owners.includes(owner));
+function haveSameOwners(a: LayoutPartition | undefined, b: LayoutPartition): boolean {
+  return a?.owners.length === b.owners.length && a.owners.every((owner) => b.owners.includes(owner));
 }
