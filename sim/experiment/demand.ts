@@ -50,7 +50,8 @@ export function demandOf({ cluster, warmup }: TrialScenario, plan: TrafficPlan, 
   let requests = 0;
   for (const { source } of plan.loads((purpose) => kernel.stream(purpose))) {
     for (let next = source.next(); next !== undefined && next.atMs < seenMs; next = source.next()) {
-      const { atMs, op, sizeBytes } = next;
+      const { atMs, op, detail } = next;
+      const sizeBytes = (op === 'get' ? detail?.range?.lengthBytes : undefined) ?? next.sizeBytes;
       const second = Math.floor(atMs / SECOND_MS);
       const now = seconds.get(second) ?? { gets: 0, getBytes: 0, puts: 0, putBytes: 0 };
       seconds.set(second, now);

@@ -20,6 +20,8 @@ const recordSchema = strict({
   key: z.string(),
   sizeBytes: bytes,
   leastBytes: bytes,
+  rangeBytes: bytes,
+  firstByte: bytes,
   tookMs: z.number().min(0).optional(),
   client: z.string().optional(),
   missing: z.boolean().optional(),

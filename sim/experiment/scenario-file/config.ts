@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { accepted, strict, text, wholeFromOne } from '../../input/fields.ts';
@@ -54,7 +53,7 @@ export async function readConfig(root: string): Promise<Config> {
 
 async function contentOf(path: string, file: string): Promise<unknown> {
   inputFiles.publish(path);
-  if (file.endsWith('.json')) return new ScenarioText(await readFile(path, 'utf8'), file).raw;
+  if (file.endsWith('.json')) return (await ScenarioText.read(path, file)).raw;
   const module = await importData(path).catch((error: unknown) => {
     throw new UserError(`${file}: can't be loaded: ${messageOf(error)}`);
   });

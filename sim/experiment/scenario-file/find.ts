@@ -10,7 +10,7 @@ const CATALOGUE = ['scenarios', 'scenarios/incidents'];
 export const FOUND = `${DEFAULT_OUT}/fuzz`;
 
 export function isText(file: string): boolean {
-  return /\.(ya?ml|json)$/.test(file);
+  return /\.(ya?ml|json)(\.gz)?$/i.test(file);
 }
 
 export function isModule(file: string): boolean {

@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { isDefinition } from '../../algorithms/algorithm.ts';
 import { isFormatFile } from '../custom/load-parts.ts';
@@ -34,7 +33,7 @@ export function unlessOtherModule(error: unknown): undefined {
 export async function readScenario(path: string, file: string, load = importData): Promise<WrittenScenario> {
   inputFiles.publish(path);
   if (isText(path)) {
-    const text = new ScenarioText(await readFile(path, 'utf8'), file);
+    const text = await ScenarioText.read(path, file);
     return { file, text, raw: text.raw };
   }
   const module = await load(path).catch((error: unknown) => {

@@ -1,4 +1,6 @@
 import { type Document, isAlias, isMap, isScalar, isSeq, LineCounter, type Node, parseDocument, visit } from 'yaml';
+import { InputError } from '../../input/input-error.ts';
+import { readText } from '../../input/text.ts';
 import { UserError } from '../user-error.ts';
 
 /** A YAML or JSON scenario, with the source position of each value. */
@@ -6,6 +8,14 @@ export class ScenarioText {
   readonly raw: unknown;
   readonly #document: Document;
   readonly #lines = new LineCounter();
+
+  /** Reads a file in any encoding. @throws UserError if it is unreadable, no text, or malformed. */
+  static async read(path: string, file: string): Promise<ScenarioText> {
+    const text = await readText(path).catch((error: unknown) => {
+      throw error instanceof InputError ? new UserError(`${file}: ${error.message}`) : error;
+    });
+    return new ScenarioText(text, file);
+  }
 
   /** @throws UserError with line and column on a syntax error. */
   constructor(text: string, file: string) {

@@ -89,7 +89,7 @@ export class ReadOperation implements DiskHandler, CommitWaiter {
       log.whenDurable(entry, this);
     } else {
       this.#entry = entry;
-      log.read(entry, this, 0);
+      log.read(entry, this, 0, this.#range?.lengthBytes);
     }
   }
 

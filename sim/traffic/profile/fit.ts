@@ -1,5 +1,6 @@
 import { operations } from '../request.ts';
 import { Column } from '../trace/column.ts';
+import { withoutRanges } from '../trace/ranges.ts';
 import { byOperation, objectRequests, tallyKeys, tallyOperations, tallyTimes } from '../trace/tally.ts';
 import type { Trace } from '../trace/trace.ts';
 import { TrafficError } from '../traffic-error.ts';
@@ -26,7 +27,8 @@ export interface ProfileLabel {
 }
 
 /** @throws TrafficError if the trace has only listings */
-export function fitProfile(trace: Trace, label: ProfileLabel): Profile {
+export function fitProfile(recorded: Trace, label: ProfileLabel): Profile {
+  const trace = withoutRanges(recorded);
   const { counts, byRank } = tallyKeys(trace);
   const sortedCounts = byRank.map((key) => counts[key] ?? 0);
   const { path, format, sha256, bytes, lines } = trace.origin;

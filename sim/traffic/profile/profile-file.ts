@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
+import { readText } from '../../input/text.ts';
 import { HOME } from '../../installation.ts';
 import { didYouMean } from '../../names.ts';
 import { type ReadOptions, readTrace } from '../trace/read-trace.ts';
@@ -57,7 +58,7 @@ export async function loadProfile(nameOrPath: string, root = '.'): Promise<Profi
   const path = profilePath(nameOrPath, root);
   let text: string;
   try {
-    text = await readFile(resolve(root, path), 'utf8');
+    text = await readText(resolve(root, path));
   } catch (error) {
     const message = isPath(nameOrPath) ? `profile ${path} cannot be read` : await unknownName(nameOrPath, root);
     throw new TrafficError(message, { cause: error });

@@ -1,7 +1,9 @@
+import { show } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { TimeUnit } from '../../input/moments.ts';
-import type { LineParser, TraceFormat } from './format.ts';
+import type { LineParser, NamedFields, RequestListener, TraceFormat } from './format.ts';
 import { LoggedRequest } from './logged-request.ts';
+import { isMessage } from './messages.ts';
 import { RequestTranslator, siteOf } from './request-translator.ts';
 
 /** Reads the lines of one file. */
@@ -14,6 +16,10 @@ export interface LineReader {
    */
   take(line: string, request: LoggedRequest): boolean;
   notes?(): readonly string[];
+  /** All fields of a request's line, if the log names them. */
+  named?(line: string): NamedFields;
+  /** Replaces the usual test of whether a line that can't be parsed is a message of the server. */
+  isMessage?(line: string): boolean;
   /** Granularity of its times, if that differs from file to file. */
   readonly gridMs?: number;
   readonly hasEpoch?: boolean;
@@ -25,6 +31,8 @@ interface AccessLog {
   /** See {@link TraceFormat}. */
   readonly gridMs: number;
   readonly durations?: string;
+  /** Paths that the server answers itself: health probes and its admin interface. */
+  readonly ownPaths?: RegExp;
   /** True if a line fits the format; by default if it can be parsed. */
   readonly matches?: (line: string) => boolean;
   /** Creates a reader from the first lines of a file, which together may show more than a single one. */
@@ -35,34 +43,52 @@ interface AccessLog {
 export const WITH_CACHE = 'from the request to the last byte sent, of answers from the cache too';
 
 /** A log format with one HTTP request per line. */
-export function accessLog({ reader, matches, ...about }: AccessLog): TraceFormat {
+export function accessLog({ reader, matches, ownPaths, ...about }: AccessLog): TraceFormat {
   const format: TraceFormat = {
     ...about,
     hasEpoch: true,
     unknownSizeBytes: 4096,
     matches: matches ?? ((line) => requestOf(reader([line], undefined), line) !== undefined),
-    parser: () => fitted([]).parser(),
+    parser: (onRequest) => fitted([]).parser(onRequest),
     fitted,
   };
   return format;
 
   function fitted(first: readonly string[], unit?: TimeUnit): TraceFormat {
     const { gridMs = about.gridMs, hasEpoch = true } = reader(first, unit);
-    const parser = () => logParser(reader(first, unit), sitesOf(reader(first, unit), first) > 1);
+    const parser = (onRequest?: RequestListener) => {
+      const translator = new RequestTranslator(sitesOf(reader(first, unit), first) > 1, ownPaths);
+      return logParser(reader(first, unit), translator, onRequest);
+    };
     return { ...format, gridMs, hasEpoch, parser };
   }
 }
 
-function logParser(reader: LineReader, hasSites: boolean): LineParser {
-  const translator = new RequestTranslator(hasSites);
+function logParser(reader: LineReader, translator: RequestTranslator, onRequest?: RequestListener): LineParser {
+  let messages = 0;
+  let firstMessage = '';
   const request = new LoggedRequest();
   return {
     parse(line) {
       request.clear();
-      return reader.take(line, request) ? translator.recordsOf(request) : [];
+      try {
+        if (!reader.take(line, request)) return [];
+      } catch (error) {
+        if (!(error instanceof InputError && (reader.isMessage?.(line) ?? isMessage(line)))) throw error;
+        if (messages++ === 0) firstMessage = line;
+        return [];
+      }
+      onRequest?.(request, line, reader.named?.(line));
+      return translator.recordsOf(request);
     },
     rest: () => translator.rest(),
-    notes: () => reader.notes?.() ?? [],
+    notes: () => [
+      ...(reader.notes?.() ?? []),
+      ...translator.notes(),
+      ...(messages === 0
+        ? []
+        : [`lines that are no requests are left out: ${messages}, such as ${show(firstMessage)}`]),
+    ],
   };
 }
 

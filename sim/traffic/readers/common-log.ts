@@ -17,7 +17,7 @@ export const commonLog = accessLog({
 });
 
 /** The fields that every line has, from its time on. */
-const FIELDS = fieldsOf('time request status sent');
+const FIELDS = fieldsOf('writtenTime request status sent');
 /** Two processes that write into one file can run their lines into each other. */
 const SECOND_LINE = /\d\/[A-Z][a-z]{2}\/\d{4}:.*\[\d+\/[A-Z][a-z]{2}\/\d{4}:/;
 const COUNT = /^\d+$/;

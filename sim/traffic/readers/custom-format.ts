@@ -2,6 +2,7 @@ import { TrafficError } from '../traffic-error.ts';
 import { accessLog } from './access-log.ts';
 import { fieldsOf } from './fields.ts';
 import { BadField, type TraceFormat } from './format.ts';
+import { isMessage } from './messages.ts';
 
 /** Variables of nginx and directives of Apache, with their names in `fields.ts`. Others are not used. */
 const VARIABLES: Readonly<Record<string, string>> = {
@@ -23,6 +24,8 @@ const VARIABLES: Readonly<Record<string, string>> = {
   '%U': 'url',
   $args: 'query',
   $query_string: 'query',
+  $http_range: 'range',
+  '%{Range}i': 'range',
   $status: 'status',
   '%s': 'status',
   $body_bytes_sent: 'sent',
@@ -65,6 +68,8 @@ export function customFormat(text: string): TraceFormat {
     const name = VARIABLES[part.replace(/^\$\{(\w+)\}$/, '$$$1').replace(/^%[<>]/, '%')] ?? '-';
     names.push(name);
     if (part === '%t') return '\\[(.*?)\\]';
+    // After a retry these hold lists with blanks.
+    if (/^\$upstream_(?:addr|status|\w+_(?:time|length))$/.test(part)) return '((?:, | : |[^ ])*?)(?<!,)';
     return parts[i - 1]?.endsWith('"') ? '((?:[^"\\\\]|\\\\.)*?)' : '(.*?)';
   });
   const hasTarget = names.includes('request') || names.includes('url');
@@ -79,6 +84,8 @@ export function customFormat(text: string): TraceFormat {
     title: text,
     gridMs: names.includes('epochTime') ? 0 : 1000,
     reader: () => ({
+      named: (found) => (line.exec(found) ?? []).slice(1).map((value, i) => [parts[2 * i + 1] ?? '', value]),
+      isMessage: (found) => !line.test(found) && isMessage(found),
       take(found, request) {
         const [, ...texts] = line.exec(found) ?? [];
         if (texts.length === 0) throw new BadField('line', found, text);

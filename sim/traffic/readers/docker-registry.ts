@@ -38,6 +38,7 @@ function recordsOf(fields: Readonly<Record<string, unknown>>): readonly TraceRec
   const sizeBytes = fields['http.response.written'];
   const timeMs = timeOf(fields['timestamp']);
   if (op === undefined || !(object.test(uri) || (op === 'put' && upload.test(uri)))) return [];
+  if ((op === 'put' || op === 'delete') && Number(status) >= 400) return [];
   const hasSize =
     typeof sizeBytes === 'number' && ((op === 'get' && status === 200) || (op === 'put' && sizeBytes > 0));
   const seconds = fields['http.request.duration'];
@@ -47,6 +48,7 @@ function recordsOf(fields: Readonly<Record<string, unknown>>): readonly TraceRec
       op,
       key: uri,
       ...(hasSize ? { sizeBytes } : {}),
+      ...(status === 206 && typeof sizeBytes === 'number' ? { rangeBytes: sizeBytes, leastBytes: sizeBytes } : {}),
       ...(typeof seconds === 'number' ? { tookMs: seconds * 1000 } : {}),
       missing: status === 404,
     },

@@ -26,10 +26,12 @@ const FIELDS = {
   isoTime: field('time', '2026-03-14T09:26:53.123Z', takeIsoTime),
   /** s since 1970, with a fraction. */
   epochTime: field('time', 'seconds since 1970, such as 1773480413.123', takeEpochTime),
-  /** One of these three. */
+  /** As web servers write it, or by ISO. */
+  writtenTime: field('time', '[01/Aug/1995:02:00:00 -0400] or [2026-03-14T09:26:53.123Z]', takeWrittenTime),
+  /** One of these. */
   anyTime: field('time', 'seconds since 1970, or such as 2026-03-14T09:26:53.123Z', (request, text, from, to) => {
     if (/^[\d.]+$/.test(text.slice(from, to))) return takeEpochTime(request, text, from, to);
-    return (text[from + 2] === '/' ? takeCommonTime : takeIsoTime)(request, text, from, to);
+    return takeWrittenTime(request, text, from, to);
   }),
   /** `2026-03-14` and `09:26:53`, each in a field of its own. */
   day: field('date', '2026-03-14', (request, text, from) => {
@@ -145,12 +147,12 @@ const FIELDS = {
   }),
   /** Start of the range that was sent. */
   firstByte: field('range start', BYTES, (request, text, from, to) => {
-    request.firstByte = Math.max(0, wholeIn(text, from, to));
+    request.firstByte = wholeIn(text, from, to);
     return !Number.isNaN(request.firstByte);
   }),
   /** The requested range: `bytes=1024-2047`. */
   range: field('range', 'such as bytes=1024-2047', (request, text, from, to) => {
-    if (text.startsWith('bytes=', from)) request.firstByte = Number.parseInt(text.slice(from + 6, to), 10) || 0;
+    if (text.startsWith('bytes=', from)) request.firstByte = Number(/^\d+/.exec(text.slice(from + 6, to))?.[0] ?? -1);
     return to > from;
   }),
   /**
@@ -222,6 +224,10 @@ function takeUrl(request: LoggedRequest, text: string, from: number, to: number)
   request.target = hasPath ? text.slice(path, to) : '/';
 }
 
+function takeWrittenTime(request: LoggedRequest, text: string, from: number, to: number): boolean {
+  return (text[from + 2] === '/' ? takeCommonTime : takeIsoTime)(request, text, from, to);
+}
+
 function takeCommonTime(request: LoggedRequest, text: string, from: number, to: number): boolean {
   request.timeMs = clock.common(text, from, to);
   return !Number.isNaN(request.timeMs);
@@ -240,7 +246,8 @@ function takeEpochTime(request: LoggedRequest, text: string, from: number, to: n
 function takeStatus(request: LoggedRequest, text: string, from: number, to: number): boolean {
   const status = wholeIn(text, from, to);
   request.status = status;
-  return status === -1 || (to - from === 3 && status >= 0);
+  // Proxies log 0 if the client left before the answer.
+  return status <= 0 || (to - from === 3 && status >= 0);
 }
 
 /** A whole number; -1 for a dash or a negative number, which servers write for an unknown value; NaN for anything else. */

@@ -2,6 +2,7 @@ import { show } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import type { TimeUnit } from '../../input/moments.ts';
 import type { RecordedOperation } from '../request.ts';
+import type { LoggedRequest } from './logged-request.ts';
 
 /**
  * One request of a recorded trace.
@@ -17,6 +18,10 @@ export interface TraceRecord {
   readonly sizeBytes?: number;
   /** The object is at least this large, in bytes: a range or a part of it was sent. */
   readonly leastBytes?: number;
+  /** Length of the range that a get read, in bytes; absent if it read the whole object. */
+  readonly rangeBytes?: number;
+  /** Start of that range; absent if not recorded. */
+  readonly firstByte?: number;
   /** Response time in ms, as the server logged it; absent if not recorded. */
   readonly tookMs?: number;
   /** The client; absent if not recorded. */
@@ -40,6 +45,11 @@ export interface LineParser {
   notes?(): readonly string[];
 }
 
+/** Gets each HTTP request of an access log, for an object or not, with its line and the fields that the log names. */
+export type RequestListener = (request: LoggedRequest, line: string, named: NamedFields | undefined) => void;
+
+export type NamedFields = readonly (readonly [name: string, text: string])[];
+
 /** A public format of recorded traffic. Listed in `readers/registry.ts`. */
 export interface TraceFormat {
   readonly name: string;
@@ -61,7 +71,8 @@ export interface TraceFormat {
   readonly isBare?: boolean;
   /** True if this line, or record, fits the format. Called with the first few of a file. */
   matches(line: string): boolean;
-  parser(): LineParser;
+  /** @param onRequest - Only access logs call it. */
+  parser(onRequest?: RequestListener): LineParser;
   /** Only in custom formats: parses a batch of lines under the guards. */
   guard?(work: () => void): void;
   /**

@@ -2,6 +2,7 @@ import { accessLog, type LineReader } from './access-log.ts';
 import { fieldNamed } from './fields.ts';
 import { BadField, type TraceFormat } from './format.ts';
 import { isObject, jsonLine } from './json-line.ts';
+import { isMessage } from './messages.ts';
 
 /** A log whose lines are JSON objects. */
 interface JsonLog {
@@ -11,6 +12,8 @@ interface JsonLog {
   readonly mark: string;
   /** Its fields, by their names in `fields.ts`, and where an object holds them; versions may have other places. */
   readonly fields: Readonly<Record<string, string>>;
+  /** The objects that a line names beside its own. */
+  readonly objects?: (line: Readonly<Record<string, unknown>>) => readonly string[] | undefined;
 }
 
 const LOGS: readonly JsonLog[] = [
@@ -50,6 +53,10 @@ const LOGS: readonly JsonLog[] = [
       sent: 'api.tx responseHeader.Content-Length',
       range: 'requestHeader.Range',
       longest: 'api.timeToResponse',
+    },
+    objects: (line) => {
+      const objects = valueAt(line, [['api', 'objects']]);
+      return Array.isArray(objects) ? objects.filter(isObject).map((each) => String(each['objectName'])) : undefined;
     },
   },
   {
@@ -105,13 +112,14 @@ const LOGS: readonly JsonLog[] = [
   },
 ];
 
-export const jsonLogs: readonly TraceFormat[] = LOGS.map(({ mark, fields, ...about }) =>
-  accessLog({ ...about, gridMs: 0, reader: () => jsonReader(mark, fields) }),
+export const jsonLogs: readonly TraceFormat[] = LOGS.map(({ mark, fields, objects, ...about }) =>
+  accessLog({ ...about, gridMs: 0, reader: () => jsonReader(mark, fields, objects) }),
 );
 
-function jsonReader(mark: string, paths: JsonLog['fields']): LineReader {
+function jsonReader(mark: string, paths: JsonLog['fields'], objects: JsonLog['objects']): LineReader {
   const fields = Object.entries(paths).map(([name, places]) => ({ field: fieldNamed(name), places: placesOf(places) }));
   return {
+    isMessage: (line) => !line.includes(mark) && isMessage(line),
     take(line, request) {
       // A server writes other messages into the same log.
       if (!line.includes(mark) && line.endsWith('}')) return false;
@@ -125,6 +133,7 @@ function jsonReader(mark: string, paths: JsonLog['fields']): LineReader {
         const text = typeof value === 'string' ? value : textOf(value);
         if (!field.take(request, text, 0, text.length)) throw new BadField(field.name, text, field.accepted);
       }
+      request.objects = objects?.(object);
       return true;
     },
   };

@@ -13,6 +13,8 @@ export class LoggedRequest {
   /** Bucket and object, as an object store logs them: no URL, nothing is encoded. */
   bucket = '';
   object = '';
+  /** The objects that a delete of many keys names. */
+  objects: readonly string[] | undefined;
   /** The object store's name for the call: `REST.PUT.PART`, `CompleteMultipartUpload`. */
   call = '';
   status = -1;
@@ -21,8 +23,8 @@ export class LoggedRequest {
   receivedBytes = -1;
   /** Size of the whole object. */
   objectBytes = -1;
-  /** Start of the requested range; 0 for a whole object. */
-  firstByte = 0;
+  /** Start of the requested range. */
+  firstByte = -1;
   tookMs = -1;
   /** True if the client disconnected before the end of the response. */
   isCut = false;
@@ -36,12 +38,13 @@ export class LoggedRequest {
     this.host = '';
     this.bucket = '';
     this.object = '';
+    this.objects = undefined;
     this.call = '';
     this.status = -1;
     this.sentBytes = -1;
     this.receivedBytes = -1;
     this.objectBytes = -1;
-    this.firstByte = 0;
+    this.firstByte = -1;
     this.tookMs = -1;
     this.isCut = false;
   }

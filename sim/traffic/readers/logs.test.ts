@@ -361,3 +361,47 @@ describe("a log in a server's custom format", () => {
     expect(() => asked('%h %t "%r"', combined)).toThrow('field line: found');
   });
 });
+
+describe('what a log holds beside reads and writes of whole objects', () => {
+  const web = (request: string, status: number) => `192.0.2.7 - - ${stamp} "${request} HTTP/1.1" ${status} 2000`;
+  const rgw = (request: string) =>
+    `1 beast: 0x7f: 192.0.2.7 - - [2024-05-13T08:15:00.120047+0200] "${request} HTTP/1.1" 200 9 - "s3cmd" -`;
+
+  it('refused writes change nothing, and are counted', () => {
+    const lines = [web('PUT /a', 403), web('DELETE /a', 503), web('PUT /a', 307), web('POST /form', 302)];
+    expect(read(...lines)).toMatchObject({ records: [{ key: '/form' }], notes: ['refused writes are left out: 3'] });
+  });
+
+  it('a delete of many keys deletes each', () => {
+    const api = { name: 'DeleteMultipleObjects', bucket: 'b', objects: [{ objectName: 'x' }, { objectName: 'y' }] };
+    const line = JSON.stringify({ deploymentid: '5b0c', time: '2024-05-13T06:15:00Z', api });
+    expect(requests([line]).flat()).toEqual(['delete', 'b/x', 'delete', 'b/y']);
+    expect(read(web('POST /b?delete', 200)).notes).toEqual(['deletes of many keys that name none are left out: 1']);
+  });
+
+  it("probes and admin calls of a gateway are counted, but a site's pages are played", () => {
+    expect(read(rgw('HEAD /'), rgw('PUT /admin/user?uid=a'), rgw('GET /admin/a.png'))).toMatchObject({
+      records: [{ key: '/admin/a.png', timeMs: expect.closeTo(day('06:15:00.120'), 0) }],
+      notes: ['health probes and admin calls are left out: 2'],
+    });
+    expect(requests([web('GET /', 200), web('GET /minio/health/live', 200)])).toEqual([['get', '/', 2000]]);
+  });
+
+  it.each([
+    '/start.sh: starting the server',
+    '2024/05/13 08:15:00 [error] 29#29: *1 open() failed, request: "GET /favicon.ico HTTP/1.1"',
+    '192.0.2.7:4111 [13/May/2024:06:15:00.250] web/1: SSL handshake failure',
+  ])('the message %s is counted', (message) => {
+    for (const line of [clf, '{"time":"2024-05-13T06:15:00Z","method":"GET","path":"/a","status":0}']) {
+      const { records, notes } = read(message, line, line);
+      expect([records.length, notes]).toEqual([2, [expect.stringContaining('no requests are left out: 1')]]);
+    }
+  });
+
+  it.each([
+    '{"start_time":"2024-05-13T06:15:00Z","method":"GET","path":"/a","response_code":200,"duration":12}',
+    '{"EdgeStartTimestamp":1715580900000000000,"ClientRequestURI":"/a","EdgeTimeToFirstByteMs":12}',
+  ])('durations of Istio and Cloudflare are ms (%#)', (line) => {
+    expect(read(line).records).toMatchObject([{ timeMs: day('06:15:00'), key: '/a', tookMs: 12 }]);
+  });
+});

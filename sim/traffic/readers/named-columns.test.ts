@@ -95,7 +95,7 @@ describe('a table of requests', () => {
     const { records, notes } = read([line(200, 'GET'), line(206, 'GET'), line(204, 'OPTIONS')].join('\n'));
     expect(records).toEqual([
       { ...answered, op: 'get', missing: false, sizeBytes: 2000 },
-      { ...answered, op: 'get', missing: false, leastBytes: 2000 },
+      { ...answered, op: 'get', missing: false, leastBytes: 2000, rangeBytes: 2000 },
     ]);
     expect(notes).toEqual([]);
   });

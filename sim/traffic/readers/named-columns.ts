@@ -5,31 +5,33 @@ import { type Aliases, columnsOf, tableShapeOf } from '../../input/table.ts';
 import { accessLog, type LineReader } from './access-log.ts';
 import { LogClock } from './clock.ts';
 import { fieldNamed } from './fields.ts';
-import { BadField, type TraceFormat } from './format.ts';
+import { BadField, type NamedFields, type TraceFormat } from './format.ts';
 import { isObject, jsonLine } from './json-line.ts';
 import type { LoggedRequest } from './logged-request.ts';
+import { isMessage } from './messages.ts';
 
 /** Names of columns, as people and servers that log JSON write them. If a table has several for one column, the first in this list counts. */
 const COLUMNS = {
   time: names(
     'msec time_iso8601 timestamp time ts datetime date time_local start_time event_time time_s time_ms time_us time_ns',
-    'timestamp_ms timestamp_us timestamp_ns time_micros',
+    'timestamp_ms timestamp_us timestamp_ns time_micros EdgeStartTimestamp EdgeEndTimestamp',
   ),
   key: names('key object object_id object_key object_name obj obj_id cs_object blob file filename'),
-  url: names('request_uri url uri path request_url request_path cs_uri'),
+  url: names('request_uri url uri path request_url request_path cs_uri ClientRequestURI ClientRequestPath'),
   request: names('request'),
   id: names('id name'),
   bucket: names('bucket bucket_name cs_bucket'),
-  operation: names('operation op method verb request_method http_method cs_method'),
+  operation: names('operation op method verb request_method http_method cs_method ClientRequestMethod'),
   objectSize: names('object_size obj_size'),
   size: names('size size_bytes bytes content_length length'),
-  sent: names('body_bytes_sent bytes_sent response_size sc_bytes'),
-  received: names('bytes_received request_length request_size cs_bytes'),
-  status: names('status status_code response_code http_status sc_status'),
+  sent: names('body_bytes_sent bytes_sent response_size sc_bytes EdgeResponseBodyBytes EdgeResponseBytes'),
+  received: names('bytes_received request_length request_size cs_bytes ClientRequestBytes'),
+  status: names('status status_code response_code http_status sc_status EdgeResponseStatus'),
   client: names('client client_ip remote_addr remote_ip c_ip ip client_id user user_id'),
-  host: names('http_host host server_name vhost authority'),
+  host: names('http_host host server_name vhost authority ClientRequestHost'),
   seconds: names('request_time duration_s latency_s response_time_s took_s'),
-  milliseconds: names('duration_ms latency_ms response_time_ms took_ms request_time_ms'),
+  milliseconds: names('duration_ms latency_ms response_time_ms took_ms request_time_ms EdgeTimeToFirstByteMs'),
+  range: names('range http_range'),
   microseconds: names('duration_us latency_us response_time_us took_us time_taken_micros'),
 } satisfies Aliases<string>;
 
@@ -44,7 +46,7 @@ const UNIT_IN_TITLE = /[^a-z](s|ms|us|µs|ns)\W*$/i;
 const UNITS: Readonly<Record<string, TimeUnit>> = { s: 's', ms: 'ms', us: 'µs', µs: 'µs', ns: 'ns' };
 
 /** Columns that are parsed like the fields of logs. */
-const FIELDS = (['url', 'request', 'bucket', 'status', 'client', 'host'] as const).map(
+const FIELDS = (['url', 'request', 'bucket', 'status', 'client', 'host', 'range'] as const).map(
   (column) => [column, fieldNamed(column)] as const,
 );
 
@@ -83,6 +85,8 @@ interface Rows {
   samples(column: Column): readonly string[];
   /** The cells of a line, '' where one is empty; undefined if it is no row. */
   read(line: string): ((column: Column) => string) | undefined;
+  named(line: string): NamedFields;
+  isMessage(line: string): boolean;
 }
 
 /** A custom table: with commas, semicolons or tabs, and its columns in any order. */
@@ -129,13 +133,18 @@ function tableRows(lines: readonly string[]): Rows | undefined {
     const cells = shape.cells(line);
     return cells === undefined ? undefined : (column: Column) => cells[shape.columns[column] ?? cells.length] ?? '';
   };
-  return { ...shape, titles, read };
+  const named = (line: string) => (shape.cells(line) ?? []).map((text, i) => [titles[i] ?? '', text] as const);
+  return { ...shape, titles, read, named, isMessage: () => false };
 }
 
 function objectRows(lines: readonly string[]): Rows {
-  const objects = lines.flatMap((line) => (line.startsWith('{') ? objectsIn(line) : []));
+  const objects = lines
+    .flatMap((line) => (line.startsWith('{') ? objectsIn(line) : []))
+    .filter((each) => !isNotice(each));
   const titles = [...new Set(objects.flatMap((object) => Object.keys(object)))];
-  const columns = columnsOf(titles, COLUMNS);
+  const isEnvoy = ['duration', 'start_time', 'response_code'].every((title) => titles.includes(title));
+  // Elsewhere a plain `duration` may have any unit.
+  const columns = { ...(isEnvoy ? { milliseconds: titles.indexOf('duration') } : {}), ...columnsOf(titles, COLUMNS) };
   const reader = (object: JsonObject) => (column: Column) => textOf(object[titles[columns[column] ?? -1] ?? '']);
   return {
     columns,
@@ -143,11 +152,23 @@ function objectRows(lines: readonly string[]): Rows {
     head: 0,
     separator: ',',
     samples: (column) => objects.flatMap((object) => reader(object)(column) || []),
-    read: (line) => reader(jsonLine(line)),
+    read: (line) => {
+      const object = jsonLine(line);
+      return isNotice(object) ? undefined : reader(object);
+    },
+    named: (line) => Object.entries(jsonLine(line)).map(([name, value]) => [name, textOf(value)]),
+    isMessage: (line) => !line.startsWith('{') && isMessage(line),
   };
 }
 
 type JsonObject = Readonly<Record<string, unknown>>;
+
+/** A message of a server that writes all its output as JSON. */
+function isNotice(object: JsonObject): boolean {
+  if (!('level' in object)) return false;
+  const { key, url, request, operation } = columnsOf(Object.keys(object), COLUMNS);
+  return (key ?? url ?? request ?? operation) === undefined;
+}
 
 function objectsIn(line: string): readonly JsonObject[] {
   try {
@@ -206,6 +227,8 @@ class NamedReader implements LineReader {
       request.object = cell(key === undefined ? 'id' : 'key');
       if (request.object === '' && request.bucket === '') throw new BadField(this.#title('key'), '', 'a name');
     }
+    // Envoy logs plain TCP connections without method and path.
+    if (request.status === 0 && NOTHING.test(cell('operation')) && request.method === '') return false;
     this.#takeOperation(cell('operation'), request);
     request.objectBytes = this.#bytes('objectSize', cell('objectSize'));
     request.sentBytes = this.#bytes('sent', cell('sent'));
@@ -213,6 +236,14 @@ class NamedReader implements LineReader {
     const size = this.#bytes('size', cell('size'));
     if (size >= 0) this.#takeSize(size, request);
     return true;
+  }
+
+  named(line: string): NamedFields {
+    return this.#rows?.named(line) ?? [];
+  }
+
+  isMessage(line: string): boolean {
+    return isTraffic(this.#rows) && this.#rows.isMessage(line);
   }
 
   notes(): readonly string[] {

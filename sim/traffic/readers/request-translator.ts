@@ -31,13 +31,20 @@ const CALLS: ReadonlyMap<string, Action> = new Map([
   ...calls('get', 'GetObject REST.GET.OBJECT WEBSITE.GET.OBJECT REST.COPY.OBJECT_GET REST.COPY.PART_GET'),
   ...calls('head', 'HeadObject REST.HEAD.OBJECT WEBSITE.HEAD.OBJECT'),
   ...calls('put', 'PutObject PostPolicyBucket CopyObject REST.PUT.OBJECT REST.POST.OBJECT REST.COPY.OBJECT'),
-  ...calls('delete', 'DeleteObject DeleteObjects REST.DELETE.OBJECT BATCH.DELETE.OBJECT'),
+  ...calls('delete', 'DeleteObject DeleteObjects DeleteMultipleObjects REST.DELETE.OBJECT BATCH.DELETE.OBJECT'),
   ...calls('list', 'ListObjects ListObjectsV1 ListObjectsV2 ListObjectVersions ListMultipartUploads'),
   ...calls('list', 'REST.GET.BUCKET REST.GET.BUCKETVERSIONS REST.GET.UPLOADS'),
   ...calls('part', 'UploadPart UploadPartCopy PutObjectPart CopyObjectPart REST.PUT.PART REST.COPY.PART'),
   ...calls('complete', 'CompleteMultipartUpload REST.POST.UPLOAD'),
   ...calls('abort', 'AbortMultipartUpload REST.DELETE.UPLOAD'),
 ]);
+
+/** Probes and admin calls of object gateways, whose paths are plain in the log of a proxy before them, too. */
+const GATEWAY_PATHS = /^\/(?:minio\/(?:health|admin|metrics|v2\/metrics|prometheus)\/|swift\/(?:healthcheck|info)$)/;
+/** Redirects that ask for the same request elsewhere. Others follow a form that was accepted. */
+const REPEAT_ELSEWHERE = [301, 307, 308];
+
+type LeftOut = 'health probes and admin calls' | 'refused writes' | 'deletes of many keys that name none';
 
 function calls(action: Action, names: string): [string, Action][] {
   return names.split(' ').map((name) => [name, action]);
@@ -55,8 +62,12 @@ export class RequestTranslator {
   readonly #hasSites: boolean;
   #firstSite = '';
   readonly #uploads = new Map<string, Upload>();
+  readonly #ownPaths: RegExp | undefined;
+  readonly #leftOut = new Map<LeftOut, number>();
 
-  constructor(hasSites: boolean) {
+  /** @param ownPaths - Paths that name no object. */
+  constructor(hasSites: boolean, ownPaths?: RegExp) {
+    this.#ownPaths = ownPaths;
     this.#hasSites = hasSites;
   }
 
@@ -66,13 +77,19 @@ export class RequestTranslator {
     const asked = mark < 0 ? request.query : request.target.slice(mark + 1);
     const query = asked === '' ? NO_QUERY : readQuery(asked, isOfBucket(request, path));
     const action = actionOf(request, query);
+    if (request.call === '' && request.method === 'POST' && /^delete=?(?:&|$)/.test(asked))
+      return this.#deletes(request);
     if (action === 'none') return [];
+    if (action !== 'list' && request.call === '' && (GATEWAY_PATHS.test(path) || this.#ownPaths?.test(path)))
+      return this.#leaveOut('health probes and admin calls');
+    if (isRefusedWrite(action, request.status)) return this.#leaveOut('refused writes');
+    if (action === 'delete' && request.call !== '' && request.object === '') return this.#deletes(request);
     const key =
       request.bucket === '' && request.object === ''
         ? this.#urlKey(request, path, query, action)
         : storedKey(request, query, action);
     if (action === 'part' || action === 'complete' || action === 'abort')
-      return request.status >= 400 ? [] : this.#upload(request, key, query, action);
+      return this.#upload(request, key, query, action);
     const op = action === 'get' && request.status === 304 ? 'head' : action;
     const record: Writable<TraceRecord> = {
       timeMs: request.timeMs,
@@ -90,6 +107,21 @@ export class RequestTranslator {
   /** Uploads whose completion is not in the log. */
   rest(): readonly TraceRecord[] {
     return Array.from(this.#uploads.values(), (upload) => putOf(upload, upload.lastMs, false));
+  }
+
+  notes(): readonly string[] {
+    return Array.from(this.#leftOut, ([what, count]) => `${what} are left out: ${count}`);
+  }
+
+  #leaveOut(what: LeftOut): readonly TraceRecord[] {
+    this.#leftOut.set(what, (this.#leftOut.get(what) ?? 0) + 1);
+    return [];
+  }
+
+  #deletes({ timeMs, client, bucket, objects }: LoggedRequest): readonly TraceRecord[] {
+    if (objects === undefined) return this.#leaveOut('deletes of many keys that name none');
+    const each = { timeMs, op: 'delete', missing: false, ...(client === '' ? {} : { client }) } as const;
+    return objects.map((object, i) => ({ ...each, key: `${bucket}/${object}`, joined: i > 0 }));
   }
 
   #urlKey({ host }: LoggedRequest, path: string, query: Query, action: Action): string {
@@ -138,6 +170,13 @@ function actionOf({ method, call, bucket, object }: LoggedRequest, { purpose }: 
   return op;
 }
 
+/** The delete of a missing object is played: it changes nothing in the replay either. */
+function isRefusedWrite(action: Action, status: number): boolean {
+  if (action === 'get' || action === 'head' || action === 'list' || (action === 'delete' && status === 404))
+    return false;
+  return status >= 400 || status === 0 || REPEAT_ELSEWHERE.includes(status);
+}
+
 /** The name of a site, without its port. */
 export function siteOf(host: string): string {
   return host.replace(/:\d+$/, '').toLowerCase();
@@ -156,12 +195,16 @@ function storedKey({ bucket, object }: LoggedRequest, { prefix }: Query, action:
 
 function addSize(record: Writable<TraceRecord>, request: LoggedRequest, isPart: boolean): void {
   const { op } = record;
-  const { status, objectBytes, sentBytes, receivedBytes } = request;
+  const { status, objectBytes, sentBytes, receivedBytes, firstByte } = request;
+  if (op === 'get' && sentBytes > 0 && (status === 206 || (isPart && status === 200))) {
+    record.rangeBytes = sentBytes;
+    if (firstByte >= 0) record.firstByte = firstByte;
+  }
   if (objectBytes > 0 || (objectBytes === 0 && (op === 'get' || op === 'put'))) record.sizeBytes = objectBytes;
-  else if (op === 'put' && receivedBytes >= 0 && status < 400) record.sizeBytes = receivedBytes;
+  else if (op === 'put' && receivedBytes >= 0) record.sizeBytes = receivedBytes;
   else if (op === 'get' && sentBytes >= 0 && (status === 200 || status === 206 || status === -1)) {
     if (status !== 206 && !isPart && !request.isCut) record.sizeBytes = sentBytes;
-    else record.leastBytes = request.firstByte + sentBytes;
+    else record.leastBytes = Math.max(0, firstByte) + sentBytes;
   }
 }
 

@@ -10,6 +10,7 @@ interface SpacedLog {
   /** 1,000 if it holds whole seconds. */
   readonly gridMs: number;
   readonly durations?: string;
+  readonly ownPaths?: RegExp;
   /** Text that precedes the fields, after the time that the server's general log puts first. */
   readonly marker?: string;
   /** Its fields, by their names in `fields.ts`, for each of its versions and usual configurations. A dash is a field that is not used, like those after the last one. */
@@ -49,9 +50,12 @@ const LOGS: readonly SpacedLog[] = [
     title: 'Ceph Object Gateway (beast)',
     gridMs: 0,
     marker: 'beast: ',
+    ownPaths:
+      /^\/(?:$|admin\/(?:user|bucket|usage|info|log|config|realm|ratelimit|account|metadata)(?:\/|$)|auth(?:\/v?1\.0)?$)/,
     orders: [
-      '- client - - time request status transferred - - range longest',
-      '- client - - time request status transferred',
+      '- client - - writtenTime request status transferred - - range longest',
+      '- client - - writtenTime request status transferred - - range',
+      '- client - - writtenTime request status transferred',
     ],
   },
   {

@@ -9,6 +9,8 @@ export interface Tail {
 
 /** Forms by which a field is recognised: nginx's `0.012`, Traefik's `12ms`, `rt=0.012`; the addresses that a request came through; a number. */
 const LOOKS: readonly (readonly [field: string, look: RegExp])[] = [
+  // nginx's $msec looks like a duration.
+  ['-', /^\d{10}\.\d{3}$/],
   [
     'longest',
     /^(?:(?:rt|request_time|response_time|duration|latency|elapsed|took)=)?"?\d+(?:\.\d{3}|(?:\.\d+)?[mµun]?s)"?$/,

@@ -1,6 +1,7 @@
 import { InputError } from '../../input/input-error.ts';
 import type { LineParser, TraceFormat } from './format.ts';
 import { isObject, tryJson } from './json-line.ts';
+import { isMessage } from './messages.ts';
 
 /** Removes what a log collector added to a program's line; undefined if it added nothing. */
 type Unwrap = (line: string) => string | undefined;
@@ -39,9 +40,6 @@ const UNWRAPS: readonly Unwrap[] = [
   ),
 ];
 
-/** Distinguishes requests from a server's other messages. */
-const REQUEST = /\b(?:GET|HEAD|PUT|POST|DELETE) \S/;
-
 /** The format of lines to which a log collector has added something. */
 export function wrappedFormat(
   lines: readonly string[],
@@ -50,7 +48,7 @@ export function wrappedFormat(
   for (const unwrap of UNWRAPS) {
     const unwrapped = lines.flatMap((line) => unwrap(line) ?? []);
     const format = unwrapped.length > lines.length / 2 ? formatOf(unwrapped) : undefined;
-    if (format !== undefined) return { ...format, parser: () => unwrapping(format.parser(), unwrap) };
+    if (format !== undefined) return { ...format, parser: (onRequest) => unwrapping(format.parser(onRequest), unwrap) };
   }
   return undefined;
 }
@@ -63,7 +61,7 @@ function unwrapping(parser: LineParser, unwrap: Unwrap): LineParser {
         return parser.parse(inner);
       } catch (error) {
         // Collectors also forward the server's other messages.
-        if (error instanceof InputError && !REQUEST.test(inner)) return [];
+        if (error instanceof InputError && isMessage(inner)) return [];
         throw error;
       }
     },

@@ -32,8 +32,10 @@ export class TraceBuilder {
   readonly #kind = new Column(Uint8Array);
   readonly #sizeBytes = new Column(Float64Array);
   readonly #client = new Column(Int32Array);
-  /** Empty if no line has it. */
+  /** These three are empty if no line has them. */
   readonly #tookMs = new Column(Float32Array);
+  readonly #rangeBytes = new Column(Float64Array);
+  readonly #firstByte = new Column(Float64Array);
   readonly #keys = new NameTable();
   readonly #clients = new NameTable();
   readonly #keyBytes = new Column(Float64Array);
@@ -109,6 +111,8 @@ export class TraceBuilder {
     const key = this.#keys.numberOf(record.key);
     this.#learnSize(key, record);
     if (record.tookMs !== undefined) this.#tookMs.set(this.#timeMs.length, record.tookMs);
+    if (record.rangeBytes !== undefined) this.#rangeBytes.set(this.#timeMs.length, record.rangeBytes);
+    if (record.firstByte !== undefined) this.#firstByte.set(this.#timeMs.length, record.firstByte);
     this.#timeMs.push(timeMs);
     this.#key.push(key);
     this.#kind.push(operations.indexOf(record.op) + (record.joined ? JOINED : 0) + (record.missing ? MISSING : 0));
@@ -162,6 +166,8 @@ export class TraceBuilder {
       keySizeBytes,
       storedBefore,
       ...(this.#tookMs.length === 0 ? {} : { tookMs: this.#tookMs.take(rows) }),
+      ...(this.#rangeBytes.length === 0 ? {} : { rangeBytes: this.#rangeBytes.take(rows) }),
+      ...(this.#firstByte.length === 0 ? {} : { firstByte: this.#firstByte.take(rows) }),
     };
   }
 

@@ -1,8 +1,9 @@
 import { resolve } from 'node:path';
 import { InputError } from '../../input/input-error.ts';
 import type { TimeUnit } from '../../input/moments.ts';
-import type { LineParser, TraceFormat, TraceRecord } from '../readers/format.ts';
+import type { LineParser, RequestListener, TraceFormat, TraceRecord } from '../readers/format.ts';
 import { type FileDigest, readLines } from '../readers/lines.ts';
+import { isMessage } from '../readers/messages.ts';
 import { binaryFormatOf, formatNamed, formatOf, unknownFormat } from '../readers/registry.ts';
 import type { TraceSpec } from '../schema.ts';
 import { TrafficError } from '../traffic-error.ts';
@@ -22,6 +23,7 @@ export interface ScanOptions {
   readonly root?: string | undefined;
   /** Called with the share of the file that has been read, from 0 to 1. */
   readonly onProgress?: ((share: number) => void) | undefined;
+  readonly onRequest?: RequestListener | undefined;
 }
 
 /** Options for the trace of a scenario. */
@@ -32,6 +34,8 @@ export function scanOptionsOf(
   return { format, maxBadLines, timeUnit, unknownSizeBytes: unknownSize, root };
 }
 
+/** Lines by which a format is recognised. */
+const LOOKED_AT = 50;
 const RECOGNISED_BY_NUMBERS = 'the format was recognised by numbers alone; --format names another';
 
 /** The part of a trace's origin that does not depend on its requests. */
@@ -108,7 +112,7 @@ class Scan {
   }
 
   #parseAll(lines: readonly string[]): void {
-    this.#parser ??= this.#format?.parser();
+    this.#parser ??= this.#format?.parser(this.#options.onRequest);
     for (const line of lines) {
       this.#lines++;
       const isEmpty = this.#format?.recordBytes === undefined && line.trim() === '';
@@ -142,10 +146,13 @@ class Scan {
   }
 
   #recognise(lines: readonly string[]): TraceFormat | undefined {
-    const first = lines.filter((line) => line.trim() !== '').slice(0, 50);
+    const first = lines.filter((line) => line.trim() !== '').slice(0, LOOKED_AT);
     if (first.length === 0) return undefined;
     if (typeof this.#options.format === 'object') return this.#options.format;
-    const format = formatOf(first, this.#options.format, this.#options.timeUnit);
+    const { format: name, timeUnit } = this.#options;
+    // A container's banner may be longer than the lines that are looked at.
+    const afterBanner = () => lines.filter((line) => !isMessage(line)).slice(0, LOOKED_AT);
+    const format = formatOf(first, name, timeUnit) ?? formatOf(afterBanner(), name, timeUnit);
     if (format) return format;
     throw new TrafficError(`trace ${this.#path}: ${unknownFormat(first)}`);
   }

@@ -15,7 +15,7 @@ export interface TraceSurvey {
   readonly date?: string;
   /** From the first request to the end of the last one's tick of the clock. */
   readonly durationMs: number;
-  /** Sum of object sizes over all requests. A request without a size counts with the assumed one, or the format's. */
+  /** Bytes of all requests. A request without a size counts with the assumed one, or the format's. */
   readonly bytes: number;
   readonly rate: {
     readonly binMs: number;
@@ -83,12 +83,12 @@ class Survey {
     this.#unknownSizeBytes = unknownSizeBytes;
   }
 
-  add({ timeMs, sizeBytes }: TraceRecord, { gridMs, unknownSizeBytes }: TraceFormat): void {
+  add({ timeMs, sizeBytes, rangeBytes }: TraceRecord, { gridMs, unknownSizeBytes }: TraceFormat): void {
     this.#binMs ||= Math.max(1, gridMs);
     this.#startMs = Math.min(this.#startMs, timeMs);
     this.#lastMs = Math.max(this.#lastMs, timeMs);
     this.#count++;
-    this.#bytes += sizeBytes ?? this.#unknownSizeBytes ?? unknownSizeBytes;
+    this.#bytes += rangeBytes ?? sizeBytes ?? this.#unknownSizeBytes ?? unknownSizeBytes;
     let bin = Math.floor(timeMs / this.#binMs) - this.#first;
     if (!(bin >= 0 && bin < this.#bins.length)) {
       this.#makeRoom();

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { drain, testStreams } from '../../testdata/traffic.ts';
 import type { TraceSpec } from '../schema.ts';
+import { withoutRanges } from './ranges.ts';
 import type { Trace } from './trace.ts';
 import { TracePlan } from './trace-plan.ts';
 
@@ -74,5 +75,26 @@ describe('the response times of a log', () => {
     const { tookMs, ...silent } = trace;
     expect(planOf({}, 1_000, silent).logged(0)).toBeUndefined();
     expect(planOf({}, 100).logged(0)).toBeUndefined();
+  });
+});
+
+describe('ranges', () => {
+  const ranged = {
+    ...trace,
+    op: new Uint8Array(COUNT),
+    keySizeBytes: Float64Array.of(1_000),
+    rangeBytes: Float64Array.from(column((i) => (i === 1 ? -1 : 100))),
+    firstByte: Float64Array.from(column((i) => (i === 0 ? 250 : -1))),
+  };
+
+  it('are played at their size: from the logged byte, or all over the object', () => {
+    const source = planOf({}, 10_000, ranged).source(testStreams('ranges'));
+    const [logged, whole, ...others] = Array.from({ length: COUNT }, () => source.next()?.detail?.range);
+    expect([logged, whole]).toEqual([{ startBytes: 250, lengthBytes: 100 }, undefined]);
+    expect(new Set(others.map((range) => range?.startBytes))).toEqual(new Set(column((i) => (i % 10) * 100)));
+  });
+
+  it('move as many bytes in a profile', () => {
+    expect([...withoutRanges(ranged).keySizeBytes]).toEqual([(99 * 100 + 1_000) / 100]);
   });
 });

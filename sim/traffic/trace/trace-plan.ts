@@ -2,6 +2,7 @@ import type { LoadPlan, LoggedAnswers, Replay } from '../load-plan.ts';
 import { traceFormats } from '../readers/registry.ts';
 import { operations, type StoredObject, type Streams, type TrafficRequest, type TrafficSource } from '../request.ts';
 import type { TraceSpec } from '../schema.ts';
+import { rangeOf } from './ranges.ts';
 import { firstWhere } from './sorted-order.ts';
 import { requestsByKey } from './tally.ts';
 import type { Trace } from './trace.ts';
@@ -91,6 +92,8 @@ export class TracePlan implements LoadPlan {
           request.key = keys[key] ?? '';
           request.sizeBytes = sizeBytes[key] ?? 0;
           request.client = client >= 0 ? client : clientStream.below(clients);
+          if (trace.rangeBytes)
+            request.detail = request.op === 'get' ? rangeOf(trace, i, request.sizeBytes) : undefined;
           return request;
         }
         return undefined;

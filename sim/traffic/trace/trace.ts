@@ -41,6 +41,9 @@ export interface Trace {
   readonly client: Int32Array;
   /** Response time; -1 if the line has none. Absent if no line has one. */
   readonly tookMs?: Float32Array;
+  /** Length and start of the range that a get read; -1 if the line has none. Absent if no line has one. */
+  readonly rangeBytes?: Float64Array;
+  readonly firstByte?: Float64Array;
   /** Number of distinct clients. */
   readonly clientCount: number;
   /** Key names, in order of appearance. */

@@ -23,6 +23,9 @@ export function chargedBytes(entry: BlockEntry): number {
   return headerBytes(entry.id.length, entry.lengthBytes) + entry.sizeBytes;
 }
 
+/** A simulated disk is charged for a range as in a store with a checksum for each chunk of this size. */
+const MIN_READ_BYTES = 64 * 1024;
+
 /** Real length of a block's record. */
 export function recordBytes(entry: BlockEntry): number {
   return headerBytes(entry.id.length, entry.lengthBytes) + entry.lengthBytes;
@@ -234,8 +237,10 @@ export class BlockLog {
   }
 
   /** Reads a block's whole record. */
-  read(entry: BlockEntry, handler: DiskHandler, tag: number): void {
-    this.host.disk.read(entry.segment.file, entry.offset, recordBytes(entry), chargedBytes(entry), handler, tag);
+  read(entry: BlockEntry, handler: DiskHandler, tag: number, wantedBytes = entry.sizeBytes): void {
+    const skipped = Math.max(0, entry.sizeBytes - Math.max(wantedBytes, MIN_READ_BYTES));
+    const charged = chargedBytes(entry) - skipped;
+    this.host.disk.read(entry.segment.file, entry.offset, recordBytes(entry), charged, handler, tag);
   }
 
   /** Whether the block would survive a crash, and so may be returned. */
