@@ -158,8 +158,9 @@ export class SimulatedCall implements Work, Exchange {
     this.fabric.deliver(server, this.requestBytes);
     // The cancel was faster than the request.
     if (this.aborted) return;
-    if (server.firewalls.active.length > 0 && server.firewalls.active.some((firewall) => firewall.refuses(request))) {
-      this.notify(server, this.caller, REFUSAL_ARRIVES);
+    for (const firewall of server.firewalls.active) {
+      if (!firewall.refuses(request)) continue;
+      this.notify(server, this.caller, REFUSAL_ARRIVES, firewall.afterMs);
       return;
     }
     this.serverLife = server.life;
@@ -280,8 +281,8 @@ export class SimulatedCall implements Work, Exchange {
   }
 
   /** Sends a notice of the transport itself. */
-  private notify(from: SimulatedNode, to: SimulatedNode, op: number): void {
+  private notify(from: SimulatedNode, to: SimulatedNode, op: number, afterMs = 0): void {
     const delivery = this.fabric.transmit(from, to, undefined, HEADER_BYTES);
-    if (delivery !== undefined) this.kernel.post(delivery.delayMs, this, op);
+    if (delivery !== undefined) this.kernel.post(afterMs + delivery.delayMs, this, op);
   }
 }

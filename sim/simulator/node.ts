@@ -45,6 +45,8 @@ export interface Place {
 
 /** A fault that refuses requests before the process sees them. */
 export interface Firewall {
+  /** How long a refusal takes. */
+  readonly afterMs?: number | undefined;
   refuses(request: Message): boolean;
 }
 

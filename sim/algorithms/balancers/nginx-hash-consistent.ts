@@ -7,7 +7,13 @@ import { firstOf, wholeWeights } from './shared/eligible.ts';
 import { HashedTable } from './shared/hashed-table.ts';
 import { SmoothWeights } from './shared/smooth-weights.ts';
 
-const options = z.strictObject(nginxOptions('Points of backends that are not eligible that are passed over'));
+const options = z.strictObject({
+  ...nginxOptions('Points of backends that are not eligible that are passed over'),
+  servers: z
+    .record(z.string(), z.string())
+    .optional()
+    .describe('The name of each data node in nginx’s `server` lines, which decides its points; by default its id.'),
+});
 
 export type NginxHashConsistentOptions = z.infer<typeof options>;
 
@@ -16,7 +22,7 @@ const POINTS_PER_WEIGHT = 160;
 const LARGEST_WEIGHT = 16;
 
 /** The points of one server: CRC-32 of host, NUL, port and the point before, in order. An id without a port has an empty one. */
-function nginxPoints({ id }: Backend, length: number): readonly number[] {
+function nginxPoints(id: string, length: number): readonly number[] {
   const [, host = id, port = ''] = /^(.*):(\d*)$/.exec(id) ?? [];
   const base = crc32Text(crc32Byte(crc32Text(CRC32_START, host), 0), port);
   let previous = 0;
@@ -29,9 +35,14 @@ function nginxPoints({ id }: Backend, length: number): readonly number[] {
 }
 
 /** The ring of a table. Of equal points the first one in nginx's order of sorting is kept; here, the one of the lesser id. */
-export function nginxRing(backends: readonly Backend[], before?: HashRing<Backend>): HashRing<Backend> {
+export function nginxRing(
+  backends: readonly Backend[],
+  before?: HashRing<Backend>,
+  servers: NginxHashConsistentOptions['servers'] = {},
+): HashRing<Backend> {
   const weights = wholeWeights(backends, LARGEST_WEIGHT);
-  return new HashRing(backends, ({ index }) => (weights[index] ?? 1) * POINTS_PER_WEIGHT, nginxPoints, before);
+  const pointsOf = ({ id }: Backend, length: number) => nginxPoints(servers[id] ?? id, length);
+  return new HashRing(backends, ({ index }) => (weights[index] ?? 1) * POINTS_PER_WEIGHT, pointsOf, before);
 }
 
 /**
@@ -40,13 +51,15 @@ export function nginxRing(backends: readonly Backend[], before?: HashRing<Backen
  */
 class NginxHashConsistent implements Balancer {
   readonly #maxTries: number;
+  readonly #servers: NginxHashConsistentOptions['servers'];
   readonly #turns: SmoothWeights;
   readonly #table = new HashedTable();
   #ring: HashRing<Backend> | undefined;
   /** Reused to give the found backend a round-robin turn. */
   readonly #found: Backend[] = [];
 
-  constructor({ maxTries, maxFails }: NginxHashConsistentOptions) {
+  constructor({ maxTries, maxFails, servers }: NginxHashConsistentOptions) {
+    this.#servers = servers;
     this.#maxTries = maxTries;
     this.#turns = new SmoothWeights(maxFails);
   }
@@ -54,7 +67,7 @@ class NginxHashConsistent implements Balancer {
   update(backends: readonly Backend[]): void {
     this.#turns.update(backends);
     this.#table.update(backends, (inOrder) => {
-      this.#ring = nginxRing(inOrder, this.#ring);
+      this.#ring = nginxRing(inOrder, this.#ring, this.#servers);
       return this.#ring.owners;
     });
   }

@@ -19,23 +19,27 @@ export const fastErrors = defineFault({
   params: {
     rate: z.number().gt(0).max(1).default(1).describe('share of the requests, 0 to 1'),
     requests: z.string().default('').describe('only kinds with this prefix, such as `block.read`; all by default'),
+    afterMs: z.number().positive().optional().describe('how long a refusal takes; no time by default'),
   },
-  describe: ({ target, params }) => `${target} refuses ${percent(params.rate)} of requests at once`,
+  describe: ({ target, params: { rate, afterMs } }) =>
+    `${target} refuses ${percent(rate)} of requests ${afterMs === undefined ? 'at once' : `after ${afterMs} ms`}`,
   start: ({ targets, params, random }) =>
     layOver(
       targets,
       ({ firewalls }) => firewalls,
-      () => new Refusals(params.rate, params.requests, random),
+      () => new Refusals(params.rate, params.requests, random, params.afterMs),
     ),
 });
 
 class Refusals implements Firewall {
   touched = 0;
+  readonly afterMs: number | undefined;
   readonly #rate: number;
   readonly #prefix: string;
   readonly #random: RandomStream;
 
-  constructor(rate: number, prefix: string, random: RandomStream) {
+  constructor(rate: number, prefix: string, random: RandomStream, afterMs: number | undefined) {
+    this.afterMs = afterMs;
     this.#rate = rate;
     this.#prefix = prefix;
     this.#random = random;

@@ -49,6 +49,8 @@ export interface GatewayView {
    * this one finishes its requests.
    */
   reload(settings?: GatewayConfig): void;
+  /** Reads from this data node only as a last resort, until the returned function is called or the gateway reloads. */
+  disable(id: NodeId): () => void;
 }
 
 /**
@@ -187,6 +189,12 @@ export class Gateway implements Service, MapListener, GatewayView {
 
   reload(settings = this.config): void {
     this.#startSuccessor(inForce(settings), this);
+  }
+
+  disable(id: NodeId): () => void {
+    const backend = this.#pool.get(id);
+    backend?.disable(1);
+    return () => backend?.disable(-1);
   }
 
   onMessage(message: Message, _from: NodeId): void {

@@ -13,6 +13,7 @@ export type Standing = 'healthy' | 'degraded' | 'down';
 /** Bits of {@link PooledBackend.exclusions}: why a policy of this gateway leaves the backend out. */
 export const EJECTED = 1;
 export const CIRCUIT_OPEN = 2;
+const DISABLED = 4;
 
 /** A data node, and what this gateway knows of it. */
 export class PooledBackend implements Backend, PeerHealth {
@@ -34,12 +35,19 @@ export class PooledBackend implements Backend, PeerHealth {
   checkedMs = 0;
   /** Since the last report. */
   readonly traffic = new TrafficWindow();
+  #disables = 0;
 
   constructor(node: MapNode) {
     this.id = node.id;
     this.zone = node.zone;
     this.weight = node.weight;
     this.standing = standingOf(node);
+  }
+
+  /** Disables may overlap: the backend is back when each has been undone. */
+  disable(change: 1 | -1): void {
+    this.#disables = Math.max(0, this.#disables + change);
+    this.exclusions = this.#disables > 0 ? this.exclusions | DISABLED : this.exclusions & ~DISABLED;
   }
 
   /** True if both the map and all policies consider it healthy. */
