@@ -25,9 +25,11 @@ for (let exponent = 0, power = 1; exponent < ORDER; exponent++) {
 
 /** A word holds one byte for each of four wanted shards, so one table lookup multiplies for all four. */
 const LANES = 4;
+/** Known shards that are added to the sums in one pass. */
+const GROUP = 4;
 /** Reused by every call, and small enough for the processor's cache. */
 const sums = new Int32Array(16_384);
-const products = new Int32Array(256);
+const products = new Int32Array(GROUP * 256);
 
 /** Fills the `wanted` shards between two offsets from exactly k `known` ones. All positions must be distinct. */
 export function interpolate(known: readonly Shard[], wanted: readonly Shard[], start: number, end: number): void {
@@ -36,13 +38,22 @@ export function interpolate(known: readonly Shard[], wanted: readonly Shard[], s
     for (let offset = start; offset < end; offset += sums.length) {
       const length = Math.min(sums.length, end - offset);
       sums.fill(0, 0, length);
-      for (const { position, bytes } of known) {
-        tabulate(lanes.reduce((word, to, lane) => word | (weight(known, position, to.position) << (8 * lane)), 0));
-        accumulate(bytes, offset, length);
+      for (let next = 0; next < known.length; next += GROUP) {
+        const group = known.slice(next, next + GROUP);
+        for (const [slot, { position }] of group.entries()) tabulate(256 * slot, weights(known, position, lanes));
+        products.fill(0, 256 * group.length);
+        accumulate(
+          group.map(({ bytes }) => bytes.subarray(offset)),
+          length,
+        );
       }
       for (const [lane, { bytes }] of lanes.entries()) extract(8 * lane, bytes, offset, length);
     }
   }
+}
+
+function weights(known: readonly Shard[], from: number, lanes: readonly Shard[]): number {
+  return lanes.reduce((word, { position }, lane) => word | (weight(known, from, position) << (8 * lane)), 0);
 }
 
 /** The Lagrange basis polynomial of position `from`, evaluated at `to`. */
@@ -55,17 +66,22 @@ function weight(known: readonly Shard[], from: number, to: number): number {
 }
 
 /** Multiplies four weights by every byte. Multiplication is linear, so doubling and adding give all products. */
-function tabulate(weights: number): void {
-  for (let bit = 1, word = weights; bit < products.length; bit <<= 1) {
-    for (let rest = 0; rest < bit; rest++) products[bit + rest] = word ^ (products[rest] ?? 0);
+function tabulate(table: number, factors: number): void {
+  for (let bit = 1, word = factors; bit < 256; bit <<= 1) {
+    for (let rest = table; rest < table + bit; rest++) products[bit + rest] = word ^ (products[rest] ?? 0);
     word = ((word & 0x7f7f7f7f) << 1) ^ (((word >>> 7) & 0x01010101) * (POLYNOMIAL & 0xff));
   }
 }
 
-function accumulate(bytes: Uint8Array, offset: number, length: number): void {
+/** A short group repeats its first shard, with products of zero. */
+function accumulate([a = new Uint8Array(), b = a, c = a, d = a]: readonly Uint8Array[], length: number): void {
   const into = sums;
   const table = products;
-  for (let i = 0; i < length; i++) into[i] = (into[i] ?? 0) ^ (table[bytes[offset + i] ?? 0] ?? 0);
+  for (let i = 0; i < length; i++) {
+    const ab = (table[a[i] ?? 0] ?? 0) ^ (table[256 + (b[i] ?? 0)] ?? 0);
+    const cd = (table[512 + (c[i] ?? 0)] ?? 0) ^ (table[768 + (d[i] ?? 0)] ?? 0);
+    into[i] = (into[i] ?? 0) ^ ab ^ cd;
+  }
 }
 
 function extract(shift: number, bytes: Uint8Array, offset: number, length: number): void {

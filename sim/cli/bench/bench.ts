@@ -15,8 +15,10 @@ import {
   SMALL,
   writes,
 } from '../../experiment/full-stack.bench.ts';
+import { loadNativeChecksum } from '../../live/serve/native-checksum.ts';
 import { didYouMean } from '../../names.ts';
 import { againstCpp, type HoldFigures, hold, mm1, p2c } from '../../simulator/kernel/kernel.bench.ts';
+import { runStripeBench } from '../../store/stripes/stripe.bench.ts';
 import { type LargeLogFigures, largeLogs } from '../../traffic/trace/read-trace.bench.ts';
 
 /** `npm run bench -- [group…]`: runs benchmark groups by name, the usual ones if none is named. */
@@ -63,6 +65,18 @@ const GROUPS: readonly BenchmarkGroup[] = [
     alone: false,
     nodeOptions: ['--expose-gc'],
     run: () => rivalsTable(runRivalBench()),
+  },
+  {
+    name: 'codes',
+    about: 'erasure coding of 1 MiB blocks at 8+3 on one core, with the checksum that serve uses',
+    alone: false,
+    nodeOptions: NURSERY,
+    run: async () => {
+      await loadNativeChecksum();
+      return runStripeBench()
+        .map(([task, rate]) => `${task}: ${rate.toFixed(0)} MB/s`)
+        .join('\n');
+    },
   },
   {
     name: 'full-stack',

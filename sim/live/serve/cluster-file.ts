@@ -1,6 +1,8 @@
 import { isIP } from 'node:net';
 import { z } from 'zod';
+import { parseCode } from '../../algorithms/codes/code.ts';
 import { scenarioSchema } from '../../experiment/scenario.ts';
+import { codeMistakes } from '../../experiment/scenario-file/code-mistakes.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { accepted, numberField, positive, strict, text, wholeFromOne } from '../../input/fields.ts';
 import { issueText } from '../../input/readable-issues.ts';
@@ -51,7 +53,7 @@ function nodes(node: z.ZodType<WrittenNode>, count: number) {
   return z.preprocess(listed, z.array(node, what).min(1, what)).prefault(count);
 }
 
-const { partitions, balancer, placement, rebalancer, settings } = scenarioSchema.shape.cluster.shape;
+const { code, partitions, balancer, placement, rebalancer, settings } = scenarioSchema.shape.cluster.shape;
 
 const fileSchema = strict({
   metadata: nodes(strict({ ...anyNode, capacity: capacity.optional() }), 3),
@@ -59,6 +61,7 @@ const fileSchema = strict({
   gateways: nodes(strict(anyNode), 1),
   basePort: portSchema.default(7_100),
   replication: wholeFromOne.optional(),
+  code,
   writeQuorum: wholeFromOne.optional(),
   partitions,
   balancer,
@@ -114,12 +117,10 @@ export function parseClusterFile(raw: unknown): ClusterFile {
 
 /** @param ownAddress - Of nodes that name none. @throws UserError */
 export function configOf(written: ClusterFile, ownAddress: string): ClusterConfig {
-  const { partitions, balancer, placement, rebalancer, settings, dataNodes } = written;
-  const { replication = Math.min(3, dataNodes.length), writeQuorum = Math.floor(replication / 2) + 1 } = written;
+  const { partitions, balancer, placement, rebalancer, settings } = written;
   const config = {
     nodes: nodesOf(written, ownAddress),
-    replication,
-    writeQuorum,
+    ...redundancyOf(written),
     partitions,
     balancer,
     placement,
@@ -129,6 +130,13 @@ export function configOf(written: ClusterFile, ownAddress: string): ClusterConfi
   const found = [...mistakes(config)];
   if (found.length > 0) throw new UserError(found.join('\n'));
   return config;
+}
+
+function redundancyOf(written: ClusterFile): Pick<ClusterConfig, 'code' | 'replication' | 'writeQuorum'> {
+  const code = parseCode(written.code ?? '');
+  const replication = code?.width ?? written.replication ?? Math.min(3, written.dataNodes.length);
+  if (code?.striped) return { code: code.name, replication, writeQuorum: written.writeQuorum ?? code.dataShards + 1 };
+  return { replication, writeQuorum: written.writeQuorum ?? Math.floor(replication / 2) + 1 };
 }
 
 /** Loads the custom parts and reads the settings of each role. @throws UserError or AlgorithmError */
@@ -169,14 +177,15 @@ function nodesOf(written: ClusterFile, ownAddress: string): NodeConfig[] {
   );
 }
 
-function* mistakes(config: ClusterConfig): Generator<string> {
+function* mistakes(config: ClusterConfig & Pick<ClusterFile, 'rebalancer'>): Generator<string> {
   const { nodes, replication, writeQuorum, partitions } = config;
   const members = withRole(config, 'metadata').length;
   const staying = withRole(config, 'data').filter(({ drain }) => !drain).length;
   if (![1, 3, 5].includes(members)) yield `metadata: found ${members} nodes; accepted: 1, 3 or 5`;
-  if (replication > staying)
+  if (config.code !== undefined) yield* codeMistakes(config, staying);
+  else if (replication > staying)
     yield `replication: found ${replication}; accepted: at most the data nodes without drain, ${staying}`;
-  if (writeQuorum > replication)
+  if (config.code === undefined && writeQuorum > replication)
     yield `writeQuorum: found ${writeQuorum}; accepted: at most replication, ${replication}`;
   if (!Number.isInteger(Math.log2(partitions)) || partitions > 65_536)
     yield `partitions: found ${partitions}; accepted: a power of two up to 65536`;

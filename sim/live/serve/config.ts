@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import bytes from 'bytes';
 import { bootOf, type Component, componentOf } from '../../experiment/cluster/components.ts';
 import type { Role } from '../../experiment/cluster/machines.ts';
+import { clusterCode } from '../../experiment/cluster-code.ts';
 import { withCustomClusterParts } from '../../experiment/custom/load-parts.ts';
 import { scenarioSchema } from '../../experiment/scenario.ts';
 import { FieldError, UserError } from '../../experiment/user-error.ts';
@@ -34,6 +35,8 @@ interface Choice {
 /** What metadata stores and every node follows: the cluster file with its defaults, as JSON. It holds no secrets. */
 export interface ClusterConfig {
   readonly nodes: readonly NodeConfig[];
+  /** An erasure code, whose width is `replication`; absent for copies. */
+  readonly code?: string | undefined;
   readonly replication: number;
   readonly writeQuorum: number;
   readonly partitions: number;
@@ -111,6 +114,10 @@ export async function componentFor<Wanted extends Role>(
 
 /** @throws UserError if `next` changes what the stored data depends on. */
 export function checkFixed(stored: ClusterConfig, next: ClusterConfig): void {
+  if (stored.code !== next.code) {
+    const [found, accepted] = [clusterCode(next).name, clusterCode(stored).name];
+    throw new UserError(`code: found ${found}; accepted: ${accepted}, with which the cluster was created`);
+  }
   const relevant = (config: ClusterConfig) => {
     const { partitions, replication, writeQuorum, placement, settings } = config;
     const members = withRole(config, 'metadata').map(({ name }) => name);

@@ -59,6 +59,9 @@ describe('a cluster file', () => {
     ['balancer: round-robbin', 'round-robin'],
     ['settings:\n  dataNode:\n    fsink: never', ":3:5: settings.dataNode: found 'fsink'"],
     ['settings: { gateway: { middleware: [./none.ts] } }', /\d: settings.gateway.middleware.0: .*can't be loaded/],
+    ['code: 4+2', 'code: found 4+2, which needs 6 data nodes; accepted: at most 3'],
+    ['code: 4-2', /code: found .4-2.; accepted: a number of copies/],
+    ['{ code: 2+1, writeQuorum: 2 }', 'writeQuorum: found 2; accepted with code 2+1: 3 to 3'],
     ['s3: { keys: { id: 1234 } }', /s3.keys: (?!.*1234)/],
   ])('is refused with the place: %j', async (text, message) => {
     await expect(read(text)).rejects.toThrow(message);
@@ -79,6 +82,7 @@ describe('a cluster file', () => {
 describe('a change of the file', () => {
   it.each([
     ['partitions: 64', 'partitions: found 64; accepted: 256'],
+    ['code: 2+1', 'code: found 2+1; accepted: 3, with which'],
     ['metadata: 5', 'metadata: found'],
     ['settings: { metadata: { orphans: { graceMs: 99000 } } }', 'orphans.graceMs: found 99000'],
     ['basePort: 8000', 'needs a restart'],

@@ -94,8 +94,10 @@ async function readClusterFile(options: ServeOptions, env: NodeJS.ProcessEnv) {
   const data = options.data === undefined ? beside(written.data) : resolve(options.data);
   // The defaults follow the number of data nodes only in a new cluster.
   const { stored } = readJson<Remembered>(resolve(data, STATE_FILE)) ?? {};
+  if (written.replication === undefined) written.code ??= stored?.code;
   written.replication ??= stored?.replication;
-  if (written.replication === stored?.replication) written.writeQuorum ??= stored?.writeQuorum;
+  if ((written.code ?? `${written.replication}`) === (stored?.code ?? `${stored?.replication}`))
+    written.writeQuorum ??= stored?.writeQuorum;
   const config = await inFile(async () =>
     configOf(written, listen === undefined || isWildcard(listen) ? '127.0.0.1' : listen),
   );

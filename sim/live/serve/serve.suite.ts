@@ -10,7 +10,7 @@ import { HOME } from '../../installation.ts';
 import { freePorts } from './free-ports.ts';
 
 const SERVE: readonly [string, ...string[]] = [process.execPath, join(HOME, 'sim/cli/start.mjs'), 'serve'];
-const ports = await freePorts(50);
+const ports = await freePorts(60);
 const nodes = (count: number) => ports.splice(0, count).map((port) => ({ port }));
 const eventually = <T>(check: () => T | Promise<T>) => vi.waitFor(check, { timeout: 120_000, interval: 50 });
 
@@ -83,6 +83,27 @@ describe.concurrent('evenkeel serve', () => {
       expect((await project.answers(200, 'GET', `/${number}`)) === bodyOf(number), `object ${number}`).toBe(true);
     expect(await second.stop('SIGINT')).toBe(0);
     expect(second.pids().filter(isRunning)).toEqual([]);
+  });
+
+  it('reads and rebuilds every object of 2+2 as its data folders are deleted two by two', async (context) => {
+    const project = new Project(context, { metadata: nodes(1), dataNodes: nodes(4), code: '2+2', partitions: 1 });
+    const bodies = ['x', bodyOf(1), Array.from({ length: 400_001 }, (_, i) => i).join()];
+    let serving = project.serve();
+    await serving.prints(/ready; S3.*code 2\+2/);
+    await project.answers(200, 'PUT', '');
+    for (const [key, body] of bodies.entries()) await project.answers(200, 'PUT', `/${key}`, body);
+    for (const names of [
+      ['data-1', 'data-2'],
+      ['data-3', 'data-4'],
+    ]) {
+      await serving.stop('SIGTERM');
+      for (const name of names) rmSync(join(project.folder, 'evenkeel-data', name), { recursive: true });
+      serving = project.serve();
+      await serving.prints(/ready; S3/);
+      for (const [key, body] of bodies.entries())
+        expect((await project.answers(200, 'GET', `/${key}`)) === body).toBe(true);
+      await serving.prints(/moves done: (2|1.*moves done: 1)/s);
+    }
   });
 
   it('has nothing to repair after a clean stop right behind a write', async (context) => {

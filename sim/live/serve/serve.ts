@@ -1,6 +1,8 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { describeExposure, exposureOn } from '../../algorithms/codes/exposure.ts';
+import { clusterCode } from '../../experiment/cluster-code.ts';
 import { refuseWindows } from '../../experiment/platform.ts';
 import { messageOf, UserError, withErrorPrefix } from '../../experiment/user-error.ts';
 import { hostAndPort } from '../host/connection.ts';
@@ -203,8 +205,7 @@ class Server {
     const failed = nodes.find(({ failure }) => failure !== undefined);
     if (!this.#wasReady && failed !== undefined) throw new UserError(`${failed.planned.node.name}: ${failed.failure}`);
     if (answered && this.joined && waiting.length === 0) {
-      if (!this.#wasReady)
-        this.#log(['ready', ...this.#endpoints(), `replication ${this.#config.replication}`].join('; '));
+      if (!this.#wasReady) this.#announceReady();
       this.#wasReady = true;
     } else if (performance.now() - this.#noticedMs < WAITING_NOTICE_MS) return;
     else if (answered)
@@ -218,6 +219,13 @@ class Server {
       );
     }
     this.#noticedMs = performance.now();
+  }
+
+  #announceReady(): void {
+    const code = clusterCode(this.#config);
+    const exposure = exposureOn(code, withRole(this.#config, 'data'));
+    if (exposure !== undefined) this.#log(`warning: ${describeExposure(exposure)}`);
+    this.#log(['ready', ...this.#endpoints(), `${code.striped ? 'code' : 'replication'} ${code.name}`].join('; '));
   }
 
   #endpoints(): readonly string[] {

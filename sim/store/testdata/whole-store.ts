@@ -1,3 +1,4 @@
+import { codeOf } from '../../algorithms/codes/code.ts';
 import type { Boot, NodeId } from '../../host.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
 import { smallNetwork, smallNode } from '../../testdata/simulator.ts';
@@ -24,7 +25,15 @@ export class WholeStore implements OutcomeHandler {
   readonly #clients: StoreClient[] = [];
 
   /** @param client - Settings of the client, over the defaults. */
-  constructor(seed = 'story', lossRate = 0, client: Readonly<Record<string, unknown>> = {}, ofGateways: object = {}) {
+  constructor(
+    seed = 'story',
+    lossRate = 0,
+    client: Readonly<Record<string, unknown>> = {},
+    ofGateways: object = {},
+    { width, dataShards } = codeOf(1, 2),
+  ) {
+    const writeQuorum = dataShards + 1;
+    const redundancy = { replication: width, dataShards, writeQuorum, expectedNodes: width + 1 };
     this.kernel = new Kernel(seed);
     this.world = new World(this.kernel, { ...smallNetwork, lossRate }, (_node, event) => {
       if (!event.kind.startsWith('process-')) this.events.push(event as StoreEvent);
@@ -34,15 +43,16 @@ export class WholeStore implements OutcomeHandler {
     this.#add(
       'metadata-1',
       'z1',
-      metadataNode(metadataConfigSchema.parse({ members: metadata, partitions: 16, expectedNodes: 4 })),
+      metadataNode(metadataConfigSchema.parse({ members: metadata, partitions: 16, ...redundancy })),
     );
-    for (let n = 1; n <= 4; n++) {
+    for (let n = 1; n <= redundancy.expectedNodes; n++) {
       const place = { zone: `z${(n % 3) + 1}`, rack: 'r1', host: `h${n}` };
       this.#add(`data-${n}`, place.zone, dataNode(dataNodeConfigSchema.parse({ ...place, metadata })));
     }
     for (const id of gateways) {
       const balancer = { name: 'least-outstanding' };
-      this.#add(id, 'z1', gateway(gatewayConfigSchema.parse({ metadata, zone: 'z1', balancer, ...ofGateways })));
+      const settings = { metadata, zone: 'z1', balancer, writeQuorum, ...ofGateways };
+      this.#add(id, 'z1', gateway(gatewayConfigSchema.parse(settings)));
     }
     const config = clientConfigSchema.parse({ metadata, gateways, blockBytes: 1_000, ...client });
     this.#add('client-1', 'z1', (host) => {
