@@ -79,7 +79,7 @@ it.each([
     { answeredBy: [asked] },
   );
   const sentences = verdict(scorecard(comparison, records));
-  expect(sentences.flatMap((sentence) => /^Chance alone.* mean of (.*)/.exec(sentence)?.[1] ?? [])).toEqual(said);
+  expect(sentences.flatMap((sentence) => /^Chance alone.* imbalance of (.*)/.exec(sentence)?.[1] ?? [])).toEqual(said);
 });
 
 it.each([

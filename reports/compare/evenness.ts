@@ -69,7 +69,7 @@ function describeChance(card: Scorecard): string[] {
   const [low, high] = [levels[0], levels.at(-1)];
   const isShown = card.rows.some(({ figure, headline }) => figure === 'peakToMean' && headline !== null);
   if (!isShown || low === undefined || high === undefined) return [];
-  const opening = 'Chance alone gives a requests peak to mean of';
+  const opening = 'Chance alone gives a request imbalance of';
   if (high.level > UNEQUAL_CHANCE * low.level)
     return [`${opening} ${low.text} but ${high.text}, so this figure may favour ${shorten(low.variant)}`];
   if (high.level < HIGH_BY_CHANCE) return [];

@@ -22,7 +22,9 @@ export function comparesRebalancers(records: readonly RunRecord[]): boolean {
 const LATE_SHARE = 0.1;
 
 /** Whether repair or rebalancing outlasted the traffic: it never ended, a join or drain ended later, or many of its bytes arrived later. */
-export function isStillMigrating({ faults, figures, ledger, scenario }: RunRecord): boolean {
+export function isStillMigrating({ faults, figures, ledger, scenario, longRun }: RunRecord): boolean {
+  // The traffic of a long run is a window within its moves.
+  if (longRun !== undefined) return false;
   const { value, atLeast } = figures['bytesMoved'] ?? {};
   return (
     atLeast === true ||

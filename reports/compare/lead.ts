@@ -19,6 +19,8 @@ export interface Lead {
   readonly table?: { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
   /** The variants to use, if this lead decides that. Its headline then replaces the usual answer. */
   readonly best?: readonly string[];
+  /** Stands after the answer, because the scenario asks about something else. */
+  readonly isAside?: boolean;
   /** The values behind the sentences, for programs. */
   readonly facts?: object;
 }
@@ -30,7 +32,11 @@ const LEADS: readonly ((compared: Compared) => Lead | undefined)[] = [sweepLead,
 export interface Statement {
   readonly leads: readonly Lead[];
   readonly answer: Answer;
-  /** Those of the leads, then the answer. The first is the headline. */
+  /** The sentences that set the scene. */
+  readonly before: readonly string[];
+  /** The answer, and what follows it. */
+  readonly after: readonly string[];
+  /** Both together. The first is the headline. */
   readonly sentences: readonly string[];
 }
 
@@ -40,10 +46,15 @@ export function leadsOf(compared: Compared): readonly Lead[] {
 
 export function statementOf(card: Scorecard, leads: readonly Lead[]): Statement {
   const usual = answerOf(card);
-  const said = leads.flatMap(({ sentences }) => sentences);
-  const { best, sentences = [] } = leads.find((lead) => lead.best !== undefined) ?? {};
-  if (best === undefined) return { leads, answer: usual, sentences: [...said, usual.sentence] };
-  const interruption = describeInterruption(card);
-  const sentence = [...interruption, ...sentences.slice(0, 1)].join('. ');
-  return { leads, answer: { ...usual, sentence, best }, sentences: [...interruption, ...said] };
+  const deciding = leads.find(({ best }) => best !== undefined);
+  const [headline, ...details] = deciding?.sentences ?? [];
+  const answer =
+    deciding?.best === undefined
+      ? usual
+      : { ...usual, sentence: [...describeInterruption(card), headline].join('. '), best: deciding.best };
+  const others = leads.filter((lead) => lead !== deciding);
+  const follows = (lead: Lead) => lead.isAside === true || deciding !== undefined;
+  const before = others.flatMap((lead) => (follows(lead) ? [] : lead.sentences));
+  const after = [answer.sentence, ...details, ...others.filter(follows).flatMap(({ sentences }) => sentences)];
+  return { leads, answer, before, after, sentences: [...before, ...after] };
 }

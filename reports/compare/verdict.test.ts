@@ -384,15 +384,18 @@ describe('a difference to a lower bound', () => {
   };
 
   it.each([
-    ['≥\u202f+100 % [87, ∞]', fast, slow, ['head']],
-    ['≤\u202f−50 % [−100, −47]', slow, fast, ['base']],
-    ['', slow, fast, ['head']],
-    ['', slow, slow, ['head']],
+    ['did not finish', fast, slow, ['head']],
+    ['≤\u202f−50 %', slow, fast, ['base']],
+    ['did not finish', slow, fast, ['head']],
+    ['did not finish', slow, slow, ['head']],
     ['', slow, slow, ['base']],
-    ['', slow, slow, ['base', 'head']],
+    ['did not finish', slow, slow, ['base', 'head']],
   ])('is %j between %j and %j, with %j cut short', (text, base, head, bounds) => {
     const { rows } = cardOf(base, head, ...bounds);
-    expect(rows.flatMap((row) => row.cells.map((cell) => formatDifference(cell, row)))).toEqual(['', text]);
+    expect(rows.flatMap((row) => row.cells.map((cell) => formatDifference(cell, row)))).toEqual([
+      bounds.includes('base') ? 'did not finish' : '',
+      text,
+    ]);
   });
 
   it('is no reason to warn of the worst seed of the variant that finished', () => {
@@ -403,9 +406,9 @@ describe('a difference to a lower bound', () => {
     expect(answerWith('base', 'head')).toMatch(/^No clear winner.*; no variant did what was asked; none finished/);
   });
 
-  it('has an open interval in the verdict', () => {
-    expect(verdict(cardOf(slow, fast, 'base'))[0]).toContain('by at least 50 % [47, 100], 4 of 4 seeds');
-    expect(verdict(cardOf(fast, slow, 'head'))[0]).toContain('by at least 50 % [47, 100], 4 of 4 seeds');
+  it('has no interval in the verdict', () => {
+    expect(verdict(cardOf(slow, fast, 'base'))[0]).toContain('by at least 50 %, 4 of 4 seeds');
+    expect(verdict(cardOf(fast, slow, 'head'))[0]).toContain('by at least 50 %, 4 of 4 seeds');
   });
 });
 

@@ -24,24 +24,41 @@ import { asksForRank, standingOfBaseline, standings } from './standings.ts';
  * significant over all that is said here. A tie needs a narrow interval. One seed names no winner, and a variant that did not do its job never wins.
  */
 export function verdict(card: Scorecard): string[] {
-  const { shown } = card.expectations;
-  const wrong = shown.map(
+  return [...expectedViolations(card), ...figureByFigure(card), ...qualifications(card)];
+}
+
+export function expectedViolations({ expectations }: Scorecard): string[] {
+  return expectations.shown.map(
     ({ variant, check, seeds: found, detail }) =>
       `${shorten(variant)} violates ${check} on ${formatSeeds(found)}, as expected: ${shorten(detail.split('; ')[0] ?? '', 200)}`,
   );
-  const rows = card.rows.filter((row) => row.headline !== null);
-  if (card.variants.length === 1)
-    return [...wrong, ...rows.map((row) => alone(row, card)), ...describeUnfinished(card), ...describeEvenness(card)];
-  // If all variants are identical, the answer says so already.
-  if (card.alike.some(({ length }) => length === card.variants.length)) return [...wrong, ...describeUnfinished(card)];
-  const notes = [
+}
+
+/** What limits the figures of a comparison, whichever variant wins. */
+export function qualifications(card: Scorecard): string[] {
+  if (card.variants.length === 1) return [...describeUnfinished(card), ...describeEvenness(card)];
+  // The answer says so already.
+  if (areAllIdentical(card)) return describeUnfinished(card);
+  return [
     ...card.alike.map(describeIdentical),
     ...describeUnfinished(card),
     ...describeEvenness(card),
     ...describeOpenObjectives(card),
     ...describeDropped(card),
   ];
-  if (asksForRank(card)) return [...wrong, ...standingOfBaseline(card, standings(card)?.figures ?? rows), ...notes];
+}
+
+function areAllIdentical({ alike, variants }: Scorecard): boolean {
+  return alike.some(({ length }) => length === variants.length);
+}
+
+/** Who leads in each headline figure, and how surely. */
+export function figureByFigure(card: Scorecard): string[] {
+  const { shown } = card.expectations;
+  const rows = card.rows.filter((row) => row.headline !== null);
+  if (card.variants.length === 1) return rows.map((row) => alone(row, card));
+  if (areAllIdentical(card)) return [];
+  if (asksForRank(card)) return standingOfBaseline(card, standings(card)?.figures ?? rows);
   // A single sound variant among deliberately broken ones has no rival.
   const sound = rows.filter(({ lead }) => shown.length === 0 || lead !== null);
   // Figures with a winner come before ties.
@@ -49,7 +66,7 @@ export function verdict(card: Scorecard): string[] {
     row.best !== null ||
     row.cells.some(({ variant, judgement }) => variant === row.leaders[0] && judgement === 'better');
   const ordered = [...sound.filter(decided), ...sound.filter((row) => !decided(row))];
-  return [...wrong, ...ordered.map((row) => sentence(row, card)), ...notes];
+  return ordered.map((row) => sentence(row, card));
 }
 
 /** The slowest mover would otherwise seem the gentlest. */
@@ -103,11 +120,6 @@ export function brokenVariants({ broken }: Scorecard): string[] {
   );
 }
 
-/** {@link malfunctions} and missed objectives, each over all variants. Empty where all is well. */
-export function failuresWithWitness(card: Scorecard): Failure[] {
-  return [...malfunctions(card), ...plain(misses(card))];
-}
-
 /** Unmet expectations, then runs that stayed down and violated checks: what went wrong whatever the objectives. */
 export function malfunctions(card: Scorecard): Failure[] {
   return [
@@ -122,9 +134,9 @@ function plain(sentences: readonly string[]): Failure[] {
   return sentences.map((sentence) => ({ sentence, witness: '' }));
 }
 
-/** The sentences of {@link failuresWithWitness}. */
+/** {@link malfunctions} and missed objectives, each over all variants. Empty where all is well. */
 export function failures(card: Scorecard): string[] {
-  return failuresWithWitness(card).map(({ sentence }) => sentence);
+  return [...malfunctions(card).map(({ sentence }) => sentence), ...missedObjectives(card)];
 }
 
 /** Describes the metastable variants: either the expected or the unexpected ones. */
@@ -152,7 +164,7 @@ function violations(card: Scorecard, kind: 'correctness' | 'liveness'): Failure[
   });
 }
 
-function misses(card: Scorecard): string[] {
+export function missedObjectives(card: Scorecard): string[] {
   const missed = card.slos.filter((slo) => slo.failedSeeds.length > 0);
   return [...new Set(missed.map(sloKey))].flatMap((key) => {
     const same = card.slos.filter((slo) => sloKey(slo) === key);
@@ -193,9 +205,7 @@ export function describeSize(difference: PairedDifference, unit: Figure['unit'])
   const describe = (estimate: Estimate, print: (value: number) => string, suffix: string): string => {
     const size = `${atLeast ? 'at least ' : ''}${print(Math.abs(estimate.value))}${suffix}`;
     const [low, high] = magnitudes(estimate);
-    return low === null || high === null
-      ? size
-      : `${size} [${print(low)}, ${atLeast ? openEnd(difference) : print(high)}]`;
+    return low === null || high === null || atLeast ? size : `${size} [${print(low)}, ${print(high)}]`;
   };
   if (relative !== null)
     return describe(
@@ -205,11 +215,6 @@ export function describeSize(difference: PairedDifference, unit: Figure['unit'])
     );
   if (unit === 'fraction') return describe(absolute, (value) => formatNumber(value * 100, 2), ' points');
   return describe(absolute, (value) => formatValue(value, unit), '');
-}
-
-/** The size of the far end of an interval that a lower bound leaves open. */
-function openEnd({ relative }: PairedDifference): string {
-  return relative !== null && relative.value < 0 ? '100' : '∞';
 }
 
 /** Two, or as many as keep a fall of 99.7 % from reading as a fall to nothing. */
@@ -408,7 +413,12 @@ function won(difference: PairedDifference, { better, unit, cells }: ScorecardRow
 }
 
 /** A variant's difference to the baseline, for a table: `−41 % [−45, −37]`. */
-export function formatDifference({ difference, judgement }: ScorecardCell, row: ScorecardRow): string {
+export function formatDifference(
+  { difference, judgement, atLeast }: ScorecardCell,
+  row: ScorecardRow,
+  withInterval = true,
+): string {
+  if (atLeast) return 'did not finish';
   // A variant that stopped early has a judgement, but no difference that fits its mean.
   if (difference === null) return judgement === 'unsure' ? '' : judgement;
   const { relative, absolute } = difference;
@@ -425,10 +435,9 @@ export function formatDifference({ difference, judgement }: ScorecardCell, row: 
   const unit = relative ? ' %' : row.unit === 'fraction' ? ' points' : '';
   const sign = estimate.value > 0 ? '+' : '';
   if (estimate.value === 0 && estimate.low === 0 && estimate.high === 0) return 'equal';
-  const mayBeHigher = difference.atLeast && estimate.value > 0;
-  const mayBeLower = difference.atLeast && estimate.value < 0;
-  const value = `${mayBeHigher ? '≥\u202f' : ''}${mayBeLower ? '≤\u202f' : ''}${sign}${print(estimate.value)}${unit}`;
-  if (estimate.low === null || estimate.high === null) return value;
-  const low = mayBeLower ? `−${openEnd(difference)}` : print(estimate.low);
-  return `${value} [${low}, ${mayBeHigher ? openEnd(difference) : print(estimate.high)}]`;
+  const value = `${sign}${print(estimate.value)}${unit}`;
+  // The baseline did not finish, so the true difference is larger.
+  if (difference.atLeast) return `≤\u202f${value}`;
+  if (!withInterval || estimate.low === null || estimate.high === null) return value;
+  return `${value} [${print(estimate.low)}, ${print(estimate.high)}]`;
 }

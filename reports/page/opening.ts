@@ -25,7 +25,7 @@ export function opening(
 <p class="eyebrow"><b>${scenario.name}</b> · ${size}</p>
 <h1>${scenario.question}</h1>
 <p class="answer">${headline}.</p>
-${details.length > 0 && html`<p class="details">${details.join('. ')}.</p>`}
+${details.length > 0 && html`<ul class="details">${details.map((text) => html`<li>${text}.</li>`)}</ul>`}
 ${failed.length > 0 ? html`<div class="failures" role="alert"><h2>${failureTitle(card)}</h2><ul>${failed.map(({ sentence, witness }) => html`<li>${sentence}.${witness === '' ? null : html`<br><span class="muted small">${witness}</span>`}</li>`)}</ul></div>` : null}
 ${lintWarnings(card)}${live === undefined ? null : html`<p class="state">${liveSummary(live).answer}. <a href="#live">Simulated and live figures</a></p>`}
 ${leads.map(({ table }) => (table === undefined ? null : studyTable(table)))}

@@ -7,7 +7,7 @@ import { writeWhole } from '../files.ts';
 import { planSession } from '../studies/compare/plan.ts';
 import { sweepSession, writeReports } from '../studies/compare/run.ts';
 import { exitCodeOf, outcomeOf } from './failure.ts';
-import { plainResult } from './output/tables.ts';
+import { plainResult } from './output/comparison.ts';
 
 /**
  * Options of {@link compare}. Each field is the option of `evenkeel compare` with that name.

@@ -310,7 +310,7 @@ describe('a run', () => {
     const words = ['--variants', 'choices', '--set', `traffic=${traffic}`, '--out', join(folder, 'closed')];
     const { code, stdout } = await evenkeel('run', SCENARIO, ...words);
     expect(code).toBe(0);
-    expect(stdout).toMatch(/┘\nClosed loop: users wait for each answer[^┌]*coordinated/);
+    expect(stdout).toMatch(/┘[^┌]*\n- Closed loop: users wait for each answer[^┌]*coordinated/);
   }, 60_000);
 
   it('prints JSON, keeps its records, and is reproduced by the command in each record', async () => {
@@ -368,7 +368,7 @@ describe('a run', () => {
     );
     expect(code).toBe(143);
     expect(stderr).toMatch(/interrupted: \d+ of 30 trials are finished and kept/);
-    expect(stdout).toMatch(/^Interrupted after \d+ of 30 trials/);
+    expect(stdout).toMatch(/^Interrupted after \d+ of 30 trials/m);
     const { comparison, records } = await readComparison(join(out, 'two-variants'));
     expect(records.length).toBe(comparison.trials.length);
     expect(records.length).toBeGreaterThan(0);

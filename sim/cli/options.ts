@@ -161,6 +161,10 @@ export function requireKnown(option: string, names: readonly string[] | undefine
     throw new UserError(`${option}: found '${unknown}'; accepted: ${known.join(', ')}${didYouMean(unknown, known)}`);
 }
 
+export function verboseOption(): Option {
+  return new Option('--verbose', 'also print every note, the leader of each figure and the load of each node');
+}
+
 export function jobsOption(): Option {
   return new Option('--jobs <n>', 'maximum number of worker threads; one per core by default').argParser(parseCount);
 }

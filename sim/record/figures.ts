@@ -63,24 +63,22 @@ export const FIGURES: readonly FigureRule[] = [
   rule('worstP99Ms', 'Worst p99 of a time bucket', 'ms', 'lower', (run) =>
     run.track.worstP99Ms(Math.ceil(run.warmupMs / run.buckets.widthMs)),
   ),
-  rule('peakToMean', 'Requests, peak to mean', 'ratio', 'lower', (run) =>
-    meanOf(measured(run, run.imbalance.peakToMean)),
-  ),
-  rule('worstPeakToMean', 'Requests, worst peak to mean', 'ratio', 'lower', (run) =>
+  rule('peakToMean', 'Request imbalance', 'ratio', 'lower', (run) => meanOf(measured(run, run.imbalance.peakToMean))),
+  rule('worstPeakToMean', 'Worst request imbalance', 'ratio', 'lower', (run) =>
     greatest(measured(run, run.imbalance.peakToMean)),
   ),
-  rule('randomPeakToMean', 'Requests, peak to mean of pure chance', 'ratio', 'neither', (run) =>
+  rule('randomPeakToMean', 'Request imbalance by chance', 'ratio', 'neither', (run) =>
     meanOf(measured(run, run.imbalance.random)),
   ),
   rule('cov', 'Requests, coefficient of variation', 'ratio', 'lower', (run) =>
     meanOf(measured(run, run.imbalance.cov)),
   ),
-  rule('busyPeakToMean', 'Busy time, peak to mean', 'ratio', 'lower', (run) => run.wholeRun.busy?.peakToMean ?? null),
-  rule('bytesPeakToMean', 'Bytes, peak to mean', 'ratio', 'lower', (run) => run.wholeRun.bytes?.peakToMean ?? null),
-  rule('ownedPeakToMean', 'Bytes by the map at the end, peak to mean', 'ratio', 'lower', (run) => run.ownedPeakToMean),
+  rule('busyPeakToMean', 'Busy time imbalance', 'ratio', 'lower', (run) => run.wholeRun.busy?.peakToMean ?? null),
+  rule('bytesPeakToMean', 'Network imbalance', 'ratio', 'lower', (run) => run.wholeRun.bytes?.peakToMean ?? null),
+  rule('ownedPeakToMean', 'Data imbalance', 'ratio', 'lower', (run) => run.ownedPeakToMean),
   rule(
     'storedPeakToMean',
-    'Stored bytes at the end, peak to mean',
+    'Disk usage imbalance',
     'ratio',
     'lower',
     (run) => measured(run, run.imbalance.storedPeakToMean).at(-1) ?? null,
@@ -90,14 +88,14 @@ export const FIGURES: readonly FigureRule[] = [
   rule('remembered', 'Reads without a metadata lookup', 'fraction', 'higher', ({ lookups }) =>
     ratio(lookups.cached, lookups.reads),
   ),
-  rule('bytesMoved', 'Bytes copied between nodes, until whole again', 'bytes', 'lower', (run) =>
+  rule('bytesMoved', 'Data moved', 'bytes', 'lower', (run) =>
     soFar(run.movedBytes(MOVE_CAUSES), run.hasMovesLeft || isStillRepairing(run)),
   ),
-  rule('bytesMovedOverLeast', 'Bytes moved, over the least needed', 'ratio', 'lower', movedOverLeast),
-  rule('timeToBalanceMs', 'Longest time to balance', 'ms', 'lower', timeToBalanceMs),
+  rule('bytesMovedOverLeast', 'Data moved over the minimum', 'ratio', 'lower', movedOverLeast),
+  rule('timeToBalanceMs', 'Time to balance', 'ms', 'lower', timeToBalanceMs),
   rule('balanceCopyingMs', 'Time to balance, copying', 'ms', 'neither', balanceCopyingMs),
   rule('balanceWaitingMs', 'Time to balance, waiting', 'ms', 'neither', balanceWaitingMs),
-  rule('timeToFullRedundancyMs', 'Loss of redundancy to full again, longest', 'ms', 'lower', ({ redundancy }) =>
+  rule('timeToFullRedundancyMs', 'Time to repair', 'ms', 'lower', ({ redundancy }) =>
     soFar(redundancy.longestUnderReplicatedMs, redundancy.stillUnderReplicated),
   ),
   rule('underReplicatedSeconds', 'Time under-replicated', 's', 'lower', ({ redundancy }) =>
@@ -108,7 +106,7 @@ export const FIGURES: readonly FigureRule[] = [
   ),
   rule('lostPartitions', 'Partitions with lost data', 'count', 'lower', (run) => run.redundancy.lostPartitions),
   rule('elections', 'Metadata leader elections', 'count', 'lower', (run) => run.elections),
-  rule('timeToRecoverMs', 'Last fault ended to p99 as before', 'ms', 'lower', timeToRecoverMs),
+  rule('timeToRecoverMs', 'Time to recover', 'ms', 'lower', timeToRecoverMs),
 ];
 
 /** Computes {@link FIGURES}, or those of them with these names; null where the run gave no sample. */

@@ -5,10 +5,10 @@ import { comparisonMarkdown } from '../../../reports/export/markdown.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { planSession } from '../../studies/compare/plan.ts';
 import type { SessionResult } from '../../studies/compare/run.ts';
-import { type RunOptions, withRunOptions } from '../options.ts';
+import { type RunOptions, verboseOption, withRunOptions } from '../options.ts';
+import { comparisonText, printJson, printShard } from '../output/comparison.ts';
 import { openReport } from '../output/open-report.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../output/result-files.ts';
-import { printJson, printScorecard, printShard } from '../output/tables.ts';
 import { runSession, runTrials } from '../session.ts';
 import { shardOption } from '../shard-option.ts';
 import { reportInputFiles, watch } from './watch.ts';
@@ -22,6 +22,7 @@ export function compareCommand(): Command {
     .description("compare a scenario's variants over several seeds, and write the report")
     .argument('<scenario>', 'a name that `list` shows, or the path of a file')
     .option('--sweep <path=values>', 'run each value of a setting, such as cluster.partitions=16,64,1024', onlyOnce)
+    .addOption(verboseOption())
     .addOption(shardOption().conflicts(['watch', 'open']))
     .addOption(
       new Option(
@@ -55,10 +56,10 @@ async function compare(reference: string, options: CompareOptions): Promise<void
 export async function present(
   root: string,
   results: readonly SessionResult[],
-  options: ResultFiles & Pick<RunOptions, 'json' | 'open'>,
+  options: ResultFiles & Pick<RunOptions, 'json' | 'open' | 'verbose'>,
 ): Promise<void> {
   if (options.json === true) printJson(root, results);
-  else for (const result of results) printScorecard(root, result);
+  else for (const result of results) process.stdout.write(comparisonText(root, result, options));
   const cardOf = ({ comparison, records }: SessionResult) => scorecard(comparison, records);
   const markdownOf = (result: SessionResult) => {
     const card = cardOf(result);

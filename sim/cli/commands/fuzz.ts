@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { resolve } from 'node:path';
 import { Command, InvalidArgumentError } from 'commander';
 import pc from 'picocolors';
-import { ruledTable, wrapWords } from '../../../reports/export/terminal.ts';
+import { ruledTable, wrapped } from '../../../reports/export/terminal.ts';
 import { FOUND, placeOf } from '../../experiment/scenario-file/find.ts';
 import { commandLine } from '../../installation.ts';
 import type { FocusName } from '../../mutants/mutant.ts';
@@ -99,7 +99,7 @@ function printTallies({ tallies, complete }: SearchResult, seconds: number): voi
 
 function words(counts: Counts): string {
   const entries = Array.from(counts, ([name, count]) => `${name} ${count}`);
-  return wrapWords(entries, 90, '', ', ');
+  return wrapped(entries.join(', '), 90);
 }
 
 function printFinding(root: string, { key, alike, failures, trial, runs, minimal, file }: Finding): void {

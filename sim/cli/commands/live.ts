@@ -3,6 +3,7 @@ import Table from 'cli-table3';
 import { Command, Option } from 'commander';
 import pc from 'picocolors';
 import { type LiveSummary, liveSummary } from '../../../reports/compare/live.ts';
+import { bullet, wrapped } from '../../../reports/export/terminal.ts';
 import { resolveVariant } from '../../experiment/load.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { readMachineFile } from '../../experiment/scenario-file/machine-file.ts';
@@ -21,7 +22,6 @@ import { MAX_SEEDS, type RunOptions, wholeBetween, withRunOptions } from '../opt
 import { openReport } from '../output/open-report.ts';
 import { progressOf } from '../output/progress.ts';
 import { claimFile } from '../output/result-files.ts';
-import { wrapped } from '../output/tables.ts';
 import { runTrials } from '../session.ts';
 import { MACHINE_FILE, type SetupOptions, withSetup, withSetupOptions, writeCalibration } from './calibrate.ts';
 
@@ -102,5 +102,5 @@ function printSummary({ answer, order, tables, notes }: LiveSummary): void {
       table.push([label, simulated, live, `${error} ${interval}`.trim(), (isWithin ? pc.green : pc.red)(verdict)]);
     lines.push(table.toString());
   }
-  process.stdout.write(`${[...lines, ...notes.map((note) => wrapped(`- ${note}.`))].join('\n')}\n`);
+  process.stdout.write(`${[...lines, ...notes.map((note) => bullet(`${note}.`))].join('\n')}\n`);
 }

@@ -3,6 +3,7 @@ import { Command } from 'commander';
 import { mergeShards } from '../../experiment/sweep/merge-shards.ts';
 import { writeReports } from '../../studies/compare/run.ts';
 import { outcomeOf, setExitCode } from '../failure.ts';
+import { verboseOption } from '../options.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles } from '../output/result-files.ts';
 import { present } from './compare.ts';
 
@@ -15,6 +16,7 @@ export function mergeCommand(): Command {
       'folder for records and reports; replaces earlier results of the same scenario',
       'reports/out',
     )
+    .addOption(verboseOption())
     .option('--json', 'print the result as JSON')
     .action(async (folders: readonly string[], options: ResultFiles & { out: string; json?: true }) => {
       const root = process.cwd();

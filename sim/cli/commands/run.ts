@@ -1,8 +1,8 @@
 import { Command } from 'commander';
 import { planSession } from '../../studies/compare/plan.ts';
 import { type RunOptions, withRunOptions } from '../options.ts';
+import { comparisonText, printJson } from '../output/comparison.ts';
 import { openReport } from '../output/open-report.ts';
-import { printFigures, printJson } from '../output/tables.ts';
 import { runSession } from '../session.ts';
 import { reportInputFiles, watch } from './watch.ts';
 
@@ -22,7 +22,7 @@ export function runCommand(): Command {
       for (const session of sessions) {
         const result = await runSession(root, session, options);
         results.push(result);
-        if (options.json !== true) printFigures(root, result);
+        if (options.json !== true) process.stdout.write(comparisonText(root, result, { verbose: true }));
         if (options.open) await openReport(result.report);
         if (!result.complete) break;
       }

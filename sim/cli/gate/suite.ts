@@ -17,7 +17,7 @@ import { isViolated, type RunRecord } from '../../record/schema.ts';
 import { type PlannedSession, planSession } from '../../studies/compare/plan.ts';
 import type { SessionTrials } from '../../studies/compare/run.ts';
 import { type RunOptions, requireKnown } from '../options.ts';
-import { printShard } from '../output/tables.ts';
+import { printShard } from '../output/comparison.ts';
 import { runTrials } from '../session.ts';
 
 export const DEFAULT_FOLDERS = { suite: 'scenarios/gate', baselines: 'reports/baseline' };

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { wrapWords } from '../../../reports/export/terminal.ts';
+import { wrapped } from '../../../reports/export/terminal.ts';
 import type { AlgorithmDefinition, AlgorithmInfo } from '../../algorithms/algorithm.ts';
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
@@ -42,7 +42,7 @@ function chapter<Member extends AlgorithmInfo>(
   more: (member: Member) => readonly Line[],
   width: number,
 ): string {
-  const names = wrapped([undefined, members.map(({ name }) => name).join(', ')], width);
+  const names = labelled([undefined, members.map(({ name }) => name).join(', ')], width);
   const entries = members.map((member) => entry(member, more(member), width));
   return `${title}\n${'='.repeat(title.length)}\n${names}\n${entries.join('\n')}`;
 }
@@ -58,7 +58,7 @@ function entry({ name, summary, source, complexity, weakness }: AlgorithmInfo, m
     ['weakness', weakness],
     ...more,
   ];
-  return `${name}\n${lines.map((line) => wrapped(line, width)).join('')}`;
+  return `${name}\n${lines.map((line) => labelled(line, width)).join('')}`;
 }
 
 function optionLines(options: z.ZodType | undefined): readonly Line[] {
@@ -71,10 +71,8 @@ function optionLines(options: z.ZodType | undefined): readonly Line[] {
 }
 
 /** A label and a text beside it, on as many lines as it takes. */
-function wrapped([label, text]: Line, width: number): string {
-  const indent = label === undefined ? MARGIN : MARGIN + ' '.repeat(LABEL_WIDTH);
-  const [first, ...words] = text.split(' ');
-  return `${wrapWords([`${MARGIN}${label?.padEnd(LABEL_WIDTH) ?? ''}${first}`, ...words], width, indent)}\n`;
+function labelled([label, text]: Line, width: number): string {
+  return `${wrapped(text, width, MARGIN + (label?.padEnd(LABEL_WIDTH) ?? ''))}\n`;
 }
 
 /** As JSON, but a list with spaces in it, where lines can break. */

@@ -48,7 +48,7 @@ function loadsOf({ variant, nodes }: RunRecord) {
   const present = nodes.filter(({ role, series }) => role === 'data' && series.state.some((state) => state !== absent));
   return {
     variant: variant.name,
-    nodes: present.flatMap(({ id, total }) => (total === undefined ? [] : [{ id, ...total }])),
+    nodes: present.flatMap(({ id, name = id, total }) => (total === undefined ? [] : [{ id: name, ...total }])),
   };
 }
 

@@ -3,12 +3,12 @@ import { progressOf } from './progress.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
-it('writes how far a long trial is after ten seconds of silence', () => {
+it('writes how far a long trial is after ten seconds of silence, then ever more rarely', () => {
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   const now = vi.spyOn(performance, 'now').mockReturnValue(0);
   const progress = progressOf('large', false);
   progress.onStart(1);
-  for (let second = 1; second <= 25; second++) {
+  for (let second = 1; second <= 45; second++) {
     now.mockReturnValue(1_000 * second);
     progress.onProgress?.({ variant: 'ring', seed: 1, activity: 'playing the traffic', percent: 2 * second });
   }
@@ -17,8 +17,7 @@ it('writes how far a long trial is after ten seconds of silence', () => {
   expect(write.mock.calls.flat()).toEqual([
     'large: 1 trial\n',
     'large: 0/1 playing the traffic, 20 %: ring seed 1\n',
-    'large: 0/1 playing the traffic, 40 %: ring seed 1\n',
+    'large: 0/1 playing the traffic, 80 %: ring seed 1\n',
     'large: 1/1 ring seed 1, 9 requests\n',
-    'large: not decided yet: 2 more trials\n',
   ]);
 });

@@ -30,30 +30,32 @@ function sweepBar(label: string): SweepProgress {
   };
 }
 
-const LONGEST_SILENCE_MS = 10_000;
+const FIRST_SILENCE_MS = 10_000;
+const MAX_SILENCE_MS = 300_000;
 
-/** Writes a line every tenth of the way, and between them if trials take long. */
+/** A few lines for a log: the start, the first trial, and then ever more rarely. */
 function sweepLines(label: string): SweepProgress {
   const write = progressLines(label);
-  let [total, done, saidMs] = [0, 0, 0];
-  const say = (text: string) => {
-    write(text);
+  let [total, done, saidMs, silenceMs] = [0, 0, performance.now(), FIRST_SILENCE_MS];
+  const sayIfDue = (text: string) => {
+    if (performance.now() - saidMs < silenceMs) return;
+    write(`${done}/${total} ${text}`);
     saidMs = performance.now();
+    silenceMs = Math.min(MAX_SILENCE_MS, 3 * silenceMs);
   };
   return {
     onStart: (trials) => {
-      say(total === 0 ? counted(trials, 'trial') : `not decided yet: ${counted(trials - total, 'more trial')}`);
+      if (total === 0) write(counted(trials, 'trial'));
       total = trials;
     },
     onTrial: (report, finished) => {
+      const isFirst = done === 0;
       done = finished;
-      const step = Math.max(1, Math.floor(total / 10));
-      if (done % step === 0 || done === total) say(`${done}/${total} ${describe(report)}`);
+      if (isFirst) write(`${done}/${total} ${describe(report)}`);
+      else sayIfDue(describe(report));
     },
-    onProgress: (trial) => {
-      if (performance.now() - saidMs >= LONGEST_SILENCE_MS) say(`${done}/${total} ${describeRunning(trial)}`);
-    },
-    onNote: say,
+    onProgress: (trial) => sayIfDue(describeRunning(trial)),
+    onNote: write,
   };
 }
 

@@ -1,4 +1,4 @@
-import { wrapWords } from '../../../reports/export/terminal.ts';
+import { wrapped } from '../../../reports/export/terminal.ts';
 import { allSettings, findSettings, type Setting } from '../../experiment/reference/settings.ts';
 import { didYouMean } from '../../names.ts';
 
@@ -13,6 +13,5 @@ export function settingsList(words: readonly string[], width = 100): string {
 function entry({ path, of, unit, byDefault, meaning }: Setting, width: number): string {
   const fallback = byDefault === '' || byDefault === 'required' ? byDefault : `default ${byDefault}`;
   const facts = [of && `for ${of}`, unit, fallback].filter(Boolean).join('; ');
-  const wrapped = (text: string) => wrapWords(text.split(' '), width - 4, '    ');
-  return `${wrapped(facts === '' ? path : `${path} (${facts})`)}\n    ${wrapped(meaning)}\n`;
+  return `${wrapped(facts === '' ? path : `${path} (${facts})`, width)}\n${wrapped(meaning, width, '    ')}\n`;
 }

@@ -1,14 +1,13 @@
 import { join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import pc from 'picocolors';
-import { compactTable } from '../../../reports/export/terminal.ts';
+import { bullet, compactTable, wrapped } from '../../../reports/export/terminal.ts';
 import { type Study, studyPage } from '../../../reports/page/study.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { quoted } from '../../experiment/sweep/command.ts';
 import { writeWhole } from '../../files.ts';
 import { commandLine } from '../../installation.ts';
 import { openOption, openReport } from './open-report.ts';
-import { wrapped } from './tables.ts';
 
 export interface StudyOptions {
   readonly out: string;
@@ -63,7 +62,7 @@ export async function presentStudy(
   const lines = [
     pc.bold(wrapped(sentence)),
     compactTable(study.table.head, study.table.rows),
-    ...notes.map((note) => wrapped(`- ${note}`)),
+    ...notes.map((note) => bullet(note)),
     `report  ${report}`,
     `repeat  ${command}`,
   ];

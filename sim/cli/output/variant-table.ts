@@ -1,0 +1,84 @@
+import pc from 'picocolors';
+import { answeringRow } from '../../../reports/compare/deciding-figure.ts';
+import { counted, shorten } from '../../../reports/compare/format.ts';
+import { describeStates } from '../../../reports/compare/run-states.ts';
+import { cellOf, type Scorecard, type ScorecardRow } from '../../../reports/compare/scorecard.ts';
+import { standings } from '../../../reports/compare/standings.ts';
+import { formatCell, formatDifference } from '../../../reports/compare/verdict.ts';
+import { fitsScreen, fittedTable, wrapped } from '../../../reports/export/terminal.ts';
+
+/** What stands beside a mean, the most first. */
+const DETAILS = ['interval', 'difference', 'nothing'] as const;
+type Detail = (typeof DETAILS)[number];
+
+const MAX_NAME_LENGTH = 32;
+const COLOURS = { better: pc.green, worse: pc.red, different: pc.yellow, unsure: String };
+
+/**
+ * A line for each variant, and a legend. Where the screen is too narrow it leaves out the intervals, then the
+ * differences in all but the deciding figure, then the last figures.
+ */
+export function variantTable(card: Scorecard): string {
+  const figures = standings(card)?.figures ?? card.rows.filter(({ headline }) => headline !== null);
+  const deciding = answeringRow(card);
+  const layouts = [
+    ...DETAILS.map((detail) => layout(card, figures, detail)),
+    ...figures.map((_, dropped) => {
+      const kept = figures.filter((row, i) => row === deciding || i < figures.length - 1 - dropped);
+      return layout(card, kept, 'nothing');
+    }),
+  ];
+  const { head, rows } = layouts.find(({ head, rows }) => fitsScreen(head, rows)) ?? layout(card, figures, 'nothing');
+  const has = (mark: string) => rows.some((cells) => cells.slice(1).some((text) => text.includes(mark)));
+  const { seeds, dropped } = card;
+  const legend = [
+    seeds.length === 1
+      ? `Seed ${seeds[0]}`
+      : `Means of ${dropped.length > 0 ? 'up to ' : ''}${counted(seeds.length, 'seed')}`,
+    has(']') && '[ ] 95 % interval',
+    has('~') && '~ may be chance',
+    has('✗') && '✗ missed its objective',
+  ];
+  return `${fittedTable(head, rows)}\n${pc.dim(wrapped(legend.filter(Boolean).join('; ')))}`;
+}
+
+function layout(card: Scorecard, figures: readonly ScorecardRow[], detail: Detail) {
+  const { scenario, baseline, variants, states, dropped } = card;
+  const deciding = answeringRow(card);
+  const name = (variant: string) =>
+    `${shorten(variant, MAX_NAME_LENGTH)}${variant === baseline && variants.length > 1 ? ' (baseline)' : ''}`;
+  const seeds = (variant: string) => String(card.rows[0] && cellOf(card.rows[0], variant)?.trials);
+  const state = (variant: string) =>
+    states
+      .filter((each) => each.variant === variant)
+      .map(describeStates)
+      .join();
+  const columns = [
+    { title: shorten(scenario, MAX_NAME_LENGTH), text: name },
+    ...(dropped.length > 0 ? [{ title: 'Seeds', text: seeds }] : []),
+    ...(states.length > 0 ? [{ title: 'Run state', text: state }] : []),
+    ...figures.map((row) => {
+      const shown = row === deciding && detail === 'nothing' ? 'difference' : detail;
+      return { title: row.label, text: (variant: string) => cellText(variant, row, shown, card) };
+    }),
+  ];
+  return {
+    head: columns.map(({ title }) => title),
+    rows: (standings(card)?.order ?? variants).map((variant) => columns.map(({ text }) => text(variant))),
+  };
+}
+
+function cellText(variant: string, row: ScorecardRow, detail: Detail, { slos }: Scorecard): string {
+  const cell = cellOf(row, variant);
+  if (cell === undefined) return '';
+  const isMissed = slos.some(
+    (slo) => slo.variant === variant && slo.figure === row.figure && slo.failedSeeds.length > 0,
+  );
+  const mean = `${formatCell(cell, row)}${isMissed ? ' ✗' : ''}`;
+  const isEqual = cell.difference !== null && cell.difference.equal === cell.difference.pairs;
+  // A difference to 0 would only repeat the mean.
+  const saysNothing = !cell.atLeast && (isEqual || cell.difference?.baseMean === 0);
+  const difference = detail === 'nothing' || saysNothing ? '' : formatDifference(cell, row, detail === 'interval');
+  const mark = cell.judgement === 'unsure' && !cell.atLeast ? '~' : '';
+  return COLOURS[cell.judgement](difference === '' ? mean : `${mean}  ${mark}${difference}`);
+}
