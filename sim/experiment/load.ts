@@ -12,6 +12,7 @@ import { withFailureLogs } from './faults/expand.ts';
 import { type Expectation, families, type Scenario, scenarioSchema, type TrialScenario } from './scenario.ts';
 import { settingsOf } from './scenario-file/algorithm-list.ts';
 import { findScenario, placeOf } from './scenario-file/find.ts';
+import { checkNesting, checkSizes } from './scenario-file/limits.ts';
 import { readScenario, withFilesBeside, withLines } from './scenario-file/read.ts';
 import { type Setting, withSetting } from './scenario-file/set-path.ts';
 import { shapeOf } from './scenario-file/shape.ts';
@@ -69,8 +70,12 @@ export async function loadScenario(
   const written = await readScenario(found, file);
   const load = (settings: readonly Setting[]) =>
     withLines(written, settings, async (): Promise<LoadedScenario> => {
+      for (const part of [written.raw, ...settings.map(({ path, value }) => ({ [path]: value }))])
+        checkNesting(file, part);
+      const wanted = applySettings(withFilesBeside(written.raw, found, root), settings);
+      checkSizes(file, wanted);
       const cluster = await withImportedCluster(
-        applySettings(withFilesBeside(written.raw, found, root), settings),
+        wanted,
         found,
         root,
         file,
@@ -164,6 +169,8 @@ function applySettings(raw: unknown, settings: readonly Setting[]): unknown {
 }
 
 function parseScenario(place: string, raw: unknown, settings: readonly Setting[]): Scenario {
+  // Imported files and variants bring sizes of their own.
+  checkSizes(place, raw);
   const parsed = scenarioSchema.safeParse(raw, { reportInput: true });
   if (parsed.success) return withNamesResolved(parsed.data, place);
   const lines = parsed.error.issues.map((issue) => {

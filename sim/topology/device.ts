@@ -18,6 +18,13 @@ export interface Device {
 /** What a file says about a cluster. */
 export interface Listing {
   readonly devices: readonly Device[];
+  /** How it stores data, where the file says so, by the names of a scenario's fields. */
+  readonly settings?: {
+    readonly replication?: number;
+    readonly code?: string | undefined;
+    readonly writeQuorum?: number;
+    readonly partitions?: number;
+  };
   /** What the file holds that was left out or may mislead. */
   readonly warnings?: readonly string[];
 }

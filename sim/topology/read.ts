@@ -8,6 +8,7 @@ import type { Device, Listing } from './device.ts';
 import { deviceTable } from './device-table.ts';
 import { cassandra } from './listings/cassandra.ts';
 import { elasticsearch } from './listings/elasticsearch.ts';
+import { evenkeel } from './listings/evenkeel.ts';
 import { garage } from './listings/garage.ts';
 import { hdfs } from './listings/hdfs.ts';
 import { swift } from './listings/swift.ts';
@@ -29,7 +30,7 @@ export interface Topology extends Required<Listing> {
  * @throws InputError if no disk matches
  */
 export function readTopology(text: string, { root, class: deviceClass }: DeviceFilter = {}): Topology {
-  const { format, devices: listed, warnings = [] } = listingOf(text);
+  const { format, devices: listed, settings = {}, warnings = [] } = listingOf(text);
   const found = listed.filter(({ weight }) => weight > 0);
   const all = found.filter((device) => deviceClass === undefined || device.deviceClass === deviceClass);
   if (found.length > 0 && all.length === 0) {
@@ -42,13 +43,13 @@ export function readTopology(text: string, { root, class: deviceClass }: DeviceF
   const [most = []] = [...roots.values()].sort((a, b) => b.length - a.length);
   const devices = root === undefined ? most : (roots.get(root) ?? []);
   if (devices.length === 0) throw new InputError('has no disks with a weight above 0');
-  return { format, devices: withDistinctNames(devices), warnings };
+  return { format, devices: withDistinctNames(devices), settings, warnings };
 }
 
 /** The header of `ceph osd tree` and `osd df`. */
 const PLAIN_TEXT_HEADER = /^ *ID +(?:CLASS +)?WEIGHT +/m;
 
-const FORMATS = [cassandra, elasticsearch, swift, hdfs, garage];
+const FORMATS = [evenkeel, cassandra, elasticsearch, swift, hdfs, garage];
 
 function listingOf(text: string): Listing & Pick<Topology, 'format'> {
   if (PLAIN_TEXT_HEADER.test(text))

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { GeneratedPlan } from './generated.ts';
 import { seedOf } from './hash.ts';
 import { withHotterKey } from './hottest-key.ts';
+import { checkRequests } from './limits.ts';
 import type { LoadPlan } from './load-plan.ts';
 import { TrafficPlan } from './plan.ts';
 import { loadProfile, profilePath } from './profile/profile-file.ts';
@@ -26,16 +27,19 @@ export interface TrafficContext {
 /**
  * Reads and prepares the traffic of a scenario.
  *
- * @throws TrafficError if a file can't be read, or if no request is expected.
+ * @throws TrafficError if a file can't be read, or if no request or too many are expected.
  */
 export async function openTraffic(spec: TrafficSpec, context: TrafficContext = {}): Promise<TrafficPlan> {
   const loads = Object.entries('loads' in spec ? spec.loads : { '': spec });
-  const plans = loads.map(async ([name, load]) => ({
-    name,
-    plan: withHotterKey(await planOf(load, context), load.hottestKeyFactor),
-    herdMs: load.herd,
-  }));
-  const plan = new TrafficPlan(await Promise.all(plans));
+  const plans = loads.map(async ([name, load]) => {
+    const plain = await planOf(load, context);
+    // Finding the hottest key takes a pass over all requests.
+    checkRequests([plain]);
+    return { name, plan: withHotterKey(plain, load.hottestKeyFactor), herdMs: load.herd };
+  });
+  const planned = await Promise.all(plans);
+  checkRequests(planned.map(({ plan }) => plan));
+  const plan = new TrafficPlan(planned);
   if (plan.expectedRequests < 1) {
     throw new TrafficError(
       `traffic: ${plan.expectedRequests} requests are expected in ${plan.durationMs} ms; accepted: 1 or more`,

@@ -5,11 +5,12 @@ import { scorecard } from '../../../reports/compare/scorecard.ts';
 import { failures, verdict } from '../../../reports/compare/verdict.ts';
 import { ruledTable } from '../../../reports/export/terminal.ts';
 import { placeOf, scenarioNames } from '../../experiment/scenario-file/find.ts';
+import { MAX_SCENARIO_SEEDS } from '../../experiment/scenario-file/limits.ts';
 import { unlessOtherModule } from '../../experiment/scenario-file/read.ts';
 import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
 import { type PlannedSession, planSession } from '../../studies/compare/plan.ts';
 import type { SessionResult } from '../../studies/compare/run.ts';
-import { jobsOption, parseCount, parseNames, type RunOptions, requireKnown, withCacheOptions } from '../options.ts';
+import { jobsOption, parseNames, type RunOptions, requireKnown, wholeBetween, withCacheOptions } from '../options.ts';
 import { runSession } from '../session.ts';
 
 interface CatalogueOptions extends Pick<RunOptions, 'jobs' | 'cache' | 'out' | 'quiet'> {
@@ -23,7 +24,7 @@ export function scenariosCommand(): Command {
       'run every scenario of the catalogue on a few seeds: question, verdict, whether it came out as expected',
     )
     .option('--only <names>', 'only these scenarios, comma-separated', parseNames)
-    .option('--seeds <n>', 'number of seeds per scenario', parseCount, 2)
+    .option('--seeds <n>', 'number of seeds per scenario', wholeBetween(1, MAX_SCENARIO_SEEDS), 2)
     .addOption(jobsOption())
     .option('--out <dir>', 'folder for records and reports', 'reports/out/scenarios')
     .option('--quiet', 'print nothing but the table and errors')

@@ -51,15 +51,17 @@ export async function withImportedCluster(
     const topology = willRunLong(raw, listed) ? largestClass(listed) : listed;
     const layout = layOutDevices(topology.devices, options);
     const { zones, data } = layout;
-    const replicas = replicasOn(data.count, cluster);
+    const settings = listedSettings(topology, cluster, setPaths);
+    const replicas = replicasOn(data.count, { ...cluster, ...settings });
     const own = isObject(cluster['data']) ? cluster['data'] : {};
     const overrides = { ...data.overrides, ...standbyNodes(layout, own) };
     for (const [node, override] of Object.entries(isObject(own['overrides']) ? own['overrides'] : {}))
       overrides[node] = overridden(overrides[node], override);
     const imported = {
       ...cluster,
-      ...replicas,
       ...(setPaths.includes('cluster.partitions') ? {} : importedPartitions(raw, topology)),
+      ...settings,
+      ...replicas,
       zones,
       data: { weight: data.weight, ...own, count: data.count, overrides },
     };
@@ -77,6 +79,16 @@ export async function withImportedCluster(
   } catch (error) {
     throw error instanceof InputError ? new UserError(`${where}: ${error.about(name)}`) : error;
   }
+}
+
+/** The file's settings replace those of a scenario for another cluster, but none that were chosen for this one. */
+function listedSettings({ settings }: Topology, written: object, setPaths: readonly string[]): object {
+  const isChosen = (field: string) =>
+    setPaths.includes('cluster.import') ? setPaths.includes(`cluster.${field}`) : field in written;
+  // A quorum fits only its own redundancy.
+  const hasOtherRedundancy = isChosen('replication') || isChosen('code');
+  const applies = (field: string) => !isChosen(field) && (field === 'partitions' || !hasOtherRedundancy);
+  return Object.fromEntries(Object.entries(settings).filter(([field]) => applies(field)));
 }
 
 /** An override of one field of a disk keeps its other fields. */

@@ -1,13 +1,13 @@
 import type { Comparison } from '../../record/schema.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import { type Demand, demandOf } from '../demand.ts';
+import { checkHeap } from '../heap-limit.ts';
 import { type LoadedScenario, type ResolvedVariant, resolveVariant } from '../load.ts';
 import type { Scenario, TrialScenario } from '../scenario.ts';
 import { trafficOf } from '../trial.ts';
 import { withErrorPrefix } from '../user-error.ts';
 import type { Warning } from '../warning.ts';
 import { balancersOfShards, tooFewDomains } from './code-rules.ts';
-import { checkHeap } from './heap-limit.ts';
 import {
   assumed,
   fewRequests,

@@ -1,7 +1,20 @@
-import { type Document, isAlias, isMap, isScalar, isSeq, LineCounter, type Node, parseDocument, visit } from 'yaml';
+import {
+  type Document,
+  isAlias,
+  isMap,
+  isScalar,
+  isSeq,
+  Lexer,
+  LineCounter,
+  type Node,
+  Parser,
+  parseDocument,
+  visit,
+} from 'yaml';
 import { InputError } from '../../input/input-error.ts';
 import { readText } from '../../input/text.ts';
 import { UserError } from '../user-error.ts';
+import { checkNesting, MAX_NESTING, nestedTooDeeply } from './limits.ts';
 
 /** A YAML or JSON scenario, with the source position of each value. */
 export class ScenarioText {
@@ -19,6 +32,7 @@ export class ScenarioText {
 
   /** @throws UserError with line and column on a syntax error. */
   constructor(text: string, file: string) {
+    refuseDeepNesting(text, file);
     this.#document = parseDocument(text, { lineCounter: this.#lines, prettyErrors: false, merge: true });
     this.#refuseCommaInNumber(text, file);
     const { errors } = this.#document;
@@ -33,6 +47,8 @@ export class ScenarioText {
       if (error instanceof ReferenceError) throw new UserError(`${file}: ${error.message}`);
       throw error;
     }
+    // Aliases can nest further than the text does.
+    checkNesting(file, this.raw);
   }
 
   /** The keys of a field at the top, as they are written. */
@@ -80,6 +96,16 @@ export class ScenarioText {
   #place(offset: number): string {
     const { line, col } = this.#lines.linePos(offset);
     return `:${line}:${col}`;
+  }
+}
+
+/** The library builds a document by recursion, so the depth is measured before. */
+function refuseDeepNesting(text: string, file: string): void {
+  const parser = new Parser();
+  for (const token of new Lexer().lex(text)) {
+    Array.from(parser.next(token));
+    // The stack also holds the document and the open scalar.
+    if (parser.stack.length > MAX_NESTING + 2) throw nestedTooDeeply(file);
   }
 }
 

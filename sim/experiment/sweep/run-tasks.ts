@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import type { Mutant } from '../../mutants/mutant.ts';
 import { type MutantProgram, mutantProgram } from '../../mutants/mutate.ts';
 import { CALL_LIMIT_MS, watchForHang } from '../custom/hang-watch.ts';
-import { describeOutOfMemory } from '../lint/heap-limit.ts';
+import { describeOutOfMemory } from '../heap-limit.ts';
 import { messageOf, UserError } from '../user-error.ts';
 import { sourceFolder } from './packed-sources.ts';
 import type { TaskLimits } from './sweep-plan.ts';

@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { Piscina } from 'piscina';
-import { describeOutOfMemory } from '../lint/heap-limit.ts';
+import { describeOutOfMemory } from '../heap-limit.ts';
 import { measuredV8Flags } from '../platform.ts';
 import { programOf } from './program.ts';
 

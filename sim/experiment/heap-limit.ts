@@ -1,6 +1,6 @@
 import { getHeapStatistics } from 'node:v8';
-import type { TrafficPlan } from '../../traffic/plan.ts';
-import { UserError } from '../user-error.ts';
+import type { TrafficPlan } from '../traffic/plan.ts';
+import { UserError } from './user-error.ts';
 
 /** Heap that a key takes in metadata and checks, and that each replica of its first block takes. Both are a little below what was measured. */
 const KEY_BYTES = 250;
@@ -22,11 +22,20 @@ export function checkHeap(
   for (const { sizeBytes } of plan.keySpace) {
     // An empty object has no block.
     if (sizeBytes > 0) bytes += replication * REPLICA_BYTES;
-    if (bytes > limitBytes)
-      throw new UserError(
-        `traffic: found ${plan.keyCount} keys, too many for ${describeLimit(limitBytes, 3 * plan.keyCount * bytesOfKey, 'fewer keys')}`,
-      );
+    if (bytes > limitBytes) throw tooManyKeys('traffic', plan.keyCount, bytesOfKey, limitBytes);
   }
+}
+
+/** The part of that check which needs no traffic, and so no time. @throws UserError */
+export function checkKeyCount(place: string, count: number): void {
+  const limitBytes = heapLimitBytes();
+  if (count * KEY_BYTES > limitBytes) throw tooManyKeys(place, count, KEY_BYTES + 3 * REPLICA_BYTES, limitBytes);
+}
+
+function tooManyKeys(place: string, count: number, bytesOfKey: number, limitBytes: number): UserError {
+  const fewer = `fewer than ${Math.floor(limitBytes / bytesOfKey)} keys`;
+  const limit = describeLimit(limitBytes, 3 * count * bytesOfKey, fewer);
+  return new UserError(`${place}: found ${count} keys, too many for ${limit}`);
 }
 
 /** Explains the error of a thread that ran out of memory; undefined for any other. */

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { shell } from '../../testdata/command-line.ts';
+import { shell } from '../testdata/command-line.ts';
 
 it.each([
   [1_000_000, /found 1000000 keys, too many for Node's heap limit/],

@@ -1,0 +1,76 @@
+import { isDefinition } from '../../algorithms/algorithm.ts';
+import { show } from '../../input/fields.ts';
+import { parseDuration } from '../../input/units.ts';
+import { checkKeyCount } from '../heap-limit.ts';
+import { UserError } from '../user-error.ts';
+
+/** Limits on the sizes in a scenario. They are checked as it is written, before anything of that size is built. */
+
+const MAX_DATA_NODES = 50_000;
+const MAX_VARIANTS = 10_000;
+export const MAX_SCENARIO_SEEDS = 100_000;
+export const MAX_NESTING = 100;
+const MAX_YEARS = 10;
+const YEAR_MS = 365 * 86_400_000;
+
+const inEachLoad = (path: string) => [`traffic.${path}`, `traffic.loads.*.${path}`];
+
+/** The most that a number may be, or a list may hold. `*` stands for any name or position. */
+const MAX_COUNTS: readonly (readonly [most: number, ...paths: string[]])[] = [
+  [MAX_DATA_NODES, 'cluster.data.count', 'cluster.data.standby', 'cluster.zones'],
+  [10_000, 'cluster.gateways.count'],
+  [100_000, 'cluster.clients.count'],
+  [1_000, 'cluster.metadata.standby'],
+  [MAX_SCENARIO_SEEDS, 'seeds'],
+  [MAX_VARIANTS, 'variants'],
+  [10_000, 'traffic.loads', ...inEachLoad('phases')],
+  [10_000_000, ...inEachLoad('arrivals.users')],
+  [1_000_000, 'faults'],
+  [10_000_000, 'faults.*.flips'],
+];
+
+/** @throws UserError for the first size beyond its limit. The schema reports values of a wrong type. */
+export function checkSizes(place: string, raw: unknown): void {
+  const refuse = (path: string, found: unknown, most: unknown) => {
+    throw new UserError(`${place}: ${path}: found ${show(found)}; accepted: at most ${most}`);
+  };
+  for (const [most, ...paths] of MAX_COUNTS) {
+    for (const [path, value] of valuesAt(raw, paths)) {
+      const count = isNested(value) ? Object.keys(value).length : value;
+      if (typeof count === 'number' && count > most) refuse(path, count, most);
+    }
+  }
+  const sweptVariants = valuesAt(raw, ['variants.*']).length * valuesAt(raw, ['sweep.*.*']).length;
+  if (sweptVariants > MAX_VARIANTS) refuse('variants × values of the sweep', sweptVariants, MAX_VARIANTS);
+  for (const [path, value] of valuesAt(raw, ['duration', 'checks.rest'])) {
+    const ms = typeof value === 'string' ? parseDuration(value) : value;
+    if (typeof ms === 'number' && ms > MAX_YEARS * YEAR_MS) refuse(path, value, `${MAX_YEARS} years`);
+  }
+  for (const [path, count] of valuesAt(raw, inEachLoad('keys.count')))
+    if (typeof count === 'number') checkKeyCount(`${place}: ${path}`, count);
+}
+
+/** @throws UserError if a value is nested too deeply, or holds itself. A key such as `a.b` counts as two levels. */
+export function checkNesting(place: string, value: unknown, above: readonly string[] = []): void {
+  if (above.length > MAX_NESTING) throw nestedTooDeeply(`${place}: ${above.slice(0, 3).join('.')}`);
+  if (!isNested(value) || isDefinition(value)) return;
+  for (const [key, inner] of Object.entries(value)) checkNesting(place, inner, above.concat(key.split('.')));
+}
+
+export function nestedTooDeeply(place: string): UserError {
+  return new UserError(`${place}: found more than ${MAX_NESTING} levels of nesting; accepted: at most ${MAX_NESTING}`);
+}
+
+function valuesAt(root: unknown, paths: readonly string[]): (readonly [path: string, value: unknown])[] {
+  const below = (value: unknown, [step, ...rest]: readonly string[], taken: string[]): ReturnType<typeof valuesAt> => {
+    if (step === undefined) return [[taken.join('.'), value]];
+    if (!isNested(value)) return [];
+    return (step === '*' ? Object.keys(value) : [step]).flatMap((key) => below(value[key], rest, [...taken, key]));
+  };
+  return paths.flatMap((path) => below(root, path.split('.'), []));
+}
+
+function isNested(value: unknown): value is Readonly<Record<string, unknown>> {
+  if (typeof value !== 'object' || value === null) return false;
+  return Array.isArray(value) || Object.getPrototypeOf(value) === Object.prototype;
+}

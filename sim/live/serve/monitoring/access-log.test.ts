@@ -1,0 +1,58 @@
+import { mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { Kernel } from '../../../simulator/kernel/kernel.ts';
+import { startRig } from '../../../testdata/s3-rig.ts';
+import { openTraffic } from '../../../traffic/open.ts';
+import { trafficSchema } from '../../../traffic/schema.ts';
+import { newAccess } from '../../s3/access.ts';
+import { AccessLog } from './access-log.ts';
+
+function startLog() {
+  const folder = mkdtempSync(join(tmpdir(), 'evenkeel-log-'));
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const [path, warnings] = [join(folder, 'access.log'), [] as string[]];
+  return { folder, path, warnings, log: new AccessLog(path, (line) => warnings.push(line)) };
+}
+
+it('is replayed as the requests were sent, whatever a key holds, and keeps no signature', async () => {
+  const { log, path } = startLog();
+  const { send } = await startRig(1_000, { onAccess: (access) => log.add(access) });
+  const key = 'é "}\r\n{"key":"forged"}\u2028\u0085%41';
+  const url = `/box/${encodeURIComponent(key)}`;
+  await send(`PUT ${url}?X-Amz-Signature=hidden`, { authorization: 'hidden' }, 'x'.repeat(2_500));
+  await send(`GET ${url}`, { range: 'bytes=0-9' });
+  await send(`PUT ${url}`, { origin: 'null' }, 'refused');
+  await send('GET /box?prefix=a+b/');
+  await send('POST /box?delete', {}, '<Delete><Object><Key>a</Key></Object><Object><Key>b</Key></Object></Delete>');
+  await log.flushed();
+  const text = readFileSync(path, 'utf8');
+  expect(text.match(/[\r\n\u2028\u0085]/g)).toHaveLength(7);
+  expect(text).not.toContain('hidden');
+
+  const [plan, kernel] = [await openTraffic(trafficSchema.parse({ trace: path })), new Kernel('log')];
+  const [load] = plan.loads((purpose) => kernel.stream(purpose));
+  expect(Array.from({ length: plan.expectedRequests }, () => ({ ...load?.source.next() }))).toMatchObject([
+    { op: 'put', key: `box/${key}`, sizeBytes: 2_500 },
+    { op: 'get', key: `box/${key}`, sizeBytes: 2_500 },
+    { op: 'list', key: 'box/a b/' },
+    { op: 'delete', key: 'box/a' },
+    { op: 'delete', key: 'box/b' },
+  ]);
+});
+
+it('begins a new file after a rename, and says once that it cannot write', async () => {
+  const { log, path, folder, warnings } = startLog();
+  const write = (client: string) => {
+    log.add(newAccess(new Date(), client));
+    return log.flushed();
+  };
+  await write('before');
+  renameSync(path, `${path}.1`);
+  await write('after');
+  expect(JSON.parse(readFileSync(path, 'utf8')).client).toBe('after');
+  rmSync(folder, { recursive: true });
+  for (const client of ['lost', 'lost too']) await write(client);
+  expect(warnings).toEqual([expect.stringContaining('loses lines')]);
+});
