@@ -42,7 +42,7 @@ export function describeStatus(status: ClusterStatus): string {
   ].join('\n');
 }
 
-function describeProblem(problem: Problem, { replication }: ClusterStatus): string {
+function describeProblem(problem: Problem, { replication, code }: ClusterStatus): string {
   switch (problem.kind) {
     case 'no-leader':
       return 'metadata has no leader: a majority of its nodes must run and reach each other';
@@ -54,8 +54,10 @@ function describeProblem(problem: Problem, { replication }: ClusterStatus): stri
       return `safe mode holds repairs back: ${problem.waitsFor}`;
     case 'lost-blocks':
       return `${counted(problem.blocks, 'block')} lost`;
-    case 'short-partitions':
-      return `${counted(problem.partitions, 'partition')} with ${replication - problem.lacking} of ${replication} copies`;
+    case 'short-partitions': {
+      const left = `${replication - problem.lacking} of ${replication} ${code === null ? 'copies' : 'shards'}`;
+      return `${counted(problem.partitions, 'partition')} with ${left}`;
+    }
     case 'node':
       return `${problem.node} is ${problem.state}`;
   }

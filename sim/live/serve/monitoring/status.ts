@@ -13,6 +13,8 @@ export interface ClusterStatus {
   readonly problems: readonly Problem[];
   readonly leader: string | null;
   readonly epoch: number | null;
+  /** Null for copies. */
+  readonly code: string | null;
   readonly replication: number;
   readonly writeQuorum: number;
   readonly partitions: number;
@@ -59,6 +61,7 @@ export function statusOf(survey: Survey): ClusterStatus {
     problems,
     leader: state?.leader ?? null,
     epoch: state?.map.epoch ?? null,
+    code: config.code ?? null,
     replication: config.replication,
     writeQuorum: config.writeQuorum,
     partitions: config.partitions,
