@@ -10,7 +10,7 @@ import { withNamesResolved } from './cluster/fault-targets.ts';
 import { withCustomParts } from './custom/load-parts.ts';
 import { withFailureLogs } from './faults/expand.ts';
 import { type Expectation, families, type Scenario, scenarioSchema, type TrialScenario } from './scenario.ts';
-import { settingsOf } from './scenario-file/algorithm-list.ts';
+import { settingsOf, withoutSlowRebalancers } from './scenario-file/algorithm-list.ts';
 import { findScenario, placeOf } from './scenario-file/find.ts';
 import { checkNesting, checkSizes } from './scenario-file/limits.ts';
 import { readScenario, withFilesBeside, withLines } from './scenario-file/read.ts';
@@ -82,7 +82,8 @@ export async function loadScenario(
         settings.map(({ path }) => path),
       );
       const custom = await withCustomParts(cluster.raw, found, root, file);
-      const { raw, warnings } = await withFailureLogs(custom, root, file);
+      const outages = await withFailureLogs(custom, root, file);
+      const { raw, warnings } = withoutSlowRebalancers(outages.raw, sets);
       const scenario = parseScenario(file, raw, settings);
       checkScenario(file, scenario);
       for (const variant of Object.keys(scenario.variants)) resolveVariant({ file, scenario, raw, sets }, variant);
@@ -91,7 +92,7 @@ export async function loadScenario(
         scenario,
         raw,
         sets,
-        warnings: [...cluster.warnings, ...warnings],
+        warnings: [...cluster.warnings, ...outages.warnings, ...warnings],
         clusterReading: cluster.reading,
         writtenOrder: settings.some(({ path }) => path === 'variants') ? undefined : written.text?.keysOf('variants'),
       };

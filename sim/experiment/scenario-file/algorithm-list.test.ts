@@ -86,3 +86,14 @@ describe('a list of algorithms', () => {
     );
   });
 });
+
+it.each([
+  ['all', 64, true],
+  ['all', 8_192, false],
+  ['all,optimal', 8_192, true],
+])('--rebalancers %s with %i partitions includes optimal: %s', async (list, partitions, isIncluded) => {
+  const sets = [`rebalancers=${list}`, 'cluster.data.count=100', `cluster.partitions=${partitions}`];
+  const { scenario, warnings } = await loadScenario(ROOT, REFERENCE, sets);
+  expect(['optimal' in scenario.variants, 'goals' in scenario.variants]).toEqual([isIncluded, true]);
+  expect(warnings).toMatchObject(isIncluded ? [] : [{ message: expect.stringContaining('leaves out optimal') }]);
+});

@@ -2,11 +2,13 @@ import { statSync } from 'node:fs';
 import { basename, extname, resolve } from 'node:path';
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
-import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
+import { isTooSlow, rebalancers } from '../../algorithms/rebalancers/registry.ts';
+import { isObject } from '../../input/fields.ts';
 import { didYouMean } from '../../names.ts';
 import { isPath } from '../custom/load-parts.ts';
-import type { Family } from '../scenario.ts';
+import { type Family, scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
+import type { Rewritten } from '../warning.ts';
 import { machineSettings, readMachineFile } from './machine-file.ts';
 import { parseSetting, type Setting } from './set-path.ts';
 
@@ -103,6 +105,27 @@ export function narrowedTo(variants: readonly string[], set: string): string | u
   return `${setting.path}=${isPlain ? kept.map(({ name }) => name).join(',') : JSON.stringify(kept)}`;
 }
 
+/** Drops the variants that only `rebalancers=all` asks for, if they plan too slowly for the scenario's cluster. */
+export function withoutSlowRebalancers(raw: unknown, sets: readonly string[]): Rewritten {
+  const list = sets.map(parseSetting).findLast(({ path }) => lists.has(path));
+  const named =
+    list?.path === 'rebalancers' ? itemsIn(list.value).map((item) => (isChoice(item) ? item.name : item)) : [];
+  const cluster = named.includes(ALL) ? scenarioSchema.safeParse(raw).data?.cluster : undefined;
+  if (cluster === undefined || !isObject(raw) || !isObject(raw['variants'])) return { raw, warnings: [] };
+  const { data, partitions, zones } = cluster;
+  const size = { nodes: data.count + data.standby, partitions, zones: zones.length };
+  const slow = Object.keys(raw['variants']).filter((name) => !named.includes(name) && isTooSlow(name, size));
+  const variants = Object.fromEntries(Object.entries(raw['variants']).filter(([name]) => !slow.includes(name)));
+  const message =
+    `all leaves out ${slow.join(' and ')}: too slow for ${size.nodes} nodes and ${partitions} partitions; ` +
+    `to wait anyway, use --rebalancers ${[ALL, ...slow].join()}`;
+  return { raw: { ...raw, variants }, warnings: slow.length === 0 ? [] : [{ path: 'variants', message }] };
+}
+
+function itemsIn(list: unknown): readonly unknown[] {
+  return typeof list === 'string' ? list.split(',').map((name) => name.trim()) : [list].flat();
+}
+
 /** The algorithms of a list, by variant name. */
 function choicesIn(
   { path, value }: Setting,
@@ -116,9 +139,7 @@ function choicesIn(
       `${place}: found ${value}, which is not valid JSON; accepted: names in double quotes, such as '[{"name":"${shipped[0]}","options":{}}]'`,
     );
   const accepted = `accepted: ${[...keywords, 'the path of a file such as ./mine.ts', ...shipped].join(', ')}`;
-  const items: readonly unknown[] =
-    typeof value === 'string' ? value.split(',').map((name) => name.trim()) : [value].flat();
-  const choices = items
+  const choices = itemsIn(value)
     .flatMap((item): readonly unknown[] => (item === ALL ? shipped : item === '' ? [] : [item]))
     .map((item) => {
       const choice = typeof item === 'string' ? { name: item } : item;
