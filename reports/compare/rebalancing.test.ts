@@ -33,6 +33,7 @@ it('reports cost and benefit from the first moved byte to the last', () => {
     p99Ms: { moving: 45, still: 11 },
     stored: { before: 1.4, after: 1.1 },
     timeToBalance: null,
+    waitingMs: null,
     requests: { before: 2.5, after: 1.25 },
   });
 });

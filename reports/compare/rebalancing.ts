@@ -40,6 +40,7 @@ export function rebalancing(record: RunRecord) {
     stored: first < 0 ? null : change(storedUntil(first), ownedAtEnd),
     /** Null in records of older releases. */
     timeToBalance: record.figures['timeToBalanceMs'] ?? null,
+    waitingMs: record.figures['balanceWaitingMs']?.value ?? null,
     requests:
       first < 0
         ? null
