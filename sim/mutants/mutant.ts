@@ -16,6 +16,7 @@ export type FocusName =
   | 'lossy-operations'
   | 'joins'
   | 'weights'
+  | 'ignored-weights'
   | 'moves'
   | 'cut-off'
   | 'lost-disks'

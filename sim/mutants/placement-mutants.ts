@@ -47,7 +47,7 @@ export const PLACEMENT_MUTANTS: readonly Mutant[] = [
     ],
     expects: ['I12'],
     because: 'moves for balance make it worse',
-    focus: 'weights',
+    focus: 'ignored-weights',
   },
   {
     id: 'metadata-moves-needlessly',

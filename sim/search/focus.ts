@@ -109,6 +109,16 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     faults: [NUDGED_WEIGHT],
     shape: readOnly,
   },
+  'ignored-weights': {
+    about: 'nodes of unequal weight under a rebalancer that evens out their numbers of partitions',
+    faults: [NUDGED_WEIGHT],
+    shape: (input) => {
+      const still = readOnly(input);
+      const data = { ...still.cluster.data, overrides: { 'data-1': { weight: 4 } } };
+      // Moves during the fill can't be judged, so they wait.
+      return withSettings(withCluster(still, { data, rebalancer: 'watermarks' }), 'metadata', { settleMs: 5_000 });
+    },
+  },
   moves: {
     about: 'a single copy of everything, which moves all the time, between nodes that are slow or cut off',
     faults: kinds('add-nodes', 'drain', 'set-weight', 'isolate', 'slow-disk', 'partition'),
