@@ -1,5 +1,5 @@
 import { holm } from '../statistics/holm.ts';
-import { isConstant, type PairedDifference, pairedDifference } from './paired.ts';
+import { differenceIn, isConstant, type PairedDifference } from './paired.ts';
 
 /** Chance that a verdict names any difference at all between variants that are equal. */
 export const ERROR = 0.05;
@@ -38,7 +38,7 @@ export function apartBeyondChance(
 ): AreApart {
   const asked = figures.flatMap(({ figure, valuesOf }) =>
     pairs.flatMap(([one, other]) => {
-      const difference = pairedDifference(valuesOf(one), valuesOf(other));
+      const difference = differenceIn(figure, valuesOf(one), valuesOf(other));
       // A test that has no difference on any seed cannot err, so it need not share the error (Tarone, Biometrics 46, 1990).
       if (difference === null || difference.equal === difference.pairs) return [];
       const share = isSequential ? shareOfError(difference) : 1;

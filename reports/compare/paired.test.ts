@@ -3,7 +3,7 @@ import seedrandom from 'seedrandom';
 import { mean, sampleStandardDeviation } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import { studentTails, t975 } from '../statistics/student.ts';
-import { meanWithInterval, pairedDifference } from './paired.ts';
+import { differenceIn, meanWithInterval, pairedDifference } from './paired.ts';
 
 const values = fc.array(fc.double({ min: 0.1, max: 1000, noNaN: true }), { minLength: 2, maxLength: 30 });
 
@@ -121,4 +121,14 @@ describe('paired difference', () => {
     expect(difference?.relative?.high).toBeGreaterThan(2);
     expect(difference?.probability).toBeGreaterThan(0.2);
   });
+});
+
+it('a difference in storage overhead is certain on few seeds, unlike a measured one', () => {
+  const [copies, coded] = [
+    [3, 3],
+    [1.5, 1.5],
+  ];
+  expect(differenceIn('storageOverhead', copies, coded)).toMatchObject({ probability: 0, relative: { high: -0.5 } });
+  expect(differenceIn('storageOverhead', copies, copies)?.probability).toBe(1);
+  expect(differenceIn('getP99Ms', copies, coded)?.probability).toBe(1);
 });

@@ -78,6 +78,18 @@ export function pairedDifference(
   };
 }
 
+/** Figures that follow from a variant's settings, so that no seed can change them. */
+const EXACT_FIGURES: readonly string[] = ['storageOverhead'];
+
+/** The {@link pairedDifference} of a figure, without uncertainty if the figure is exact. */
+export function differenceIn(figure: string, ...values: Parameters<typeof pairedDifference>): PairedDifference | null {
+  const difference = pairedDifference(...values);
+  if (difference === null || difference.equal > 0 || !EXACT_FIGURES.includes(figure)) return difference;
+  const exactly = ({ value }: Estimate): Estimate => ({ value, low: value, high: value });
+  const { absolute, relative } = difference;
+  return { ...difference, absolute: exactly(absolute), relative: relative && exactly(relative), probability: 0 };
+}
+
 /** What is known of a difference if either side may be only a lower bound; null if not even its sign is. */
 export function withBounds(
   difference: PairedDifference | null,

@@ -8,7 +8,7 @@ import { type CheckOutcome, checkOutcomes, type SloOutcome, sloOutcomes } from '
 import { FITNESS_ERROR, type Fitness, fitnessOf } from './fitness.ts';
 import { headlineFigures } from './headline.ts';
 import { describeLoad } from './load.ts';
-import { meanOverAllSeeds, meanWithInterval, type PairedDifference, pairedDifference, withBounds } from './paired.ts';
+import { differenceIn, meanOverAllSeeds, meanWithInterval, type PairedDifference, withBounds } from './paired.ts';
 import { describeFirstDivergence } from './revisions.ts';
 import { type StateOutcome, stateOutcomes } from './run-states.ts';
 import { arrangeTrials, finishedTrials, onlyOf, type Trials } from './trials.ts';
@@ -227,7 +227,7 @@ function differByObjective(
       ({ variant, missed, failedShare }) =>
         pair.includes(variant) && missed.includes(figure) && failedShare > MOST_SEEDS,
     ) &&
-    (pairedDifference(valuesOf(one), valuesOf(other))?.probability ?? 1) <= ERROR
+    (differenceIn(figure, valuesOf(one), valuesOf(other))?.probability ?? 1) <= ERROR
   );
 }
 
@@ -257,7 +257,7 @@ function compareFigure(
     !isCutShort(trials, key, one, other) && !isCutShort(trials, key, other, one);
   const judgeAgainst = (base: string, head: string): Judgement => {
     if (didLess(base) || didLess(head) || !areApart(key, base, head)) return 'unsure';
-    const judgement = judge(pairedDifference(valuesOf(base), valuesOf(head)), figure.better);
+    const judgement = judge(differenceIn(key, valuesOf(base), valuesOf(head)), figure.better);
     // A lower bound can lose, but not win.
     return isBound(judgement === 'better' ? head : base) ? 'unsure' : judgement;
   };
@@ -266,7 +266,7 @@ function compareFigure(
     const samples = valuesOf(variant).filter((value) => value !== null);
     const { low, high } = meanWithInterval(samples);
     const difference =
-      variant === trials.baseline ? null : pairedDifference(valuesOf(trials.baseline), valuesOf(variant));
+      variant === trials.baseline ? null : differenceIn(key, valuesOf(trials.baseline), valuesOf(variant));
     const { lower = 0, higher = 0 } = difference ?? {};
     return {
       variant,
@@ -304,7 +304,7 @@ function compareFigure(
         );
   const [first] = ranked;
   const against = (other: string): PairedDifference | null =>
-    first === undefined ? null : pairedDifference(valuesOf(other), valuesOf(first));
+    first === undefined ? null : differenceIn(key, valuesOf(other), valuesOf(first));
   const beaten = (other: string): boolean => apart.some(({ better, worse }) => better === first && worse === other);
   const leaders = first === undefined ? [] : [first, ...ranked.slice(1).filter((other) => !beaten(other))];
   const rivals = [...ranked.slice(1), ...partial].filter((other) => against(other) !== null);

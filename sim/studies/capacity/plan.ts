@@ -106,7 +106,10 @@ export async function planCapacity(
   const { mean, peak } = demandOf(variant.scenario, traffic, Number.POSITIVE_INFINITY);
   if (mean === 0) throw new UserError('traffic: found no gets or puts; accepted: traffic that loads the data nodes');
   const { count } = scenario.cluster.data;
-  const dataOf = (name: string) => resolveVariant(session.loaded, name).scenario.cluster.data;
+  const clusterOf = (name: string) => resolveVariant(session.loaded, name).scenario.cluster;
+  const dataOf = (name: string) => clusterOf(name).data;
+  if (new Set(session.variants.map((name) => clusterOf(name).code)).size > 1)
+    notes.push(`The variants have different codes; the saturation is that of ${session.variants[0]}.`);
   if (new Set(session.variants.map((name) => JSON.stringify(dataOf(name)))).size > 1)
     notes.push(`The variants have different data nodes; the saturation is that of ${session.variants[0]}.`);
   const common = { session, condition, notes, currentRate: session.replay?.recordedPerS ?? meanRate };
@@ -132,9 +135,12 @@ export async function planCapacity(
       `--rate: found ${rate}, which takes more than ${Math.floor(saturation.mean)} data nodes; accepted: a rate for up to ${MOST_NODES}`,
     );
   const sizes = sizesOf(scenario, Math.min(MOST_NODES, RANGE.mostNodes * Math.max(count, saturation.mean)));
+  // Each size must be valid for every variant.
+  const widest = Math.max(...Object.keys(scenario.variants).map((name) => clusterOf(name).replication));
+  const levels = sizes.counts.filter((nodes) => nodes >= widest).reverse();
   return {
     ...common,
-    ...{ sought: 'nodes', given: () => rate, saturation, levels: sizes.counts.toReversed() },
+    ...{ sought: 'nodes', given: () => rate, saturation, levels },
     notes: [...notes, sizes.note],
     scenarioAt: (level) => loadAt(rate, ...sizes.settingsFor(level)),
   };
