@@ -1,5 +1,6 @@
 import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
 import { type Answer, answerOf, describeInterruption } from './answer.ts';
+import { backendsLead } from './backends.ts';
 import { longRunLead, standInLead } from './long-run.ts';
 import type { Scorecard } from './scorecard.ts';
 import { sweepLead } from './sweep.ts';
@@ -26,7 +27,12 @@ export interface Lead {
 }
 
 /** Each gives undefined for a comparison that is not of its kind. The most important comes first. */
-const LEADS: readonly ((compared: Compared) => Lead | undefined)[] = [sweepLead, longRunLead, standInLead];
+const LEADS: readonly ((compared: Compared) => Lead | undefined)[] = [
+  backendsLead,
+  sweepLead,
+  longRunLead,
+  standInLead,
+];
 
 /** All that is said before the evidence. */
 export interface Statement {

@@ -11,6 +11,7 @@ import type { Statement } from '../compare/lead.ts';
 import type { Scorecard } from '../compare/scorecard.ts';
 import type { Standings } from '../compare/standings.ts';
 import { onlyOf, type Trials } from '../compare/trials.ts';
+import { backendsSection } from './backends.ts';
 import type { Drawing } from './draw.ts';
 import { chartFigure, switches } from './figure.ts';
 import { type Html, html } from './html.ts';
@@ -59,6 +60,7 @@ export function body({ comparison, trials: all, card, statement, standings, swee
   };
   const sections: readonly Section[] = [
     { id: 'sweep', label: 'Sweep', content: sweep },
+    { id: 'backends', label: 'Backends', content: backendsSection(comparison.backends) },
     { id: 'live', label: 'Live', content: liveSection(comparison.live) },
     {
       id: 'scorecard',

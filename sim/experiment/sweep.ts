@@ -190,6 +190,7 @@ async function comparisonOf(plan: SweepPlan, trials: readonly TrialReport[]): Pr
     trials: trials.map(({ variant, seed, file, fingerprint }) => ({ variant, seed, file, fingerprint })),
     warnings: [...(plan.warnings ?? [])],
     ...(plan.resemblance === undefined ? {} : { resemblance: plan.resemblance }),
+    ...(plan.backends === undefined ? {} : { backends: plan.backends }),
     ...(plan.replay === undefined ? {} : { replay: plan.replay }),
     ...(plan.loaded.sweep === undefined ? {} : { sweep: plan.loaded.sweep.axis }),
     environment: await environment(plan.root),

@@ -40,7 +40,7 @@ const FILL_LIMIT_MS = 3_600_000;
 /** If no answers come, reading on would only cost time. What is not read by then counts as unanswered. */
 const READ_BACK_LIMIT_MS = 3_600_000;
 
-/** How long requests may linger after the traffic has ended, before what is left of them counts as unanswered. */
+/** How long requests may linger after the traffic has ended, unless the clients' deadline is longer. */
 const LINGER_MS = 15_000;
 
 /**
@@ -196,7 +196,8 @@ class TrialRun {
     this.#pass('ended');
 
     this.#watcher.onProgress?.('waiting for the cluster to settle');
-    kernel.runUntil(() => driver.answered >= driver.sent, kernel.nowMs + LINGER_MS);
+    const lingerMs = Math.max(LINGER_MS, this.#cluster.clients[0]?.config.deadlineMs ?? 0);
+    kernel.runUntil(() => driver.answered >= driver.sent, kernel.nowMs + lingerMs);
     const quietMs = originMs + this.#lastFaultEndMs();
     const isSettled = () => kernel.nowMs >= quietMs && this.#observation.whole;
     kernel.runUntil(isSettled, kernel.nowMs + convergenceMs(scenario));

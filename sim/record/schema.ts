@@ -112,6 +112,7 @@ export const recordSchema = z.strictObject({
  */
 export type RunRecord = z.infer<typeof recordSchema>;
 
+export type { LoggedBackends } from './schema/backends.ts';
 export * from './schema/clients.ts';
 export * from './schema/comparison.ts';
 export * from './schema/events.ts';

@@ -56,7 +56,7 @@ export async function msFromStart(setting: string, moment: number | string, reco
 }
 
 /** Offset of the log's clock from UTC, from the first line that shows one; 0 if none does. */
-async function zoneOf({ path, root = '.' }: Recording): Promise<number> {
+export async function zoneOf({ path, root = '.' }: Pick<Recording, 'path' | 'root'>): Promise<number> {
   // Binary records show no offset.
   const recordBytesOf = (start: string) => (start.includes('\0') ? start.length : undefined);
   const lines = readLines(resolve(root, path), { name: path, recordBytesOf });

@@ -3,6 +3,7 @@ import { leadsOf } from '../../../reports/compare/lead.ts';
 import { scorecard } from '../../../reports/compare/scorecard.ts';
 import { comparisonMarkdown } from '../../../reports/export/markdown.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { asksForBackends, type BackendsOptions, planBackends } from '../../studies/backends/plan.ts';
 import { planSession } from '../../studies/compare/plan.ts';
 import type { SessionResult } from '../../studies/compare/run.ts';
 import { type RunOptions, verboseOption, withRunOptions } from '../options.ts';
@@ -13,14 +14,16 @@ import { runSession, runTrials } from '../session.ts';
 import { shardOption } from '../shard-option.ts';
 import { reportInputFiles, watch } from './watch.ts';
 
-interface CompareOptions extends RunOptions, ResultFiles {
+interface CompareOptions extends RunOptions, ResultFiles, Pick<BackendsOptions, 'pool' | 'save'> {
   readonly against?: string;
 }
 
 export function compareCommand(): Command {
   const command = new Command('compare')
     .description("compare a scenario's variants over several seeds, and write the report")
-    .argument('<scenario>', 'a name that `list` shows, or the path of a file')
+    .argument('<scenario>', "a name that `list` shows, the path of a file, or `backends` for those in a proxy's log")
+    .option('--pool <name>', 'with `backends`: the pool of the log, or one of its backends; by default the busiest')
+    .option('--save <file>', 'with `backends`: keep the fit as a scenario in this YAML file')
     .option('--sweep <path=values>', 'run each value of a setting, such as cluster.partitions=16,64,1024', onlyOnce)
     .addOption(verboseOption())
     .addOption(shardOption().conflicts(['watch', 'open']))
@@ -43,7 +46,9 @@ async function compare(reference: string, options: CompareOptions): Promise<void
   if (options.watch) return watch(root);
   reportInputFiles([options.trace, options.cluster, options.failures]);
   await claimResultFiles(root, options);
-  const session = await planSession(root, reference, { ...options, isFixed: options.against !== undefined });
+  const session = (await asksForBackends(root, reference, options))
+    ? await planBackends(root, options)
+    : await planSession(root, reference, { ...options, isFixed: options.against !== undefined });
   if (options.shard !== undefined) return printShard(root, await runTrials(root, session, options));
   const result =
     options.against === undefined

@@ -17,6 +17,7 @@ const QUERY = { counts: 'questions answered', target: 'none', duration: 'none', 
 function operations(cluster: ClusterSource) {
   return [
     reload(cluster),
+    disable(cluster),
     defineFault({
       kind: 'add-nodes',
       summary:
@@ -183,6 +184,28 @@ export type OperationKind = ReturnType<typeof operations>[number];
 
 export function faultRegistry(cluster: ClusterSource): FaultRegistry {
   return new FaultRegistry([...WORLD_FAULTS, ...operations(cluster)]);
+}
+
+function disable(cluster: ClusterSource) {
+  return defineFault({
+    kind: 'disable',
+    summary: "takes data nodes out of the running gateways' rotation for reads, like HAProxy's `disable server`",
+    counts: 'backends disabled',
+    target: 'nodes',
+    duration: 'optional',
+    params: {},
+    describe: ({ target }) => `${target} out of rotation`,
+    start({ targets }) {
+      const gateways = [...(cluster()?.gatewayViews.values() ?? [])].flatMap((views) => views.slice(-1));
+      const enables = gateways.flatMap((gateway) => targets.map(({ id }) => gateway.disable(id)));
+      return {
+        stop() {
+          for (const enable of enables) enable();
+        },
+        effects: () => enables.length,
+      };
+    },
+  });
 }
 
 /** Gateways reload their configuration, which has not changed, and forget everything else. */

@@ -20,6 +20,8 @@ export interface SweepSubject {
   readonly warnings?: readonly Warning[];
   /** How the simulated cluster compares with the one behind a recorded log; it is kept with the results. */
   readonly resemblance?: Resemblance | undefined;
+  /** The proxy's log to which the scenario was fitted. */
+  readonly backends?: Comparison['backends'];
   /** The replayed part of a recorded trace, and its load. */
   readonly replay?: Comparison['replay'];
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { loggedBackendsSchema } from './backends.ts';
 import { count, ms, RECORD_VERSION } from './fields.ts';
 
 /** First divergence of a trial from the same trial by another revision. */
@@ -128,6 +129,7 @@ export const comparisonSchema = z.strictObject({
   resemblance: resemblanceSchema.optional().describe('present if the traffic is a log with latencies'),
   replay: replaySchema.optional().describe('absent where the traffic is not one recorded trace'),
   sweep: sweepSchema.optional().describe('which value of a swept setting each variant has'),
+  backends: loggedBackendsSchema.optional().describe('written by compare backends'),
   live: liveSchema.optional().describe('written by evenkeel live'),
   environment: z.strictObject({
     evenkeel: z.string(),

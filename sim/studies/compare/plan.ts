@@ -17,7 +17,7 @@ import { fileSettings, type SessionOptions } from './options.ts';
 import { loadWithTraffic } from './traffic.ts';
 
 /** A scenario that was loaded and checked, with the variants and seeds to run. */
-export interface PlannedSession extends Pick<SweepPlan, 'nextRound'> {
+export interface PlannedSession extends Pick<SweepPlan, 'backends' | 'nextRound'> {
   readonly reference: string;
   readonly loaded: LoadedScenario;
   readonly variants: readonly string[];

@@ -23,7 +23,8 @@ export interface ScanOptions {
   readonly root?: string | undefined;
   /** Called with the share of the file that has been read, from 0 to 1. */
   readonly onProgress?: ((share: number) => void) | undefined;
-  readonly onRequest?: RequestListener | undefined;
+  /** Gives a listener for the lines of an access log, once its format is known. */
+  readonly onRequest?: ((format: TraceFormat) => RequestListener) | undefined;
 }
 
 /** Options for the trace of a scenario. */
@@ -112,7 +113,7 @@ class Scan {
   }
 
   #parseAll(lines: readonly string[]): void {
-    this.#parser ??= this.#format?.parser(this.#options.onRequest);
+    this.#parser ??= this.#format?.parser(this.#options.onRequest?.(this.#format));
     for (const line of lines) {
       this.#lines++;
       const isEmpty = this.#format?.recordBytes === undefined && line.trim() === '';

@@ -1,0 +1,28 @@
+import type { LoggedBackends } from '../../sim/record/schema.ts';
+import { eventsOf } from '../compare/backends.ts';
+import { formatMs, formatPercent } from '../compare/format.ts';
+import { type Html, html } from './html.ts';
+import { studyTable } from './study.ts';
+
+/** The backends as they were fitted to a proxy's log. */
+export function backendsSection(log: LoggedBackends | undefined): Html | null {
+  if (log === undefined) return null;
+  const { timeoutMs, retries, failTimeoutMs } = log.rules;
+  const head = ['Backend', 'Simulated as', 'Share of answers', 'Mean service time', 'Slots'];
+  const rows = log.backends.map(({ name, node, serviceMs, slots, hasQueued }, i) => [
+    name,
+    node,
+    formatPercent(log.logged.shares[i] ?? 0, 3),
+    formatMs(serviceMs),
+    hasQueued ? String(slots) : `${slots} (a guess)`,
+  ]);
+  return html`<h2>What does the log say about your backends?</h2>
+<p class="look">Each backend is fitted as a queue before slots, which serve one request each.
+Below, a slow spell is a slow disk, and every request is a get.</p>
+${studyTable({ head, rows })}
+<ul class="notes">${eventsOf(log).map(({ sentence }) => html`<li>${sentence}.</li>`)}
+<li>${log.proxy} is replayed with a time-out of ${formatMs(timeoutMs)}.
+A failed request ${retries ? 'goes' : 'does not go'} to another backend.
+${failTimeoutMs > 0 && `A backend that fails is left out for ${formatMs(failTimeoutMs)}.`}</li>
+<li>The fit is the scenario <code>${log.scenario}</code>.</li></ul>`;
+}

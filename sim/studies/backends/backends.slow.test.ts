@@ -1,0 +1,41 @@
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
+import { expect, it } from 'vitest';
+import { evenkeel } from '../../testdata/command-line.ts';
+import { mockLog } from './testdata/mock-log.ts';
+import { scratchFile } from './testdata/scratch-file.ts';
+
+const EXAMPLE = 'scenarios/examples/nginx.log.gz';
+
+const compare = (...words: string[]) => evenkeel('compare', ...words, '--jobs', '1', '--out', scratchFile('out'));
+
+it('the example is the log of a mock whose second backend is slow', () => {
+  expect(gunzipSync(readFileSync(EXAMPLE)).toString()).toBe(mockLog({ slowFactor: 4 }));
+});
+
+it('names the slow backend and the directive, and saves a scenario that runs with one backend fewer', async () => {
+  const saved = scratchFile('fit.yaml');
+  const { code, stdout } = await compare('backends', '--trace', EXAMPLE, '--variants', 'least_conn', '--save', saved);
+  expect(code).toBe(0);
+  expect(stdout).toMatch(/Use least-conn.*`least_conn;`.*10\.0\.0\.2:80 was .* slower .* 09:00:15 to 09:00:27/s);
+
+  const fewer = 'faults=[{"kind":"disable","target":"10.0.0.4:80","at":0}]';
+  const again = await compare(saved, '--variants', 'round-robin', '--seeds', '1', '--set', fewer, '--json');
+  const { folder, comparison } = JSON.parse(again.stdout);
+  const { nodes } = JSON.parse(readFileSync(`${folder}/${comparison.trials[0].file}`, 'utf8'));
+  expect(nodes.find(({ id }: { id: string }) => id === 'data-4').total.requests).toBe(0);
+});
+
+it('gives no forecast if the log was written under another policy', async () => {
+  const words = ['--current', 'leastconn', '--variants', 'least-conn', '--seeds', '1', '--json'];
+  const { answer, leads } = JSON.parse((await compare('backends', '--trace', EXAMPLE, ...words)).stdout);
+  expect([answer.best, leads[0].facts.advice.kind]).toEqual([[], 'mismatch']);
+});
+
+it.each([
+  [[], '--trace is missing'],
+  [['--trace', EXAMPLE, '--until', '2s'], 'accepted: at least 300'],
+  [['--trace', EXAMPLE, '--rate', '9'], 'compare fit.yaml --rate'],
+])('refuses %j', async (words, message) => {
+  expect(await compare('backends', ...words)).toMatchObject({ code: 2, stderr: expect.stringContaining(message) });
+});

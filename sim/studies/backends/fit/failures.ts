@@ -1,0 +1,82 @@
+import { median, sum } from 'simple-statistics';
+import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
+import type { ProxiedRequest } from '../log/proxied-request.ts';
+import { isAnswered, isWithin, type Period, type Visit } from './visits.ts';
+
+/** A period in which a share of a backend's attempts failed. */
+export interface Failing extends Period {
+  readonly share: number;
+  /** The usual time that a failed attempt took. */
+  readonly afterMs: number;
+}
+
+/** A period in which the proxy sent a backend nothing. */
+export interface Pause extends Period {
+  readonly isAfterFailure: boolean;
+}
+
+/** Failures belong to one outage while fewer answers than this lie between them. */
+const MIN_ANSWERS_BETWEEN = 10;
+/** Fewer failures are scattered errors, unless the proxy left the backend out for them. */
+const MIN_FAILURES = 5;
+/** A random balancer passes a backend over this often less than once in ten million turns. */
+const MIN_MISSED_TURNS = 25;
+
+/** The periods in which a backend was idle, yet missed its turn many times over. */
+export function pausesOf(visits: readonly Visit[], all: readonly ProxiedRequest[], backends: number): readonly Pause[] {
+  const countBefore = (ms: number) => firstWhere(0, all.length, (i) => (all[i]?.atMs ?? 0) >= ms);
+  const places = visits.map(({ atMs }) => countBefore(atMs));
+  const turn = Math.max(backends, median(places.map((place, i) => place - (places[i - 1] ?? place))));
+  const pauses: Pause[] = [];
+  let busyUntilMs = 0;
+  let failedMs = -Infinity;
+  let fromMs = 0;
+  for (const visit of [...visits, undefined]) {
+    const untilMs = visit?.atMs ?? (all.at(-1)?.atMs ?? 0) + 1;
+    const isAfterFailure = failedMs >= fromMs;
+    const missed = (countBefore(untilMs) - countBefore(isAfterFailure ? fromMs : busyUntilMs)) / turn;
+    // A failure makes a pause likely, so that less proof is needed.
+    if (missed >= MIN_MISSED_TURNS / (isAfterFailure ? 3 : 1)) pauses.push({ fromMs, untilMs, isAfterFailure });
+    if (visit === undefined) break;
+    fromMs = visit.atMs;
+    busyUntilMs = Math.max(busyUntilMs, visit.atMs + visit.tookMs);
+    if (!isAnswered(visit)) failedMs = Math.max(failedMs, visit.atMs + visit.tookMs);
+  }
+  return pauses;
+}
+
+/** Outages, and the errors outside them as one share of the whole log. */
+export function failuresOf(visits: readonly Visit[], pauses: readonly Pause[], endMs: number) {
+  const runs: { first: number; last: number }[] = [];
+  for (const [i, visit] of visits.entries()) {
+    if (isAnswered(visit)) continue;
+    const run = runs.at(-1);
+    if (run !== undefined && i - run.last <= MIN_ANSWERS_BETWEEN) run.last = i;
+    else runs.push({ first: i, last: i });
+  }
+  const outages = runs.flatMap(({ first, last }) => {
+    const run = visits.slice(first, last + 1);
+    const failed = run.filter((visit) => !isAnswered(visit));
+    const isLeftOut = () => failed.some(({ atMs, tookMs }) => pauses.some((pause) => isWithin(pause, atMs + tookMs)));
+    return failed.length >= MIN_FAILURES || isLeftOut() ? [outageOf(run, visits[last + 1]?.atMs, endMs)] : [];
+  });
+  const others = visits.filter(({ atMs }) => !outages.some((outage) => isWithin(outage, atMs)));
+  const times = failureTimes(others);
+  const share = times.length / others.length;
+  const errors: Failing[] = times.length === 0 ? [] : [{ fromMs: 0, untilMs: endMs, share, afterMs: median(times) }];
+  return { outages, errors };
+}
+
+/** It ends midway between the last failed attempt and the next success: the log says nothing of that time. */
+function outageOf(run: readonly Visit[], nextMs: number | undefined, endMs: number): Failing {
+  const fromMs = run[0]?.atMs ?? 0;
+  const { atMs = 0, tookMs = 0 } = run.at(-1) ?? {};
+  const untilMs = Math.max(atMs + 1, nextMs === undefined ? endMs : (Math.min(atMs + tookMs, nextMs) + nextMs) / 2);
+  // By time, not by attempts: a proxy seldom tries a backend that is down.
+  const upMs = sum(run.map((visit, i) => (isAnswered(visit) ? (run[i + 1]?.atMs ?? untilMs) - visit.atMs : 0)));
+  return { fromMs, untilMs, share: 1 - upMs / (untilMs - fromMs), afterMs: median(failureTimes(run)) };
+}
+
+function failureTimes(visits: readonly Visit[]): number[] {
+  return visits.filter((visit) => !isAnswered(visit)).map(({ tookMs }) => tookMs);
+}

@@ -1,0 +1,33 @@
+import { max, median } from 'simple-statistics';
+import type { ProxyLog } from '../log/read-log.ts';
+import { PROXIES } from '../proxies.ts';
+import type { Pause } from './failures.ts';
+import { isAnswered, type Visit } from './visits.ts';
+
+/** How a proxy deals with slow and failing backends. */
+export interface ProxyRules {
+  readonly timeoutMs: number;
+  /** Whether a failed request goes to another backend. */
+  readonly retries: boolean;
+  /** How long a backend is left out after a failed attempt; 0: not at all. */
+  readonly failTimeoutMs: number;
+}
+
+/** The proxy's defaults, unless the log shows other rules at work. */
+export function rulesOf({ proxy, requests }: ProxyLog, visits: readonly Visit[], pauses: readonly Pause[]): ProxyRules {
+  const { defaults } = PROXIES[proxy];
+  const failed = visits.filter((visit) => !isAnswered(visit));
+  const retried = failed.filter(({ isRetried }) => isRetried).length;
+  const redispatched = requests.filter(({ isRedispatched }) => isRedispatched).length;
+  const timeouts = failed.filter(({ outcome }) => outcome === 'timeout').map(({ tookMs }) => tookMs);
+  const longestMs = max(visits.map((visit) => (isAnswered(visit) ? visit.tookMs : 0)));
+  const loggedMs = timeouts.length === 0 ? 0 : median(timeouts);
+  const leftOutMs = pauses.filter((pause) => pause.isAfterFailure).map(({ fromMs, untilMs }) => untilMs - fromMs);
+  const isPassive = defaults.failTimeoutMs > 0 && leftOutMs.length > 0;
+  return {
+    // A backend may answer 504 itself, sooner than other requests succeed.
+    timeoutMs: Math.ceil(loggedMs > 0.9 * longestMs ? loggedMs : Math.max(defaults.timeoutMs, 2 * longestMs)),
+    retries: failed.length + redispatched === 0 ? defaults.retries : retried + redispatched > failed.length - retried,
+    failTimeoutMs: failed.length === 0 ? defaults.failTimeoutMs : isPassive ? Math.round(median(leftOutMs)) : 0,
+  };
+}

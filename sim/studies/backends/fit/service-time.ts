@@ -1,0 +1,93 @@
+import { mean, min, quantile } from 'simple-statistics';
+import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
+import { changePoints } from './change-points.ts';
+import type { Service } from './slots.ts';
+import type { Period } from './visits.ts';
+
+/** A period in which service takes `factor` times as long. */
+export interface Spell extends Period {
+  readonly factor: number;
+}
+
+export interface ServiceTime {
+  /** Mean and percentiles outside its spells. */
+  readonly meanMs: number;
+  readonly percentiles: Readonly<Record<string, number>>;
+  readonly spells: readonly Spell[];
+}
+
+/** Logs round to a ms, so 0 stands for about this. */
+const MIN_SERVICE_MS = 0.3;
+/** A smaller change of the mean is no spell. */
+const MIN_SPELL_FACTOR = 1.15;
+/** With fewer services outside spells, those inside help to give the distribution its shape. */
+const MIN_SHAPE_SAMPLES = 200;
+/** A backend is called slow from this multiple of its peers' time. */
+const MIN_SLOW_FACTOR = 1.4;
+/** A spell that costs less service time, such as twice the time for a second, is replayed but not named. */
+const MIN_LOST_MS = 1_500;
+
+/** @param services - At least one, in order of time. */
+export function serviceTimeOf(services: readonly Service[], endMs: number): ServiceTime {
+  const floorMs = Math.max(MIN_SERVICE_MS, min(services.map(({ waitMs, serviceMs }) => waitMs + serviceMs)));
+  const times = services.map(({ serviceMs }) => Math.max(floorMs, serviceMs));
+  const cuts = changePoints(times.map((ms) => Math.log(1 + ms)));
+  const levels = [0, ...cuts].map((from, i) => {
+    const ms = times.slice(from, cuts[i]);
+    const fromMs = from === 0 ? 0 : (services[from]?.startMs ?? 0);
+    return { fromMs, untilMs: services[cuts[i] ?? -1]?.startMs ?? endMs, ms, meanMs: mean(ms) };
+  });
+  const limitMs = MIN_SPELL_FACTOR * min(levels.map(({ meanMs }) => meanMs));
+  const usual = levels.filter(({ meanMs }) => meanMs < limitMs).flatMap(({ ms }) => ms);
+  const meanMs = mean(usual);
+  const scaled = () => levels.flatMap((level) => level.ms.map((ms) => (ms * meanMs) / level.meanMs));
+  return {
+    meanMs,
+    percentiles: percentilesOf(usual.length >= MIN_SHAPE_SAMPLES ? usual : scaled()),
+    spells: levels
+      .filter((level) => level.meanMs >= limitMs && level.untilMs > level.fromMs)
+      .map(({ fromMs, untilMs, ...level }) => ({ fromMs, untilMs, factor: level.meanMs / meanMs })),
+  };
+}
+
+/** The simulator draws straight lines between percentiles, so they crowd in the tail, where the curve bends. */
+function percentilesOf(times: number[]): Readonly<Record<string, number>> {
+  const shares = Array.from({ length: 18 }, (_, i) => i / 20);
+  for (let above = 0.1; above * times.length > 0.5; above *= 0.7) shares.push(1 - above);
+  shares.push(1);
+  const entry = (ms: number, i: number) => [
+    `p${Number((100 * (shares[i] ?? 0)).toFixed(3))}`,
+    Number(ms.toPrecision(3)),
+  ];
+  return Object.fromEntries(quantile(times, shares).map(entry));
+}
+
+/** When a backend was slow beside its peers. A hold-up of all of them is the fault of none. */
+export function slowSpells(own: ServiceTime, peers: readonly (readonly Service[])[], endMs: number): readonly Spell[] {
+  const edges = [...new Set([0, ...own.spells.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs])])];
+  const slow: Spell[] = [];
+  for (const [i, fromMs] of edges.entries()) {
+    const untilMs = edges[i + 1] ?? endMs;
+    const others = peers.flatMap((services) => meanWithin(services, { fromMs, untilMs }) ?? []);
+    if (others.length === 0) continue;
+    const ownMs = own.meanMs * (own.spells.find((spell) => spell.fromMs === fromMs)?.factor ?? 1);
+    // Not the median, since half of the backends may be slow.
+    const factor = ownMs / Math.max(1, quantile(others, 0.3));
+    if (factor < MIN_SLOW_FACTOR) continue;
+    const before = slow.at(-1)?.untilMs === fromMs ? slow.pop() : undefined;
+    slow.push(before === undefined ? { fromMs, untilMs, factor } : joined(before, { fromMs, untilMs, factor }));
+  }
+  return slow.filter(({ fromMs, untilMs, factor }) => (factor - 1) * (untilMs - fromMs) >= MIN_LOST_MS);
+}
+
+function meanWithin(services: readonly Service[], { fromMs, untilMs }: Period): number | undefined {
+  const at = (ms: number) => firstWhere(0, services.length, (i) => (services[i]?.startMs ?? 0) >= ms);
+  const times = services.slice(at(fromMs), at(untilMs)).map(({ serviceMs }) => serviceMs);
+  return times.length === 0 ? undefined : mean(times);
+}
+
+function joined(first: Spell, second: Spell): Spell {
+  const area = ({ fromMs, untilMs, factor }: Spell) => factor * (untilMs - fromMs);
+  const [fromMs, untilMs] = [first.fromMs, second.untilMs];
+  return { fromMs, untilMs, factor: (area(first) + area(second)) / (untilMs - fromMs) };
+}

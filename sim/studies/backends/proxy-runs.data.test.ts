@@ -1,0 +1,54 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { forecastsOf } from '../../../reports/compare/backends-advice.ts';
+import { resolveVariant } from '../../experiment/load.ts';
+import { runTrial } from '../../experiment/trial.ts';
+import { needsShared } from '../../testdata/shared-data.ts';
+import { planBackends } from './plan.ts';
+import { scratchFile } from './testdata/scratch-file.ts';
+
+const RUNS = needsShared('data/proxy-runs');
+
+/** Each log, and the names of the real runs that the forecasts are held to. */
+const LOGS: [string, Record<string, string>][] = [
+  [
+    'nginx-round-robin',
+    { 'least-conn': 'nginx-least-conn', 'random-two': 'nginx-random-two', hash: 'nginx-hash-consistent' },
+  ],
+  ['haproxy-roundrobin', { 'least-conn': 'haproxy-leastconn', 'random-two': 'haproxy-random-2' }],
+];
+
+describe.each(['equal', 'slow', 'slow-roomy', 'stop', 'zipf'])('real proxies, case %s', (name) => {
+  it.each(LOGS)('are forecast from the log %s', async (log, runs) => {
+    const { setup, policies } = JSON.parse(readFileSync(`${RUNS}/${name}/expected.json`, 'utf8'));
+    const trace = `${RUNS}/${name}/${log}.log.gz`;
+    const { loaded, backends } = await planBackends('.', { trace, set: [], cache: false, out: scratchFile('out') });
+    if (backends === undefined) throw new Error('the plan has no backends');
+    const spells = backends.backends.flatMap(({ slow }, i) =>
+      slow.map(({ fromMs, untilMs }) => ({
+        backend: i + 1,
+        fromS: Math.floor(fromMs / 1e3),
+        untilS: Math.floor(untilMs / 1e3 + 0.25),
+      })),
+    );
+    expect(setup.slow ?? []).toMatchObject(spells);
+
+    for (const [policy, run] of Object.entries(runs)) {
+      const record = await runTrial({ root: '.', variant: resolveVariant(loaded, policy), seed: 1, command: '' });
+      const [{ getP50Ms = 0, getP99Ms = 0, errors = 0, shares = [] } = {}] = forecastsOf(
+        backends,
+        { variants: [policy], seeds: [1] },
+        [record],
+      );
+      const real = policies[run];
+      const gaps = real.share.map((share: number, i: number) => Math.abs(share - (shares[i] ?? 0)));
+      expect(Math.max(...gaps), policy).toBeLessThan(policy === 'hash' ? 0.01 : 0.02);
+      expect(Math.abs(errors - real.errors), policy).toBeLessThanOrEqual(real.errors / 2);
+      if (policy === 'hash') expect(Math.abs(Math.log2(getP99Ms / real.p99Ms))).toBeLessThan(1);
+      else {
+        expect(Math.abs(getP50Ms / real.p50Ms - 1), policy).toBeLessThan(0.1);
+        expect(Math.abs(getP99Ms / real.p99Ms - 1), policy).toBeLessThan(0.2);
+      }
+    }
+  });
+});

@@ -1,0 +1,109 @@
+import { groupBy } from '../../collections.ts';
+import type { FaultInput, ScenarioInput } from '../../experiment/scenario.ts';
+import { MAX_KEY_BYTES } from '../../store/client/validate.ts';
+import type { BackendFit, Fit } from './fit/fit.ts';
+import type { Period } from './fit/visits.ts';
+import type { ProxyLog } from './log/read-log.ts';
+
+/** Every backend stores every key, and so many copies fill in about a second. */
+const MAX_COPIES = 120_000;
+const MAX_SLOTS = 4_096;
+/** Switches off a limit or a detector of the store that a proxy does not have. */
+const NEVER = 1e9;
+const NO_TIME = { kind: 'fixed', meanMs: 0.001 } as const;
+
+export function nodeOf(position: number): string {
+  return `data-${position + 1}`;
+}
+
+/** The fit as a scenario: the gateway is the proxy, and each backend a data node whose disk has its queue. */
+export function scenarioOf({ backends, rules, durationMs }: Fit): Omit<ScenarioInput, 'traffic' | 'variants'> {
+  const maxAttempts = rules.retries ? backends.length : 1;
+  const deadlineMs = maxAttempts * rules.timeoutMs + 1_000;
+  const overrides = backends.map(({ name, weight, slots, service }, i) => {
+    const disk = {
+      queueDepth: Math.min(slots, MAX_SLOTS),
+      seek: { kind: 'quantiles', ms: service.percentiles },
+    } as const;
+    return [nodeOf(i), { name, weight, disk }] as const;
+  });
+  return {
+    name: 'backends',
+    question: 'Which balancing policy suits your backends?',
+    hypothesis: 'A policy that counts open requests helps if a backend is slow, and changes little if all are equal.',
+    duration: durationMs,
+    answeredBy: ['getP99Ms', 'getP50Ms'],
+    fill: 'fastest',
+    cluster: {
+      zones: ['a'],
+      partitions: 1,
+      replication: backends.length,
+      writeQuorum: 1,
+      rebalancer: 'none',
+      data: { count: backends.length, cpu: { speed: 1_000 }, overrides: Object.fromEntries(overrides) },
+      gateways: { count: 1, cpu: { speed: 1_000 } },
+      clients: { count: 1 },
+      network: { latency: { rack: NO_TIME } },
+      settings: {
+        client: { deadlineMs, gatewayTimeoutMs: deadlineMs, maxAttempts: 1 },
+        gateway: {
+          attemptTimeoutMs: rules.timeoutMs,
+          maxAttempts,
+          retryBudget: { ratio: 1, burst: NEVER },
+          passiveHealth:
+            rules.failTimeoutMs > 0 ? { failTimeoutMs: rules.failTimeoutMs, countTimeouts: true } : { maxFails: 0 },
+          maxInFlight: NEVER,
+        },
+        dataNode: { scrub: 'off', maxInFlight: NEVER },
+        metadata: { gray: { leastAttempts: NEVER }, suspicion: { peers: NEVER }, orphans: { graceMs: NEVER } },
+      },
+    },
+    faults: backends.flatMap((backend, i) => faultsOf(backend, nodeOf(i), durationMs)),
+  };
+}
+
+function faultsOf({ service, outages, errors, absences }: BackendFit, target: string, endMs: number): FaultInput[] {
+  const during = ({ fromMs, untilMs }: Period) => ({
+    target,
+    at: Math.floor(fromMs),
+    duration: Math.ceil(untilMs - fromMs),
+  });
+  const rounded = (value: number) => Number(value.toPrecision(3));
+  const faults = [
+    ...service.spells.map((spell) => ({
+      kind: 'slow-disk',
+      ...during(spell),
+      factor: Math.max(1.01, rounded(spell.factor)),
+    })),
+    ...[...outages, ...errors].map((failing) => ({
+      kind: 'fast-errors',
+      ...during(failing),
+      requests: 'block.read',
+      rate: rounded(failing.share),
+      ...(failing.afterMs > 0 ? { afterMs: rounded(failing.afterMs) } : {}),
+    })),
+    ...absences.map((absence) => ({ kind: 'disable', ...during(absence) })),
+  ];
+  return faults.filter(({ at }) => at < endMs);
+}
+
+/**
+ * The arrivals as a trace of JSON lines. All are gets, since a proxy passes a write to one backend, too. If there are
+ * too many URLs, the rarest share keys, which matters only to a hash.
+ */
+export function arrivalsOf({ proxy, requests }: ProxyLog, backends: number): string {
+  // HAProxy hashes the path alone. A character takes up to three bytes.
+  const keyOf = (target: string) =>
+    (proxy === 'HAProxy' ? target.replace(/\?.*/, '') : target).slice(0, MAX_KEY_BYTES / 3).trim() || '/';
+  const keys = requests.map(({ target }) => keyOf(target));
+  const ranked = [...groupBy(keys, (key) => key)].sort(([, a], [, b]) => b.length - a.length).map(([key]) => key);
+  const half = Math.floor(MAX_COPIES / backends / 2);
+  const standIns = new Map(ranked.map((key, rank) => [key, rank < half ? key : ranked[half + (rank % half)]]));
+  const lines = requests.map(({ atMs }, i) => ({
+    time_ms: Number(atMs.toFixed(3)),
+    op: 'get',
+    key: standIns.get(keys[i] ?? ''),
+    size: 1,
+  }));
+  return lines.map((line) => `${JSON.stringify(line)}\n`).join('');
+}

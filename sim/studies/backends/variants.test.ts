@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { variantCalled, variantsOf } from './variants.ts';
+
+it.each([
+  ['least_conn;', 'least-conn'],
+  ['balance leastconn', 'least-conn'],
+  ['random two least_conn', 'random-two'],
+  ['random(2)', 'random-two'],
+  ['hash $request_uri consistent', 'hash'],
+  ['RING_HASH', 'hash'],
+  ['ring-hash', 'ring-hash'],
+])('%s is the variant %s', (spelling, name) => expect(variantCalled(spelling)).toBe(name));
+
+it("balancers are added to the proxy's policies, and the current one comes first", () => {
+  const variants = variantsOf('.', 'ALB', {}, { balancers: 'least_conn,peak-ewma', current: 'random' });
+  expect(Object.keys(variants)).toEqual(['random', 'round-robin', 'least-conn', 'peak-ewma']);
+  expect(() => variantsOf('.', 'nginx', {}, { current: 'ip_hash' })).toThrow("--current: found 'ip_hash'");
+});

@@ -1,0 +1,43 @@
+import { balancers } from '../../algorithms/balancers/registry.ts';
+import { mapValues } from '../../collections.ts';
+import { settingsOf } from '../../experiment/scenario-file/algorithm-list.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { isObject } from '../../input/fields.ts';
+import { didYouMean } from '../../names.ts';
+import type { SessionOptions } from '../compare/options.ts';
+import type { ProxyName } from './log/proxied-request.ts';
+import { PROXIES, policyCalled } from './proxies.ts';
+
+/** A variant's name. evenkeel's own names come first: `ring-hash` is not Envoy's `RING_HASH`. */
+export function variantCalled(text: string): string {
+  return balancers.has(text) ? text : (policyCalled(text) ?? text);
+}
+
+/**
+ * The proxy's policies and the balancers that the user adds, the one in use first.
+ *
+ * @param servers - The backends' names, by data node.
+ */
+export function variantsOf(
+  root: string,
+  proxy: ProxyName,
+  servers: Readonly<Record<string, string>>,
+  { balancers: list = '', current }: Pick<SessionOptions, 'balancers'> & { readonly current: string },
+): Readonly<Record<string, unknown>> {
+  const own = mapValues(PROXIES[proxy].policies, ({ balancer: name, options }) => ({
+    balancer: { name, options: name === 'nginx-hash-consistent' ? { servers } : options },
+  }));
+  const isJson = /^\s*[[{]/.test(list);
+  const names = list.split(',').map((name) => variantCalled(name.trim()));
+  const others = names.filter((name) => !(name in own)).map((name) => PROXIES.nginx.policies[name]?.balancer ?? name);
+  const added = [balancers.has(current) ? current : '', isJson ? list : others.join()].flatMap((each) => {
+    const variants = each === '' ? undefined : settingsOf([`balancers=${each}`], root)[0]?.value;
+    return isObject(variants) ? Object.entries(variants).filter(([name]) => !(name in own)) : [];
+  });
+  const all: Readonly<Record<string, unknown>> = { ...own, ...Object.fromEntries(added) };
+  if (Object.hasOwn(all, current)) return { [current]: all[current], ...all };
+  const known = Object.keys(all);
+  throw new UserError(
+    `--current: found '${current}'${didYouMean(current, known)}; accepted: ${known.join(', ')}, or another balancer`,
+  );
+}
