@@ -29,10 +29,11 @@ export class ZonesCheck extends Check {
     if (early === undefined) this.#judgeShards(map, canTake, nowMs);
     const zoneOf = new Map(map.nodes.map(({ id, zone }) => [id, zone]));
     const crowded: number[] = [];
+    const mostApart = Math.min(map.replication, new Set(zoneOf.values()).size);
     let wanted = 0;
     for (const [partition, { replicas }] of map.partitions.entries()) {
       const apart = new Set(replicas.map((id) => zoneOf.get(id))).size;
-      if (apart >= map.replication) continue;
+      if (apart >= mostApart) continue;
       const zones = new Set(map.nodes.filter((node) => canTake(node, partition)).map(({ zone }) => zone));
       const possible = Math.min(map.replication, zones.size);
       if (apart >= possible) continue;

@@ -56,6 +56,7 @@ export class Collector {
     const { state, outbox, ids } = this.#leader;
     const ordered = new Map<NodeId, ReadonlySet<number>>();
     for (const partition of state.unsettled()) {
+      if (partition.dropping.size === 0) continue;
       for (const node of partition.dropping) {
         const drops = ordered.get(node) ?? dropsIn(outbox.waiting(node));
         ordered.set(node, drops);

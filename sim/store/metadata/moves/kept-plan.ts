@@ -1,6 +1,7 @@
 import type { PlannedMove } from '../../../algorithms/rebalancers/rebalancer.ts';
 import type { Leader } from '../leader/leader.ts';
 import type { Move } from '../state/commands.ts';
+import type { TransferTable } from './transfer-table.ts';
 
 /** A plan that serves several rounds (`replanEveryMs`), because planning a large cluster takes seconds. */
 export class KeptPlan {
@@ -29,16 +30,15 @@ export class KeptPlan {
     return this.#open(planned);
   }
 
-  /** @param hasTokens - Whether a further move could start. */
-  isOutdated(hasTokens: boolean): boolean {
+  isOutdated(open: TransferTable): boolean {
     const { state, settings, clock } = this.#leader;
     const { replanEveryMs = 0, hysteresisMs, rebalancer } = settings;
     const ageMs = clock.nowMs() - this.#madeMs;
     if (ageMs >= replanEveryMs || state.membershipChangedMs > this.#madeMs) return true;
     if (rebalancer !== this.#rebalancer) return true;
-    if (this.waiting.length > 0 || !hasTokens) return false;
+    if (this.waiting.length > 0 || open.moves >= settings.transfers.moves) return false;
     if (this.#hasBegun) return true;
     // A plan that started nothing is made again only at rest, and only if the next one may differ.
-    return state.moves.size === 0 && (state.revision !== this.#revision || ageMs >= hysteresisMs);
+    return open.moves + open.repairs === 0 && (state.revision !== this.#revision || ageMs >= hysteresisMs);
   }
 }
