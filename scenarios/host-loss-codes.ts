@@ -34,7 +34,8 @@ export default defineScenario({
     data: { count: 60, disk: { capacity: 16e12 }, overrides: Object.fromEntries(disks) },
     stored: 3 * DATA_BYTES,
     partitions: 1_024,
-    settings: { metadata: { replaceAfterMs: 600_000 } },
+    // The default limit of 250 ms would slow the repair, and hide what it costs clients.
+    settings: { metadata: { replaceAfterMs: 600_000, transfers: { clientP99LimitMs: 1_000 } } },
   },
   traffic: {
     rate: 150,

@@ -24,7 +24,8 @@ export default defineScenario({
     data: { count: 100, disk: { capacity: 16e12 }, overrides: Object.fromEntries(disks) },
     stored: 1e15,
     partitions: 4_096,
-    settings: { metadata: { replaceAfterMs: 600_000 } },
+    // The default limit of 250 ms would slow the repair, and hide what it costs clients.
+    settings: { metadata: { replaceAfterMs: 600_000, transfers: { clientP99LimitMs: 1_000 } } },
   },
   traffic: {
     rate: 600,

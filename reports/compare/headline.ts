@@ -22,6 +22,7 @@ export function askedFigures(records: readonly RunRecord[]): readonly string[] {
   const named = records[0]?.scenario.answeredBy;
   if (named !== undefined) return named;
   if (comparesFamily(records, 'placement')) return EVENNESS_AND_COST;
+  if (records.some(({ longRun }) => longRun !== undefined)) return askedOfLongRuns(records);
   if (!comparesMoves(records)) return [];
   if (onlyRepairs(records) && records.some(hasRepaired)) return ['timeToFullRedundancyMs'];
   if (records.some(({ figures }) => figures['bytesMovedOverLeast']?.value != null))
@@ -30,6 +31,13 @@ export function askedFigures(records: readonly RunRecord[]): readonly string[] {
 }
 
 const EVENNESS_AND_COST = ['ownedPeakToMean', 'bytesMoved'];
+
+function askedOfLongRuns(records: readonly RunRecord[]): readonly string[] {
+  const hasFaults = records.some(({ longRun }) => longRun?.events.length);
+  const isRepair = records.some((record) => figureIn(record, 'timeToFullRedundancyMs') > 0);
+  const time = hasFaults ? [isRepair ? 'timeToFullRedundancyMs' : 'timeToBalanceMs'] : [];
+  return comparesFamily(records, 'rebalancer') ? [...EVENNESS_AND_COST, ...time] : time;
+}
 
 /** Whether the variants differ in this kind of algorithm, or in its options. */
 function comparesFamily(records: readonly RunRecord[], family: 'placement' | 'rebalancer'): boolean {

@@ -46,9 +46,9 @@ export function whyStuck(obstacle: Obstacle, { assumed }: LongRunRecord): string
       const { setting, limit, neededFill } = obstacle;
       const rule = `capacity.${setting}, ${formatPercent(limit)}`;
       const mean = `The remaining disks would be ${formatPercent(neededFill, 3)} full`;
-      return neededFill > limit
-        ? `${mean}; the limit is ${rule}`
-        : `${mean} on average, but those that are to take the rest would pass ${rule}`;
+      if (neededFill > limit) return `${mean}; the limit is ${rule}`;
+      const remedy = setting === 'repair' ? '' : '; raise it, or try a rebalancer that goes by fill, such as threshold';
+      return `${mean} on average, but those that are to take the rest would pass ${rule}${remedy}`;
     }
     case 'zoneGuard':
       return `zoneGuard forbids the repair: ${obstacle.why}`;
@@ -102,15 +102,18 @@ function limit({ by, where, places }: Bound, { assumed: { transfers }, throttled
   }
 }
 
-export function fill({ disks, obstacle }: LongRunRecord): string[] {
+export function fill({ disks, obstacle, bounds, assumed }: LongRunRecord): string[] {
   const serving = disks.flatMap(({ after, ...disk }) => (after === null ? [] : { ...disk, after }));
   const [fullest] = serving.toSorted((a, b) => b.after - a.after);
   if (fullest === undefined) return [];
   const { id, name, host, before, after } = fullest;
   const over = (moment: 'before' | 'after') => disks.filter((disk) => (disk[moment] ?? 0) > NEARLY_FULL).length;
+  const fits = obstacle === undefined && bounds.length > 0 && after <= assumed.capacity.repair;
+  const setting = after > assumed.capacity.noBackfill ? 'repair' : 'noBackfill';
+  const rule = `capacity.${setting} (${formatPercent(assumed.capacity[setting])})`;
   const label = host === id || host === name ? shorten(name) : `${shorten(name)} on ${shorten(host)}`;
   return [
-    `${obstacle === undefined ? 'It fits: the' : 'The'} fullest disk, ${label}, ends at ${formatPercent(after, 3)} ` +
+    `${fits ? `It fits within ${rule}: the` : 'The'} fullest disk, ${label}, ends at ${formatPercent(after, 3)} ` +
       `(${formatPercent(before ?? 0, 3)} before); ${over('after')} of ${counted(serving.length, 'disk')} ` +
       `end over ${formatPercent(NEARLY_FULL)} (${over('before')} before)`,
   ];

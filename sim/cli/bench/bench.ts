@@ -17,6 +17,7 @@ import {
 } from '../../experiment/full-stack.bench.ts';
 import { loadNativeChecksum } from '../../live/serve/native-checksum.ts';
 import { didYouMean } from '../../names.ts';
+import { runLongRunBench } from '../../experiment/long-run.bench.ts';
 import { againstCpp, type HoldFigures, hold, mm1, p2c } from '../../simulator/kernel/kernel.bench.ts';
 import { runStripeBench } from '../../store/stripes/stripe.bench.ts';
 import { type LargeLogFigures, largeLogs } from '../../traffic/trace/read-trace.bench.ts';
@@ -84,6 +85,13 @@ const GROUPS: readonly BenchmarkGroup[] = [
     alone: false,
     nodeOptions: NURSERY,
     run: async () => fullStackTable([await fullStack(SMALL, 60_000, 7), await fullStack(LARGE, 60_000, 5)]),
+  },
+  {
+    name: 'long-run',
+    about: 'a long run and one window on 1,000 disks and 5 PB, with 20,000 gets a second',
+    alone: true,
+    nodeOptions: NURSERY,
+    run: runLongRunBench,
   },
   {
     name: 'memory',

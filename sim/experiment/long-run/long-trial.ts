@@ -13,6 +13,7 @@ import type { Moment } from './moment.ts';
 import { namer } from './results/events.ts';
 import { longRunValues } from './results/figures.ts';
 import { summaryOf } from './results/summary.ts';
+import { withoutStaging } from './results/window-record.ts';
 import { startOf } from './start/start.ts';
 import { playWindow, type Window } from './window.ts';
 
@@ -31,16 +32,17 @@ export function playLongTrial(trial: Trial, plan: TrafficPlan, watcher: TrialWat
   const moving = (share: number) => watcher.onProgress?.('moving the data', share);
   const measuring = (done: number) => (share: number) => watcher.onProgress?.('measuring latency', done + share / 2);
   const input = longRunInput(trial, plan);
-  const { owners, disks, settings } = input.start;
+  const { owners, disks, settings, replicaBytes } = input.start;
   const unthrottled = new LongRun(input).play(moving);
   const { moment } = unthrottled.busiest;
   const down = disks.filter(({ standby }) => standby).map(({ id }) => id);
-  const before = playWindow(trial, plan, { owners, down, transfers: [] }, measuring(0));
+  const atStart = { owners, down, transfers: [] };
+  const before = playWindow(trial, plan, atStart, measuring(0));
   const during = moment === undefined ? before : playWindow(trial, plan, moment, measuring(0.5));
   const pace = moment && paceIn(during, moment, settings.transfers.leastBytesPerSecond);
   const run = pace === undefined ? unthrottled : new LongRun({ ...input, paceBytesPerS: pace }).play(moving);
 
-  const longRun: LongRunRecord = summaryOf(run, input);
+  const longRun: LongRunRecord = { ...summaryOf(run, input), windowAtMs: roundTime(unthrottled.busiest.atMs) };
   const p99Ms = before.record.figures['getP99Ms']?.value ?? null;
   if (pace !== undefined) {
     longRun.throttled = { bytesPerSecond: pace, unthrottledEndMs: roundTime(unthrottled.history.lastChangeMs) };
@@ -48,12 +50,14 @@ export function playLongTrial(trial: Trial, plan: TrafficPlan, watcher: TrialWat
     const hasMoves = moment?.transfers.some(({ from }) => from !== undefined && !moment.down.includes(from));
     if (hasMoves && (p99Ms ?? 0) > settings.transfers.clientP99LimitMs) longRun.obstacle ??= { kind: 'latency' };
   }
-  const { record } = during;
+  const record = withoutStaging(during.record, moment ?? atStart, replicaBytes);
+  // The name of a stream is part of the kernel's fingerprint.
   run.kernel.stream(record.fingerprint);
   return {
     ...record,
     fingerprint: run.kernel.fingerprint(),
     figures: withValues(record.figures, { ...longRunValues(run, longRun), getP99BeforeMs: { value: p99Ms } }),
+    ledger: { ...record.ledger, leastBytes: run.membership.least() },
     decisions: decisionsOf(run),
     checks: [...record.checks, faultsFired(run)],
     longRun,

@@ -4,6 +4,7 @@ import type { PlannedMove, Rebalancer } from '../../algorithms/rebalancers/rebal
 import { checkIds } from '../../check/check-set.ts';
 import { mapValues } from '../../collections.ts';
 import type { RunRecord } from '../../record/schema.ts';
+import type { WorldEvent } from '../../simulator/events.ts';
 import { FaultInjector } from '../../simulator/faults/injector.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { StoreEvent } from '../../store/events.ts';
@@ -29,6 +30,9 @@ const NEVER_MS = 1e12;
 const BALLAST_RESERVE = 1.25;
 /** The other checks judge moves and redundancy, which a window stages. */
 const CLIENT_CHECKS = ['I2', 'I2-linearizable', 'I3', 'I6', 'I11', 'I15', 'I16'];
+
+/** The recorder takes every node for running until it hears otherwise. */
+const ALREADY_DOWN: WorldEvent = { kind: 'process-ended', incarnation: 1, mode: 'machine', cause: 'crash', reason: '' };
 
 export interface Window {
   /** Its figures of requests are those of the moment. Its figures of moves and redundancy mean nothing. */
@@ -79,6 +83,7 @@ export function playWindow(
     [],
   );
   observation.begin(originMs, faults);
+  for (const id of moment.down) if (cluster.world.has(id)) observation.onEvent(id, ALREADY_DOWN);
   seen.fromMs = originMs + warmup;
   const loads = plan.loads((purpose) => kernel.stream(purpose));
   const driver = new TrafficDriver(

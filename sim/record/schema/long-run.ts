@@ -41,6 +41,7 @@ export const longRunSchema = z.strictObject({
       bytesPerSecond: z.number(),
       clientP99LimitMs: z.number(),
     }),
+    capacity: z.strictObject({ noBackfill: z.number(), repair: z.number() }),
     reassigned: count.describe("replicas that start on another disk than the placement's, to give each disk its fill"),
     unmatched: z.array(z.string()).describe('disks that failure domains keep more than one replica from their fill'),
   }),

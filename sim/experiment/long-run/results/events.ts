@@ -7,7 +7,7 @@ const MAX_NAMED = 3;
 
 const VERBS: Readonly<Record<string, readonly [start: string, end: string]>> = {
   crash: ['lost', 'back'],
-  'wipe-disk': ['wiped', 'back empty'],
+  'wipe-disk': ['wiped', 'back'],
   drain: ['drained', 'kept after all'],
   'add-nodes': ['added', ''],
   'set-weight': ['reweighted', ''],

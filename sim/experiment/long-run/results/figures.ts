@@ -23,6 +23,9 @@ export function longRunValues(run: LongRun, { obstacle, endMs, disks }: LongRunR
     })
     .reduce((a, b) => (b.ms > a.ms ? b : a));
   const ofBalance = (ms: number) => valueFrom(history.hasFaults || movedBytes > 0 ? ms : null, isStuck);
+  // A lower bound of these would pass for keeping an objective, though the state lasts for ever.
+  const secondsIn = (spell: typeof lost) =>
+    valueFrom(spell.partitions.size > 0 ? null : sum(spell.lengthsMs(endMs)) / 1_000);
   const fills = disks.flatMap(({ after }) => after ?? []);
   return {
     bytesMoved: valueFrom(movedBytes, isStuck),
@@ -32,8 +35,8 @@ export function longRunValues(run: LongRun, { obstacle, endMs, disks }: LongRunR
     balanceCopyingMs: ofBalance(longest.copyingMs),
     balanceWaitingMs: ofBalance(Math.max(0, longest.ms - longest.copyingMs)),
     timeToFullRedundancyMs: valueFrom(Math.max(...underReplicated.lengthsMs(endMs)), isReduced),
-    underReplicatedSeconds: valueFrom(sum(underReplicated.lengthsMs(endMs)) / 1_000, isReduced),
-    unavailableSeconds: valueFrom(sum(unavailable.lengthsMs(endMs)) / 1_000, unavailable.partitions.size > 0),
+    underReplicatedSeconds: secondsIn(underReplicated),
+    unavailableSeconds: secondsIn(unavailable),
     lostPartitions: valueFrom(lost.partitions.size),
     storedPeakToMean: valueFrom(peakToMean(run, ({ usedBytes }) => usedBytes)),
     ownedPeakToMean: valueFrom(peakToMean(run, (node) => ownedReplicas(run, node))),

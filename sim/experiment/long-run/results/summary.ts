@@ -46,6 +46,7 @@ function assumptionsOf({ start, metadata }: LongRun, { scenario, plan }: LongRun
     ...(rackUplinkPerS !== undefined && { uplinkBytesPerS: rackUplinkPerS }),
     requestsPerS: roundValue((1_000 * plan.expectedRequests) / plan.durationMs),
     transfers: { repairs, moves, perNode, bytesPerSecond, clientP99LimitMs },
+    capacity: { noBackfill: settings.capacity.noBackfill, repair: settings.capacity.repair },
     reassigned,
     unmatched: start.unmatched.map(({ name }) => name),
   };

@@ -1,4 +1,7 @@
 import type { PlacementDefinition, PlacementNode } from '../../../algorithms/placements/placement.ts';
+import type { Code } from '../../../algorithms/codes/code.ts';
+import { domainLimitOf } from '../../../algorithms/codes/domain-limit.ts';
+import { withinLimit } from '../../../algorithms/placements/shared/within-limit.ts';
 import type { NodeId } from '../../../host.ts';
 import { keepsDomains } from './disks.ts';
 
@@ -10,13 +13,16 @@ export interface Exception {
   readonly luck: number;
 }
 
-/** The placement with exceptions, which count as on target like Ceph's upmap entries. */
+/**
+ * The placement as metadata uses it, within the code's limit for each failure domain, and with exceptions that count
+ * as on target like Ceph's upmap entries.
+ */
 export function pinned(
   definition: PlacementDefinition<unknown>,
-  exceptions: ReadonlyMap<number, Exception>,
+  code: Code,
   initial: readonly PlacementNode[],
+  exceptions: ReadonlyMap<number, Exception> = new Map(),
 ): PlacementDefinition<unknown> {
-  if (exceptions.size === 0) return definition;
   const weights = new Map(initial.map(({ id, weight }) => [id, weight]));
   return {
     ...definition,
@@ -24,14 +30,14 @@ export function pinned(
     create(nodes, options, before) {
       const placement = definition.create(nodes, options, before);
       const members = new Map(nodes.map((node) => [node.id, node]));
+      const limit = domainLimitOf(code, nodes);
       const hasGrown = ({ id, weight }: PlacementNode) => weight > (weights.get(id) ?? 0);
       return {
         replicas(partition, count) {
           const set = placement.replicas(partition, count);
           const exception = exceptions.get(partition);
-          return exception === undefined
-            ? set
-            : { ...set, nodes: withException(set.nodes, exception, members, hasGrown) };
+          const target = limit === undefined ? set.nodes : withinLimit(limit, members, partition, set.nodes);
+ return { ...set, nodes: exception ? withException(target, exception, members, hasGrown) : target };
         },
         ...(placement.table && { table: placement.table.bind(placement) }),
       };

@@ -1,5 +1,7 @@
 import { sum } from 'simple-statistics';
 import { findAlgorithm } from '../../../algorithms/algorithm.ts';
+import { codeIn } from '../../../algorithms/codes/code.ts';
+import type { PlacementDefinition } from '../../../algorithms/placements/placement.ts';
 import { createPlacement, placements } from '../../../algorithms/placements/registry.ts';
 import type { NodeId } from '../../../host.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
@@ -56,7 +58,8 @@ export function startOf(cluster: ClusterSpec, seed: number): Start {
   const replicaBytes = replicaBytesOf(cluster);
   const disks = disksOf(cluster);
   const serving = disks.filter(({ standby }) => !standby);
-  const computed = computedOwners(cluster, serving);
+  const definition = findAlgorithm('placement', placements, cluster.placement.name);
+  const computed = computedOwners(pinned(definition, codeIn(settings), serving), cluster, serving);
   const isImported = (cluster.stored ?? 'imported') === 'imported';
   const quotas = isImported ? importedQuotas(serving, replicaBytes) : cappedQuotas(serving, replicaBytes, settings);
   const random = new Kernel(String(seed)).stream('initial-fill');
@@ -85,7 +88,7 @@ export function startOf(cluster: ClusterSpec, seed: number): Start {
         `${terabytes(overfull.bytes)} in ${terabytes(overfull.disk.spec.capacityBytes)}; ` +
         'accepted: fewer bytes, fewer replicas, more partitions, or failure domains of more equal size',
     );
-  const name = pinned(findAlgorithm('placement', placements, cluster.placement.name), exceptions, serving);
+  const name = pinned(definition, codeIn(settings), serving, exceptions);
   return {
     disks,
     settings: { ...settings, placement: { ...settings.placement, name } },
@@ -97,9 +100,9 @@ export function startOf(cluster: ClusterSpec, seed: number): Start {
   };
 }
 
-function computedOwners({ placement, partitions, replication }: ClusterSpec, disks: readonly Disk[]): Disk[][] {
+function computedOwners(definition: PlacementDefinition<unknown>, { placement, partitions, replication }: ClusterSpec, disks: readonly Disk[]): Disk[][] {
   const nodes = disks.map(({ id, weight, zone, rack, host }) => ({ id, weight, zone, rack, host }));
-  const algorithm = createPlacement(placement.name, placement.options, nodes);
+  const algorithm = createPlacement(definition, placement.options, nodes);
   const byId = new Map(disks.map((disk) => [disk.id, disk]));
   return Array.from({ length: partitions }, (_, partition) =>
     algorithm.replicas(partition, replication).nodes.flatMap((id) => byId.get(id) ?? []),

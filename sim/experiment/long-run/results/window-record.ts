@@ -1,0 +1,19 @@
+import type { NodeId } from '../../../host.ts';
+import type { RunRecord } from '../../../record/schema.ts';
+import type { Moment } from '../moment.ts';
+
+/** A window's record without what the window only staged: its moves, its epochs, and the few bytes that it stored. */
+export function withoutStaging(record: RunRecord, { owners }: Moment, replicaBytes: number): RunRecord {
+  const { nodes, buckets, imbalance, ledger } = record;
+  const constant = <T>(value: T) => new Array<T>(buckets.count).fill(value);
+  const owned = new Map<NodeId, number>();
+  for (const id of owners.flat()) owned.set(id, (owned.get(id) ?? 0) + replicaBytes);
+  return {
+    ...record,
+    nodes: nodes.map((node) => ({ ...node, series: { ...node.series, storedBytes: constant(owned.get(node.id) ?? 0) } })),
+    imbalance: { ...imbalance, storedPeakToMean: constant(null) },
+    durability: { underReplicated: constant(0), unavailable: constant(0), lost: constant(0), spans: [] },
+    ledger: { ...ledger, entries: [], omitted: 0, movedBytes: {}, flows: [], movedBackBytes: 0, toAndFroBytes: 0 },
+    epochs: [],
+  };
+}
