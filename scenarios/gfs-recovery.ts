@@ -6,7 +6,8 @@ const MINUTE_MS = 60_000;
 
 export default defineScenario({
   name: 'gfs-recovery',
-  question: 'One of 227 chunkservers is killed with 600 GB. How close does the simulated repair come to the measured one?',
+  question:
+    'One of 227 chunkservers is killed with 600 GB. How close does the simulated repair come to the measured one?',
   hypothesis: '91 copies at once, of 6.25 MB/s each, need 17.6 minutes for 600 GB. Google measured 23.2 minutes.',
   incident: {
     story:

@@ -1,9 +1,9 @@
 import { resolveVariant } from './load.ts';
-import { type FaultInput, scenarioSchema } from './scenario.ts';
-import { trafficOf } from './trial.ts';
 import { LongRun } from './long-run/long-run.ts';
 import { longRunInput } from './long-run/long-trial.ts';
 import { playWindow } from './long-run/window.ts';
+import { type FaultInput, scenarioSchema } from './scenario.ts';
+import { trafficOf } from './trial.ts';
 
 const EVENTS: Readonly<Record<string, FaultInput>> = {
   'a rack is lost': { kind: 'crash', target: 'rack:z0/r0', mode: 'machine', at: 0 },

@@ -15,9 +15,9 @@ import {
   SMALL,
   writes,
 } from '../../experiment/full-stack.bench.ts';
+import { runLongRunBench } from '../../experiment/long-run.bench.ts';
 import { loadNativeChecksum } from '../../live/serve/native-checksum.ts';
 import { didYouMean } from '../../names.ts';
-import { runLongRunBench } from '../../experiment/long-run.bench.ts';
 import { againstCpp, type HoldFigures, hold, mm1, p2c } from '../../simulator/kernel/kernel.bench.ts';
 import { runStripeBench } from '../../store/stripes/stripe.bench.ts';
 import { type LargeLogFigures, largeLogs } from '../../traffic/trace/read-trace.bench.ts';

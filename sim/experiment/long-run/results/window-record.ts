@@ -10,7 +10,10 @@ export function withoutStaging(record: RunRecord, { owners }: Moment, replicaByt
   for (const id of owners.flat()) owned.set(id, (owned.get(id) ?? 0) + replicaBytes);
   return {
     ...record,
-    nodes: nodes.map((node) => ({ ...node, series: { ...node.series, storedBytes: constant(owned.get(node.id) ?? 0) } })),
+    nodes: nodes.map((node) => ({
+      ...node,
+      series: { ...node.series, storedBytes: constant(owned.get(node.id) ?? 0) },
+    })),
     imbalance: { ...imbalance, storedPeakToMean: constant(null) },
     durability: { underReplicated: constant(0), unavailable: constant(0), lost: constant(0), spans: [] },
     ledger: { ...ledger, entries: [], omitted: 0, movedBytes: {}, flows: [], movedBackBytes: 0, toAndFroBytes: 0 },

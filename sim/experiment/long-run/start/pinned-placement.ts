@@ -1,6 +1,6 @@
-import type { PlacementDefinition, PlacementNode } from '../../../algorithms/placements/placement.ts';
 import type { Code } from '../../../algorithms/codes/code.ts';
 import { domainLimitOf } from '../../../algorithms/codes/domain-limit.ts';
+import type { PlacementDefinition, PlacementNode } from '../../../algorithms/placements/placement.ts';
 import { withinLimit } from '../../../algorithms/placements/shared/within-limit.ts';
 import type { NodeId } from '../../../host.ts';
 import { keepsDomains } from './disks.ts';
@@ -37,7 +37,7 @@ export function pinned(
           const set = placement.replicas(partition, count);
           const exception = exceptions.get(partition);
           const target = limit === undefined ? set.nodes : withinLimit(limit, members, partition, set.nodes);
- return { ...set, nodes: exception ? withException(target, exception, members, hasGrown) : target };
+          return { ...set, nodes: exception ? withException(target, exception, members, hasGrown) : target };
         },
         ...(placement.table && { table: placement.table.bind(placement) }),
       };

@@ -100,7 +100,11 @@ export function startOf(cluster: ClusterSpec, seed: number): Start {
   };
 }
 
-function computedOwners(definition: PlacementDefinition<unknown>, { placement, partitions, replication }: ClusterSpec, disks: readonly Disk[]): Disk[][] {
+function computedOwners(
+  definition: PlacementDefinition<unknown>,
+  { placement, partitions, replication }: ClusterSpec,
+  disks: readonly Disk[],
+): Disk[][] {
   const nodes = disks.map(({ id, weight, zone, rack, host }) => ({ id, weight, zone, rack, host }));
   const algorithm = createPlacement(definition, placement.options, nodes);
   const byId = new Map(disks.map((disk) => [disk.id, disk]));

@@ -85,7 +85,8 @@ export class Rebalancing {
       this.#idleGapMs = FIRST_GAP_MS;
       return [];
     }
-    if (this.#kept?.isOutdated(this.#control.transfers) === false) return this.#continue(this.#kept, reservations, busy);
+    if (this.#kept?.isOutdated(this.#control.transfers) === false)
+      return this.#continue(this.#kept, reservations, busy);
     // Building the view is most of the work of a quiet round.
     if (this.#rebalancer().restsAtTarget && this.#targets.areReached() && !this.#isIdleReportDue()) {
       this.remaining = [];

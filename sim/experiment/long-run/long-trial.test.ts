@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest';
+import { recordSchema } from '../../record/schema.ts';
+import { isLongRun } from '../real-size.ts';
+import { checkTrial, runTrial } from '../trial.ts';
+import { TB, trialOf } from './testdata/runs.ts';
+
+const SLOW_DISK = { kind: 'slow-disk', target: 'data-1', factor: 2, at: '1s' };
+const heal = (settings: object) =>
+  trialOf('heal-a-terabyte.yaml', { duration: '4s', 'traffic.keys.count': 40, ...settings });
+
+describe('a trial on an import with used bytes', () => {
+  it.each([
+    [true, {}],
+    [true, { answeredBy: ['getP99Ms'], faults: [{ kind: 'drain', target: 'osd.1', at: '2d' }] }],
+    [false, { answeredBy: ['getP99Ms'] }],
+    [false, { 'cluster.stored': 'none' }],
+    [false, { faults: [SLOW_DISK] }],
+    [false, { faults: [{ kind: 'crash', target: 'leader', at: 0 }] }],
+  ])('runs long: %s with %j', async (expected, settings) => {
+    expect(isLongRun((await heal(settings)).variant.scenario)).toBe(expected);
+  });
+
+  it('measures latency before and during the repair, the same each time', async () => {
+    const record = recordSchema.parse(await runTrial(await heal({ 'checks.determinism': true })));
+    const { getP99Ms, getP99BeforeMs, bytesMoved } = record.figures;
+    // A get that meets a block of 8 MiB on its disk waits up to 56 ms for it.
+    expect(getP99BeforeMs?.value).toBeLessThan(20);
+    expect(getP99Ms?.value).toBeGreaterThan(40);
+    expect(Number(bytesMoved?.value) / TB).toBeCloseTo(1.2, 2);
+    expect(record.checks.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
+    expect(record.checks.at(-1)).toMatchObject({ id: 'I17', verdict: 'held' });
+  });
+
+  it('says how many bytes stood in where it cannot run long', async () => {
+    const { standIn } = await runTrial(await heal({ faults: [SLOW_DISK] }));
+    expect(standIn?.why).toBe('a long run cannot play the fault slow-disk');
+    expect(Number(standIn?.realBytes) / TB).toBeCloseTo(9.6, 2);
+    expect(Number(standIn?.simulatedBytes) / (3 * 40 * 256 * 1024)).toBeCloseTo(1, 0);
+  });
+
+  it.each([
+    [{ 'cluster.stored': 'imported', faults: [SLOW_DISK] }, 'cannot play the fault slow-disk; accepted: crash'],
+    [{ 'cluster.stored': '80%', 'cluster.partitions': 2 }, 'larger than osd.0, 4 TB; use --set cluster.partitions=256'],
+    [{ 'cluster.stored': '1pb' }, 'at most what the disks hold, 32 TB'],
+    [{ 'cluster.stored': 'lots' }, "a percentage such as '70%', imported or none"],
+    [{ 'cluster.stored': '0%' }, 'more than 0, or none'],
+  ])('refuses %j', async (settings, message) => {
+    await expect(heal(settings).then(({ root, variant }) => checkTrial(root, variant))).rejects.toThrow(message);
+  });
+
+  it('gives a ready question about 100 replicas a disk, unless the command line says otherwise', async () => {
+    const partitions = async (settings: object) =>
+      (await trialOf('rack-loss', { 'cluster.import': 'four-hosts-30-percent.json', ...settings })).variant.scenario
+        .cluster.partitions;
+    expect([await partitions({}), await partitions({ 'cluster.partitions': 32 })]).toEqual([256, 32]);
+  });
+});

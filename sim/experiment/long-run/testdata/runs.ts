@@ -1,0 +1,32 @@
+import { join } from 'node:path';
+import { loadScenario, resolveVariant } from '../../load.ts';
+import { trafficOf } from '../../trial.ts';
+import type { Trial } from '../../trial-input.ts';
+import { LongRun } from '../long-run.ts';
+import { longRunInput } from '../long-trial.ts';
+import { longRunValues } from '../results/figures.ts';
+import { summaryOf } from '../results/summary.ts';
+
+export const TB = 1e12;
+export const HOUR_MS = 3_600_000;
+/** The default limit of one transfer. */
+export const RATE = 32 * 1024 * 1024;
+
+/** A scenario of this folder or of the catalogue, with settings by path. */
+export async function trialOf(name: string, settings: object = {}, variant?: string, seed = 1): Promise<Trial> {
+  const root = import.meta.dirname;
+  const sets = Object.entries(settings).map(([path, value]) => `${path}=${JSON.stringify(value)}`);
+  const loaded = await loadScenario(root, name.endsWith('.yaml') ? join(root, name) : name, sets);
+  const { baseline, variants } = loaded.scenario;
+  return { root, variant: resolveVariant(loaded, variant ?? baseline ?? Object.keys(variants)[0]!), seed, command: '' };
+}
+
+/** The long run alone, without its windows. */
+export async function longRun(...choice: Parameters<typeof trialOf>) {
+  const trial = await trialOf(...choice);
+  const input = longRunInput(trial, await trafficOf(trial.root, trial.variant, trial.seed));
+  const run = new LongRun(input).play();
+  const summary = summaryOf(run, input);
+  const held = (id: string) => input.start.owners.filter((ids) => ids.includes(id)).length * input.start.replicaBytes;
+  return { run, held, ...summary, ...longRunValues(run, summary) };
+}
