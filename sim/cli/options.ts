@@ -20,6 +20,7 @@ export interface RunOptions extends SessionOptions {
 }
 
 export const MAX_SEEDS = 1_000;
+const MAX_TRIALS = 10_000_000;
 
 /** Adds the part of {@link RunOptions} that chooses scenario and trials, and leaves pace and output open. */
 export function withScenarioOptions(command: Command): Command {
@@ -149,6 +150,7 @@ export function wholeBetween(least: number, most?: number) {
 }
 
 export const parseCount = wholeBetween(1);
+export const parseTrials = wholeBetween(1, MAX_TRIALS);
 export const parseWhole = wholeBetween(0);
 export const parsePositive = numberBetween(Number, Number.MIN_VALUE, Number.MAX_VALUE, 'a number above 0');
 /** Returns ms. */

@@ -58,9 +58,12 @@ export const serviceTimeSchema = z.discriminatedUnion('kind', [
 ]);
 export type ServiceTime = z.infer<typeof serviceTimeSchema>;
 
+export const MAX_CORES = 1_024;
+export const MAX_QUEUE_DEPTH = 4_096;
+
 /** The processor of a node: one queue, first in first out, in front of its cores. */
 export const cpuSpecSchema = z.strictObject({
-  cores: z.number().int().min(1).max(1024),
+  cores: z.number().int().min(1).max(MAX_CORES),
   speed: z.number().positive().describe('1 is nominal; 0.5 takes twice as long'),
   costs: z
     .object({ default: serviceTimeSchema })
@@ -111,7 +114,7 @@ export const diskSpecSchema = z.strictObject({
     .number()
     .int()
     .min(1)
-    .max(4096)
+    .max(MAX_QUEUE_DEPTH)
     .describe('operations in progress at once; more wait, first in first out'),
   serialWrites: z
     .boolean()
@@ -122,7 +125,7 @@ export type DiskSpec = z.infer<typeof diskSpecSchema>;
 
 /** Resources shared by the nodes of one host. Each node has the others to itself. */
 export const hostSpecSchema = z.strictObject({
-  cores: z.int().min(1).max(1024).optional().describe('cores for which the nodes of a host compete'),
+  cores: z.int().min(1).max(MAX_CORES).optional().describe('cores for which the nodes of a host compete'),
   background: z
     .number()
     .nonnegative()
@@ -150,7 +153,7 @@ export const hostSpecSchema = z.strictObject({
   diskQueueDepth: z
     .int()
     .min(1)
-    .max(4096)
+    .max(MAX_QUEUE_DEPTH)
     .optional()
     .describe('the nodes of a host share one disk and its bandwidth, with so many operations in progress at once'),
   single: z.boolean().optional().describe('all nodes and clients run on one host; failure domains stay as they are'),

@@ -17,6 +17,7 @@ import {
 } from '../../experiment/full-stack.bench.ts';
 import { runLongRunBench } from '../../experiment/long-run.bench.ts';
 import { loadNativeChecksum } from '../../live/serve/native-checksum.ts';
+import { largeGet } from '../../live/serve/serve.bench.ts';
 import { didYouMean } from '../../names.ts';
 import { againstCpp, type HoldFigures, hold, mm1, p2c } from '../../simulator/kernel/kernel.bench.ts';
 import { runStripeBench } from '../../store/stripes/stripe.bench.ts';
@@ -118,6 +119,12 @@ const GROUPS: readonly BenchmarkGroup[] = [
     about: 'processor time and peak memory to read, describe and profile a day of web logs',
     alone: false,
     run: async () => tracesTable(await largeLogs()),
+  },
+  {
+    name: 'large-get',
+    about: 'a get of 1 GiB from serve; in turns with the checkout that EVENKEEL_AGAINST names',
+    alone: true,
+    run: () => largeGet(process.env['EVENKEEL_AGAINST']),
   },
   cppGroup('mm1', 1),
   cppGroup('p2c', 1_000),

@@ -14,7 +14,7 @@ import { replayCommand } from '../../search/scenario-file.ts';
 import { type Counts, type Finding, type SearchResult, search } from '../../search/search.ts';
 import { setExitCode } from '../failure.ts';
 import { interruptible } from '../interrupt.ts';
-import { jobsOption, parseCount, parseTime, parseWhole } from '../options.ts';
+import { jobsOption, parseTime, parseTrials, parseWhole } from '../options.ts';
 import { fuzzProgress } from '../output/progress.ts';
 
 interface FuzzOptions {
@@ -34,7 +34,7 @@ interface FuzzOptions {
 export function fuzzCommand(): Command {
   return new Command('fuzz')
     .description('search for faults under which the store fails a check; failures are shrunk and written as scenarios')
-    .option('--trials <n>', 'trials to run', parseCount, 200)
+    .option('--trials <n>', 'trials to run', parseTrials, 200)
     .option('--seed <n>', 'seed of the first trial; later trials count up from it', parseWhole, 1)
     .option(
       '--focus <names>',

@@ -10,7 +10,7 @@ import { Ledger } from '../../search/mutation/ledger.ts';
 import { MutantProcess } from '../../search/mutation/mutant-process.ts';
 import { type Row, tableOf, writeTable } from '../../search/mutation/report.ts';
 import { LIVENESS_VIOLATED } from '../failure.ts';
-import { parseCount, parseNames, parseTime, parseWhole, requireKnown } from '../options.ts';
+import { parseNames, parseTime, parseTrials, parseWhole, requireKnown } from '../options.ts';
 
 interface MutantOptions {
   readonly only?: readonly string[];
@@ -29,7 +29,7 @@ export function mutantsCommand(): Command {
   return new Command('mutants')
     .description('prove the checks: search stores with one known defect each until a check finds it')
     .option('--only <ids>', 'only these mutants, comma-separated', parseNames)
-    .option('--trials <n>', 'maximum trials per mutant', parseCount, 200)
+    .option('--trials <n>', 'maximum trials per mutant', parseTrials, 200)
     .option('--seed <n>', 'seed of the first trial', parseWhole, 1)
     .option('--time-limit <time>', 'time limit per mutant, such as 90s', parseTime, 600_000)
     .option('--shrink-runs <n>', 'maximum trials for shrinking a finding; 0: no shrinking', parseWhole, 0)

@@ -17,6 +17,8 @@ const variants = (count: number) => `variants=${JSON.stringify({ ...Array(count)
 it.each([
   ['cluster.data.count: found 1000000000; accepted: at most 50000', ['cluster.data.count=1e9']],
   ['variants.big: cluster.gateways.count: found 10001', ['variants.big={"set":{"cluster.gateways.count":10001}}']],
+  ['cluster.data.cpu.cores: found 1025', ['cluster.data.cpu.cores=1025']],
+  ['traffic.sizes.bytes: found "6tb"', ['traffic.sizes={"kind":"fixed","bytes":"6tb"}']],
   ['seeds: found 1000000000', ['seeds=1e9']],
   ['variants: found 10001; accepted: at most 10000', [variants(10_001)]],
   ['variants × values of the sweep: found 12000', [variants(4_000), 'sweep={"traffic.rate":[1,2,3]}']],

@@ -1,6 +1,8 @@
 import { isDefinition } from '../../algorithms/algorithm.ts';
 import { show } from '../../input/fields.ts';
-import { parseDuration } from '../../input/units.ts';
+import { parseByteSize, parseDuration } from '../../input/units.ts';
+import { MAX_CORES, MAX_QUEUE_DEPTH } from '../../simulator/spec.ts';
+import { MAX_OBJECT_BYTES } from '../../store/client/validate.ts';
 import { checkKeyCount } from '../heap-limit.ts';
 import { UserError } from '../user-error.ts';
 
@@ -14,6 +16,8 @@ const MAX_YEARS = 10;
 const YEAR_MS = 365 * 86_400_000;
 
 const inEachLoad = (path: string) => [`traffic.${path}`, `traffic.loads.*.${path}`];
+const inEachNode = (path: string) => [`cluster.*.${path}`, `cluster.data.overrides.*.${path}`];
+const OBJECT_SIZES = ['bytes', 'minBytes', 'medianBytes', 'smallBytes', 'largeBytes'].map((name) => `sizes.${name}`);
 
 /** The most that a number may be, or a list may hold. `*` stands for any name or position. */
 const MAX_COUNTS: readonly (readonly [most: number, ...paths: string[]])[] = [
@@ -21,6 +25,8 @@ const MAX_COUNTS: readonly (readonly [most: number, ...paths: string[]])[] = [
   [10_000, 'cluster.gateways.count'],
   [100_000, 'cluster.clients.count'],
   [1_000, 'cluster.metadata.standby'],
+  [MAX_CORES, ...inEachNode('cpu.cores')],
+  [MAX_QUEUE_DEPTH, ...inEachNode('disk.queueDepth')],
   [MAX_SCENARIO_SEEDS, 'seeds'],
   [MAX_VARIANTS, 'variants'],
   [10_000, 'traffic.loads', ...inEachLoad('phases')],
@@ -45,6 +51,10 @@ export function checkSizes(place: string, raw: unknown): void {
   for (const [path, value] of valuesAt(raw, ['duration', 'checks.rest'])) {
     const ms = typeof value === 'string' ? parseDuration(value) : value;
     if (typeof ms === 'number' && ms > MAX_YEARS * YEAR_MS) refuse(path, value, `${MAX_YEARS} years`);
+  }
+  for (const [path, value] of valuesAt(raw, OBJECT_SIZES.flatMap(inEachLoad))) {
+    const bytes = typeof value === 'string' ? parseByteSize(value) : value;
+    if (typeof bytes === 'number' && bytes > MAX_OBJECT_BYTES) refuse(path, value, `${MAX_OBJECT_BYTES} bytes`);
   }
   for (const [path, count] of valuesAt(raw, inEachLoad('keys.count')))
     if (typeof count === 'number') checkKeyCount(`${place}: ${path}`, count);

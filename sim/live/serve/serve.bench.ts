@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { type IncomingMessage, request } from 'node:http';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { finished, pipeline } from 'node:stream/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { median, sum } from 'simple-statistics';
@@ -48,7 +48,7 @@ class ServedCluster {
     const nodes = (count: number) => ports.splice(0, count).map((port) => ({ port }));
     const file = { basePort, metadata: nodes(3), dataNodes: nodes(3), gateways: nodes(1), s3: { port } };
     writeFileSync(join(folder, 'cluster.json'), JSON.stringify(file));
-    const words = [join(this.#checkout, 'sim/cli/start.mjs'), 'serve', 'cluster.json'];
+    const words = [resolve(this.#checkout, 'sim/cli/start.mjs'), 'serve', 'cluster.json'];
     const child = spawn(process.execPath, words, { cwd: folder, env: {}, stdio: ['ignore', 'pipe', 'inherit'] });
     const ended = once(child, 'close');
     this.#port = port;

@@ -9,8 +9,9 @@ import { beforeAll, describe, expect, it, type TestContext, vi } from 'vitest';
 import { HOME } from '../../installation.ts';
 import { freePorts } from './free-ports.ts';
 
-const SERVE: readonly [string, ...string[]] = [process.execPath, join(HOME, 'sim/cli/start.mjs'), 'serve'];
-const ports = await freePorts(60);
+const EVENKEEL = [process.execPath, join(HOME, 'sim/cli/start.mjs')] as const;
+const SERVE: readonly [string, ...string[]] = [...EVENKEEL, 'serve'];
+const ports = await freePorts(70);
 const nodes = (count: number) => ports.splice(0, count).map((port) => ({ port }));
 const eventually = <T>(check: () => T | Promise<T>) => vi.waitFor(check, { timeout: 120_000, interval: 50 });
 
@@ -132,6 +133,54 @@ describe.concurrent('evenkeel serve', () => {
     await project.answers(200, 'PUT', '/second', body);
   });
 
+  it('shows its state to those with its secret, and is replayed from its status and its log', async (context) => {
+    const [metrics] = nodes(1);
+    const project = new Project(context, { metadata: nodes(1), dataNodes: nodes(2), secretFile: 'secret', metrics });
+    writeFileSync(join(project.folder, 'secret'), 's'.repeat(32));
+    const other = createServer().listen(metrics?.port, '127.0.0.1');
+    context.onTestFinished(() => void other.close());
+    const serving = project.serve('cluster.yaml', '--access-log', 'logs/access.log');
+    await serving.prints(/no metrics .* the port is in use.*ready; S3/s);
+    other.close();
+    await serving.prints(/metrics at http/);
+    const monitor = (path: string) => fetch(`http://127.0.0.1:${metrics?.port}${path}`);
+    const shows = (text: string) =>
+      eventually(async () => expect(await (await monitor('/metrics')).text()).toContain(text));
+    const status = (code: number, ...words: string[]) =>
+      eventually(async () => {
+        const result = await project.run('status', ...words);
+        expect(result).toMatchObject({ code });
+        return result.output;
+      });
+
+    await project.answers(200, 'PUT', '');
+    for (const key of ['/cold', '/hot']) await project.answers(200, 'PUT', key, bodyOf(1));
+    for (let i = 0; i < 20; i++) await project.answers(200, 'GET', '/hot');
+    const json = await status(0, 'cluster.yaml', '--json');
+    expect(JSON.parse(json)).toMatchObject({ leader: 'metadata-1', hotKeys: [{ key: 'bucket/hot' }, {}] });
+    expect(JSON.parse(json).nodes[1].usedBytes).toBeGreaterThan(2 * bodyOf(1).length);
+    await shows('requests_total{node="gateway-1",operation="GetObject",status="200"} 20\n');
+    project.save({ secretFile: undefined }, 'stranger.yaml');
+    expect(await status(2, 'stranger.yaml')).toContain('without the cluster secret');
+
+    for (const pid of serving.pids('data-2')) process.kill(pid, 'SIGSTOP');
+    await shows('evenkeel_partitions_short 4\n');
+    await eventually(async () =>
+      expect(await Promise.all(['/health', '/ready'].map(async (path) => (await monitor(path)).status))).toEqual([
+        503, 200,
+      ]),
+    );
+    await eventually(async () => expect(await status(1, 'cluster.yaml')).toContain('4 partitions with 1 of 2 copies'));
+    await serving.stop('SIGTERM');
+    expect(await status(1, 'cluster.yaml')).toContain('no node answers');
+
+    writeFileSync(join(project.folder, 'status.json'), json);
+    const words = 'run web-day --variants random --rate 20 --cluster status.json --trace logs/access.log';
+    const replay = await project.run(...words.split(' '));
+    expect(replay).toMatchObject({ code: 0, output: expect.stringContaining('evenkeel status --json') });
+    expect(readFileSync(join(project.folder, 'reports/out/runs/web-day/random-seed-1.json'), 'utf8')).toContain('bucket/hot');
+  });
+
   it('refuses an edit to a port that another program has', async (context) => {
     const project = new Project(context, { metadata: nodes(1), dataNodes: nodes(1) });
     const taken = nodes(1);
@@ -233,7 +282,7 @@ class Project {
   readonly #started: Serving[] = [];
 
   constructor({ onTestFinished }: TestContext, cluster: object) {
-    this.#cluster = { gateways: nodes(1), partitions: 4, ...cluster };
+    this.#cluster = { gateways: nodes(1), partitions: 4, metrics: { enabled: false }, ...cluster };
     this.save({});
     onTestFinished(async ({ task }) => {
       await Promise.all(this.#started.map((each) => each.stop('SIGTERM')));
@@ -250,6 +299,12 @@ class Project {
     const serving = new Serving(this.folder, [file, '--port', String(this.#port), ...options]);
     this.#started.push(serving);
     return serving;
+  }
+
+  /** Runs another command of evenkeel to its end. */
+  async run(...words: string[]) {
+    const command = new Serving(this.folder, words, EVENKEEL);
+    return { code: await command.ended, output: command.output };
   }
 
   serveByShell(script: string): Serving {
