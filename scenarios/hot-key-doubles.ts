@@ -23,4 +23,5 @@ export default defineScenario({
     'doubled-with-cache': { set: { 'cluster.client.cacheBytes': '1mb' } },
   },
   answeredBy: ['getP99Ms', 'availability'],
+  baseline: 'doubled',
 });

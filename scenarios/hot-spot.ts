@@ -2,18 +2,18 @@ import { defineScenario } from 'evenkeel';
 
 export default defineScenario({
   name: 'hot-spot',
-  question:
-    'A few keys are asked for most, and neighbouring partitions live together. What relieves the nodes that have them: moving what is hot, copying it, or handing leases over?',
+  question: 'One key saturates its nodes. What relieves them: moving what is hot, copying it, or handing leases over?',
   hypothesis:
-    'Left alone, the hottest node serves nearly twice the mean. Splitting hot ranges and moving the parts brings that to about 1.5; more copies of the partitions with hot keys come nearly as far for a tenth of the bytes. No node is saturated, so p99 does not fall, and it rises where much is copied. Where all reads go to one replica, the hottest node has nearly three times the mean, and handing leases over brings that to two.',
+    'More copies of the hot partition help most, for the fewest bytes. Moves only clear its nodes of other load. ' +
+    'Where all reads go to one replica, no lease helps: the key alone is more than a node can serve.',
   predictions: [
-    { figure: 'peakToMean', best: ['heat-split', 'weighted-move', 'hot-keys'] },
-    { figure: 'peakToMean', worst: ['fixed-leases'] },
+    { figure: 'getP99Ms', best: ['hot-keys'] },
+    { figure: 'getP99Ms', worst: ['fixed-leases', 'leaseholders'] },
   ],
-  duration: '50s',
+  duration: '30s',
   warmup: '20s',
   cluster: {
-    data: { count: 12 },
+    data: { count: 12, disk: { seek: '12ms' } },
     gateways: { count: 2 },
     clients: { count: 6 },
     partitions: 256,
@@ -21,8 +21,8 @@ export default defineScenario({
     rebalancer: 'none',
   },
   traffic: {
-    rate: 500,
-    keys: { count: 5_000, popularity: { kind: 'zipf', exponent: 1.1 } },
+    rate: 460,
+    keys: { count: 2_000, popularity: { kind: 'zipf', exponent: 1.5 } },
     sizes: { kind: 'lognormal', medianBytes: '16kb', sigma: 1, maxBytes: '1mb' },
     mix: { get: 0.97, put: 0.03 },
   },
@@ -37,7 +37,8 @@ export default defineScenario({
     'fixed-leases': { balancer: 'primary-first' },
     leaseholders: { balancer: 'primary-first', rebalancer: 'leaseholders' },
   },
-  answeredBy: ['peakToMean', 'getP99Ms', 'bytesMoved'],
+  slo: { getP99Ms: { max: 50 } },
+  answeredBy: ['getP99Ms', 'availability', 'peakToMean', 'bytesMoved'],
   baseline: 'none',
-  seeds: 3,
+  seeds: 6,
 });

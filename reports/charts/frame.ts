@@ -102,7 +102,8 @@ export function timeX(page: PageData, field: string, windowed = true, labels = t
       title: null,
       grid: false,
       labelExpr: `datum.label + ' ${page.time.unit}'`,
-      labelOverlap: 'greedy',
+      // Every other label is dropped, so that the steps stay equal.
+      labelOverlap: 'parity',
       labelSeparation: 16,
       labelFlush: true,
       ...(labels ? {} : { labels }),

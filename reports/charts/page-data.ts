@@ -1,12 +1,12 @@
-import { median } from 'simple-statistics';
 import { mapValues, meanOf, recordOf } from '../../sim/collections.ts';
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { answeringRow } from '../compare/deciding-figure.ts';
+import { medianSeed, sharedSeeds } from '../compare/median-seed.ts';
 import { rebalancing } from '../compare/rebalancing.ts';
 import { differsFromBaseline, type Scorecard } from '../compare/scorecard.ts';
 import type { Trials } from '../compare/trials.ts';
 import { clusterStates } from './cluster-states.ts';
 import { eventsOf } from './events.ts';
+import { heatGrids } from './heat-grid.ts';
 import { heatRows } from './heat-rows.ts';
 import { IMBALANCE_METRICS, type TimeAxis } from './model.ts';
 import { objectivesOf, shortOfAvailability } from './objectives.ts';
@@ -52,6 +52,7 @@ export function pageData(trials: Trials, card: Scorecard) {
     senders: senders.names,
     receivers: receivers.names,
     hotspotFactor: first.scenario.hotspot.factor,
+    heatGrids: heatGrids(shown),
     objectives: objectivesOf(card),
     differences: differenceRows(card),
     stoppedEarly: card.variants.filter((variant) => card.dropped.includes(variant)),
@@ -103,33 +104,6 @@ export function pageData(trials: Trials, card: Scorecard) {
 /** Each variant's record of this seed, or else its first. */
 export function drawnRecords(trials: Trials, seed: number): RunRecord[] {
   return trials.variants.flatMap((variant) => trials.at(variant, seed) ?? trials.ran(variant)[0] ?? []);
-}
-
-/**
- * The one seed whose time series the page shows, the same for all variants so that they saw the same traffic and faults:
- * that on which the variants stand closest to their own medians in the figure of the answer.
- */
-export function medianSeed(trials: Trials, card: Scorecard): number {
-  const key = answeringRow(card)?.figure ?? card.rows[0]?.figure ?? '';
-  const candidates = sharedSeeds(trials);
-  const distance = (seed: number): number =>
-    trials.variants.reduce((sum, variant) => {
-      const values = candidates.flatMap((s) => trials.at(variant, s)?.figures[key]?.value ?? []);
-      const own = trials.at(variant, seed)?.figures[key]?.value;
-      if (own === null || own === undefined) return sum + candidates.length;
-      const middle = median(values);
-      return own === middle ? sum : sum + Math.abs(own - middle) / (Math.abs(own) + Math.abs(middle));
-    }, 0);
-  const ranked = candidates
-    .map((seed) => ({ seed, distance: distance(seed) }))
-    .sort((a, b) => a.distance - b.distance || a.seed - b.seed);
-  return ranked[0]?.seed ?? 0;
-}
-
-/** The seeds that every variant ran, or all if there are none. */
-function sharedSeeds({ seeds, variants, at }: Trials): readonly number[] {
-  const shared = seeds.filter((seed) => variants.every((variant) => at(variant, seed) !== null));
-  return shared.length > 0 ? shared : seeds;
 }
 
 /** The axis that all time charts share. Its times are in `unit`s. */

@@ -1,6 +1,7 @@
 import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
 import { type Answer, answerOf, describeInterruption } from './answer.ts';
 import { backendsLead } from './backends.ts';
+import { hotspotLead } from './hotspot-lead.ts';
 import { longRunLead, standInLead } from './long-run.ts';
 import type { Scorecard } from './scorecard.ts';
 import { sweepLead } from './sweep.ts';
@@ -32,6 +33,7 @@ const LEADS: readonly ((compared: Compared) => Lead | undefined)[] = [
   sweepLead,
   longRunLead,
   standInLead,
+  hotspotLead,
 ];
 
 /** All that is said before the evidence. */

@@ -25,6 +25,10 @@ export function rebalancing(record: RunRecord) {
   const storedUntil = (end: number) => imbalance.storedPeakToMean.slice(0, end).findLast((value) => value !== null);
   // Disks still hold the replicas that moved away, until those are freed. Older records know only the disks.
   const ownedAtEnd = record.figures['ownedPeakToMean']?.value ?? storedUntil(buckets.count);
+  // The buckets of a window share its value. One that reaches into the moves is neither before nor after them.
+  const whileMoving = [imbalance.peakToMean[first], imbalance.peakToMean[last]];
+  const requestImbalance = (from: number, to: number) =>
+    median(imbalance.peakToMean.slice(from, to).filter((value) => !whileMoving.includes(value)));
   const movedBytes = record.figures['bytesMoved']?.value ?? arrived.reduce((sum, bytes) => sum + bytes, 0);
   return {
     movedBytes,
@@ -41,10 +45,7 @@ export function rebalancing(record: RunRecord) {
     /** Null in records of older releases. */
     timeToBalance: record.figures['timeToBalanceMs'] ?? null,
     waitingMs: record.figures['balanceWaitingMs']?.value ?? null,
-    requests:
-      first < 0
-        ? null
-        : change(median(imbalance.peakToMean.slice(warm, first)), median(imbalance.peakToMean.slice(last + 1))),
+    requests: first < 0 ? null : change(requestImbalance(warm, first), requestImbalance(last + 1, buckets.count)),
   };
 }
 

@@ -41,15 +41,19 @@ export function switches(groups: readonly Switch[], page: PageData): Html | null
   )}</div>`;
 }
 
-function heatLegend(): Html {
+export function heatRamp(): Html {
   const steps = Array.from(
     { length: HEAT_STEPS },
     (_, i) => html`<rect x="${i * 16}" width="16" height="10" fill="var(--h${i})"/>`,
   );
+  return html`<svg width="${HEAT_STEPS * 16}" height="10" aria-hidden="true">${steps}</svg>`;
+}
+
+function heatLegend(): Html {
   const state = (name: string): Html =>
     html`<span class="ramp"><svg width="22" height="10" aria-hidden="true"><rect width="22" height="10" fill="url(#state-${name})" stroke="var(--state)"/></svg>${name}</span>`;
-  return html`<div class="legend"><span class="ramp"><span class="heat-low">0</span><svg width="${HEAT_STEPS * 16}" height="10" aria-hidden="true">${steps}</svg><span class="heat-high">1</span></span>${state('down')}${state('draining')}${state('paused')}<span class="ramp"><svg width="22" height="10" aria-hidden="true"><rect x="0.75" y="0.75" width="20.5" height="8.5" fill="none" stroke="var(--ink)" stroke-width="1.5"/></svg>hotspot</span></div>
-<p class="readout" aria-live="off"></p>`;
+  return html`<div class="legend"><span class="ramp"><span class="heat-low">0</span>${heatRamp()}<span class="heat-high">1</span></span>${state('down')}${state('draining')}${state('paused')}<span class="ramp"><svg width="22" height="10" aria-hidden="true"><rect x="0.75" y="0.75" width="20.5" height="8.5" fill="none" stroke="var(--ink)" stroke-width="1.5"/></svg>hotspot</span></div>
+<p class="readout" aria-live="off"></p><output class="heat-cell"></output>`;
 }
 
 /** Moves the picture of the cluster through time. */

@@ -14,6 +14,7 @@ import { onlyOf, type Trials } from '../compare/trials.ts';
 import { backendsSection } from './backends.ts';
 import type { Drawing } from './draw.ts';
 import { chartFigure, switches } from './figure.ts';
+import { heatGridsFigure } from './heat-grids.ts';
 import { type Html, html } from './html.ts';
 import { latencyTable } from './latency.ts';
 import { decisionTable, hotspotTable, movesTable, phaseMatrix, phaseTable, standstillTable } from './lists.ts';
@@ -58,16 +59,20 @@ export function body({ comparison, trials: all, card, statement, standings, swee
       .map((drawing) => chartFigure(drawing, page));
     return first === undefined ? null : html`${first}${afterFirst}${rest}`;
   };
+  const hot = { id: 'hotspots', label: 'Hotspots', content: hotspots(shown, page) };
+  const isAboutHotspot = statement.leads.some(({ kind, isAside }) => kind === 'hotspot' && !isAside);
   const sections: readonly Section[] = [
     { id: 'sweep', label: 'Sweep', content: sweep },
     { id: 'backends', label: 'Backends', content: backendsSection(comparison.backends) },
     { id: 'live', label: 'Live', content: liveSection(comparison.live) },
+    ...(isAboutHotspot ? [hot] : []),
     {
       id: 'scorecard',
       label: 'Scorecard',
       content: scorecardSection(card, trials.variants, charts('scorecard')),
     },
     { id: 'load', label: 'Load', content: charts('load', faultButtons(page)) },
+    ...(isAboutHotspot ? [] : [hot]),
     {
       id: 'latency',
       label: 'Latency',
@@ -79,7 +84,6 @@ export function body({ comparison, trials: all, card, statement, standings, swee
       label: 'Moves',
       content: moves(shown, page, drawings.has('moves') ? charts('moves', rebalancingTable(page)) : null),
     },
-    { id: 'hotspots', label: 'Hotspots', content: hotspots(shown, page) },
     { id: 'events', label: 'Events', content: eventList(page) },
     { id: 'phases', label: 'Phases', content: phases(shown, page) },
     { id: 'decisions', label: 'Decisions', content: decisions(shown) },
@@ -128,12 +132,13 @@ function mostMoves(shown: readonly RunRecord[]): number {
 }
 
 function hotspots(shown: readonly RunRecord[], page: PageData): Html | null {
-  if (shown.every((record) => record.hotspots.length === 0)) return null;
-  return html`<h2>What was hot, and which keys were behind it?</h2>
+  const grids = heatGridsFigure(page);
+  if (shown.every((record) => record.hotspots.length === 0)) return grids;
+  return html`${grids}<h2>What was hot, and which keys were behind it?</h2>
 <p class="look">A node, partition or key whose load stayed above ${formatNumber(page.hotspotFactor)} × its fair share. If it is hot under every variant, the traffic is the cause; if under one only, that variant is.</p>
 ${eachVariant(
   shown,
-  (record) => (record.hotspots.length === 0 ? 'none' : `${record.hotspots.length} found, worst node ${worst(record)}`),
+  whatWasHot,
   hotspotTable,
   shown.findIndex((record) => record.hotspots.length > 0),
 )}`;
@@ -211,11 +216,11 @@ function eachVariant(
   })}`;
 }
 
-function worst(record: RunRecord): string {
-  const nodes = record.hotspots.filter(({ subject }) => subject === 'node');
-  return nodes.length === 0
-    ? 'none'
-    : `${formatNumber(Math.max(...nodes.map(({ peakFactor }) => peakFactor)))} × its share`;
+function whatWasHot({ hotspots }: RunRecord): string {
+  const peaks = hotspots.filter(({ subject }) => subject === 'node').map(({ peakFactor }) => peakFactor);
+  if (peaks.length > 0) return `the hottest node reached ${formatNumber(Math.max(...peaks))} × its share`;
+  if (hotspots.length === 0) return 'no hotspot';
+  return `hot ${hotspots.some(({ subject }) => subject === 'key') ? 'keys' : 'partitions'}, but no hot node`;
 }
 
 /** A list of everything that happened, which the page's script fills and filters. */

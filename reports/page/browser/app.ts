@@ -5,6 +5,7 @@ import { type Choice, HEAT_METRICS, IMBALANCE_METRICS, type PageData } from '../
 import { formatMs } from '../../compare/format.ts';
 import { Clock } from './clock.ts';
 import { EventList } from './event-list.ts';
+import { listenToHeatGrids } from './heat-cells.ts';
 import { fromFragment, toFragment, type View } from './link.ts';
 import { LiveChart } from './live-chart.ts';
 import { unpack } from './payload.ts';
@@ -42,6 +43,7 @@ export class Application {
   async start(specs: Readonly<Record<string, Spec>>): Promise<void> {
     document.documentElement.classList.add('script');
     this.#listen();
+    listenToHeatGrids(this.page);
     this.#events = EventList.on(this);
     this.#showControls();
     for (const chart of CHARTS) {

@@ -1,3 +1,4 @@
+import { describeCell } from '../../charts/heat-grid.ts';
 import { heatReadout } from '../../charts/heatmap.ts';
 import type { Application } from './app.ts';
 import type { LiveChart } from './live-chart.ts';
@@ -43,7 +44,7 @@ export function listenToPointer(live: LiveChart, app: Application): void {
     if (startPx !== null && Math.abs(px - startPx) >= LEAST_DRAG_PX) {
       const [a, b] = [timeAt(startPx), timeAt(px)];
       app.zoomTo(Math.min(a, b), Math.max(a, b));
-    }
+    } else if (live.chart.id === 'heatmap') showCell(live, app, event, timeAt(px));
     startPx = null;
     selection.hidden = true;
   });
@@ -57,10 +58,24 @@ export function listenToPointer(live: LiveChart, app: Application): void {
 function showReadout(live: LiveChart, app: Application, event: PointerEvent, time: number): void {
   const readout = live.figure.querySelector('.readout');
   if (!readout) return;
+  const node = nodeAt(live, event);
+  readout.textContent = (node === undefined ? null : heatReadout(app.page, app.choice, node, time)) ?? '';
+}
+
+function showCell(live: LiveChart, { page, choice }: Application, event: PointerEvent, time: number): void {
+  const output = live.figure.querySelector('.heat-cell');
+  const grid = page.heatGrids[choice.variant];
+  if (!output || !grid) return;
+  const node = nodeAt(live, event);
+  const row = grid.rows.findIndex(({ id }) => id === node);
+  const column = grid.windows.findLastIndex(({ startMs }) => startMs <= time * page.time.msPerUnit);
+  output.textContent = describeCell(grid, row, column) || 'The page holds keys for the busiest data nodes only.';
+}
+
+function nodeAt(live: LiveChart, event: PointerEvent): string | undefined {
   const y = event.clientY - live.plot.getBoundingClientRect().top - live.topPx;
   const scale = live.view.scale('y');
   const nodes: readonly string[] = scale.domain();
   const step = nodes.length > 1 ? scale(nodes[1]) - scale(nodes[0]) : scale.bandwidth();
-  const node = nodes[Math.floor(y / step)];
-  readout.textContent = (node === undefined ? null : heatReadout(app.page, app.choice, node, time)) ?? '';
+  return nodes[Math.floor(y / step)];
 }

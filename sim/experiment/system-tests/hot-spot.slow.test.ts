@@ -43,3 +43,17 @@ describe('a hot spot', { timeout: 60_000 }, () => {
     expect(violated(record)).toEqual([]);
   });
 });
+
+it('counts the requests that a node refuses at once', { timeout: 60_000 }, async () => {
+  const scenario = smallScenario({
+    duration: '4s',
+    warmup: '1s',
+    cluster: { data: { count: 3 }, balancer: 'round-robin', settings: { gateway: { healthChecks: false } } },
+    traffic: { rate: 100, keys: { count: 50 }, mix: { get: 1 } },
+    faults: [{ at: '1s', duration: '3s', kind: 'fast-errors', target: 'data-1', requests: 'block.read' }],
+  });
+  const { nodes, faults } = await runTrial(trialOf(variantOf(scenario, 'only'), 1));
+  const counted = nodes.find(({ id }) => id === 'data-1')?.total?.requests ?? 0;
+  expect(counted).toBeGreaterThan(80);
+  expect(counted).toBeCloseTo(faults[0]?.effects ?? 0, -1);
+});

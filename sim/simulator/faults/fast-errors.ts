@@ -23,11 +23,14 @@ export const fastErrors = defineFault({
   },
   describe: ({ target, params: { rate, afterMs } }) =>
     `${target} refuses ${percent(rate)} of requests ${afterMs === undefined ? 'at once' : `after ${afterMs} ms`}`,
-  start: ({ targets, params, random }) =>
+  start: ({ world, targets, params, random }) =>
     layOver(
       targets,
       ({ firewalls }) => firewalls,
-      () => new Refusals(params.rate, params.requests, random, params.afterMs),
+      (node) =>
+        new Refusals(params.rate, params.requests, random, params.afterMs, (request) =>
+          world.reportRefusal(node, request),
+        ),
     ),
 });
 
@@ -37,8 +40,16 @@ class Refusals implements Firewall {
   readonly #rate: number;
   readonly #prefix: string;
   readonly #random: RandomStream;
+  readonly #report: (request: Message) => void;
 
-  constructor(rate: number, prefix: string, random: RandomStream, afterMs: number | undefined) {
+  constructor(
+    rate: number,
+    prefix: string,
+    random: RandomStream,
+    afterMs: number | undefined,
+    report: (request: Message) => void,
+  ) {
+    this.#report = report;
     this.afterMs = afterMs;
     this.#rate = rate;
     this.#prefix = prefix;
@@ -48,6 +59,7 @@ class Refusals implements Firewall {
   refuses(request: Message): boolean {
     if (!request.kind.startsWith(this.#prefix) || this.#random.next() >= this.#rate) return false;
     this.touched++;
+    this.#report(request);
     return true;
   }
 }

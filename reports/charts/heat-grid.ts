@@ -1,0 +1,54 @@
+import type { RunRecord } from '../../sim/record/schema.ts';
+import { counted, formatMs, formatPercent, shorten } from '../compare/format.ts';
+import { busyNodes, busyShareOf } from '../compare/hot-key.ts';
+import { naturalOrder } from './names.ts';
+
+const MAX_ROWS = 24;
+/** Over all variants: each cell brings its keys into the page. */
+const MAX_CELLS = 1_800;
+
+export type HeatGrid = ReturnType<typeof heatGrids>[number];
+
+/** For each variant, data nodes × windows of time, with the partitions and keys of each cell. All have the same rows. */
+export function heatGrids(records: readonly RunRecord[]) {
+  const columns = records.flatMap(({ heat = [] }) => heat).length;
+  const shown = busiest(records, Math.min(MAX_ROWS, Math.floor(MAX_CELLS / columns)));
+  return records.map((record) => {
+    const { heat = [], variant, nodes } = record;
+    const rows = shown.map(([id, name]) => {
+      const node = nodes.find((each) => each.id === id);
+      const cells = heat.map((window) => {
+        const { requests = 0, partitions = [], keys = [] } = window.nodes.find((each) => each.id === id) ?? {};
+        const busy = node === undefined ? null : busyShareOf(node, record, window);
+        const named = keys.map((count) => ({ ...count, key: shorten(count.key, 64) }));
+        return { busy: busy && Number(busy.toPrecision(2)), requests, partitions, keys: named };
+      });
+      return { id, name, cells };
+    });
+    return { variant: variant.name, windows: heat.map(({ startMs, endMs }) => ({ startMs, endMs })), rows };
+  });
+}
+
+/** Ids and names of the busiest node of each variant, then of the second busiest, and so on. */
+function busiest(records: readonly RunRecord[], count: number) {
+  const ranked = records
+    .flatMap((record) => [...busyNodes(record, { startMs: 0, endMs: record.scenario.durationMs }).entries()])
+    .sort(([a], [b]) => a - b);
+  return [...new Map(ranked.map(([, { id, name }]) => [id, name]))]
+    .slice(0, count)
+    .sort((a, b) => naturalOrder(a[1], b[1]));
+}
+
+/** A cell in up to three lines: the node's load, its busiest partitions, its busiest keys. */
+export function describeCell({ variant, rows, windows }: HeatGrid, row: number, column: number): string {
+  const [node, window] = [rows[row], windows[column]];
+  const cell = node?.cells[column];
+  if (node === undefined || window === undefined || cell === undefined) return '';
+  const place = `${node.name} under ${shorten(variant)}, ${formatMs(window.startMs)} to ${formatMs(window.endMs)}`;
+  const load = cell.busy === null ? 'not running' : `${formatPercent(cell.busy)} busy`;
+  const share = (requests: number) => formatPercent(requests / cell.requests);
+  const partitions = cell.partitions.map(({ partition, requests }) => `${partition} (${share(requests)})`);
+  const keys = cell.keys.map(({ key, partition, requests }) => `${key} (${share(requests)}, partition ${partition})`);
+  const busiest = cell.requests === 0 ? '' : `\nPartitions: ${partitions.join(', ')}\nKeys: ${keys.join(', ')}`;
+  return `${place}: ${load}, ${counted(cell.requests, 'request')}${busiest}`;
+}
