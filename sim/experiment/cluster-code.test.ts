@@ -15,6 +15,12 @@ describe('cluster.code', () => {
     expect(clusterOf({ 'cluster.code': written })).toMatchObject({ code, replication, writeQuorum });
   });
 
+  it('gives repairs k times as long, unless the scenario sets a limit', () => {
+    const cluster = { data: { count: 6 }, code: '4+2' };
+    const limitOf = (more: object) => variantOf(smallScenario({ cluster, ...more }), 'only').scenario.convergeWithin;
+    expect([limitOf({}), limitOf({ convergeWithin: '30s' })]).toEqual([120_000, 30_000]);
+  });
+
   it('is given to copies only where they are compared with a code', () => {
     expect(clusterOf({ 'cluster.code': '4+2' }, 'plain').code).toBe('3');
     expect(clusterOf({}, 'plain')).not.toHaveProperty('code');

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { isObject } from '../input/fields.ts';
 import { issueText } from '../input/readable-issues.ts';
 import type { Mutant } from '../mutants/mutant.ts';
 import { MUTANTS } from '../mutants/mutants.ts';
@@ -7,6 +8,7 @@ import { CODE_FIGURES } from '../record/code-figures.ts';
 import type { SweepAxis } from '../record/schema/comparison.ts';
 import { withImportedCluster } from './cluster/expand.ts';
 import { withNamesResolved } from './cluster/fault-targets.ts';
+import { clusterCode } from './cluster-code.ts';
 import { withCustomParts } from './custom/load-parts.ts';
 import { withFailureLogs } from './faults/expand.ts';
 import { type Expectation, families, type Scenario, scenarioSchema, type TrialScenario } from './scenario.ts';
@@ -137,7 +139,11 @@ function parseVariant(loaded: LoadedScenario, name: string, overrides: readonly 
   const place = `${loaded.file}: variants.${name}`;
   // The other variants were validated at load time. Validating them again for each variant would be quadratic.
   const alone = [...settings, { path: 'variants', value: { [name]: {} } }, { path: 'baseline', value: undefined }];
-  const whole = parseScenario(place, applySettings(loaded.raw, alone), settings);
+  const raw = applySettings(loaded.raw, alone);
+  const whole = parseScenario(place, raw, settings);
+  // The default is sized for copies, and a repair under a code reads k times as much.
+  if (isObject(raw) && raw['convergeWithin'] === undefined)
+    whole.convergeWithin *= clusterCode(whole.cluster).dataShards;
   checkScenario(place, whole);
   if (needsCodeFigures(loaded.scenario)) whole.cluster.code ??= String(whole.cluster.replication);
   const { variants, sweep, baseline, seeds, gate, ...scenario } = whole;

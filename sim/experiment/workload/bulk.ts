@@ -76,11 +76,11 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
   }
 
   /** Stops, and returns the unfinished items. */
-  abandon(): Item[] {
-    const left = [...this.#open.values()].map(({ item }) => item);
-    for (let next = this.#items.next(); next.done !== true; next = this.#items.next()) left.push(next.value);
+  abandon(): { readonly open: Item[]; readonly unstarted: Item[] } {
+    const unstarted: Item[] = [];
+    for (let next = this.#items.next(); next.done !== true; next = this.#items.next()) unstarted.push(next.value);
     this.#exhausted = true;
-    return left;
+    return { open: [...this.#open.values()].map(({ item }) => item), unstarted };
   }
 
   onTimer(tag: number): void {

@@ -1,3 +1,4 @@
+import { NOT_ASKED } from '../../check/consistency/durability.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import type { Outcome } from '../../store/client/outcome.ts';
 import type { StoredObject } from '../../traffic/request.ts';
@@ -61,7 +62,9 @@ export function readBack(
 
 /** Ends a read-back that takes too long. Keys that were not read count as unanswered. */
 export function abandonReadBack({ run, found }: ReturnType<typeof readBack>): ReadBack[] {
-  return [...found, ...run.abandon().map((key) => ({ key, found: undefined, error: 'timeout' }))];
+  const { open, unstarted } = run.abandon();
+  const unread = (error: string) => (key: string) => ({ key, found: undefined, error });
+  return [...found, ...open.map(unread('timeout')), ...unstarted.map(unread(NOT_ASKED))];
 }
 
 function versionOf(outcome: Outcome): ReadBack['found'] {
