@@ -25,6 +25,8 @@ export interface Trend {
   readonly limits?: readonly number[];
 }
 
+/** Writes 32000000 as 32M. A commit's hash may consist of digits, but hardly ends in so many zeros. */
+const SHORT_NUMBERS = "test(/^[0-9]+00000$/, datum.label) ? format(toNumber(datum.label), '~s') : datum.label";
 const COLOURS = Array.from({ length: 8 }, (_, i) => `var(--v${i})`);
 
 /** The units that an axis may have, ascending, in the figure's own unit. */
@@ -58,7 +60,13 @@ export function trendSpec({ over, steps, lines, unit, points, limits = [] }: Tre
       type: 'ordinal' as const,
       title: over,
       scale: { type: 'point' as const, domain: [...steps], padding: 0.3 },
-      axis: { labelAngle: 0, labelOverlap: 'greedy' as const, labelSeparation: 8, titleLimit: widthPx - 60 },
+      axis: {
+        labelAngle: 0,
+        labelExpr: SHORT_NUMBERS,
+        labelOverlap: true,
+        labelSeparation: 8,
+        titleLimit: widthPx - 60,
+      },
     },
     color: {
       field: 'line',
@@ -71,6 +79,7 @@ export function trendSpec({ over, steps, lines, unit, points, limits = [] }: Tre
   const band = { ...shared, y: y('low'), y2: { field: 'high' } };
   return {
     data: { values: rows },
+    width: widthPx,
     height: 200,
     layer: [
       { mark: { type: 'area', opacity: 0.15 }, encoding: band },

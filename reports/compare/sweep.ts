@@ -23,9 +23,15 @@ export function sweepLead({ comparison, card }: Compared): Lead | undefined {
     kind: 'sweep',
     sentences: [...phraseSweep(decision, row, card), ...describeUnfit(card)],
     table: tableOf(card),
-    best: decision.kind === 'best' ? decision.leaders : [],
+    best: decision.kind === 'best' ? decision.leaders.slice(0, 1) : [],
     facts: decision,
   };
+}
+
+/** The values in front, for other parts of the answer to describe; none without a sweep. */
+export function sweepLeaders({ comparison, card }: Compared): readonly string[] {
+  const row = comparison.sweep && decidingRow(card);
+  return row === undefined ? [] : decideSweep(row, card).leaders;
 }
 
 /** The deciding figure, those with an objective, and the other headlines. */
@@ -64,7 +70,8 @@ function decideSweep(row: ScorecardRow, card: Scorecard): SweepDecision {
 function phraseSweep({ kind, leaders }: SweepDecision, row: ScorecardRow, card: Scorecard): string[] {
   const [first = '', ...close] = leaders;
   if (kind === 'none-fits') return [card.slos.length > 0 ? 'No value meets the objectives' : 'No value did its job'];
-  const within = card.slos.length > 0 ? ' within the objectives' : '';
+  const among = card.fitness.unfit.length > 0 ? ' of those that did their job' : '';
+  const within = card.slos.length > 0 ? ' within the objectives' : among;
   const values = leadingRows(card)
     .slice(0, 2)
     .map((each) => `${inSentence(each.label)} ${meanText(each, first)}`);
@@ -73,7 +80,9 @@ function phraseSweep({ kind, leaders }: SweepDecision, row: ScorecardRow, card: 
   if (kind === 'unsure')
     return [`No clear winner over ${card.seeds.length} seeds; ${shorten(first)} has the best mean${found}`];
   const tie = `No significant difference in ${inSentence(row.label)} separates it from ${namesOf(close)}`;
-  return [`${shorten(first)} is best${found}`, ...(close.length > 0 ? [tie] : [])];
+  return close.length > 0
+    ? [`${shorten(first)} has the best mean${found}`, tie]
+    : [`${shorten(first)} is best${found}`];
 }
 
 function describeUnfit({ slos, rows, fitness }: Scorecard): string[] {
@@ -82,7 +91,8 @@ function describeUnfit({ slos, rows, fitness }: Scorecard): string[] {
     const who = namesOf(failed.map(({ variant }) => variant));
     const limits = new Set(failed.map(({ max, min }) => formatLimits(max, min, unit)));
     const limit = formatList([...limits], 'or');
-    return failed.length === 0 ? [] : `The objective for ${inSentence(label)}, ${limit}, is missed by ${who}`;
+    const objective = `The objective for ${inSentence(label)}, ${limit}`;
+    return failed.length === 0 ? [] : `${objective}, is missed on at least one seed by ${who}`;
   });
   const others = fitness.unfit.filter((each) => each.missed.length === 0);
   const reasons = [...new Set(others.map(({ why }) => why))].map(

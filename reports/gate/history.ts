@@ -71,8 +71,8 @@ export async function historyPage(histories: readonly History[], notes: readonly
   return staticPage(
     "How have the gate's figures changed?",
     html`<p>A point is the mean over the seeds, with its 95 % interval; a triangle is a lower bound. A line breaks where
-the scenario or evenkeel's model changed.</p>${notes.map((note) => html`<p>${note}</p>`)}
-${studyTable(historyTable(histories))}${await Promise.all(sections)}`,
+the scenario or evenkeel's model changed.</p>${await Promise.all(sections)}
+<h2>Then and now</h2>${studyTable(historyTable(histories))}${notes.map((note) => html`<p>${note}</p>`)}`,
   );
 }
 

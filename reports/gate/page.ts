@@ -1,5 +1,5 @@
 import { trendSpec } from '../charts/trend.ts';
-import { counted, inSentence } from '../compare/format.ts';
+import { counted, inSentence, withWholeQuantities } from '../compare/format.ts';
 import { html } from '../page/html.ts';
 import { type Study, studyFigure, studyTable } from '../page/study.ts';
 import { staticPage } from '../page/style.ts';
@@ -23,7 +23,7 @@ export async function failurePage(result: GateResult, sides: Sides, reportFile: 
   const figures = result.figures.filter(isOwn);
   const regressed = figures.filter(({ judgement }) => judgement === 'regressed');
   const { judged, unjudged } = rowsOf({ figures });
-  const [first, ...others] = [
+  const [first = '', ...others] = [
     ...result.violated.filter(isOwn).map(describeViolation),
     ...judged.slice(0, Math.min(1, regressed.length)).map((row) => describeRegression(row, regressed.length - 1)),
     ...unjudged,
@@ -31,7 +31,7 @@ export async function failurePage(result: GateResult, sides: Sides, reportFile: 
   const causes = [...result.divergences.filter(isOwn).map(describeDivergence), ...result.notes];
   return staticPage(
     `${scenario} fails the gate against ${result.against}`,
-    html`<p class="answer">${first}</p>${others.map((text) => html`<p>${text}</p>`)}
+    html`<p class="answer">${withWholeQuantities(first)}</p>${others.map((text) => html`<p>${text}</p>`)}
 ${judged.length > 0 && studyTable(tableOf(judged))}
 ${await Promise.all(regressed.map((row) => studyFigure(seedBySeed(row, sides))))}
 <h2>Find the cause</h2>${causes.map((text) => html`<p>${text}</p>`)}
@@ -41,10 +41,9 @@ other, not against the baseline.</p>`,
 }
 
 function describeRegression({ variant, figure, before, now, change, allowed, note }: Row, others: number): string {
-  const [from, to, limit] = [before, now, allowed].map((value) => value.replaceAll(' ', '\u00a0'));
-  const why = change === '' ? note : `${change}; allowed: ${limit}`;
-  const more = others === 0 ? '' : ` ${counted(others, 'more figure')} regressed.`;
-  return `${variant} regressed in ${inSentence(figure)}: from ${from} to ${to}, ${why}.${more}`;
+  const why = change === '' ? note : `${change}; allowed: ${allowed}`;
+  const more = others === 0 ? '' : ` The table has ${counted(others, 'more regression')}.`;
+  return `${variant} regressed in ${inSentence(figure)}: from ${before} to ${now}, ${why}.${more}`;
 }
 
 function tableOf(rows: readonly Row[]): Study['table'] {

@@ -55,7 +55,8 @@ function describeChance({ chance, judgement }: JudgedFigure): string {
 
 /** One sentence for one row: what, where, by how much, how sure, what was allowed. */
 export function describeFigure(row: JudgedFigure): string {
-  const what = row.label === '' ? placeOf(row) : `${inSentence(row.label)} of ${placeOf(row)}`;
+  const label = row.label === row.figure ? row.figure : inSentence(row.label);
+  const what = label === '' ? placeOf(row) : `${label} of ${placeOf(row)}`;
   if (row.judgement === 'cannot-judge') return `${what} can't be judged: ${row.note}`;
   const { before, now, change, sure, allowed } = rowOf(row);
   if (row.judgement === 'not-comparable') return `${what}: ${before} under an older model, now ${now}`;

@@ -62,7 +62,6 @@ export function body({ comparison, trials: all, card, statement, standings, swee
   const hot = { id: 'hotspots', label: 'Hotspots', content: hotspots(shown, page) };
   const isAboutHotspot = statement.leads.some(({ kind, isAside }) => kind === 'hotspot' && !isAside);
   const sections: readonly Section[] = [
-    { id: 'sweep', label: 'Sweep', content: sweep },
     { id: 'backends', label: 'Backends', content: backendsSection(comparison.backends) },
     { id: 'live', label: 'Live', content: liveSection(comparison.live) },
     ...(isAboutHotspot ? [hot] : []),
@@ -92,7 +91,7 @@ export function body({ comparison, trials: all, card, statement, standings, swee
   ];
   const filled = sections.filter(({ content }) => content !== null);
   return html`${navigation(filled)}
-${opening(card, lead, comparison, statement)}
+${opening(card, lead, comparison, statement, sweep)}
 <main>
 ${[...switchedOff(shown), ...grayNodes(shown)].map((sentence) => html`<p class="warnings">${sentence}</p>`)}
 ${resemblanceSection(comparison.resemblance)}

@@ -15,6 +15,7 @@ export function opening(
   record: RunRecord,
   { resemblance, live }: Pick<Comparison, 'resemblance' | 'live'> = {},
   { sentences, leads, answer } = statementOf(card, []),
+  curves: Html | null = null,
 ): Html {
   const [headline, ...details] = sentences.map(withWholeQuantities);
   const { scenario } = record;
@@ -28,8 +29,8 @@ export function opening(
 ${details.length > 0 && html`<ul class="details">${details.map((text) => html`<li>${text}.</li>`)}</ul>`}
 ${failed.length > 0 ? html`<div class="failures" role="alert"><h2>${failureTitle(card)}</h2><ul>${failed.map(({ sentence, witness }) => html`<li>${sentence}.${witness === '' ? null : html`<br><span class="muted small">${witness}</span>`}</li>`)}</ul></div>` : null}
 ${lintWarnings(card)}${live === undefined ? null : html`<p class="state">${liveSummary(live).answer}. <a href="#live">Simulated and live figures</a></p>`}
-${leads.map(({ table }) => (table === undefined ? null : studyTable(table)))}
-${firstScreen(card, answer.best)}
+${curves}${leads.map(({ table }) => (table === undefined ? null : studyTable(table)))}
+${curves === null && firstScreen(card, answer.best)}
 ${failed.length === 0 ? html`<p class="allheld"><a href="#checks">${held(card)}</a></p>` : null}
 <p class="hypothesis"><b>Expected.</b> ${scenario.hypothesis}</p>
 ${outcomes(card)}

@@ -13,16 +13,16 @@ export async function sweepSection({ sweep }: Comparison, card: Scorecard): Prom
   if (sweep === undefined || card.variants.length === 1) return null;
   const picture = async (row: ScorecardRow) => {
     const spec = trendSpec(trendOf(sweep, row, card), WIDTH_PX);
-    return html`<div><h3>${row.label}</h3>${raw(await drawFitted(spec, WIDTH_PX, row.label))}</div>`;
+    return html`<div><b>${row.label}</b>${raw(await drawFitted(spec, WIDTH_PX, row.label))}</div>`;
   };
   const grid = async (rows: readonly ScorecardRow[]) =>
     html`<div class="study curves">${await Promise.all(rows.map(picture))}</div>`;
   const leading = leadingRows(card).filter(({ cells }) => cells.some(({ mean }) => mean !== null));
   const others = card.rows.filter((row) => !leading.includes(row) && varies(row));
-  return html`<h2>What does ${sweep.setting} change?</h2>
-<p class="look">Means over the seeds, with their 95 % band, for each value of <code>${sweep.path}</code>. A dashed line
-is an objective, which every seed must meet. A triangle is a lower bound.</p>${await grid(leading)}
-<details><summary>All other figures that change</summary>${await grid(others)}</details>`;
+  return html`<div id="sweep">${await grid(leading)}
+<p class="look">Means over the seeds, with their 95 % band. A dashed line is an objective, which every seed must meet.
+A triangle is a lower bound.</p>
+<details><summary>All other figures that change</summary>${await grid(others)}</details></div>`;
 }
 
 function trendOf(sweep: NonNullable<Comparison['sweep']>, row: ScorecardRow, card: Scorecard): Trend {

@@ -58,7 +58,7 @@ async function explainByHistory(
 ): Promise<Pick<GateResult, 'divergences' | 'notes'>> {
   if (!figures.some(({ judgement }) => judgement === 'regressed')) return { divergences: [], notes: [] };
   try {
-    const commit = await git(root, 'log', '-1', '--format=%H', '--', folder);
+    const commit = await git(root, 'log', '-1', '--format=%H', '--', folder).catch(() => '');
     if (commit === '') throw new Error('no commit holds the baselines');
     const divergences = await withWorktree(root, commit, (tree) => explain(root, tree, figures, runs, baselines));
     return { divergences, notes: [] };
