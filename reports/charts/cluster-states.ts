@@ -4,10 +4,10 @@ import { naturalOrder } from './names.ts';
 import { binsFor, filled, keepMax, rounded } from './thin.ts';
 
 /** Larger clusters get fewer time bins, within these limits. */
-const MOST_BINS = 300;
-const LEAST_BINS = 25;
-const MOST_MOVES = 6_000;
-const MOST_MILESTONES = 200;
+const MAX_BINS = 300;
+const MIN_BINS = 25;
+const MAX_MOVES = 6_000;
+const MAX_MILESTONES = 200;
 const ROLES = ['metadata', 'gateway', 'data'] as const;
 
 /**
@@ -22,14 +22,12 @@ export function clusterStates(record: RunRecord, cells: number, variants: number
       .filter((node) => node.role === role)
       .sort((a, b) => naturalOrder(a.zone, b.zone) || naturalOrder(a.id, b.id)),
   );
-  const limit = Math.max(LEAST_BINS, Math.min(MOST_BINS, Math.floor(cells / Math.max(1, nodes.length))));
+  const limit = Math.max(MIN_BINS, Math.min(MAX_BINS, Math.floor(cells / Math.max(1, nodes.length))));
   const bins = binsFor(record.buckets.count, limit);
   const index = new Map(nodes.map(({ id }, i) => [id, i]));
   const time = (ms: number): number => Number((ms / msPerUnit).toPrecision(6));
   const end = record.scenario.durationMs;
-  const moves = record.ledger.entries
-    .filter(({ startMs }) => startMs < end)
-    .slice(0, Math.floor(MOST_MOVES / variants));
+  const moves = record.ledger.entries.filter(({ startMs }) => startMs < end).slice(0, Math.floor(MAX_MOVES / variants));
   return {
     nodes: nodes.map(({ id, zone, role }) => ({ id, zone, role })),
     width: (bins.merged * record.buckets.widthMs) / msPerUnit,
@@ -74,7 +72,7 @@ function milestones(record: RunRecord): { readonly atMs: number; readonly text: 
   ]
     .filter(({ atMs }) => atMs < record.scenario.durationMs)
     .sort((a, b) => a.atMs - b.atMs)
-    .slice(0, MOST_MILESTONES);
+    .slice(0, MAX_MILESTONES);
 }
 
 function elections({ decisions }: RunRecord) {

@@ -7,9 +7,9 @@ import type { ClusterStates } from './model.ts';
 import { zoneName } from './names.ts';
 
 const BLOCK_GAP_PX = 28;
-const LEAST_BLOCK_PX = 150;
+const MIN_BLOCK_PX = 150;
 const HEADING_PX = 24;
-const MOST_LINES = 80;
+const MAX_LINES = 80;
 
 /** The whole cluster at one instant: load and data of each node, running transfers, and the leader. */
 export const cluster: Chart = {
@@ -80,7 +80,7 @@ export const cluster: Chart = {
     const most = Math.max(1, ...page.variants.flatMap((each) => each.cluster.stored.map((row) => Math.max(...row))));
     const bin = binAt(states, choice.at);
     const leader = latest(states.leaders, choice.at);
-    const moves = movesAt(states, choice.at).slice(0, MOST_LINES);
+    const moves = movesAt(states, choice.at).slice(0, MAX_LINES);
     return {
       nodes: states.nodes.map(({ id, zone }, i): Row => {
         const { x, y, width, height, named } = places[i] ?? { x: 0, y: 0, width: 0, height: 0, named: false };
@@ -127,7 +127,7 @@ function layout({ nodes }: ClusterStates, widthPx: number): { places: Place[]; z
   const zones = [...new Set(nodes.map(({ zone }) => zone))].sort();
   const perRow = Math.max(
     1,
-    Math.min(zones.length, Math.floor((widthPx + BLOCK_GAP_PX) / (LEAST_BLOCK_PX + BLOCK_GAP_PX))),
+    Math.min(zones.length, Math.floor((widthPx + BLOCK_GAP_PX) / (MIN_BLOCK_PX + BLOCK_GAP_PX))),
   );
   const blockPx = (widthPx - BLOCK_GAP_PX * (perRow - 1)) / perRow;
   const largest = Math.max(...zones.map((name) => nodes.filter(({ zone }) => zone === name).length));

@@ -7,13 +7,13 @@ import { naturalOrder, zoneName } from './names.ts';
 import { type Bins, binStarts, binsFor, filled, grouped, keepMax, rounded, runsOf } from './thin.ts';
 
 /** With more nodes than this, the busiest are shown, and quantiles for the rest. */
-const MOST_NODES = 58;
-const LEAST_NODES = 24;
+const MAX_NODES = 58;
+const MIN_NODES = 24;
 const QUANTILES = [1, 0.95, 0.75, 0.5, 0.25, 0];
-const MOST_BINS = 300;
-const LEAST_BINS = 60;
+const MAX_BINS = 300;
+const MIN_BINS = 60;
 /** Cells of one picture: more makes a browser stutter. */
-const MOST_CELLS = 9600;
+const MAX_CELLS = 9600;
 const UP = NODE_STATES.indexOf('up');
 
 /**
@@ -22,14 +22,14 @@ const UP = NODE_STATES.indexOf('up');
  * @param cells about how many cells the picture may have; time is thinned to fit
  */
 export function heatRows(record: RunRecord, role: NodeRecord['role'], cells: number, msPerUnit: number) {
-  const most = Math.max(LEAST_NODES, Math.min(MOST_NODES, Math.floor(cells / 100)));
+  const most = Math.max(MIN_NODES, Math.min(MAX_NODES, Math.floor(cells / 100)));
   const all = record.nodes.filter((node) => node.role === role);
   const struck = new Set(record.faults.flatMap((fault) => fault.targets));
   const chosen = choose(all, struck, most);
   const limit =
     chosen.length <= 12
-      ? MOST_BINS
-      : Math.max(LEAST_BINS, Math.min(MOST_BINS, Math.floor(Math.min(cells, MOST_CELLS) / chosen.length)));
+      ? MAX_BINS
+      : Math.max(MIN_BINS, Math.min(MAX_BINS, Math.floor(Math.min(cells, MAX_CELLS) / chosen.length)));
   const bins = binsFor(record.buckets.count, limit);
   const perSecond = 1000 / record.buckets.widthMs;
   const read = (node: NodeRecord, metric: HeatMetric): number[] => {

@@ -14,13 +14,13 @@ import { type Bins, binStarts, binsFor, filled, keepMax, keepMean, keepMin, keep
 import { transferEnds, transfersOf } from './transfers.ts';
 
 /** Limits of time bins, and of the points in one set of strips, which a zoom must redraw at once. */
-const MOST_BINS = 300;
-const MOST_POINTS = 2160;
+const MAX_BINS = 300;
+const MAX_POINTS = 2160;
 /** Cells of all heatmaps together: what keeps the file under a megabyte. */
-const MOST_CELLS = 24_000;
+const MAX_CELLS = 24_000;
 /** Nodes × instants of all pictures of the cluster together. */
-const MOST_INSTANTS = 60_000;
-const MOST_EVENTS = 6_000;
+const MAX_INSTANTS = 60_000;
+const MAX_EVENTS = 6_000;
 
 /** Reduces the records of a comparison to what the charts draw. Time series are those of one seed, see {@link medianSeed}. */
 export function pageData(trials: Trials, card: Scorecard) {
@@ -28,12 +28,12 @@ export function pageData(trials: Trials, card: Scorecard) {
   const shown = drawnRecords(trials, seed);
   const [first] = shown;
   if (first === undefined) throw new Error('records: found none to draw');
-  const bins = binsFor(first.buckets.count, Math.min(MOST_BINS, Math.floor(MOST_POINTS / shown.length)));
+  const bins = binsFor(first.buckets.count, Math.min(MAX_BINS, Math.floor(MAX_POINTS / shown.length)));
   const time = timeAxis(first, bins);
   const roles = (['data', 'gateway', 'metadata'] as const).filter((role) =>
     first.nodes.some((node) => node.role === role),
   );
-  const cells = Math.floor(MOST_CELLS / shown.length);
+  const cells = Math.floor(MAX_CELLS / shown.length);
   const [senders, receivers] = [transferEnds(shown, 'from'), transferEnds(shown, 'to')];
   const operations = first.operations.filter(({ requests }) => requests > 0).map(({ op }) => op);
 
@@ -90,12 +90,12 @@ export function pageData(trials: Trials, card: Scorecard) {
           factor: peakFactor,
         })),
       bands: bands(record, time),
-      cluster: clusterStates(record, Math.floor(MOST_INSTANTS / shown.length), shown.length, time.msPerUnit),
+      cluster: clusterStates(record, Math.floor(MAX_INSTANTS / shown.length), shown.length, time.msPerUnit),
       followed: (record.requests?.entries ?? []).map(({ atMs, ...entry }) => ({
         ...entry,
         at: atMs / time.msPerUnit,
       })),
-      events: eventsOf(record, Math.floor(MOST_EVENTS / shown.length)),
+      events: eventsOf(record, Math.floor(MAX_EVENTS / shown.length)),
       quantiles: quantiles(trials.ran(record.variant.name)),
     })),
   };

@@ -11,9 +11,9 @@ const SUMS_PX = 64;
 /** The width that a horizontal label needs. */
 const LABEL_PX = 58;
 /** The shortest bar: a pair that exchanged anything must not look as if it had not. */
-const LEAST_BAR = 0.015;
+const MIN_BAR = 0.015;
 /** The longest, so that there is room between columns. */
-const MOST_BAR = 0.9;
+const MAX_BAR = 0.9;
 
 /** Bytes moved between nodes: a row for each sender, a column for each receiver. */
 export const transferMatrix: Chart = {
@@ -95,7 +95,7 @@ function bars(page: PageData, transfers: readonly Transfer[]): Row[] {
     .sort((a, b) => order.indexOf(a.cause) - order.indexOf(b.cause))
     .map((one) => {
       const start = drawn.get(cell(one)) ?? one.to;
-      const end = start + Math.max(LEAST_BAR, (MOST_BAR * one.bytes) / most);
+      const end = start + Math.max(MIN_BAR, (MAX_BAR * one.bytes) / most);
       drawn.set(cell(one), end);
       return {
         sender: page.senders[one.from] ?? '',

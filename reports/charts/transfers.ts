@@ -4,10 +4,10 @@ import type { Transfer } from './model.ts';
 import { naturalOrder, zoneName } from './names.ts';
 
 /** With more nodes than this, the busiest are shown singly, and the others are summed by zone, or over all zones. */
-const MOST_LINES = 24;
+const MAX_LINES = 24;
 const OWN_LINES = 16;
 /** A node with less than this share of the busiest one's bytes gets no line of its own. */
-const LEAST_SHARE = 0.1;
+const MIN_SHARE = 0.1;
 
 /** Lines of the matrix, and on which of them a node is. */
 type TransferEnds = ReturnType<typeof transferEnds>;
@@ -23,14 +23,14 @@ export function transferEnds(records: readonly RunRecord[], side: 'from' | 'to')
   const zones = new Map(records.flatMap((record) => record.nodes.map(({ id, zone }) => [id, zone] as const)));
   const zone = (id: string): string => zones.get(id) ?? '';
   const busiest = [...bytes].sort((a, b) => b[1] - a[1] || naturalOrder(a[0], b[0])).map(([id]) => id);
-  const threshold = LEAST_SHARE * (bytes.get(busiest[0] ?? '') ?? 0);
+  const threshold = MIN_SHARE * (bytes.get(busiest[0] ?? '') ?? 0);
   const own = new Set(
-    busiest.length <= MOST_LINES
+    busiest.length <= MAX_LINES
       ? busiest
       : busiest.slice(0, OWN_LINES).filter((id) => (bytes.get(id) ?? 0) > threshold),
   );
   const rest = busiest.filter((id) => !own.has(id));
-  const byZone = new Set(rest.map(zone)).size <= MOST_LINES - OWN_LINES;
+  const byZone = new Set(rest.map(zone)).size <= MAX_LINES - OWN_LINES;
   const groups = groupBy(rest, zone);
   const nameOf = (id: string): string => {
     if (own.has(id)) return id;

@@ -17,7 +17,7 @@ export interface Round {
 }
 
 /** Fewer seeds say too little about a winner's worst seed. */
-const FEWEST_SEEDS = 4;
+const MIN_SEEDS = 4;
 
 /**
  * A difference whose whole 95 % interval is within this share is not worth more seeds. The 90 % interval of the usual test of
@@ -36,7 +36,7 @@ export function nextRound(card: Scorecard): Round | undefined {
   if (running.some(({ trials }) => trials < seeds)) return { variants, seeds };
   const next = LOOKS.find((look) => look.seeds > seeds);
   const isDecided = rival !== undefined && open.length === 0;
-  return next === undefined || (isDecided && seeds >= FEWEST_SEEDS) ? undefined : { variants, seeds: next.seeds };
+  return next === undefined || (isDecided && seeds >= MIN_SEEDS) ? undefined : { variants, seeds: next.seeds };
 }
 
 /** A sentence if the race has ended only because it reached its limit of seeds. */
@@ -82,7 +82,7 @@ const HOPELESS = 2;
 /** Which of two similar and hopeless variants is worse is not worth seeds, unless the baseline is a custom algorithm. */
 function bothTrailLeader(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow, card: Scorecard): boolean {
   const leader = cellOf(row, row.leaders[0]);
-  if (card.asksForOwn || leader === undefined || leader.atLeast || cell.samples < FEWEST_SEEDS) return false;
+  if (card.asksForOwn || leader === undefined || leader.atLeast || cell.samples < MIN_SEEDS) return false;
   const overlap = !isFarBehind(cell, rival, row) && !isFarBehind(rival, cell, row);
   return overlap && [cell, rival].every((each) => isFarBehind(each, leader, row, HOPELESS));
 }

@@ -14,7 +14,7 @@ import { type StateOutcome, stateOutcomes } from './run-states.ts';
 import { arrangeTrials, finishedTrials, onlyOf, type Trials } from './trials.ts';
 
 /** Up to so many variants are read side by side. More are ranked, and only some of them are drawn. */
-export const MOST_SIDE_BY_SIDE = 12;
+export const MAX_SIDE_BY_SIDE = 12;
 
 /** Whether a paired difference is an improvement; `unsure` where it may be chance, over all that is compared at once. */
 export type Judgement = 'better' | 'worse' | 'different' | 'unsure';
@@ -121,7 +121,7 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
   const fitness = fitnessOf(judged, slos);
   const asksForOwn = comparison.own.includes(trials.baseline) && comparison.sweep === undefined;
   // The best value of a sweep may be any, however many there are.
-  const isRanked = asksForOwn || (trials.variants.length > MOST_SIDE_BY_SIDE && comparison.sweep === undefined);
+  const isRanked = asksForOwn || (trials.variants.length > MAX_SIDE_BY_SIDE && comparison.sweep === undefined);
   const isExpectedToFail = (variant: string) => expectations.shown.some((wrong) => wrong.variant === variant);
   const alike = identicalGroups(trials);
   const eligible = fitness.contenders
@@ -207,7 +207,7 @@ function shareError(pairs: Pairs, { isBeyondChance, fit }: Fitness, baseline: st
 }
 
 /** Of equal variants near an objective, one often misses it on half of the seeds while another never does. */
-const MOST_SEEDS = 2 / 3;
+const MIN_FAILED_SHARE = 2 / 3;
 
 /**
  * Whether one variant met the objective on this figure and the other missed it on most seeds, where that split is significant.
@@ -225,14 +225,14 @@ function differByObjective(
     fit.some((variant) => pair.includes(variant)) &&
     unfit.some(
       ({ variant, missed, failedShare }) =>
-        pair.includes(variant) && missed.includes(figure) && failedShare > MOST_SEEDS,
+        pair.includes(variant) && missed.includes(figure) && failedShare > MIN_FAILED_SHARE,
     ) &&
     (differenceIn(figure, valuesOf(one), valuesOf(other))?.probability ?? 1) <= ERROR
   );
 }
 
 /** The optimum of a figure. A variant below it has left work undone, so it is not better. */
-const LEAST_NEEDED: Readonly<Record<string, number>> = { bytesMovedOverLeast: 1 };
+const MIN_NEEDED: Readonly<Record<string, number>> = { bytesMovedOverLeast: 1 };
 
 type Pairs = readonly (readonly [one: string, other: string])[];
 
@@ -250,7 +250,7 @@ function compareFigure(
   pairs: Pairs,
   areApart: AreApart,
 ): ScorecardRow {
-  const leastNeeded = LEAST_NEEDED[key] ?? Number.NEGATIVE_INFINITY;
+  const leastNeeded = MIN_NEEDED[key] ?? Number.NEGATIVE_INFINITY;
   const didLess = (variant: string) => valuesOf(variant).some((value) => value !== null && value < leastNeeded);
   const isBound = (variant: string) => trials.of(variant).some((record) => record?.figures[key]?.atLeast === true);
   const isKnown = (one: string, other: string) =>

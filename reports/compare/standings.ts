@@ -1,5 +1,5 @@
 import { counted, formatList, formatValue, inSentence, shorten } from './format.ts';
-import { cellOf, MOST_SIDE_BY_SIDE, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
+import { cellOf, MAX_SIDE_BY_SIDE, type Scorecard, type ScorecardCell, type ScorecardRow } from './scorecard.ts';
 
 /** The ranking of many variants. */
 export interface Standings {
@@ -13,7 +13,7 @@ export interface Standings {
 
 /** Ranks the variants of a comparison; null where they are few enough to be read side by side. */
 export function standings(card: Scorecard, recommended: readonly string[] = []): Standings | null {
-  if (card.variants.length <= MOST_SIDE_BY_SIDE) return null;
+  if (card.variants.length <= MAX_SIDE_BY_SIDE) return null;
   const headlines = card.rows.filter((row) => row.headline !== null);
   const first = rankingRow(headlines);
   if (first === undefined) return null;

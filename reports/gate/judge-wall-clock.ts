@@ -14,7 +14,7 @@ export interface Timing {
 }
 
 /** Machines differ from one minute to the next by this much: smaller differences are not reported. */
-const LEAST_EFFECT = 0.15;
+const MIN_EFFECT = 0.15;
 /** Chance that noise alone makes any of all tasks seem to have changed. */
 const LEVEL = 0.01;
 
@@ -45,7 +45,7 @@ function judgeTask({ task, unit, base, head }: Timing, chance: number): JudgedTa
 }
 
 function verdictOf(ratio: number, [low, high]: readonly [number, number], chance: number): JudgedTask['judgement'] {
-  const [least, most] = [1 / (1 + LEAST_EFFECT), 1 + LEAST_EFFECT];
+  const [least, most] = [1 / (1 + MIN_EFFECT), 1 + MIN_EFFECT];
   if (low > least && high < most) return 'same';
   if (chance > LEVEL) return 'inconclusive';
   return ratio > most ? 'regressed' : ratio < least ? 'improved' : 'inconclusive';

@@ -33,15 +33,15 @@ export function changedAlgorithms(base: Shape | undefined, head: Shape | undefin
 }
 
 /** The number of changes that a message lists. */
-const MOST = 4;
+const MAX_LISTED = 4;
 
 /** What differs between two shapes, in words; '' where nothing does. */
 export function describeChanges(base: Shape, head: Shape): string {
   const paths = [...new Set([...Object.keys(base), ...Object.keys(head)])].filter((path) => base[path] !== head[path]);
-  const phrases = paths.slice(0, MOST).map((path) => {
+  const phrases = paths.slice(0, MAX_LISTED).map((path) => {
     const [before, now] = [base[path], head[path]];
     if (before === undefined) return `${path} ${now}, which was not there`;
     return now === undefined ? `${path} ${before} is gone` : `${path} ${before} → ${now}`;
   });
-  return formatList(paths.length > MOST ? [...phrases, `${paths.length - MOST} more`] : phrases);
+  return formatList(paths.length > MAX_LISTED ? [...phrases, `${paths.length - MAX_LISTED} more`] : phrases);
 }

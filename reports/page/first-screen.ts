@@ -10,7 +10,7 @@ import { type Html, html } from './html.ts';
 /** Shares above this differ only in their remainder, so their axis does not begin at 0. */
 const NEARLY_ALL = 0.9;
 /** Columns beside the bars that a reader takes in at a glance. */
-const MOST_BESIDE = 3;
+const MAX_BESIDE = 3;
 
 /** The answer as a picture: the figure that answers the question with a bar for each variant, and beside it who met which objective. */
 export function firstScreen(whole: Scorecard, best = answerOf(whole).best): Html | null {
@@ -135,7 +135,7 @@ ${card.seeds.length > 1 ? html`<p class="key">Figures of the worst seed${partly 
 
 /** The other figures that answer the question; shown if the scenario has no objective. */
 function otherFigures(shown: ScorecardRow, order: readonly ScorecardCell[], card: Scorecard): Html | null {
-  const columns = card.rows.filter((row) => row.headline !== null && row.figure !== shown.figure).slice(0, MOST_BESIDE);
+  const columns = card.rows.filter((row) => row.headline !== null && row.figure !== shown.figure).slice(0, MAX_BESIDE);
   if (columns.length === 0) return null;
   const value = (row: ScorecardRow, variant: string) =>
     html`<td>${formatCell(cellOf(row, variant), row)}${isBest(row, variant, card) ? ' ★' : ''}</td>`;

@@ -5,8 +5,8 @@ import { formatBytes, formatMs, formatNumber, formatPercent, NO_SAMPLE, shorten 
 import { type Html, html } from './html.ts';
 
 /** What a list shows at most; the page says how many more there are. */
-const MOST_HOTSPOTS = 30;
-const MOST_DECISIONS = 30;
+const MAX_HOTSPOTS = 30;
+const MAX_DECISIONS = 30;
 
 /** Moves of the page's n-th variant, `most` of them: what, from where to where, why, and whether disk usage became more even. */
 export function movesTable(record: RunRecord, variant: number, most: number): Html {
@@ -60,11 +60,11 @@ export function hotspotTable(record: RunRecord): Html {
   }
   return html`<div class="scroll" tabindex="0" role="region" aria-label="Hotspots"><table class="tiles"><thead><tr><th class="text">What</th><th>From</th><th>To</th><th>Peak</th><th>Mean</th><th class="text">Keys behind it</th><th class="text">What ended it</th></tr></thead><tbody>
 ${ranked
-  .slice(0, MOST_HOTSPOTS)
+  .slice(0, MAX_HOTSPOTS)
   .map(
     (spot) =>
       html`<tr><th class="text name" scope="row" title="${shorten(spot.id, 200)}">${spot.subject} ${shorten(spot.id, 40)}</th><td data-of="From">${formatMs(spot.startMs)}</td><td data-of="To">${spot.endMs === null ? 'end' : formatMs(spot.endMs)}</td><td data-of="Peak">${formatNumber(spot.peakFactor)} ×</td><td data-of="Mean">${formatNumber(spot.meanFactor)} ×</td><td class="long" data-of="Keys">${spot.keys.length === 0 ? html`<span class="muted">–</span>` : spot.keys.slice(0, 5).map((entry, i) => html`${i > 0 ? ', ' : ''}<code>${shorten(entry.key, 60)}</code> ${formatPercent(entry.share)}`)}</td><td class="long" data-of="End">${shorten(spot.ended, 120)}</td></tr>`,
-  )}</tbody></table></div>${ranked.length > MOST_HOTSPOTS ? html`<p class="muted">${ranked.length - MOST_HOTSPOTS} milder ones are in the record.</p>` : null}`;
+  )}</tbody></table></div>${ranked.length > MAX_HOTSPOTS ? html`<p class="muted">${ranked.length - MAX_HOTSPOTS} milder ones are in the record.</p>` : null}`;
 }
 
 export function phaseTable(record: RunRecord): Html {
@@ -87,7 +87,7 @@ export function decisionTable(record: RunRecord, variant: number, mostMoves: num
   const replies = entries.filter(({ by }) => by === OPERATOR);
   const decided = entries.filter(({ by }) => by !== OPERATOR);
   const linked = sample(record.ledger.entries, mostMoves).map((move) => decisionBehind(move, record.decisions));
-  const kept = new Set([...sample(decided, MOST_DECISIONS), ...linked]);
+  const kept = new Set([...sample(decided, MAX_DECISIONS), ...linked]);
   const shown = decided.filter((decision) => kept.has(decision));
   const idOf = (decision: Decision): string => decisionId(record.decisions, variant, decision);
   const hidden = decided.length - shown.length + omitted;
@@ -134,7 +134,7 @@ ${names.map(
 }
 
 /** A move starts as soon as its decision is committed, so an older decision belongs to another move. */
-const MOST_LAG_MS = 10_000;
+const MAX_LAG_MS = 10_000;
 
 /**
  * The last decision before a move that names its partition, source and target. Undefined if the move only refills an incomplete
@@ -142,7 +142,7 @@ const MOST_LAG_MS = 10_000;
  */
 export function decisionBehind(move: LedgerEntry, { entries }: RunRecord['decisions']): Decision | undefined {
   return entries.findLast(
-    (decision) => decision.atMs <= move.startMs && decision.atMs >= move.startMs - MOST_LAG_MS && isFor(decision, move),
+    (decision) => decision.atMs <= move.startMs && decision.atMs >= move.startMs - MAX_LAG_MS && isFor(decision, move),
   );
 }
 

@@ -30,7 +30,7 @@ import { abandonReadBack, type ReadBack, readBack } from './workload/stock.ts';
 import { tracedHost } from './workload/traced-host.ts';
 
 /** A lower rate per second is assumed to be a mistake, such as a typo or an unscaled trace. */
-const LEAST_RATE = 1;
+const MIN_RATE = 1;
 
 /** Virtual time that a cluster may take to come up, and to store what must be there before traffic begins. */
 const START_LIMIT_MS = 60_000;
@@ -91,9 +91,9 @@ export function playTrial(trial: Trial, plan: TrafficPlan, watcher: TrialWatcher
 export async function checkTrial(root: string, variant: ResolvedVariant): Promise<void> {
   const plan = await trafficOf(root, variant, 1);
   const perSecond = (1_000 * plan.expectedRequests) / plan.durationMs;
-  if (perSecond < LEAST_RATE) {
+  if (perSecond < MIN_RATE) {
     const found = `${Math.round(plan.expectedRequests)} requests in ${plan.durationMs / 1_000} s (${plan.describe()})`;
-    throw new UserError(`traffic: found ${found}; accepted: at least ${LEAST_RATE} a second: raise rate or timeScale`);
+    throw new UserError(`traffic: found ${found}; accepted: at least ${MIN_RATE} a second: raise rate or timeScale`);
   }
   if (isLongRun(variant.scenario)) replicaBytesOf(variant.scenario.cluster);
   const run = new TrialRun({ root, variant, seed: 1, command: '' }, plan, {});

@@ -58,7 +58,7 @@ const TOTAL = /^(?:grand |sub-?)?(?:totals?|sum|summe|gesamt):?$/i;
 /** A number cannot be a column title. */
 const NUMBER = /^[-\d.,:+]+$/;
 /** Most lines that are searched for the header, or for the end of a quote. */
-const MOST_LINES = 100;
+const MAX_LINES = 100;
 
 /**
  * The layout of a table as people, Windows and spreadsheets save it: any separator, titles above the header, columns in any order.
@@ -85,13 +85,13 @@ export function tableOf<Column extends string>(
   options: TableOptions<NoInfer<Column>> = {},
 ): Table<Column> | undefined {
   const lines = text.split(/\r\n|\n|\r/);
-  const shape = tableShapeOf(lines.slice(0, MOST_LINES), aliases, options);
+  const shape = tableShapeOf(lines.slice(0, MAX_LINES), aliases, options);
   if (shape === undefined) return undefined;
   const rows: Row<Column>[] = [];
   for (let at = shape.head; at < lines.length; at++) {
     const first = at;
     let line = lines[at] ?? '';
-    while (split(line, shape.separator) === undefined && at + 1 < lines.length && at - first < MOST_LINES)
+    while (split(line, shape.separator) === undefined && at + 1 < lines.length && at - first < MAX_LINES)
       line += `\n${lines[++at]}`;
     const cells = atLine(first + 1, () => shape.cells(line));
     if (cells !== undefined && !isTotal(cells))

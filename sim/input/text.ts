@@ -81,7 +81,7 @@ export function foreignFile(start: Buffer): string | undefined {
 const MIB = 1024 * 1024;
 
 /** The largest text that is read as a whole, unpacked. */
-const MOST_BYTES = 256 * MIB;
+const MAX_BYTES = 256 * MIB;
 
 const REASONS: Readonly<Record<string, string>> = {
   ENOENT: 'does not exist',
@@ -103,7 +103,7 @@ export function whyUnreadable(error: Error): string {
  *
  * @throws InputError if it can't be read, is larger than `mostBytes`, or is no text
  */
-export async function readText(path: string, mostBytes = MOST_BYTES): Promise<string> {
+export async function readText(path: string, mostBytes = MAX_BYTES): Promise<string> {
   const bytes = await contentOf(path, mostBytes);
   const foreign = foreignFile(bytes);
   if (foreign !== undefined) throw new InputError(foreign);

@@ -4,13 +4,13 @@ const NICE_WIDTHS_MS = [
   1_800_000, 3_600_000, 7_200_000, 14_400_000, 21_600_000, 43_200_000, 86_400_000,
 ];
 
-const MOST_BUCKETS = 300;
+const MAX_BUCKETS = 300;
 
 /** The narrowest width, in ms, that cuts a run of `durationMs` into at most 300 buckets and is easy to read. */
 export function niceBucketWidthMs(durationMs: number): number {
-  for (const widthMs of NICE_WIDTHS_MS) if (widthMs * MOST_BUCKETS >= durationMs) return widthMs;
+  for (const widthMs of NICE_WIDTHS_MS) if (widthMs * MAX_BUCKETS >= durationMs) return widthMs;
   const dayMs = 86_400_000;
-  return Math.ceil(durationMs / MOST_BUCKETS / dayMs) * dayMs;
+  return Math.ceil(durationMs / MAX_BUCKETS / dayMs) * dayMs;
 }
 
 /** The time axis of a record's series. */

@@ -22,7 +22,7 @@ export interface PhaseSpan {
 }
 
 /** With more phases than this a table is hard to read: all faults then make one phase. */
-const MOST_PHASES = 40;
+const MAX_PHASES = 40;
 
 /**
  * Cuts a run into warm-up, before, during and after its faults. Where faults overlap, each set of active faults is
@@ -33,7 +33,7 @@ export function planPhases(durationMs: number, warmupMs: number, faults: readonl
     .map((fault) => ({ ...fault, endMs: Math.min(fault.endMs ?? durationMs, durationMs) }))
     .filter((fault) => fault.startMs < fault.endMs);
   const phases = cut(durationMs, warmupMs, spans);
-  if (phases.length <= MOST_PHASES) return phases;
+  if (phases.length <= MAX_PHASES) return phases;
   const startMs = Math.min(...spans.map((span) => span.startMs));
   const endMs = Math.max(...spans.map((span) => span.endMs));
   return cut(durationMs, warmupMs, [{ name: `${spans.length} faults`, startMs, endMs }]);

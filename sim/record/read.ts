@@ -8,7 +8,7 @@ export class RecordError extends Error {
 }
 
 /** Errors that are reported per file. */
-const MOST_ISSUES = 5;
+const MAX_ISSUES = 5;
 
 /**
  * Reads and checks one record.
@@ -45,7 +45,7 @@ export function checkRecord(value: unknown, where: string): RunRecord {
   }
   const parsed = recordSchema.safeParse(value);
   if (parsed.success) return parsed.data;
-  const lines = parsed.error.issues.slice(0, MOST_ISSUES).map((issue) => {
+  const lines = parsed.error.issues.slice(0, MAX_ISSUES).map((issue) => {
     const path = issue.code === 'unrecognized_keys' ? [...issue.path, ...issue.keys.slice(0, 1)] : issue.path;
     return `${where}: ${z.core.toDotPath(path) || 'the whole file'}: found ${shown(at(value, path))}; accepted: ${accepted(issue)}`;
   });

@@ -6,7 +6,7 @@ const LOW = 0.9;
 /** The load counts as unchanged up to this multiple of its level before the first fault. */
 const UNCHANGED = 1.1;
 /** With fewer operations a share means nothing. */
-const LEAST_OPERATIONS = 100;
+const MIN_OPERATIONS = 100;
 
 export interface RunStateInput extends Pick<Measured, 'faults' | 'buckets' | 'durationMs' | 'warmupMs'> {
   /** All kinds of operations together. */
@@ -43,7 +43,7 @@ export function runStateOf(run: RunStateInput): RunState | null {
     perMs: answersIn(run, firstMs, settledMs + deadlineMs).perMs,
   };
   const last = answersIn(run, durationMs - deadlineMs, durationMs);
-  if ([before, after, last].some(({ count }) => count < LEAST_OPERATIONS)) return null;
+  if ([before, after, last].some(({ count }) => count < MIN_OPERATIONS)) return null;
   const low = [after, last].filter(({ okShare }) => okShare < LOW * before.okShare);
   const hasReason =
     faults.some(({ endMs }) => endMs === null) || low.some(({ perMs }) => perMs > UNCHANGED * before.perMs);

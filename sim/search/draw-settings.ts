@@ -32,7 +32,7 @@ const DETECTION = [
 ] as const;
 
 /** The longest deadline of a client. Garbage collection by age must wait longer than this. */
-const LONGEST_DEADLINE_MS = 5_000;
+const MAX_DEADLINE_MS = 5_000;
 
 /** Settings of the components; those of groups that are not among the `features` stay at their defaults. */
 export function drawSettings(draws: Draws, features: ReadonlySet<string>): Settings {
@@ -56,7 +56,7 @@ export function drawSettings(draws: Draws, features: ReadonlySet<string>): Setti
     },
     metadata: {
       ...draws.pick(DETECTION),
-      garbageGraceMs: draws.pick([LONGEST_DEADLINE_MS + 1_000, 10_000, 20_000]),
+      garbageGraceMs: draws.pick([MAX_DEADLINE_MS + 1_000, 10_000, 20_000]),
       tombstoneMs: draws.pick([20_000, 60_000]),
       dropGraceMs: draws.pick([500, 3_000]),
       ...on('log', log),
@@ -72,7 +72,7 @@ function clientLimits(draws: Draws): Part {
   return {
     blockBytes: draws.pick([16_384, 65_536]),
     parallelBlocks: draws.whole(2, 4),
-    deadlineMs: draws.pick([3_000, LONGEST_DEADLINE_MS]),
+    deadlineMs: draws.pick([3_000, MAX_DEADLINE_MS]),
     gatewayTimeoutMs: draws.pick([400, 1_200]),
     maxAttempts: draws.whole(1, 6),
     retryBudget: { ratio: draws.pick([0.1, 1]), burst: draws.pick([10, 100]) },
@@ -180,13 +180,13 @@ function history(draws: Draws): Part {
 function collection(draws: Draws): Part {
   return {
     orphans: {
-      graceMs: draws.pick([LONGEST_DEADLINE_MS + 1_000, 10_000]),
+      graceMs: draws.pick([MAX_DEADLINE_MS + 1_000, 10_000]),
       mismatchMs: draws.pick([500, 3_000]),
       everyMs: draws.pick([1_000, 5_000]),
       perRound: draws.whole(1, 4),
     },
     tombstoneMs: 20_000,
-    garbageGraceMs: LONGEST_DEADLINE_MS + 1_000,
+    garbageGraceMs: MAX_DEADLINE_MS + 1_000,
   };
 }
 

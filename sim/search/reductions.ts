@@ -7,7 +7,7 @@ import { withinTolerance } from './tolerance.ts';
 type Plain = Readonly<Record<string, unknown>>;
 
 /** The shortest trial whose report is still readable. */
-const LEAST_MS = 500;
+const MIN_MS = 500;
 
 type Change = readonly [change: string, input: ScenarioInput];
 
@@ -16,7 +16,7 @@ export const REDUCERS: readonly Reducer<FuzzTrial>[] = [
   reducer('duration', function* (input) {
     const { duration } = input;
     if (typeof duration !== 'number') return;
-    for (const shorter of smallerNumbers(duration, LEAST_MS)) yield [`${shorter}`, cutTo(input, shorter)];
+    for (const shorter of smallerNumbers(duration, MIN_MS)) yield [`${shorter}`, cutTo(input, shorter)];
   }),
   numbers('requests', ['traffic.rate', 'traffic.keys.count', 'traffic.clients', 'cluster.partitions']),
   numbers('nodes', ['cluster.data.standby', 'cluster.data.count', 'cluster.gateways.count', 'cluster.clients.count']),

@@ -18,7 +18,7 @@ const TIMES_OUT_SOON = 8;
 const NOT_ARRIVED = -1;
 const ENDED = -2;
 
-const LONGEST_ROUND_MS = 0x40000000;
+const MAX_ROUND_MS = 0x40000000;
 
 /**
  * One call, both sides of it: the caller's open call, the request and the reply on their way and in the CPUs'
@@ -256,7 +256,7 @@ export class SimulatedCall implements Work, Exchange {
       throw new RangeError(`timeoutMs must be a finite number of at least 0, found ${timeoutMs}`);
     }
     if (timeoutMs < 1) return this.kernel.schedule(timeoutMs, this, TIMED_OUT, undefined);
-    const roundMs = 1 << (31 - Math.clz32(Math.min(timeoutMs, LONGEST_ROUND_MS)));
+    const roundMs = 1 << (31 - Math.clz32(Math.min(timeoutMs, MAX_ROUND_MS)));
     return this.kernel.timeout(roundMs, this, TIMES_OUT_SOON, undefined);
   }
 

@@ -2,7 +2,7 @@ import { lastOf } from '../collections.ts';
 import type { DiskRecord } from '../host.ts';
 
 const FIRST_CHUNK_BYTES = 1024;
-const LARGEST_CHUNK_BYTES = 256 * 1024;
+const MAX_CHUNK_BYTES = 256 * 1024;
 
 interface Chunk {
   /** Offset in the file of its first byte. */
@@ -50,7 +50,7 @@ export class SimulatedFile {
   append(bytes: Uint8Array, chargedBytes: number, records?: readonly DiskRecord[]): void {
     let chunk = lastOf(this.#chunks);
     if (chunk === undefined || chunk.bytes.length - chunk.usedBytes < bytes.length) {
-      const doubled = chunk === undefined ? FIRST_CHUNK_BYTES : Math.min(2 * chunk.bytes.length, LARGEST_CHUNK_BYTES);
+      const doubled = chunk === undefined ? FIRST_CHUNK_BYTES : Math.min(2 * chunk.bytes.length, MAX_CHUNK_BYTES);
       chunk = {
         startBytes: this.lengthBytes,
         bytes: new Uint8Array(Math.max(doubled, bytes.length)),

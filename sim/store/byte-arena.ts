@@ -1,5 +1,5 @@
 const SLAB_BYTES = 64 * 1024;
-const LARGEST_PIECE_BYTES = 4 * 1024;
+const MAX_PIECE_BYTES = 4 * 1024;
 
 /**
  * Cuts small byte arrays from larger ones. An array of its own for each record costs about a microsecond, most of it
@@ -11,7 +11,7 @@ export class ByteArena {
 
   /** Zeroed bytes. */
   take(lengthBytes: number): Uint8Array {
-    if (lengthBytes > LARGEST_PIECE_BYTES) return new Uint8Array(lengthBytes);
+    if (lengthBytes > MAX_PIECE_BYTES) return new Uint8Array(lengthBytes);
     if (this.#used + lengthBytes > this.#slab.length) {
       this.#slab = new Uint8Array(SLAB_BYTES);
       this.#used = 0;

@@ -13,7 +13,7 @@ export class Peer implements PeerHealth {
   }
 }
 
-const MOST_MERIT = 3;
+const MAX_MERIT = 3;
 
 /** Chooses among peers that do the same work: in turn, without those that have just failed. */
 export class PeerRotation {
@@ -42,7 +42,7 @@ export class PeerRotation {
     let best: Peer | undefined;
     let bestMerit = -1;
     let position = this.#last;
-    for (let step = 0; step < count && bestMerit < MOST_MERIT; step++) {
+    for (let step = 0; step < count && bestMerit < MAX_MERIT; step++) {
       position = position + 1 < count ? position + 1 : 0;
       const peer = this.#peers[position];
       if (peer === undefined) continue;

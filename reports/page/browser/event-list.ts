@@ -2,7 +2,7 @@ import { eventFilter } from '../../charts/events.ts';
 import { formatMs, formatNumber } from '../../compare/format.ts';
 import type { Application } from './app.ts';
 
-const MOST_ROWS = 200;
+const MAX_ROWS = 200;
 
 /** The events of the chosen variant and window that match the filter. */
 export class EventList {
@@ -44,11 +44,11 @@ export class EventList {
     if (output)
       output.textContent = [
         `${formatNumber(picked.length, 9)} of ${formatNumber(events.length, 9)} events`,
-        ...(picked.length > MOST_ROWS ? [`the first ${MOST_ROWS} are listed`] : []),
+        ...(picked.length > MAX_ROWS ? [`the first ${MAX_ROWS} are listed`] : []),
         ...(omitted > 0 ? [`${formatNumber(omitted, 9)} more are not on this page`] : []),
       ].join('; ');
     body?.replaceChildren(
-      ...picked.slice(0, MOST_ROWS).map(({ atMs, kind, text }) => {
+      ...picked.slice(0, MAX_ROWS).map(({ atMs, kind, text }) => {
         const row = document.createElement('tr');
         const at = document.createElement('button');
         at.type = 'button';

@@ -4,7 +4,7 @@ import type { Application } from './app.ts';
 import type { LiveChart } from './live-chart.ts';
 
 /** Shorter drags are clicks. */
-const LEAST_DRAG_PX = 6;
+const MIN_DRAG_PX = 6;
 
 /** Dragging over a time chart chooses a window; moving over it marks the same instant in all. */
 export function listenToPointer(live: LiveChart, app: Application): void {
@@ -35,13 +35,13 @@ export function listenToPointer(live: LiveChart, app: Application): void {
     app.hover(timeAt(px));
     if (live.chart.id === 'heatmap') showReadout(live, app, event, timeAt(px));
     if (startPx === null) return;
-    selection.hidden = Math.abs(px - startPx) < LEAST_DRAG_PX;
+    selection.hidden = Math.abs(px - startPx) < MIN_DRAG_PX;
     selection.style.setProperty('left', `${Math.min(px, startPx)}px`);
     selection.style.setProperty('width', `${Math.abs(px - startPx)}px`);
   });
   plot.addEventListener('pointerup', (event) => {
     const px = insidePx(event);
-    if (startPx !== null && Math.abs(px - startPx) >= LEAST_DRAG_PX) {
+    if (startPx !== null && Math.abs(px - startPx) >= MIN_DRAG_PX) {
       const [a, b] = [timeAt(startPx), timeAt(px)];
       app.zoomTo(Math.min(a, b), Math.max(a, b));
     } else if (live.chart.id === 'heatmap') showCell(live, app, event, timeAt(px));

@@ -3,7 +3,7 @@ import type { Choice, PageData } from '../../charts/model.ts';
 import { formatNumber } from '../../compare/format.ts';
 
 /** Longer tables slow the browser down. */
-const MOST_ROWS = 1500;
+const MAX_ROWS = 1500;
 
 /** What a chart shows as rows: same data, same window. */
 export interface Table {
@@ -31,14 +31,14 @@ export function fillTable(details: HTMLElement, { columns, rows }: Table): void 
   const head = table.createTHead().insertRow();
   for (const column of columns) head.appendChild(document.createElement('th')).textContent = column;
   const body = table.createTBody();
-  for (const row of rows.slice(0, MOST_ROWS)) {
+  for (const row of rows.slice(0, MAX_ROWS)) {
     const line = body.insertRow();
     for (const column of columns) line.insertCell().textContent = print(row[column] ?? null);
   }
   const note = document.createElement('p');
   note.className = 'muted';
   note.textContent =
-    rows.length > MOST_ROWS ? `The first ${MOST_ROWS} of ${rows.length} rows; zoom in for the others.` : '';
+    rows.length > MAX_ROWS ? `The first ${MAX_ROWS} of ${rows.length} rows; zoom in for the others.` : '';
   target.replaceChildren(table, note);
 }
 

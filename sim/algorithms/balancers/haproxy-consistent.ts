@@ -26,7 +26,7 @@ export type HaproxyConsistentOptions = z.infer<typeof options>;
 const POINTS_PER_WEIGHT = 16;
 const POINTS_PER_SERVER = 4096;
 /** Fractional weights are scaled so that the largest is this: a resolution of 1/16. */
-const LARGEST_WEIGHT = 16;
+const MAX_WEIGHT = 16;
 
 /** The points of a server by its number, 1 or more. */
 function haproxyPoints(serverNumber: number, count: number): readonly number[] {
@@ -48,7 +48,7 @@ function create(_context: BalancerContext, { hash, avalanche, hashBalanceFactor 
     (backends, before) => {
       numbers = numbered(backends, numbers);
       limits = new Float64Array(backends.length);
-      const weights = wholeWeights(backends, LARGEST_WEIGHT);
+      const weights = wholeWeights(backends, MAX_WEIGHT);
       const countOf = ({ index }: Backend) => (weights[index] ?? 1) * POINTS_PER_WEIGHT;
       return new HashRing(backends, countOf, ({ id }, count) => haproxyPoints(numbers.get(id) ?? 1, count), before);
     },

@@ -19,7 +19,7 @@ export type NginxHashConsistentOptions = z.infer<typeof options>;
 
 const POINTS_PER_WEIGHT = 160;
 /** Fractional weights are scaled so that the largest is this: a resolution of 1/16, without a ring of millions of points. */
-const LARGEST_WEIGHT = 16;
+const MAX_WEIGHT = 16;
 
 /** The points of one server: CRC-32 of host, NUL, port and the point before, in order. An id without a port has an empty one. */
 function nginxPoints(id: string, length: number): readonly number[] {
@@ -40,7 +40,7 @@ export function nginxRing(
   before?: HashRing<Backend>,
   servers: NginxHashConsistentOptions['servers'] = {},
 ): HashRing<Backend> {
-  const weights = wholeWeights(backends, LARGEST_WEIGHT);
+  const weights = wholeWeights(backends, MAX_WEIGHT);
   const pointsOf = ({ id }: Backend, length: number) => nginxPoints(servers[id] ?? id, length);
   return new HashRing(backends, ({ index }) => (weights[index] ?? 1) * POINTS_PER_WEIGHT, pointsOf, before);
 }

@@ -50,7 +50,7 @@ const options = z.strictObject({
 export type PrequalOptions = z.infer<typeof options>;
 
 /** With fewer probe answers, a random pick does better. */
-const LEAST_ANSWERS = 2;
+const MIN_ANSWERS = 2;
 
 /**
  * Probes a few backends with each request, and picks by earlier answers: the fastest backend that is not hot, or the one with the
@@ -147,7 +147,7 @@ class Prequal implements Balancer {
       leastRif = inFlight;
       leastMs = latencyMs;
     }
-    return answers < LEAST_ANSWERS ? undefined : best;
+    return answers < MIN_ANSWERS ? undefined : best;
   }
 
   #sendProbes(backends: readonly Backend[], nowMs: number): void {
@@ -192,14 +192,14 @@ export const prequal: BalancerDefinition<PrequalOptions> = {
 const REMEMBERED = 128;
 
 /** Requests in flight are capped at this. */
-const MOST = 4095;
+const MAX_IN_FLIGHT = 4095;
 
 /** Quantile of the requests in flight in the latest answers: the limit beyond which a backend counts as busy. */
 export class RifQuantile {
   readonly #quantile: number;
   readonly #latest = new Uint16Array(REMEMBERED);
   /** Histogram of the window. */
-  readonly #counts = new Uint16Array(MOST + 1);
+  readonly #counts = new Uint16Array(MAX_IN_FLIGHT + 1);
   #seen = 0;
   #threshold = Number.POSITIVE_INFINITY;
   #isStale = false;
@@ -211,7 +211,7 @@ export class RifQuantile {
   add(inFlight: number): void {
     const at = this.#seen % REMEMBERED;
     if (this.#seen >= REMEMBERED) this.#count(this.#latest[at] ?? 0, -1);
-    const value = Math.min(MOST, Math.max(0, Math.trunc(inFlight)));
+    const value = Math.min(MAX_IN_FLIGHT, Math.max(0, Math.trunc(inFlight)));
     this.#latest[at] = value;
     this.#count(value, 1);
     this.#seen++;
@@ -224,7 +224,8 @@ export class RifQuantile {
     this.#isStale = false;
     const below = Math.floor(this.#quantile * (Math.min(this.#seen, REMEMBERED) - 1));
     let value = 0;
-    for (let seen = this.#counts[0] ?? 0; seen <= below && value < MOST; seen += this.#counts[value] ?? 0) value++;
+    for (let seen = this.#counts[0] ?? 0; seen <= below && value < MAX_IN_FLIGHT; seen += this.#counts[value] ?? 0)
+      value++;
     this.#threshold = value;
     return value;
   }

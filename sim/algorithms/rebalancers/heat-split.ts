@@ -21,7 +21,7 @@ const options = z.strictObject({
 type Options = z.output<typeof options>;
 
 /** A part that serves less than this share of its node's requests is not worth a move. */
-const LEAST_SHARE = 0.01;
+const MIN_SHARE = 0.01;
 
 function balance(layout: Layout, { busy, leastPerS }: Options): void {
   const members = layout.members().filter(({ share }) => share > 0);
@@ -61,7 +61,7 @@ function relieve(
 ): boolean {
   for (const to of takers) {
     const part = partThat((heat) => mayTake(to, heat), run, from);
-    if (heatOf(part, from) <= LEAST_SHARE * from.heat) return false;
+    if (heatOf(part, from) <= MIN_SHARE * from.heat) return false;
     if (!part.every((partition) => layout.allows({ partition, from, to }))) continue;
     const whole = part.length === run.length;
     const why = `${from.id} is busy: ${whole ? 'a range' : `${part.length} of the ${run.length} partitions of a range`} for ${to.id}`;

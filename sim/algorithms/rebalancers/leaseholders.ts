@@ -27,8 +27,8 @@ const options = z.strictObject({
 type Options = z.output<typeof options>;
 
 /** Minimum shares of a node's requests for which a lease, or a replica, is worth moving. */
-const LEAST_LEASE = 0.005;
-const LEAST_REPLICA = 0.02;
+const MIN_LEASE = 0.005;
+const MIN_REPLICA = 0.02;
 
 /** The gap that two nodes must have without the moved load, in multiples of the least difference. */
 const DIFFERENCE = 2;
@@ -66,7 +66,7 @@ class Round {
   #transferLease(partition: LayoutPartition, from: LayoutNode): boolean {
     const followers = partition.owners.filter((to) => to !== from && to.accepts);
     const moving = (to: LayoutNode) => heatOf(partition) - (partition.heat[partition.owners.indexOf(to)] ?? 0);
-    const to = this.#bestTarget(from, followers, moving, LEAST_LEASE);
+    const to = this.#bestTarget(from, followers, moving, MIN_LEASE);
     if (to === undefined || !this.layout.mayPrefer(partition)) return false;
     const why = `${from.id} serves ${from.heat.toFixed(0)} requests a second, ${to.id} ${to.heat.toFixed(0)}`;
     this.layout.prefer(partition, to, why);
@@ -75,9 +75,9 @@ class Round {
 
   #moveReplica(partition: LayoutPartition, from: LayoutNode): void {
     const heat = heatOf(partition);
-    if (heat < LEAST_REPLICA * from.heat) return;
+    if (heat < MIN_REPLICA * from.heat) return;
     const targets = this.layout.nodes.filter((to) => this.layout.allows({ partition, from, to }));
-    const to = this.#bestTarget(from, targets, () => heat, LEAST_REPLICA);
+    const to = this.#bestTarget(from, targets, () => heat, MIN_REPLICA);
     if (to === undefined || this.#lead(from, to) + OVERSHOOT * this.#options.leastDifferencePerS < 2 * heat) return;
     this.layout.plan(
       { partition, from, to },
@@ -174,7 +174,7 @@ export const leaseholders: RebalancerDefinition<Options> = {
 };
 
 /** A node never has too many or too few replicas while it is within this many of its share. */
-const LEAST_MARGIN = 2;
+const MIN_MARGIN = 2;
 
 /** Whether a node may serve this many requests per second more. */
 type MayServe = (node: LayoutNode, more: number) => boolean;
@@ -190,7 +190,7 @@ function evenCounts(layout: Layout, threshold: number, mayServe: MayServe): void
   const members = layout.members();
   const replicas = members.reduce((sum, node) => sum + node.replicas, 0);
   const excess = (node: LayoutNode) => node.replicas - node.share * replicas;
-  const margin = (node: LayoutNode) => Math.max(LEAST_MARGIN, threshold * node.share * replicas);
+  const margin = (node: LayoutNode) => Math.max(MIN_MARGIN, threshold * node.share * replicas);
   const byExcess = new Ranking(members, (node) => -excess(node));
   const giveOne = (from: LayoutNode): boolean => {
     const mayTake = (to: LayoutNode) => excess(to) < 0 && excess(from) - excess(to) > 1;

@@ -14,9 +14,9 @@ export interface KeyChoice {
 /** Independent of the hash that determines partitions. */
 const SAMPLE_SEED = 0x5a3b1e;
 const ALL_HASHES = 4_294_967_296;
-/** A key is hot if it gets this share of the operations on unwatched keys, counted as at least {@link LEAST_COUNT}. */
+/** A key is hot if it gets this share of the operations on unwatched keys, counted as at least {@link MIN_COUNT}. */
 const HOT_SHARE = 0.01;
-const LEAST_COUNT = 500;
+const MIN_COUNT = 500;
 /** Enough to find every key with twice {@link HOT_SHARE}. */
 const COUNTERS = 128;
 
@@ -89,7 +89,7 @@ export class WatchedKeys {
     this.#unwatched += 1;
     if (history === undefined) this.#counts.add(key);
     const operations = history === undefined ? this.#counts.guaranteed(key) : ++history.unsampledOperations;
-    if (operations < HOT_SHARE * Math.max(LEAST_COUNT, this.#unwatched)) return undefined;
+    if (operations < HOT_SHARE * Math.max(MIN_COUNT, this.#unwatched)) return undefined;
     const watch = new KeyWatch(key, this.#listener, undefined, { kind: 'anything', generation: 0 }, nowMs);
     this.#hot.set(key, watch);
     return watch;

@@ -50,7 +50,7 @@ async function eventsOf(cwd: string, trial: readonly string[], settings: readonl
 }
 
 /** Maximum divergences to explain; each costs seconds. */
-const MOST = 3;
+const MAX_EXPLAINED = 3;
 
 /** What a run was compared with, by scenario. */
 export type Bases = ReadonlyMap<string, Base>;
@@ -74,7 +74,7 @@ export async function explain(
       const seed = seeds.find((_, i) => base?.fingerprints[i] !== head.fingerprints[i]);
       // A planted defect exists only in the workers' copies, not in the code compared here.
       const isDefective = session.loaded.scenario.variants[variant]?.defect !== undefined;
-      if (!isWorse || isDefective || seed === undefined || divergences.length >= MOST) continue;
+      if (!isWorse || isDefective || seed === undefined || divergences.length >= MAX_EXPLAINED) continue;
       const trial = { loaded: session.loaded, variant, seed };
       const divergence = await findFirstDivergence(root, there, trial);
       if (divergence !== undefined) divergences.push({ scenario, variant, seed, base: there.commit, ...divergence });

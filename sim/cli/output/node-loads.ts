@@ -1,13 +1,13 @@
 import { formatBytes, formatNumber, formatPercent } from '../../../reports/compare/format.ts';
-import { MOST_SIDE_BY_SIDE } from '../../../reports/compare/scorecard.ts';
+import { MAX_SIDE_BY_SIDE } from '../../../reports/compare/scorecard.ts';
 import { compactTable, ruledTable } from '../../../reports/export/terminal.ts';
 import { NODE_STATES, type RunRecord } from '../../record/schema.ts';
 
 /** With more nodes or variants, only the minimum and maximum of each variant are shown. */
-const MOST_NODES = 12;
-const MOST_VARIANTS = 3;
+const MAX_NODES = 12;
+const MAX_VARIANTS = 3;
 /** Up to this many nodes, their requests are listed below that. */
-const MOST_LISTED = 100;
+const MAX_LISTED = 100;
 
 type Loads = ReturnType<typeof loadsOf>;
 
@@ -26,7 +26,7 @@ export function nodeLoads(records: readonly RunRecord[]): string {
   const variants = all.map(({ variant }) => variant);
   const byNode = (show: (node: NodeLoad) => string | number) =>
     ids.map((id) => [id, ...all.map(({ nodes }) => nodes.filter((node) => node.id === id).map(show)[0] ?? '')]);
-  if (ids.length <= MOST_NODES && all.length <= MOST_VARIANTS)
+  if (ids.length <= MAX_NODES && all.length <= MAX_VARIANTS)
     return `${title}\n${compactTable(['requests, bytes, busy while up', ...variants], byNode(describeLoad))}\n`;
   const ranges = all.map(({ variant, nodes }) => [
     variant,
@@ -34,7 +34,7 @@ export function nodeLoads(records: readonly RunRecord[]): string {
     range(nodes, 'busyShare', formatPercent),
   ]);
   const summary = `${title}\n${compactTable(['least and most', 'requests', 'busy while up'], ranges)}\n`;
-  if (ids.length > MOST_LISTED || all.length > MOST_SIDE_BY_SIDE) return summary;
+  if (ids.length > MAX_LISTED || all.length > MAX_SIDE_BY_SIDE) return summary;
   const rows = byNode(({ requests }) => requests);
   return `${summary}${ruledTable(['requests', ...variants], rows, { style: { compact: true, 'padding-left': 0 } })}\n`;
 }

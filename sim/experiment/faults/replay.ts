@@ -31,7 +31,7 @@ export interface Stage {
 }
 
 /** Shorter outages are extended to this. */
-const SHORTEST_MS = 1;
+const MIN_MS = 1;
 /** Default time to copy a lost machine's data: 1 TB at about 50 MB/s. */
 const ASSUMED_REPAIR_MS = 21_600_000;
 
@@ -58,7 +58,7 @@ export function replay(failures: readonly Failure[], log: FailureLog, { nodes, e
   const lastMs = logged[played.length - 1]?.startMs ?? firstMs;
   const names = new Set(wanted.filter(({ startMs }) => startMs <= lastMs).map(({ node }) => node));
   return {
-    outages: merged(played.map((each) => ({ ...each, endMs: Math.max(each.startMs + SHORTEST_MS, each.endMs) }))),
+    outages: merged(played.map((each) => ({ ...each, endMs: Math.max(each.startMs + MIN_MS, each.endMs) }))),
     loggedMs: lengthOf(logged.slice(0, played.length)),
     omitted: outages.length - played.length,
     standIns: new Map([...standIns.given].filter(([name]) => names.has(name))),

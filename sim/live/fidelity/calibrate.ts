@@ -24,7 +24,7 @@ import {
   withProcesses,
 } from './live-trial.ts';
 import { type Corrections, machineModel, type Run } from './machine-model.ts';
-import { describeMachine, disturbances, MOST } from './machine-use.ts';
+import { describeMachine, disturbances, MAX_USE } from './machine-use.ts';
 import type { ProcessPool } from './process-pool.ts';
 import type { ProbeScope } from './protocol.ts';
 
@@ -104,7 +104,7 @@ export async function calibrate(setup: LiveSetup, plan: CalibrationPlan): Promis
   // These runs may fill the cores.
   const loaded = [heavy, reading, writing].map((run) => ({
     ...run.use,
-    own: Math.min(run.use.own, MOST.own * use.cores),
+    own: Math.min(run.use.own, MAX_USE.own * use.cores),
   }));
   const uses = [probed.use, use, ...loaded];
   // The fit knows of steal time.

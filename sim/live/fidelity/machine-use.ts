@@ -16,7 +16,7 @@ export interface MachineUse {
 type Consumer = Exclude<keyof MachineUse, 'cores'>;
 
 /** Shares of all cores. Kernel threads that write for the store count as others, so that limit can't be 0. */
-export const MOST = { others: 0.1, own: 0.85 };
+export const MAX_USE = { others: 0.1, own: 0.85 };
 /** Share of the store's own use. Stolen time delays requests directly, so this much would take up the target for medians. */
 const MAX_STOLEN = 0.1;
 
@@ -55,7 +55,7 @@ export function wasStolenFrom({ stolen, own }: MachineUse): boolean {
 /** Reasons to distrust times measured under this load; empty if the machine was quiet. */
 export function disturbances(uses: readonly MachineUse[]): string[] {
   const exceeds = (use: MachineUse, by: Consumer) =>
-    by === 'stolen' ? wasStolenFrom(use) : use[by] > MOST[by] * use.cores;
+    by === 'stolen' ? wasStolenFrom(use) : use[by] > MAX_USE[by] * use.cores;
   const worst = (by: Consumer) => {
     const [use] = uses.filter((each) => exceeds(each, by)).sort((a, b) => b[by] - a[by]);
     return use === undefined ? [] : [`${uses.length > 1 ? 'up to ' : ''}${use[by].toFixed(2)} of ${use.cores} cores`];

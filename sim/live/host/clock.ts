@@ -14,7 +14,7 @@ export class LiveClock implements Clock {
 }
 
 /** The longest delay that setTimeout takes; longer ones are waited for in steps. */
-const LONGEST_STEP_MS = 2_147_483_647;
+const MAX_STEP_MS = 2_147_483_647;
 
 /** Timers on the event loop. They never fire early: setTimeout may, by up to a millisecond. */
 export class LiveTimers implements Timers {
@@ -57,7 +57,7 @@ export class LiveTimers implements Timers {
   }
 
   #wait(id: TimerId, dueMs: number, handler: TimerHandler, tag: number): void {
-    const leftMs = Math.min(Math.max(0, Math.ceil(dueMs - this.#clock.nowMs())), LONGEST_STEP_MS);
+    const leftMs = Math.min(Math.max(0, Math.ceil(dueMs - this.#clock.nowMs())), MAX_STEP_MS);
     const timeout = setTimeout(() => {
       if (this.#clock.nowMs() < dueMs) {
         this.#wait(id, dueMs, handler, tag);

@@ -12,7 +12,7 @@ export type Log = (source: string, line: string) => void;
 
 /** The pause before a restart doubles between these. A process that ran for longer than the longest begins with the first again. */
 const FIRST_PAUSE_MS = 250;
-const LONGEST_PAUSE_MS = 30_000;
+const MAX_PAUSE_MS = 30_000;
 
 interface Planned {
   readonly node: NodeConfig;
@@ -144,10 +144,10 @@ export class SupervisedNode {
   #onExit({ code, signal }: Exit): void {
     this.ready = false;
     if (this.#retired) return;
-    if (performance.now() - this.#startedMs > LONGEST_PAUSE_MS) this.#pauseMs = FIRST_PAUSE_MS;
+    if (performance.now() - this.#startedMs > MAX_PAUSE_MS) this.#pauseMs = FIRST_PAUSE_MS;
     this.#log(`ended with ${signal ?? `exit code ${code}`}; restarts in ${this.#pauseMs / 1_000} s`);
     this.#restart = setTimeout(() => this.#start(), this.#pauseMs);
-    this.#pauseMs = Math.min(2 * this.#pauseMs, LONGEST_PAUSE_MS);
+    this.#pauseMs = Math.min(2 * this.#pauseMs, MAX_PAUSE_MS);
   }
 }
 

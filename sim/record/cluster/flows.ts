@@ -6,7 +6,7 @@ import type { RunRecord } from '../schema.ts';
 type Flow = RunRecord['ledger']['flows'][number];
 
 /** More pairs than a chart shows; the smallest are omitted. */
-const MOST_FLOWS = 2_000;
+const MAX_FLOWS = 2_000;
 
 /** Bytes moved between each pair of nodes, bytes that returned to a former owner, and bytes that moved to and fro. */
 export class Flows {
@@ -65,7 +65,7 @@ export class Flows {
   }
 
   finish(): Pick<RunRecord['ledger'], 'flows' | 'movedBackBytes' | 'toAndFroBytes'> {
-    const flows = [...this.#flows.values()].sort((a, b) => b.bytes - a.bytes).slice(0, MOST_FLOWS);
+    const flows = [...this.#flows.values()].sort((a, b) => b.bytes - a.bytes).slice(0, MAX_FLOWS);
     return { flows, movedBackBytes: this.#movedBackBytes, toAndFroBytes: Math.round(this.#toAndFro()) };
   }
 

@@ -8,7 +8,7 @@ const KEYS_TRACKED = 64;
 /** Keys that the record names. */
 const KEYS_NAMED = 5;
 /** A key with less of the load is not "behind" the hotspot. */
-const LEAST_SHARE = 0.01;
+const MIN_SHARE = 0.01;
 /** A key with at least this share can end an episode by cooling. */
 const LEADING_SHARE = 0.3;
 
@@ -78,7 +78,7 @@ export class HotSubject {
       this.#named = this.keys
         .top(KEYS_NAMED)
         .map(({ key, weight, error }) => ({ key, share: Math.round(((weight - error) / all) * 1e4) / 1e4 }))
-        .filter(({ share }) => share >= LEAST_SHARE);
+        .filter(({ share }) => share >= MIN_SHARE);
     }
     const kept = this.#named[0]?.key === before && this.#leaderRate > 0;
     this.#leaderRate = kept ? (this.#leaderRate + leaderLoad) / 2 : leaderLoad;

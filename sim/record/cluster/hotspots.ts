@@ -8,8 +8,8 @@ import { TopK } from './top-k.ts';
 
 /** Windows in the time for which a hotspot must last. */
 const WINDOWS = 8;
-const LEAST_WINDOW_MS = 10;
-const MOST_WINDOWS_A_RUN = 100_000;
+const MIN_WINDOW_MS = 10;
+const MAX_WINDOWS_A_RUN = 100_000;
 const KEYS_TRACKED = 64;
 /** Keys of one hot partition that are looked at in a window. */
 const KEYS_JUDGED = 8;
@@ -51,7 +51,7 @@ export class Hotspots {
   ) {
     this.#warmupMs = warmupMs;
     this.#durationMs = durationMs;
-    const windowMs = Math.max(hotspot.forMs / WINDOWS, LEAST_WINDOW_MS, durationMs / MOST_WINDOWS_A_RUN);
+    const windowMs = Math.max(hotspot.forMs / WINDOWS, MIN_WINDOW_MS, durationMs / MAX_WINDOWS_A_RUN);
     this.#rule = { factor: hotspot.factor, windowMs, windows: Math.max(1, Math.ceil(hotspot.forMs / windowMs)) };
     this.#counts = new Uint32Array(partitions);
     this.#span = new LoadSpan(dataNodes);

@@ -3,9 +3,9 @@ import { type Evenness, evenness } from './evenness.ts';
 import type { TrackedNode } from './node-table.ts';
 
 /** With fewer requests per node in the whole run, evenness mostly measures chance. */
-const FEWEST_IN_ALL = 10;
+const MIN_REQUESTS_PER_NODE = 10;
 /** Nodes that were live for a smaller share of the run are ignored: they had no time to take their share of the load. */
-const LEAST_LIVE = 0.1;
+const MIN_LIVE = 0.1;
 
 /** Load of one node in the buckets that begin after warm-up. */
 export interface NodeTotal extends NonNullable<NodeRecord['total']> {
@@ -22,9 +22,9 @@ export interface WholeRun {
 
 /** Bytes are relative to weight. Busy time is not: a node of twice the weight is as busy with twice the load. */
 export function wholeRun(totals: readonly NodeTotal[]): WholeRun {
-  const nodes = totals.filter(({ node, liveShare }) => node.info.role === 'data' && liveShare >= LEAST_LIVE);
+  const nodes = totals.filter(({ node, liveShare }) => node.info.role === 'data' && liveShare >= MIN_LIVE);
   const requests = nodes.reduce((sum, total) => sum + total.requests, 0);
-  if (requests < FEWEST_IN_ALL * nodes.length) return { bytes: null, busy: null };
+  if (requests < MIN_REQUESTS_PER_NODE * nodes.length) return { bytes: null, busy: null };
   return {
     bytes: evenness(nodes.map(({ bytes, node, liveShare }) => ({ load: bytes, weight: node.info.weight * liveShare }))),
     busy: evenness(nodes.map(({ busyShare, liveShare }) => ({ load: busyShare * liveShare, weight: liveShare }))),

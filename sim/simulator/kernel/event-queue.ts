@@ -14,9 +14,9 @@ const LAYOUT_STEPS = 32;
 const GAPS_PER_BUCKET = 2;
 const BUCKETS_PER_EVENT = 2;
 /** In a small cluster most pending events are distant timers, and each turn of the calendar looks at all of them. */
-const FEWEST_BUCKETS = 1_024;
+const MIN_BUCKETS = 1_024;
 const LOG_MOST_BUCKETS = 24;
-const SMALLEST_GAP = 1e-280;
+const MIN_GAP = 1e-280;
 
 /** The first record of a linked list. */
 type List = EventRecord | undefined;
@@ -200,7 +200,7 @@ export class EventQueue {
       this.replaceNear(records);
       return;
     }
-    const wanted = Math.max(FEWEST_BUCKETS, records.length * BUCKETS_PER_EVENT);
+    const wanted = Math.max(MIN_BUCKETS, records.length * BUCKETS_PER_EVENT);
     const count = 1 << Math.min(LOG_MOST_BUCKETS, 32 - Math.clz32(wanted - 1));
     if (this.buckets.length !== count) this.buckets = new Array(count);
     this.buckets.fill(undefined);
@@ -240,5 +240,5 @@ function meanGap(sorted: readonly EventRecord[]): number {
 
 /** Buckets narrower than the steps between doubles would be of no use. */
 function usefulGap(gapMs: number, atMs: number): number {
-  return Math.max(gapMs, atMs * Number.EPSILON, SMALLEST_GAP);
+  return Math.max(gapMs, atMs * Number.EPSILON, MIN_GAP);
 }

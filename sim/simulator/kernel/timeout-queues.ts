@@ -1,7 +1,7 @@
 import type { EventQueue } from './event-queue.ts';
 import { EventRecord } from './event-records.ts';
 
-const MOST_DELAYS = 16;
+const MAX_DELAYS = 16;
 
 /**
  * Timers that are nearly always cancelled, kept out of the event queue.
@@ -80,7 +80,7 @@ export class TimeoutQueues {
 
   private open(delayMs: number): TimeoutList | undefined {
     const lists = this.lists;
-    if (lists.length < MOST_DELAYS) lists.push(new TimeoutList(lists.length));
+    if (lists.length < MAX_DELAYS) lists.push(new TimeoutList(lists.length));
     const list = lists.findLast(({ isPending }) => !isPending);
     if (list !== undefined) list.delayMs = delayMs;
     return list;

@@ -43,7 +43,7 @@ export class Hedging {
 }
 
 const WINDOW = 256;
-const LEAST = 32;
+const MIN_SAMPLES = 32;
 const RENEWED_EVERY = 16;
 
 /** A quantile of the latest {@link WINDOW} latencies, computed again after every {@link RENEWED_EVERY}. */
@@ -59,7 +59,7 @@ export class LatencyWindow {
     this.#quantile = quantile;
   }
 
-  /** Undefined until {@link LEAST} latencies are known. */
+  /** Undefined until {@link MIN_SAMPLES} latencies are known. */
   get valueMs(): number | undefined {
     return this.#valueMs;
   }
@@ -68,7 +68,7 @@ export class LatencyWindow {
   record(latencyMs: number): void {
     this.#latest[this.#count % WINDOW] = latencyMs;
     this.#count += 1;
-    if (this.#count >= LEAST && this.#count % RENEWED_EVERY === 0) this.#renew();
+    if (this.#count >= MIN_SAMPLES && this.#count % RENEWED_EVERY === 0) this.#renew();
   }
 
   #renew(): void {

@@ -3,7 +3,7 @@ import type { AdaptiveConcurrencyConfig } from './layer-config.ts';
 /** Room that the limit keeps for bursts, so that it can grow at all. */
 const HEADROOM = 4;
 /** One sample shrinks the limit at most by half. */
-const LEAST_GRADIENT = 0.5;
+const MIN_GRADIENT = 0.5;
 /** Samples this far below the usual latency show that it was learned during an overload. */
 const RECOVERED = 2;
 const RECOVERY_DECAY = 0.95;
@@ -59,7 +59,7 @@ export class GradientLimit {
     const trend = kind === 'read' ? this.#reads : this.#writes;
     const ratio = trend.add(latencyMs, windowRequests, longWindows);
     if (ratio === undefined || inFlight < this.#limit / 2) return;
-    const gradient = Math.max(LEAST_GRADIENT, Math.min(1, tolerance * ratio));
+    const gradient = Math.max(MIN_GRADIENT, Math.min(1, tolerance * ratio));
     const wanted = this.#limit * gradient + HEADROOM;
     const moved = this.#limit + smoothing * (wanted - this.#limit);
     this.#limit = Math.min(maxLimit, Math.max(minLimit, moved));

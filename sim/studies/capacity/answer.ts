@@ -41,7 +41,7 @@ const UNITS = { rate: 'requests/s', nodes: 'data nodes' };
 const TITLES = { rate: 'mean requests/s', nodes: 'data nodes' };
 
 /** As many lines as there are colours. */
-const MOST_LINES = 8;
+const MAX_LINES = 8;
 
 export function capacityStudy(result: CapacityResult, command: string): Study {
   const { scenario, sought, given, capacities, saturation, growth, curves } = result;
@@ -68,7 +68,7 @@ export function capacityStudy(result: CapacityResult, command: string): Study {
     },
     picture: {
       title: `${drawn?.label} over ${sought === 'rate' ? 'load' : 'the number of data nodes'}`,
-      caption: `Each dot is a run on the first seed${capacities.length > MOST_LINES ? `, of the best ${MOST_LINES} variants` : ''}. A line that leaves the picture has passed its knee.`,
+      caption: `Each dot is a run on the first seed${capacities.length > MAX_LINES ? `, of the best ${MAX_LINES} variants` : ''}. A line that leaves the picture has passed its knee.`,
       spec: (widthPx) => curvesOf(result, drawn, widthPx),
     },
     notes: [
@@ -156,7 +156,7 @@ function curvesOf(
   drawn: Reading | undefined,
   widthPx: number,
 ): TopLevelSpec {
-  const variants = capacities.slice(0, MOST_LINES).map(({ variant }) => variant);
+  const variants = capacities.slice(0, MAX_LINES).map(({ variant }) => variant);
   const values = curves
     .filter(({ variant }) => variants.includes(variant))
     .map(({ variant, level, readings }) => ({ variant, level, value: readings[0]?.value }));

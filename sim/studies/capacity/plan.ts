@@ -27,9 +27,9 @@ export interface CapacityPlan extends Pick<CapacityResult, 'sought' | 'given' | 
 
 /** The range of the search, as multiples of the saturation level. Caches may carry more than the disks. */
 const RANGE = { leastRate: 0.02, mostRate: 8, mostNodes: 8 };
-const MOST_NODES = 1_000;
+const MAX_NODES = 1_000;
 /** Fewer requests give no p99 that is worth a search. */
-const FEWEST_REQUESTS = 500;
+const MIN_REQUESTS = 500;
 /** After a loss, metadata elects a leader and finds the nodes down within this time. */
 const FAILOVER_MS = 8_000;
 
@@ -117,7 +117,7 @@ export async function planCapacity(
     const saturation = { mean: meanRate / mean, peak: meanRate / peak };
     const least = Math.max(
       RANGE.leastRate * saturation.mean,
-      Math.min(saturation.mean / 4, (1_000 * FEWEST_REQUESTS) / (scenario.duration - scenario.warmup)),
+      Math.min(saturation.mean / 4, (1_000 * MIN_REQUESTS) / (scenario.duration - scenario.warmup)),
     );
     const levels = levelsBetween(least, RANGE.mostRate * saturation.mean);
     return {
@@ -130,11 +130,11 @@ export async function planCapacity(
     };
   }
   const saturation = { mean: (count * mean * rate) / meanRate, peak: (count * peak * rate) / meanRate };
-  if (saturation.mean > MOST_NODES)
+  if (saturation.mean > MAX_NODES)
     throw new UserError(
-      `--rate: found ${rate}, which takes more than ${Math.floor(saturation.mean)} data nodes; accepted: a rate for up to ${MOST_NODES}`,
+      `--rate: found ${rate}, which takes more than ${Math.floor(saturation.mean)} data nodes; accepted: a rate for up to ${MAX_NODES}`,
     );
-  const sizes = sizesOf(scenario, Math.min(MOST_NODES, RANGE.mostNodes * Math.max(count, saturation.mean)));
+  const sizes = sizesOf(scenario, Math.min(MAX_NODES, RANGE.mostNodes * Math.max(count, saturation.mean)));
   // Each size must be valid for every variant.
   const widest = Math.max(...Object.keys(scenario.variants).map((name) => clusterOf(name).replication));
   const levels = sizes.counts.filter((nodes) => nodes >= widest).reverse();

@@ -3,7 +3,7 @@ import type { ClusterSpec } from '../../experiment/scenario.ts';
 import { quoted } from '../../experiment/sweep/command.ts';
 import type { Resemblance } from '../../record/schema.ts';
 import { meanOf, withMean } from '../../simulator/sampler.ts';
-import { type ComparedTime, FACTOR, misfit } from './resemblance-times.ts';
+import { type ComparedTime, MAX_LATENCY_RATIO, misfit } from './resemblance-times.ts';
 
 type Remedy = Resemblance['remedies'][number];
 
@@ -30,8 +30,8 @@ interface Tried {
 
 const MIB = 1024 * 1024;
 
-/** Times match if the worst is off by at most 1.4 ×: half of {@link FACTOR} on a log scale. */
-const MATCH = Math.log(FACTOR) / 2;
+/** Times match if the worst is off by at most 1.4 ×: half of {@link MAX_LATENCY_RATIO} on a log scale. */
+const MATCH = Math.log(MAX_LATENCY_RATIO) / 2;
 
 const MAX_TRIES = 4;
 

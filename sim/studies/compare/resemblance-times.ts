@@ -10,16 +10,16 @@ export type ComparedTime = Resemblance['times'][number];
  * Simulated and logged times that differ by more than this factor do not describe the same cluster. Disks twice as slow can
  * multiply the lead of a balancer: see `reports/README.md`.
  */
-export const FACTOR = 2;
+export const MAX_LATENCY_RATIO = 2;
 
 /** With fewer answers the interval of a p99 has no upper end. */
-export const LEAST_ANSWERS = 400;
+export const MIN_ANSWERS = 400;
 
 const OPS = ['get', 'put'];
 const QUANTILES = [0.5, 0.99];
 
 /** Standard errors to either side of a 95 % interval. */
-const ERRORS = 1.96;
+const Z_95 = 1.96;
 
 /** Median and p99 of the logged answers beside the simulated ones; empty if there are too few. */
 export function compareTimes(
@@ -29,7 +29,7 @@ export function compareTimes(
   return OPS.flatMap((op) => {
     const ofLog = logged?.operations.find((each) => each.op === op)?.latency;
     const ofRun = simulated.find((each) => each.op === op)?.latency;
-    if (ofLog === undefined || ofRun === undefined || Math.min(ofLog.count, ofRun.count) < LEAST_ANSWERS) return [];
+    if (ofLog === undefined || ofRun === undefined || Math.min(ofLog.count, ofRun.count) < MIN_ANSWERS) return [];
     return QUANTILES.map((quantile) => {
       const [log, run] = [estimate(ofLog, quantile), estimate(ofRun, quantile)];
       // A log that writes whole ms gives 0 for 0.9.
@@ -44,8 +44,8 @@ export function compareTimes(
 }
 
 function howFar(one: Estimate, other: Estimate): ComparedTime['apart'] {
-  if (one.lowMs > FACTOR * other.highMs || other.lowMs > FACTOR * one.highMs) return 'surely';
-  return one.ms > FACTOR * other.ms || other.ms > FACTOR * one.ms ? 'perhaps' : 'no';
+  if (one.lowMs > MAX_LATENCY_RATIO * other.highMs || other.lowMs > MAX_LATENCY_RATIO * one.highMs) return 'surely';
+  return one.ms > MAX_LATENCY_RATIO * other.ms || other.ms > MAX_LATENCY_RATIO * one.ms ? 'perhaps' : 'no';
 }
 
 export function isApart(times: readonly ComparedTime[]): boolean {
@@ -67,7 +67,7 @@ interface Estimate {
 /** Estimates a quantile, with a binomial confidence interval. */
 function estimate(latency: Latency, quantile: number): Estimate {
   const histogram = Histogram.fromSparse(latency.histogram, latency);
-  const spread = ERRORS * Math.sqrt((quantile * (1 - quantile)) / latency.count);
+  const spread = Z_95 * Math.sqrt((quantile * (1 - quantile)) / latency.count);
   const at = (share: number) => roundValue(histogram.quantileMs(Math.min(1, Math.max(0, share))) ?? 0);
   return { ms: at(quantile), lowMs: at(quantile - spread), highMs: at(quantile + spread) };
 }

@@ -10,13 +10,13 @@ import { readComparison } from '../../record/comparison-file.ts';
 import type { Resemblance, RunRecord } from '../../record/schema.ts';
 import type { TraceSpec } from '../../traffic/schema.ts';
 import { remediesOf } from './remedies.ts';
-import { compareTimes, FACTOR, isApart, LEAST_ANSWERS } from './resemblance-times.ts';
+import { compareTimes, isApart, MAX_LATENCY_RATIO, MIN_ANSWERS } from './resemblance-times.ts';
 
 /** The log is played until this many gets were answered, within the two limits below. */
-const ANSWERS = 5 * LEAST_ANSWERS;
-const LONGEST_MS = 600_000;
+const ANSWERS = 5 * MIN_ANSWERS;
+const MAX_MS = 600_000;
 /** Queues need some time to form. */
-const SHORTEST_MS = 3_000;
+const MIN_MS = 3_000;
 const WARMUP_MS = 1_000;
 
 /** Utilisation from which data nodes count as overloaded. */
@@ -61,9 +61,9 @@ async function compareWithLog(
   const plan = await trafficOf(root, resolved, 1);
   const { replay } = plan;
   const gets = plan.logged(0)?.answers.find(({ op }) => op === 'get')?.tookMs.length ?? 0;
-  if (replay === undefined || gets < LEAST_ANSWERS) return undefined;
+  if (replay === undefined || gets < MIN_ANSWERS) return undefined;
   onNote('comparing simulated latencies with those in the log');
-  const enoughMs = Math.min(LONGEST_MS, Math.max(SHORTEST_MS, (ANSWERS * replay.lengthMs) / gets));
+  const enoughMs = Math.min(MAX_MS, Math.max(MIN_MS, (ANSWERS * replay.lengthMs) / gets));
   const duration = Math.floor(Math.min(enoughMs, replay.lengthMs));
   const warmup = Math.min(WARMUP_MS, Math.floor(duration / 10));
   const sets = atLoggedPace(loaded.sets, { ...traffic, from: replay.fromMs, duration }, warmup);
@@ -78,7 +78,7 @@ async function compareWithLog(
     ...{ variant, command: record.command, playedMs: duration },
     covers: logged.covers,
     perSecond: Number(((1_000 * requests) / (duration - warmup)).toPrecision(3)),
-    ...{ factor: FACTOR, times },
+    ...{ factor: MAX_LATENCY_RATIO, times },
     remedies: isApart(times) && !isOverloaded(record) ? await remediesOf(cluster, times, attempt) : [],
   };
 }

@@ -9,7 +9,7 @@ const BRACKET = 91;
 const BRACE = 123;
 
 /** More fields than any log has. */
-const MOST = 64;
+const MAX_FIELDS = 64;
 
 /**
  * The fields of a log line: separated by blanks, in "quotes" or [brackets] if they contain any. Stored as positions in the line, since most are never read.
@@ -18,12 +18,12 @@ const MOST = 64;
 export class Tokens {
   count = 0;
   /** Where each begins and ends, without its quotes or brackets. */
-  readonly #from = new Int32Array(MOST);
-  readonly #to = new Int32Array(MOST);
+  readonly #from = new Int32Array(MAX_FIELDS);
+  readonly #to = new Int32Array(MAX_FIELDS);
   #line = '';
 
   /** Splits a line, from `start` on, into at most `most` fields. */
-  split(line: string, start: number, most = MOST): void {
+  split(line: string, start: number, most = MAX_FIELDS): void {
     this.#line = line;
     const length = line.length;
     let at = start;

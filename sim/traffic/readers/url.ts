@@ -36,14 +36,14 @@ const AZURE_STEP = /^(?:list|block|blocklist|appendblock|page|pagelist)$/;
 
 /** A log has few names of parameters, and millions of parameters. */
 const known = new Map<string, Kind>();
-const MOST_KNOWN = 1000;
+const MAX_KNOWN = 1000;
 
 function kindOf(name: string): Kind {
   let kind = known.get(name);
   if (kind === undefined) {
     const plain = name.toLowerCase();
     kind = KINDS.find(([, names]) => names.test(plain))?.[0] ?? 'name';
-    if (known.size < MOST_KNOWN) known.set(name, kind);
+    if (known.size < MAX_KNOWN) known.set(name, kind);
   }
   return kind;
 }

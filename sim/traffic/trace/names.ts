@@ -7,7 +7,7 @@ export interface Names extends Iterable<string> {
 }
 
 const STEP_BYTES = 1 << 20;
-const LEAST_SLOTS = 1 << 10;
+const MIN_SLOTS = 1 << 10;
 /** In front of each text: its number, and its length in bytes. */
 const HEAD = 2;
 
@@ -23,7 +23,7 @@ export class NameTable implements Names {
   /** By number: the word at which a text's head is. */
   readonly #heads = new Column(Int32Array);
   /** Hash table with open addressing: pairs of a head's position plus 1 and the text's hash. At most half full. */
-  #slots = new Int32Array(2 * LEAST_SLOTS);
+  #slots = new Int32Array(2 * MIN_SLOTS);
   /** The text that is looked up, encoded like a stored one, without a head. */
   #sought = new Int32Array(1 << 10);
   #soughtBytes = 0;

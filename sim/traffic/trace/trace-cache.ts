@@ -9,7 +9,7 @@ import type { Trace } from './trace.ts';
 const maxKept = 2;
 
 /** Larger traces are not sent to worker threads: each copy takes memory, and to replay them takes longer than to read them. */
-const MOST_SENT = 1_000_000;
+const MAX_SENT = 1_000_000;
 
 /**
  * Like `readTrace`, but reads an unchanged file only once: the trials of a sweep share the trace, and worker threads receive what was read before
@@ -22,7 +22,7 @@ export const surveyTraceOnce = once('survey', surveyTrace, (survey) => survey);
 
 /** The key table is outside V8's heap, so only its texts can be sent to another thread. */
 function sendable(trace: Trace): Trace | undefined {
-  return trace.count > MOST_SENT ? undefined : { ...trace, keys: [...trace.keys] };
+  return trace.count > MAX_SENT ? undefined : { ...trace, keys: [...trace.keys] };
 }
 
 function once<Options extends ScanOptions, Found extends object>(

@@ -1,16 +1,16 @@
 /** Rates are per interval of this many ms. */
 const INTERVAL_MS = 20;
 /** Requests that may be sent at once after a pause. */
-const MOST_TOKENS = 10;
+const MAX_TOKENS = 10;
 const FIRST_SEND_RATE = 1;
 const FIRST_RECEIVE_RATE = 100;
-const LEAST_SEND_RATE = 0.1;
+const MIN_SEND_RATE = 0.1;
 /** Multiplicative decrease. */
 const BETA = 0.2;
 /** Steepness of the cubic, per ms³. */
 const GAMMA = 0.000004;
 /** Most that the rate grows by at once. */
-const MOST_GROWTH = 10;
+const MAX_GROWTH = 10;
 /** After an increase the rate is not lowered for so long. */
 const HYSTERESIS_MS = 4 * INTERVAL_MS;
 
@@ -30,7 +30,7 @@ export class CubicRate {
   #fallRate = 0;
   #fellMs = Number.NEGATIVE_INFINITY;
   #grewMs = Number.NEGATIVE_INFINITY;
-  #tokens = MOST_TOKENS;
+  #tokens = MAX_TOKENS;
   #filledMs: number;
   #receiveRate = FIRST_RECEIVE_RATE;
   #interval: number;
@@ -65,13 +65,13 @@ export class CubicRate {
     const rate = this.#sendRate;
     if (rate > this.#receiveRate && nowMs - this.#grewMs > HYSTERESIS_MS) {
       this.#fallRate = rate;
-      this.#sendRate = Math.max(rate * BETA, LEAST_SEND_RATE);
+      this.#sendRate = Math.max(rate * BETA, MIN_SEND_RATE);
       this.#fellMs = nowMs;
     } else if (rate < this.#receiveRate) {
       this.#grewMs = nowMs;
       const sinceFlat = nowMs - this.#fellMs - Math.cbrt((this.#fallRate * BETA) / GAMMA);
       const grown = GAMMA * sinceFlat * sinceFlat * sinceFlat + this.#fallRate;
-      this.#sendRate = Math.min(grown, rate + MOST_GROWTH);
+      this.#sendRate = Math.min(grown, rate + MAX_GROWTH);
     }
   }
 
@@ -87,6 +87,6 @@ export class CubicRate {
   }
 
   #tokensAt(nowMs: number): number {
-    return Math.min(MOST_TOKENS, this.#tokens + (this.#sendRate / INTERVAL_MS) * (nowMs - this.#filledMs));
+    return Math.min(MAX_TOKENS, this.#tokens + (this.#sendRate / INTERVAL_MS) * (nowMs - this.#filledMs));
   }
 }

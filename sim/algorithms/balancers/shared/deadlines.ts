@@ -5,7 +5,7 @@ import { firstOf } from './eligible.ts';
 import { carryOver, Table } from './table.ts';
 
 /** The most turns that are assumed to have passed before the first one. */
-const MOST_TURNS = 429_496_729;
+const MAX_TURNS = 429_496_729;
 
 /**
  * Earliest deadline first in virtual time: a backend's next turn is due 1 / weight after its last, and the backend that is due
@@ -39,7 +39,7 @@ export class Deadlines implements Balancer {
     this.#due = carryOver(this.#due, origins);
     this.#order = carryOver(this.#order, origins);
     // Gateways that start together would all begin with the same backend.
-    if (isFirst) this.#startAfter(this.#random.below(MOST_TURNS), backends);
+    if (isFirst) this.#startAfter(this.#random.below(MAX_TURNS), backends);
     else for (const backend of backends) if ((origins[backend.index] ?? -1) < 0) this.#schedule(backend);
   }
 

@@ -2,8 +2,8 @@
 const FINE_BITS = 3;
 const FINE = 1 << FINE_BITS;
 /** About 67 s: what takes longer is counted as that long. */
-const MOST_MICROS = 0x3ffffff;
-const BUCKETS = bucketOf(MOST_MICROS) + 1;
+const MAX_MICROS = 0x3ffffff;
+const BUCKETS = bucketOf(MAX_MICROS) + 1;
 
 /**
  * Durations in buckets of 8 a doubling, from 1 µs to 67 s: a quantile is off by at most a sixteenth. Recording is a few
@@ -21,7 +21,7 @@ export class LatencyHistogram {
 
   add(durationMs: number): void {
     const micros = durationMs * 1_000;
-    const bucket = bucketOf(micros < MOST_MICROS ? micros | 0 : MOST_MICROS);
+    const bucket = bucketOf(micros < MAX_MICROS ? micros | 0 : MAX_MICROS);
     this.#counts[bucket] = (this.#counts[bucket] ?? 0) + 1;
     this.#total += 1;
   }

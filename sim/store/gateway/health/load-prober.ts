@@ -9,7 +9,7 @@ const TIMEOUT_MS = 1_000;
 const PROBE: ProbeRequest = { kind: 'block.probe' };
 
 /** The least time between two refreshes, whatever the balancer asks for. */
-const LEAST_PAUSE_MS = 1;
+const MIN_PAUSE_MS = 1;
 
 /**
  * Asks data nodes for their load on behalf of the balancer, and lets the balancer send probes while no request comes. A missing
@@ -62,7 +62,7 @@ export class LoadProber implements CallHandler, TimerHandler {
   onTimer(): void {
     if (this.#isStopped || this.#balancer.refresh === undefined) return;
     const pauseMs = this.#balancer.refresh(this.#pool.table.filter(({ isHealthy }) => isHealthy));
-    if (pauseMs < Number.POSITIVE_INFINITY) this.#host.timers.after(Math.max(LEAST_PAUSE_MS, pauseMs), this, 0);
+    if (pauseMs < Number.POSITIVE_INFINITY) this.#host.timers.after(Math.max(MIN_PAUSE_MS, pauseMs), this, 0);
   }
 
   #release(tag: number): NodeId | undefined {
