@@ -5,9 +5,15 @@ import type { Compared, Lead } from './lead.ts';
 import { describedRun, type LongRecord, longRecords } from './long-run-case.ts';
 import { assumptions, fill, latency, outcome, speed, warnings, whyStuck } from './long-run-sentences.ts';
 import type { Scorecard } from './scorecard.ts';
+import { sweepLeaders } from './sweep.ts';
 
 export function leadingRun(records: readonly RunRecord[], card: Scorecard): LongRecord | undefined {
-  return describedRun(longRecords(records), [card.baseline, ...answerOf(card).best, ...card.variants]);
+  return describedRun(longRecords(records), [
+    ...sweepLeaders(card),
+    card.baseline,
+    ...answerOf(card).best,
+    ...card.variants,
+  ]);
 }
 
 /** The answer of a comparison on a cluster's real bytes. */

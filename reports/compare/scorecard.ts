@@ -78,6 +78,8 @@ export interface Scorecard {
   readonly baseline: string;
   /** Whether the baseline runs a custom algorithm. */
   readonly asksForOwn: boolean;
+  /** Whether the variants are the values of a swept setting. */
+  readonly isSweep: boolean;
   readonly variants: readonly string[];
   readonly seeds: readonly number[];
   /** The different numbers of data nodes that the variants have, ascending. */
@@ -119,9 +121,10 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
   const expectations = expectationsOf(judged);
   const slos = sloOutcomes(judged);
   const fitness = fitnessOf(judged, slos);
-  const asksForOwn = comparison.own.includes(trials.baseline) && comparison.sweep === undefined;
+  const isSweep = comparison.sweep !== undefined;
+  const asksForOwn = comparison.own.includes(trials.baseline) && !isSweep;
   // The best value of a sweep may be any, however many there are.
-  const isRanked = asksForOwn || (trials.variants.length > MAX_SIDE_BY_SIDE && comparison.sweep === undefined);
+  const isRanked = asksForOwn || (trials.variants.length > MAX_SIDE_BY_SIDE && !isSweep);
   const isExpectedToFail = (variant: string) => expectations.shown.some((wrong) => wrong.variant === variant);
   const alike = identicalGroups(trials);
   const eligible = fitness.contenders
@@ -134,6 +137,7 @@ export function scorecard(comparison: Comparison, records: readonly RunRecord[])
     scenario: comparison.scenario,
     baseline: trials.baseline,
     asksForOwn,
+    isSweep,
     variants: trials.variants,
     seeds: trials.seeds,
     isSequential: trials.isSequential,

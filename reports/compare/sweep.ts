@@ -15,9 +15,9 @@ interface SweepDecision {
 const MAX_COLUMNS = 3;
 const MAX_NAMED = 5;
 
-export function sweepLead({ comparison, card }: Compared): Lead | undefined {
+export function sweepLead({ card }: Compared): Lead | undefined {
   const row = decidingRow(card);
-  if (comparison.sweep === undefined || row === undefined || card.variants.length === 1) return undefined;
+  if (!card.isSweep || row === undefined || card.variants.length === 1) return undefined;
   const decision = decideSweep(row, card);
   return {
     kind: 'sweep',
@@ -29,8 +29,8 @@ export function sweepLead({ comparison, card }: Compared): Lead | undefined {
 }
 
 /** The values in front, for other parts of the answer to describe; none without a sweep. */
-export function sweepLeaders({ comparison, card }: Compared): readonly string[] {
-  const row = comparison.sweep && decidingRow(card);
+export function sweepLeaders(card: Scorecard): readonly string[] {
+  const row = card.isSweep ? decidingRow(card) : undefined;
   return row === undefined ? [] : decideSweep(row, card).leaders;
 }
 

@@ -69,7 +69,8 @@ export async function loadScenario(
   const found = await findScenario(root, reference);
   const file = shownAs ?? placeOf(root, found);
   const settings = settingsOf(sets, root);
-  const written = await readScenario(found, file);
+  const read = await readScenario(found, file);
+  const written = shownAs === undefined ? read : { file, raw: read.raw };
   const load = (settings: readonly Setting[]) =>
     withLines(written, settings, async (): Promise<LoadedScenario> => {
       for (const part of [written.raw, ...settings.map(({ path, value }) => ({ [path]: value }))])
