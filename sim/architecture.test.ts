@@ -86,6 +86,8 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
   [
     'sim/studies/durability',
     [
+      'sim/files.ts',
+      'sim/installation.ts',
       'sim/collections.ts',
       'sim/host.ts',
       'sim/names.ts',

@@ -80,6 +80,22 @@ describe('evenkeel durability', () => {
     expect(assumptions).toMatchObject({ log: { ...counted, machinesFrom: 'cluster' }, drives });
   });
 
+  it('compares copies and codes by risk, size of a loss, storage and repair', async () => {
+    const design = '--nodes 12 --zones 3 --partitions 1 --placements rendezvous --outages none --afr 2%';
+    const result = JSON.parse(
+      (await durability(`${design} --code 3,4+2,8+3 --repair-speed 1mb --node-data 10gb`)).stdout,
+    );
+    // k times the 10,240 s of one peer, shared among the other nodes of the stripe.
+    expect(result.durability).toMatchObject([
+      { code: '3', storageOverhead: 3, repairReadsPerByte: 1, repairMs: 5_720_000, survivesLossOf: 'zone' },
+      { code: '4+2', storageOverhead: 1.5, repairReadsPerByte: 4, repairMs: 8_792_000, survivesLossOf: 'zone' },
+      { code: '8+3', storageOverhead: 1.375, repairReadsPerByte: 8, repairMs: 8_792_000, survivesLossOf: 'rack' },
+    ]);
+    // Any 3 of 6 shards are 20 fatal sets, and the risk of each grows with the square of the repair time.
+    expect(result.durability[1].ratioToBase).toBeCloseTo(20 * (8_792 / 5_720) ** 2, 0);
+    expect(readFileSync(result.report, 'utf8')).toMatch(/code 4\+2.*?>\d\.\de-11<.*?>× 47<.*?>100\s%</);
+  });
+
   it('gives older drives the risk of their higher failure rate', async () => {
     const [young, old] = JSON.parse((await durability(`${PAIR} --age 0,4y`)).stdout).durability;
     expect(old.afr).toBeGreaterThan(1.3 * young.afr);
@@ -93,6 +109,9 @@ describe('evenkeel durability', () => {
     ['--afr 0% --outages none', 'nothing fails'],
     ['--outages rack:1', 'such as rack:0.01:100%'],
     ['--nodes 2 --replicas 3', 'at most the 2 nodes'],
+    ['--nodes 10 --code 8+3', 'needs 11 nodes'],
+    ['--code 8+', 'such as 8+3'],
+    ['--code 8+5', '4 parity shards'],
     ['--machines 9', 'found no --failures'],
     ['--failures LOG --machines 1', 'at least the 2 that the log names'],
     ['--failures LOG --period 7d', '60d or more'],

@@ -21,7 +21,8 @@ it('the loss that the model finds is a loss in the real store, and none with one
 }, 600_000);
 
 it('random replication loses data in 99.99 % of the outages of 50 among 5,000 nodes, as Cidon et al. published', () => {
-  // 8,000 chunks a node do not fit into memory. They are layers of one layout on renamed nodes: in each, the outage hits other positions.
+  // 8,000 chunks a node do not fit into memory. They are layers of one layout on renamed nodes: in each, the outage
+  // hits other positions.
   const [layers, chunksALayer, outages] = [160, 250_000, 40_000];
   const random = new SeededStream('sets', 'sets');
   const sets = Array.from({ length: chunksALayer }, () => {

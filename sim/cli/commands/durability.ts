@@ -1,27 +1,17 @@
-import { resolve } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
 import { Command, Option } from 'commander';
-import { stringify } from 'yaml';
-import { placeOf } from '../../experiment/scenario-file/find.ts';
-import { quoted } from '../../experiment/sweep/command.ts';
+import { ACCEPTED_CODES, type Code, parseCode } from '../../algorithms/codes/code.ts';
 import { UserError } from '../../experiment/user-error.ts';
-import { writeWhole } from '../../files.ts';
 import { byteSize, parseDuration } from '../../input/units.ts';
-import { commandLine } from '../../installation.ts';
-import { durabilityStudy } from '../../studies/durability/answer.ts';
-import { assessDurability } from '../../studies/durability/durability.ts';
+import type { Effort } from '../../studies/durability/durability.ts';
 import type { DomainOutage } from '../../studies/durability/hazards.ts';
 import { DESTROYS } from '../../studies/durability/log-fit.ts';
 import { DAY_MS, LEVELS, YEAR_MS } from '../../studies/durability/model.ts';
-import { type DurabilityOptions, MOST_PARTITIONS, questionOf } from '../../studies/durability/question.ts';
+import { type DurabilityOptions, MAX_PARTITIONS } from '../../studies/durability/question.ts';
+import { studyDurability } from '../../studies/durability/study.ts';
 import { numberBetween, parseCount, parseNames, parseWhole, refuse, wholeBetween } from '../options.ts';
-import { progressLines } from '../output/progress.ts';
-import { presentStudy, repeatCommand, type StudyOptions, withStudyOptions } from '../output/study.ts';
+import { presentStudy, repeatCommand, type StudyOptions, stageLines, withStudyOptions } from '../output/study.ts';
 
-interface Options extends DurabilityOptions, StudyOptions {
-  readonly years: number;
-  readonly seed: number;
-}
+type Options = DurabilityOptions & Effort & StudyOptions;
 
 /** Options that mean nothing without another one. */
 const NEEDS: readonly (readonly [keyof Options, keyof Options])[] = [
@@ -35,8 +25,8 @@ const NEEDS: readonly (readonly [keyof Options, keyof Options])[] = [
 ];
 
 /** The causes of a loss grow exponentially with both. */
-const MOST_REPLICAS = 5;
-const MOST_OUTAGES = 6;
+const MAX_PARITY_SHARDS = 4;
+const MAX_OUTAGES = 6;
 
 const MIB = 1024 * 1024;
 
@@ -44,7 +34,8 @@ export function durabilityCommand(): Command {
   const size = numberBetween(bytesOf, MIB / 16, Number.MAX_SAFE_INTEGER, 'a size from 64kb, such as 20mb or 8tb');
   const command = new Command('durability')
     .description(
-      'estimate the probability to lose data within a year. The first value of each list is the base design; each further value adds a row',
+      'estimate the probability to lose data within a year. The first value of each list is ' +
+        'the base design; each further value adds a row',
     )
     .addOption(
       new Option('--cluster <file>', 'your cluster: what `ceph osd df tree -f json` prints, or a table').conflicts([
@@ -58,7 +49,8 @@ export function durabilityCommand(): Command {
     .option('--zones <list>', 'numbers of zones (default: 3,1)', listOf(wholeBetween(1, 1_000)))
     .option('--racks <n>', 'racks in each zone (default: 4)', parseCount)
     .option('--partitions <n>', 'a power of two (default: about 32 a node)', parsePartitions)
-    .option('--replicas <list>', 'numbers of replicas (default: 3,2,4)', listOf(wholeBetween(1, MOST_REPLICAS)))
+    .option('--code <list>', 'numbers of replicas, and erasure codes (default: 3,2,4,4+2,8+3)', parseCodes)
+    .addOption(new Option('--replicas <list>', 'the same as --code').argParser(parseCodes).conflicts('code'))
     .option('--placements <list>', 'all, names, and paths of your own (default: weighted-rendezvous,copysets)')
     .option(
       '--repair-time <list>',
@@ -123,17 +115,17 @@ async function answer(options: Options, command: Command): Promise<void> {
     if (options[option] !== undefined && options[needed] === undefined)
       throw new UserError(`${flag(option)}: found no ${flag(needed)}; accepted: both together`);
   const root = process.cwd();
-  const { years, seed } = options;
-  const question = await questionOf(options, root);
-  const { result, scenario } = await assessDurability(question, { years, seed }, root, async (number, of) => {
-    progressLines('durability', options)(`design ${number}/${of}`);
-    // Signals are handled only when the event loop turns.
-    await setImmediate();
+  const { study, figures } = await studyDurability(options, root, repeatCommand(command), stageLines(command));
+  await presentStudy(root, '.', study, figures, options);
+}
+
+function parseCodes(text: string): readonly Code[] {
+  const codes = parseNames(text).map((item) => {
+    const code = parseCode(item) ?? refuse(item, ACCEPTED_CODES);
+    const limit = `at most ${MAX_PARITY_SHARDS + 1} copies or ${MAX_PARITY_SHARDS} parity shards`;
+    return code.parityShards <= MAX_PARITY_SHARDS ? code : refuse(item, limit);
   });
-  const file = resolve(root, options.out, 'data-loss.yaml');
-  await writeWhole(file, stringify(scenario));
-  const study = durabilityStudy(result, repeatCommand(command), commandLine(`run ${quoted(placeOf(root, file))}`));
-  await presentStudy(root, '.', study, { ...result, scenario: placeOf(root, file) }, options);
+  return [...new Map(codes.map((code) => [code.name, code])).values()];
 }
 
 function listOf<T>(parse: (text: string) => T) {
@@ -158,7 +150,7 @@ function shareOf(text: string): number {
 }
 
 function parsePartitions(text: string): number {
-  const count = wholeBetween(1, MOST_PARTITIONS)(text);
+  const count = wholeBetween(1, MAX_PARTITIONS)(text);
   return (count & (count - 1)) === 0 ? count : refuse(text, 'a power of two');
 }
 
@@ -171,7 +163,7 @@ function parseRule(text: string): string {
 
 function parseOutages(text: string): readonly DomainOutage[] {
   const items = text === 'none' ? [] : parseNames(text);
-  if (items.length > MOST_OUTAGES) refuse(text, `at most ${MOST_OUTAGES} kinds`);
+  if (items.length > MAX_OUTAGES) refuse(text, `at most ${MAX_OUTAGES} kinds`);
   return items.map((item) => {
     const [domain, rate, destroyed = '', ...rest] = item.split(':');
     const scope = LEVELS.slice(1).find((level) => level === domain);
@@ -180,7 +172,8 @@ function parseOutages(text: string): readonly DomainOutage[] {
       return { scope, perYear, share };
     return refuse(
       item,
-      'none, or such as rack:0.01:100%: host, rack, zone or cluster; outages a year of each, 1e-9 to 365; the share of its hosts that one destroys',
+      'none, or such as rack:0.01:100%: host, rack, zone or cluster; outages a year of each, 1e-9 ' +
+        'to 365; the share of its hosts that one destroys',
     );
   });
 }

@@ -1,5 +1,4 @@
 import { resolve } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
 import { Command } from 'commander';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { UserError } from '../../experiment/user-error.ts';
@@ -8,8 +7,7 @@ import { whatIfStudy } from '../../studies/what-if/answer.ts';
 import { assessCeph } from '../../studies/what-if/ceph/assess.ts';
 import type { Question } from '../../studies/what-if/question.ts';
 import { numberBetween, parseNames, refuse, wholeBetween } from '../options.ts';
-import { progressLines } from '../output/progress.ts';
-import { presentStudy, repeatCommand, type StudyOptions, withStudyOptions } from '../output/study.ts';
+import { presentStudy, repeatCommand, type StudyOptions, stageLines, withStudyOptions } from '../output/study.ts';
 
 const CHANGES = ['drain', 'lose', 'reweight', 'add', 'after', 'balance'] as const;
 const MAX_NEW_HOSTS = 200;
@@ -46,11 +44,7 @@ async function answer(options: Question & StudyOptions, command: Command): Promi
   if (!CHANGES.some((change) => options[change]))
     throw new UserError(`found no change; accepted: one or more of --${CHANGES.join(', --')}`);
   const root = process.cwd();
-  const { result, scripts = {} } = await assessCeph(options, root, async (stage) => {
-    progressLines('what-if', options)(stage);
-    // Signals are handled only when the event loop turns.
-    await setImmediate();
-  });
+  const { result, scripts = {} } = await assessCeph(options, root, stageLines(command));
   const paths: string[] = [];
   for (const [name, text] of Object.entries<string>(scripts)) {
     const file = resolve(root, options.out, name);

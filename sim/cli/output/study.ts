@@ -1,4 +1,5 @@
 import { join, resolve } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import type { Command } from 'commander';
 import pc from 'picocolors';
 import { bullet, compactTable, wrapped } from '../../../reports/export/terminal.ts';
@@ -8,6 +9,7 @@ import { quoted } from '../../experiment/sweep/command.ts';
 import { writeWhole } from '../../files.ts';
 import { commandLine } from '../../installation.ts';
 import { openOption, openReport } from './open-report.ts';
+import { progressLines } from './progress.ts';
 
 export interface StudyOptions {
   readonly out: string;
@@ -22,6 +24,14 @@ export function withStudyOptions(command: Command): Command {
     .option('--json', 'print the result as JSON')
     .addOption(openOption())
     .option('--quiet', 'print nothing but the result, warnings and errors');
+}
+
+/** Shows the stages of a study that computes on this thread, and lets signals be handled between them. */
+export function stageLines(command: Command) {
+  return async (stage: string): Promise<void> => {
+    progressLines(command.name(), command.opts())(stage);
+    await setImmediate();
+  };
 }
 
 /** Options that change no result, and whether each takes a value. */

@@ -1,11 +1,12 @@
 import { sumSimple } from 'simple-statistics';
 import { groupBy } from '../../collections.ts';
 import type { RandomStream } from '../../host.ts';
-import { domainsOf, LEVELS, type Model, type Strike, YEAR_MS } from './model.ts';
+import { type Family, fatalSets, nodesAt } from './fatal-sets.ts';
+import { type Model, type Strike, YEAR_MS } from './model.ts';
 import { weightedDraw } from './statistics.ts';
 import type { StrikeSource } from './strike-source.ts';
 
-/** A combination of events that destroys a replica set, such as one rack outage and two drive failures. */
+/** A combination of events that loses data, such as one rack outage and two drive failures. */
 export interface Cause {
   readonly name: string;
   /** The exact mean number of such losses in a year, as `Years.losses` counts them. */
@@ -22,7 +23,7 @@ interface Part {
 
 /** One way to divide the replicas among events, for sets that have the same rate of it. */
 interface Way {
-  readonly sets: Model['sets'];
+  readonly sets: Family;
   readonly parts: readonly Part[];
   readonly perYear: number;
 }
@@ -30,13 +31,13 @@ interface Way {
 /** All causes of loss that the hazards allow. */
 export function causesOf(model: Model, sources: readonly StrikeSource[]): readonly Cause[] {
   const repairYears = model.repairMs / YEAR_MS;
-  const ways = alikeSets(model).flatMap((sets) => {
-    const [set = []] = sets;
+  const ways = fatalSets(model).flatMap((sets) => {
+    const set = sets.pick();
     const rateOf = ({ source, positions }: Part) => source.rateOf(nodesAt(set, positions));
     return divisions(set.length, sources, (part) => rateOf(part) > 0).map((parts): Way => {
       // Any of the events may come last, and the others fall into the repair time before it.
       const together = parts.reduce((chance, part) => chance * rateOf(part) * repairYears, 1);
-      return { sets, parts, perYear: (sets.length * parts.length * together) / repairYears };
+      return { sets, parts, perYear: (sets.count * parts.length * together) / repairYears };
     });
   });
   return Array.from(
@@ -52,19 +53,6 @@ export function causesOf(model: Model, sources: readonly StrikeSource[]): readon
         ),
     }),
   );
-}
-
-/** The sets, grouped by which of their replicas share a host, a rack or a zone. */
-function alikeSets({ nodes, sets }: Model): readonly Model['sets'][] {
-  const levels = LEVELS.slice(1, -1).map((level) => domainsOf(nodes, level));
-  const patternOf = (set: readonly number[]) => {
-    let pattern = 0;
-    for (const domainOf of levels)
-      for (const node of set)
-        pattern = pattern * set.length + set.findIndex((other) => domainOf[other] === domainOf[node]);
-    return pattern;
-  };
-  return [...groupBy(sets, patternOf).values()];
 }
 
 /** Each replica either shares an event with earlier ones, or has an event of its own. */
@@ -95,7 +83,7 @@ function nameOf(parts: readonly Part[], sources: readonly StrikeSource[]): strin
 }
 
 function strikesOf({ sets, parts }: Way, repairMs: number, random: RandomStream): readonly Strike[] {
-  const set = sets[random.below(sets.length)] ?? [];
+  const set = sets.pick(random);
   const lossMs = random.next() * YEAR_MS;
   const last = random.below(parts.length);
   return parts
@@ -103,8 +91,4 @@ function strikesOf({ sets, parts }: Way, repairMs: number, random: RandomStream)
       source.draw(i === last ? lossMs : lossMs - random.next() * repairMs, random, nodesAt(set, positions)),
     )
     .sort((a, b) => a.atMs - b.atMs);
-}
-
-function nodesAt(set: readonly number[], positions: readonly number[]): readonly number[] {
-  return positions.map((position) => set[position] ?? 0);
 }

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { mean } from 'simple-statistics';
 import { z } from 'zod';
+import type { Code } from '../../algorithms/codes/code.ts';
 import type { PlacementNode } from '../../algorithms/placements/placement.ts';
 import { createPlacement } from '../../algorithms/placements/registry.ts';
 import { layOut } from '../../experiment/cluster/components.ts';
@@ -28,7 +29,7 @@ export type Repair = { readonly ms: number } | { readonly bytes: number; readonl
 export interface Design {
   readonly hardware: Hardware;
   readonly partitions: number;
-  readonly replicas: number;
+  readonly code: Code;
   readonly placement: PlacementChoice;
   readonly repair: Repair;
   /** Of all drives at the start of the year; null if they fail at one rate at any age. */
@@ -73,13 +74,12 @@ export function placementsIn(list: string, root: string): readonly PlacementChoi
 }
 
 /** The design as a scenario's `cluster`. */
-export function clusterOf({ hardware, partitions, replicas, placement: { name, options } }: Design): object {
-  const size = BY_COPYSETS.includes(name) ? { replicas: Math.max(2, replicas) } : {};
+export function clusterOf({ hardware, partitions, code, placement: { name, options } }: Design): object {
+  const size = BY_COPYSETS.includes(name) ? { replicas: Math.max(2, code.width) } : {};
   return {
     ...hardware.fields,
     partitions,
-    replication: replicas,
-    writeQuorum: Math.floor(replicas / 2) + 1,
+    ...(code.striped ? { code: code.name } : { replication: code.width, writeQuorum: Math.floor(code.width / 2) + 1 }),
     placement: { name, options: { ...size, ...options } },
   };
 }
@@ -93,19 +93,22 @@ export async function replicaSets(design: Design, root: string): Promise<Model['
   const positions = new Map(nodes.map(({ id }, position) => [id, position]));
   const sets = new Map<string, readonly number[]>();
   for (let partition = 0; partition < design.partitions; partition++) {
-    const set = placement.replicas(partition, design.replicas).nodes.map((id) => positions.get(id) ?? 0);
+    const set = placement.replicas(partition, design.code.width).nodes.map((id) => positions.get(id) ?? 0);
     sets.set(set.sort((a, b) => a - b).join(), set);
   }
   return [...sets.values()];
 }
 
-/** A node's peers copy in parallel, so a placement with few replica sets repairs slowly. */
-export function repairMsOf(repair: Repair, sets: Model['sets']): number {
+/**
+ * A node's peers copy in parallel, so a placement with few replica sets repairs slowly. A code reads k shards for each
+ * that it rebuilds.
+ */
+export function repairMsOf({ repair, code }: Design, sets: Model['sets']): number {
   if ('ms' in repair) return repair.ms;
   const sharers = new Map<number, Set<number>>();
   for (const set of sets)
     for (const node of set)
       for (const other of set) sharers.set(node, (sharers.get(node) ?? new Set<number>()).add(other));
   const peers = Math.max(1, mean(Array.from(sharers.values(), ({ size }) => size - 1)));
-  return DETECTION_MS + (1_000 * repair.bytes) / (peers * repair.bytesPerS);
+  return DETECTION_MS + (1_000 * code.dataShards * repair.bytes) / (peers * repair.bytesPerS);
 }

@@ -11,11 +11,15 @@ import {
 } from './hazards.ts';
 import { BURST_MS, cautiousFit, closePairs, logHazards } from './log-fit.ts';
 import { lossScenario } from './loss-scenario.ts';
-import { countDomains, type Model } from './model.ts';
+import { countDomains, type Model, survivedLevel } from './model.ts';
 import type { Question } from './question.ts';
 import { failuresAtAge } from './survival.ts';
 
-interface Effort {
+export type DurabilityResult = Awaited<ReturnType<typeof assessDurability>>['result'];
+/** A design and its risk. `probability` and `low` are null where only an upper bound is known. */
+export type Row = DurabilityResult['durability'][0];
+
+export interface Effort {
   readonly years: number;
   readonly seed: number;
 }
@@ -25,16 +29,16 @@ export async function assessDurability(
   question: Question,
   effort: Effort,
   root: string,
-  onDesign: (number: number, of: number) => Promise<void>,
+  onStage: (stage: string) => Promise<void>,
 ) {
   const { base, alternatives } = question;
-  await onDesign(1, alternatives.length + 1);
+  await onStage(`design 1/${alternatives.length + 1}`);
   const baseSets = await replicaSets(base, root);
   const { row, model } = assess(question, base, baseSets, effort);
   const others = [];
   const refused: string[] = [];
   for (const [i, design] of alternatives.entries()) {
-    await onDesign(i + 2, alternatives.length + 1);
+    await onStage(`design ${i + 2}/${alternatives.length + 1}`);
     try {
       const hasBaseSets = design.repair !== base.repair || design.ageYears !== base.ageYears;
       const sets = hasBaseSets ? baseSets : await replicaSets(design, root);
@@ -45,9 +49,13 @@ export async function assessDurability(
       refused.push(error.message);
     }
   }
+  const withRatio = (each: typeof row) => ({
+    ...each,
+    ratioToBase: (each.probability ?? each.high) / (row.probability ?? row.high),
+  });
   return {
     result: {
-      durability: [row, ...others] as const,
+      durability: [withRatio(row), ...others.map(withRatio)] as const,
       refused,
       assumptions: { ...assumptionsOf(question, row.repairMs), ...effort },
     },
@@ -61,8 +69,9 @@ function afrOf({ afr, survival }: Question, { ageYears }: Design, bound?: 'low' 
 
 function assess(question: Question, design: Design, sets: Model['sets'], { years, seed }: Effort) {
   const { outages, log } = question;
-  const { nodes } = design.hardware;
-  const repairMs = repairMsOf(design.repair, sets);
+  const { code, hardware } = design;
+  const { nodes } = hardware;
+  const repairMs = repairMsOf(design, sets);
   const modelAt = (bound?: 'low' | 'high'): Model => {
     const fit = log && bound === 'high' ? cautiousFit(log, repairMs) : log;
     const logged = log && fit ? logHazards(fit, log.unit, countDomains(nodes, log.unit), bound) : [];
@@ -71,7 +80,7 @@ function assess(question: Question, design: Design, sets: Model['sets'], { years
       independent('drive failure', 'node', afrOf(question, design, bound)),
       ...outageHazards(outages),
     ];
-    return { nodes, sets, repairMs, hazards };
+    return { nodes, sets, dataShards: code.dataShards, repairMs, hazards };
   };
   const estimate = (model: Model) => estimateLoss(model, years, seed);
   // A log without a destructive outage bounds the rate from above only.
@@ -84,7 +93,11 @@ function assess(question: Question, design: Design, sets: Model['sets'], { years
   return {
     model,
     row: {
-      replicas: design.replicas,
+      code: code.name,
+      replicas: code.width,
+      storageOverhead: code.overhead,
+      repairReadsPerByte: code.dataShards,
+      survivesLossOf: survivedLevel(model),
       placement: design.placement.label,
       repairMs,
       repairBytesPerS: 'bytesPerS' in design.repair ? design.repair.bytesPerS : null,
@@ -95,6 +108,7 @@ function assess(question: Question, design: Design, sets: Model['sets'], { years
       probability: isBound ? null : middle.probability,
       low: isBound ? null : Math.min(least.low, middle.low),
       high: Math.max(most.high, middle.high),
+      lostShare: middle.lostShare,
       cause: middle.cause,
       method: middle.method,
     },

@@ -1,3 +1,4 @@
+import { mean } from 'simple-statistics';
 import { describe, expect, it } from 'vitest';
 import { PermutedCopysets } from '../../algorithms/placements/shared/permuted-copysets.ts';
 import { SeededStream } from '../../simulator/kernel/random-stream.ts';
@@ -39,6 +40,40 @@ describe('the probability of a loss', () => {
     const { nodes } = uniformHardware(replicas, 1, 1);
     const model = { nodes, sets: [[...nodes.keys()]], repairMs: DAY_MS, hazards: [independent('drive', 'node', l)] };
     expectWithin(estimateLoss(model, 2_000, 1), -Math.expm1(-1 / mttdlYears), 0.02);
+  });
+
+  it.each([
+    [4, 2],
+    [8, 3],
+    [17, 4],
+  ])('agrees with the MTTDL of one stripe of %i+%i', (dataShards, parityShards) => {
+    const { nodes } = uniformHardware(dataShards + parityShards, 3, 2);
+    // From i failed shards the chain first reaches i + 1 after (1 + i × m × the step before) / ((n − i) × l).
+    let [stepYears, mttdlYears] = [0, 0];
+    for (let i = 0; i <= parityShards; i++) {
+      stepYears = (1 + i * m * stepYears) / ((nodes.length - i) * l);
+      mttdlYears += stepYears;
+    }
+    const hazards = [independent('drive', 'node', l)];
+    const estimate = estimateLoss({ nodes, sets: [[...nodes.keys()]], dataShards, repairMs: DAY_MS, hazards }, 500, 1);
+    expectWithin(estimate, 1 / mttdlYears, 0.03);
+    expect(estimate.lostShare).toBeCloseTo(1);
+  });
+
+  it('agrees with plain counting, in the size of a loss too, where stripes share hosts and racks', () => {
+    const nodes = uniformHardware(16, 2, 2).nodes.map((node, i) => ({ ...node, host: `h${i % 12}` }));
+    const sets = nodes.map((_, first) => [0, 1, 2, 4, 7, 8, 12].map((step) => (first + step) % 16));
+    const hazards = [
+      independent('drive', 'node', 0.2),
+      ...outageHazards([{ scope: 'rack', perYear: 0.3, share: 0.4 }]),
+    ];
+    const model = { nodes, sets, dataShards: 4, repairMs: 15 * DAY_MS, hazards };
+    const { probability, lostShare, method } = estimateLoss(model, 6_000, 1);
+    const years = new Years(model, new SeededStream('plain', 'plain'));
+    const shares = Array.from({ length: 20_000 }, () => (years.losses([]) > 0 ? [years.lostSets / 16] : [])).flat();
+    expect(method).toBe('importance sampling');
+    expect(shares.length / 20_000 / probability).toBeCloseTo(1, 1);
+    expect(mean(shares) / lostShare).toBeCloseTo(1, 1);
   });
 
   describe('in one power outage, as Cidon et al. published it,', () => {
@@ -90,6 +125,7 @@ describe('the probability of a loss', () => {
     );
     expectWithin(estimate, 3e-6, 0.03);
     expect(estimate.cause).toBe('burst');
+    expect(estimate.lostShare).toBeCloseTo(1 / 3 + 2 / 3 / 1_140, 3);
   });
 
   it.each([

@@ -16,18 +16,26 @@ interface Estimate extends Interval {
   readonly method: 'counting' | 'importance sampling';
   /** The cause with the largest share of the risk. */
   readonly cause: string;
+  /** The mean share of the replica sets that a year with a loss loses. */
+  readonly lostShare: number;
 }
 
 /** From this probability on, counting is about as precise as importance sampling, and cannot exceed 1. */
 const COMMON = 0.5;
-/** Years that choose the method, and years of each cause that divide the effort. Neither enter the result, which they would bias. */
+/**
+ * Years that choose the method, and years of each cause that divide the effort. Neither enter the result, which they
+ * would bias.
+ */
 const PILOT_YEARS = 30;
 const PILOT_YEARS_A_CAUSE = 4;
 /** Where losses are counted, only so many causes are weighed against each other. */
 const LIKELY_CAUSES = 4;
-/** Beyond so many events or node failures a year, fewer years are simulated: the interval widens instead of the wait. */
+/**
+ * Beyond so many events or node failures a year, fewer years are simulated: the interval widens instead of the wait.
+ */
 const CROWDED = 100;
-const LEAST_YEARS = 100;
+const MIN_YEARS = 100;
+const WHOLE_YEARS_SHARE = 0.2;
 /** A cause that would get less than this part of one year is bounded, not sampled. */
 const NEGLIGIBLE = 0.5;
 /** An outcome that n samples never showed may still have a chance of 3 / n. */
@@ -36,9 +44,10 @@ const UNSEEN = 3;
 /**
  * Estimates the probability of a loss within a year, however small it is.
  *
- * With N losses in a year, P(N > 0) = E[N] × E'[1 / N], where E' is over years in which one loss is planted among the random failures.
- * E[N] is known exactly. This is the Karp–Luby estimator for a union of events; planting is exact because events are Poisson.
- * Causes are sampled separately: one that destroys many sets at once would otherwise take all samples.
+ * With N losses in a year, P(N > 0) = E[N] × E'[1 / N], where E' is over years in which one loss is planted among the
+ * random failures. E[N] is known exactly. This is the Karp–Luby estimator for a union of events; planting is exact
+ * because events are Poisson. Causes are sampled separately: one that destroys many sets at once would otherwise take
+ * all samples.
  *
  * @param model - With at least one hazard whose rate is above 0.
  * @param wanted - About how many years are simulated, unless they are crowded with failures.
@@ -49,31 +58,40 @@ export function estimateLoss(model: Model, wanted: number, seed: number): Estima
   const failures = sumSimple(
     years.sources.map((source) => Math.max(source.perYear, model.nodes.length * source.rateOf([0]))),
   );
-  const count = Math.max(LEAST_YEARS, Math.round(wanted * Math.min(1, CROWDED / failures)));
+  const count = Math.max(MIN_YEARS, Math.round(wanted * Math.min(1, CROWDED / failures)));
   const causes = [...causesOf(model, years.sources)].sort((a, b) => b.perYear - a.perYear);
   const sample = (cause: Cause, length: number) =>
-    Array.from({ length }, () => cause.perYear / years.losses(cause.draw(random)));
+    Array.from({ length }, () => ({ weight: cause.perYear / years.losses(cause.draw(random)), sets: years.lostSets }));
+  const pilot = (cause: Cause) => sample(cause, PILOT_YEARS_A_CAUSE).map(({ weight }) => weight);
   if (countLosses(years, PILOT_YEARS).probability >= COMMON) {
     const likely = causes.slice(0, LIKELY_CAUSES);
-    const risks = likely.map((cause) => ({ cause, risk: mean(sample(cause, PILOT_YEARS_A_CAUSE)) }));
-    return { ...countLosses(years, count), method: 'counting', cause: mainCause(risks) };
+    const risks = likely.map((cause) => ({ cause, risk: mean(pilot(cause)) }));
+    return {
+      ...countLosses(years, count),
+      method: 'counting',
+      cause: mainCause(risks),
+      lostShare: meanLostSets(years, count) / model.sets.length,
+    };
   }
 
   const pilots = [];
   let total = 0;
   for (const cause of causes) {
     if (cause.perYear < (NEGLIGIBLE * total) / count) break;
-    const size = rootMeanSquare(sample(cause, PILOT_YEARS_A_CAUSE));
+    const size = rootMeanSquare(pilot(cause));
     pilots.push({ cause, size });
     total += size;
   }
   // A cause adds at most its mean number of losses.
   const unsampled = sumSimple(causes.slice(pilots.length).map(({ perYear }) => perYear));
   const strata = pilots.map(({ cause, size }) => {
-    const values = sample(cause, PILOT_YEARS_A_CAUSE + Math.round((count * size) / total));
-    return { cause, risk: mean(values), variance: sampleVariance(values) / values.length };
+    const samples = sample(cause, PILOT_YEARS_A_CAUSE + Math.round((count * size) / total));
+    const values = samples.map(({ weight }) => weight);
+    const lostSets = mean(samples.map(({ weight, sets }) => weight * sets));
+    return { cause, lostSets, risk: mean(values), variance: sampleVariance(values) / values.length };
   });
-  const probability = Math.min(1, sumSimple(strata.map(({ risk }) => risk)));
+  const totalRisk = sumSimple(strata.map(({ risk }) => risk));
+  const probability = Math.min(1, totalRisk);
   const error = Math.sqrt(sumSimple(strata.map(({ variance }) => variance)));
   // The interval is symmetric in the logarithm, since the samples are skewed to the right.
   const factor = Math.exp((Z_95 * error) / probability + UNSEEN / count);
@@ -83,7 +101,15 @@ export function estimateLoss(model: Model, wanted: number, seed: number): Estima
     high: Math.min(1, probability * factor + unsampled),
     method: 'importance sampling',
     cause: mainCause(strata),
+    lostShare: sumSimple(strata.map(({ lostSets }) => lostSets)) / totalRisk / model.sets.length,
   };
+}
+
+/** Counting ends a year at its first loss, so the size of a loss needs whole years of its own. */
+function meanLostSets(years: Years, count: number): number {
+  const sizes: number[] = [];
+  while (sizes.length < WHOLE_YEARS_SHARE * count) if (years.losses([]) > 0) sizes.push(years.lostSets);
+  return mean(sizes);
 }
 
 function mainCause(risks: readonly { readonly cause: Cause; readonly risk: number }[]): string {

@@ -19,7 +19,8 @@ export const PUBLISHED_OUTAGES: readonly DomainOutage[] = [
   { scope: 'zone', perYear: 1, share: 0.01 },
 ];
 export const OUTAGE_SOURCE =
-  'The rates are those of rack and power distribution failures in a new Google cluster (J. Dean, 2008), the share is that of a power outage (A. Cidon et al., Copysets, 2013); combining them is an assumption';
+  'The rates are those of rack and power distribution failures in a new Google cluster (J. Dean, 2008), the ' +
+  'share is that of a power outage (A. Cidon et al., Copysets, 2013); combining them is an assumption';
 
 /** Each node, or each host, fails by itself. */
 export function independent(name: string, unit: Hazard['unit'], perYear: number): Hazard {

@@ -19,7 +19,7 @@ const OUT_OF_SPACE = / (full(?! (disk|drive) \p{L})|space|quota|enospc) /u;
 const FINAL_REMOVALS = 97 / 8_957;
 
 /** Sizes of a burst with a smaller chance than this are left out. */
-const LEAST_CHANCE = 1e-15;
+const MIN_CHANCE = 1e-15;
 const SMALL_SHARE = 0.1;
 
 /** Failures that begin within this time of the first are one burst. */
@@ -74,7 +74,8 @@ export function fitLog(logged: readonly Failure[], options: LogOptions): LogFit 
     throw new UserError(`--period: found less than the log spans; accepted: ${Math.ceil(spanMs / DAY_MS)}d or more`);
   if (periodMs < DAY_MS)
     throw new UserError(
-      '--period: the log covers less than a day, which gives no rate; accepted: the time for which it was kept, such as 90d',
+      '--period: the log covers less than a day, which gives no rate; accepted: the ' +
+        'time for which it was kept, such as 90d',
     );
   const lastMs = max(failures.map(({ startMs, endMs }) => endMs ?? startMs));
   const ruleOf = (failure: Failure) => destroys.find((rule) => matches(rule, failure, lastMs));
@@ -142,8 +143,8 @@ function burstsIn(failures: readonly Failure[], withinMs: number): Pick<LogFit, 
 }
 
 /**
- * The log's failures in a cluster of `units` machines, each of which fails as often as a logged one. A smaller cluster is a random
- * part of the logged machines; a larger one has more bursts of the same sizes.
+ * The log's failures in a cluster of `units` machines, each of which fails as often as a logged one. A smaller cluster
+ * is a random part of the logged machines; a larger one has more bursts of the same sizes.
  *
  * @param bound - Takes every count at this end of its 95 % interval.
  */
@@ -155,7 +156,8 @@ export function logHazards(
 ): readonly Hazard[] {
   const perCount = YEAR_MS / (fit.machines * fit.periodMs);
   const atBound = (count: number) => (bound === undefined ? count : poissonInterval(count)[bound]);
-  // One rare size of burst may carry the whole risk, so each has its own interval. Thinned by a small share, similar sizes act alike.
+  // One rare size of burst may carry the whole risk, so each has its own interval. Thinned by a small share, similar
+  // sizes act alike.
   const groups = fit.share > SMALL_SHARE ? fit.bursts.map((burst) => [burst]) : classesOf(fit.bursts);
   const logged = [
     { size: 1, count: atBound(fit.singles) },
@@ -171,7 +173,7 @@ export function logHazards(
     count: sumSimple(logged.map(({ size, count }) => count * binomialChance(i + 1, size, fit.share))),
   }));
   const among = Math.max(units, fit.machines);
-  const bursts = classesOf(destructive.filter(({ count }) => count > LEAST_CHANCE)).map(
+  const bursts = classesOf(destructive.filter(({ count }) => count > MIN_CHANCE)).map(
     (group): Hazard => ({
       name: `burst of ${[...new Set([group[0]?.size, group.at(-1)?.size])].join(' to ')}`,
       scope: 'cluster',
@@ -182,12 +184,17 @@ export function logHazards(
   return [independent('independent failure', unit, (singles?.count ?? 0) * perCount), ...bursts];
 }
 
-/** Sizes 2 to 7, 8 to 31 and so on. Each class is a hazard, so that large bursts do not take the samples of small ones. */
+/**
+ * Sizes 2 to 7, 8 to 31 and so on. Each class is a hazard, so that large bursts do not take the samples of small ones.
+ */
 function classesOf(bursts: LogFit['bursts']): readonly LogFit['bursts'][] {
   return [...groupBy(bursts, ({ size }) => Math.floor(Math.log2(2 * size) / 2)).values()];
 }
 
-/** The fit for an upper bound. If the log clusters more than the model, all failures within one repair time count as a burst. */
+/**
+ * The fit for an upper bound. If the log clusters more than the model, all failures within one repair time count as a
+ * burst.
+ */
 export function cautiousFit(fit: LogFit, repairMs: number): LogFit {
   return closePairs(fit, repairMs).isTooMany ? { ...fit, ...burstsIn(fit.destructive, repairMs) } : fit;
 }

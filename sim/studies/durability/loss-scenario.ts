@@ -14,8 +14,8 @@ const KEYS_A_PARTITION = 12;
 const FEW_PARTITIONS = 64;
 
 /**
- * An ordinary scenario in which the real store loses data by this cause. Filling all partitions would take minutes, so it has only
- * the first ones, as few as the cause allows; their owners do not depend on the number of partitions.
+ * An ordinary scenario in which the real store loses data by this cause. Filling all partitions would take minutes, so
+ * it has only the first ones, as few as the cause allows; their owners do not depend on the number of partitions.
  */
 export async function lossScenario(
   design: Design,
@@ -48,7 +48,7 @@ function scenarioOf(design: Design, repairMs: number, strikes: readonly Strike[]
   return {
     name: 'data-loss',
     question: 'What does the store do when these failures fall within one repair time?',
-    hypothesis: `All replicas of a partition are destroyed before it is repaired. ${REPAIR_MS / 1_000} s stand for the repair time.`,
+    hypothesis: `A partition is lost before it is repaired. ${REPAIR_MS / 1_000} s stand for the repair time.`,
     duration: (faults.at(-1)?.at ?? 0) + AFTER_MS,
     faults,
     variants: { loss: { expect: { figures: { lostPartitions: { min: 1 } } } } },

@@ -25,13 +25,20 @@ export interface Hazard {
   readonly severities: readonly Severity[];
 }
 
-/** Data is lost when all nodes of a replica set are destroyed within one repair time. */
+/** Data is lost when the nodes destroyed within one repair time leave a replica set fewer than `dataShards`. */
 export interface Model {
   readonly nodes: readonly PlacementNode[];
   /** The distinct replica sets, all of one size, as positions in `nodes`. */
   readonly sets: readonly (readonly number[])[];
+  /** k of an erasure code; 1 by default, for copies. */
+  readonly dataShards?: number;
   readonly repairMs: number;
   readonly hazards: readonly Hazard[];
+}
+
+/** How many nodes of a set must be destroyed to lose its data: m + 1. */
+export function fatalFailures({ sets: [set = []], dataShards = 1 }: Model): number {
+  return set.length - dataShards + 1;
 }
 
 /** One event of a hazard. */
@@ -55,4 +62,16 @@ export function domainsOf(nodes: readonly PlacementNode[], level: Level): readon
 
 export function countDomains(nodes: readonly PlacementNode[], level: Level): number {
   return new Set(domainsOf(nodes, level)).size;
+}
+
+/** The largest kind of domain of which any one may be destroyed without a loss; null if not even a node. */
+export function survivedLevel(model: Model): Level | null {
+  const fatal = fatalFailures(model);
+  const isSurvived = (level: Level) => {
+    const domainOf = domainsOf(model.nodes, level);
+    return model.sets.every((set) =>
+      set.every((node) => set.filter((other) => domainOf[other] === domainOf[node]).length < fatal),
+    );
+  };
+  return LEVELS.findLast(isSurvived) ?? null;
 }

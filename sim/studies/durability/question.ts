@@ -1,3 +1,4 @@
+import { type Code, codeOf } from '../../algorithms/codes/code.ts';
 import { readFailures } from '../../experiment/faults/expand.ts';
 import type { Failure } from '../../experiment/faults/failure.ts';
 import { UserError } from '../../experiment/user-error.ts';
@@ -15,7 +16,8 @@ export interface DurabilityOptions extends LogOptions {
   readonly racks?: number;
   readonly partitions?: number;
   readonly zones?: readonly number[];
-  readonly replicas?: readonly number[];
+  readonly replicas?: readonly Code[];
+  readonly code?: readonly Code[];
   readonly placements?: string;
   readonly repairTime?: readonly number[];
   readonly repairSpeed?: readonly number[];
@@ -56,7 +58,8 @@ const HOUR_MS = 3_600_000;
 const NODES = { usual: 120, least: 3, most: 1_000 };
 /** About 100 replicas on a node, at three a partition. */
 const PARTITIONS_A_NODE = 32;
-export const MOST_PARTITIONS = 65_536;
+const USUAL_CODES = [codeOf(4, 2), codeOf(8, 3)];
+export const MAX_PARTITIONS = 65_536;
 
 /** @throws UserError for a file that cannot be read, or options that contradict each other. */
 export async function questionOf(options: DurabilityOptions, root: string): Promise<Question> {
@@ -109,27 +112,35 @@ function logOf(
 }
 
 function designsOf(hardwares: readonly Hardware[], count: number, options: DurabilityOptions, root: string) {
-  const counts = options.replicas ?? [...new Set([3, 2, 4].map((each) => Math.min(each, count)))];
-  if (counts.some((each) => each > count))
-    throw new UserError(`--replicas: found ${Math.max(...counts)}; accepted: at most the ${count} nodes`);
+  const given = options.code ?? options.replicas;
+  const codes =
+    given ?? [...new Set([3, 2, 4].map((each) => Math.min(each, count)))].map((each) => codeOf(1, each - 1));
+  const tooWide = codes.find(({ width }) => width > count);
+  if (tooWide)
+    throw new UserError(
+      `--${options.code ? 'code' : 'replicas'}: found ${tooWide.name}, which needs ${tooWide.width} nodes; ` +
+        `accepted: at most the ${count} nodes`,
+    );
   const placements = placementsIn(options.placements ?? 'weighted-rendezvous,copysets', root);
   const repairs = repairsOf(options);
-  const [[hardware], [replicas], [placement], [repair]] = [hardwares, counts, placements, repairs];
-  if (!hardware || !replicas || !placement || !repair) throw new RangeError('a list of options is empty');
+  const [[hardware], [code], [placement], [repair]] = [hardwares, codes, placements, repairs];
+  if (!hardware || !code || !placement || !repair) throw new RangeError('a list of options is empty');
   const partitions =
-    options.partitions ?? Math.min(MOST_PARTITIONS, 1 << Math.round(Math.log2(PARTITIONS_A_NODE * count)));
+    options.partitions ?? Math.min(MAX_PARTITIONS, 1 << Math.round(Math.log2(PARTITIONS_A_NODE * count)));
   const ages = options.age ?? (options.survival === undefined ? [] : [2, 0, 4]);
-  const base: Design = { hardware, partitions, replicas, placement, repair, ageYears: ages[0] ?? null };
+  const base: Design = { hardware, partitions, code, placement, repair, ageYears: ages[0] ?? null };
+  const usual = given ? [] : USUAL_CODES.filter(({ width }) => width <= countDomains(hardware.nodes, 'host'));
   const varied = <Key extends keyof Design>(key: Key, values: readonly Design[Key][]) =>
     values.slice(1).map((value): Design => ({ ...base, [key]: value }));
   return {
     base,
     alternatives: [
-      ...varied('replicas', counts),
+      ...varied('code', codes),
       ...varied('placement', placements),
       ...varied('repair', repairs),
       ...varied('hardware', hardwares),
       ...varied('ageYears', ages),
+      ...varied('code', [code, ...usual]),
     ],
   };
 }

@@ -4,12 +4,15 @@ import type { RandomStream } from '../../host.ts';
 const TAIL = 0.025;
 const HALVINGS = 50;
 export const Z_95 = 1.96;
-/** The exact interval takes time in proportion to the count. Above this, Wilson and Hilferty's formula agrees with it to four digits. */
-const MOST_EXACT = 100;
+/**
+ * The exact interval takes time in proportion to the count. Above this, Wilson and Hilferty's formula agrees with it to
+ * four digits.
+ */
+const MAX_EXACT = 100;
 
 /** The 95 % interval of a Poisson mean, given one count (Garwood's interval). */
 export function poissonInterval(count: number): { readonly low: number; readonly high: number } {
-  if (count > MOST_EXACT) return { low: gammaQuantile(count, -Z_95), high: gammaQuantile(count + 1, Z_95) };
+  if (count > MAX_EXACT) return { low: gammaQuantile(count, -Z_95), high: gammaQuantile(count + 1, Z_95) };
   return { low: count === 0 ? 0 : meanAt(count - 1, 1 - TAIL), high: meanAt(count, TAIL) };
 }
 

@@ -113,9 +113,10 @@ function named(all: readonly Drive[], model: string): Drive {
 }
 
 /**
- * The table comes from a Cox model, so all its curves have one shape: the slope of log hazard over log age. `years_97pct` is where the
- * lower end of a model's interval falls to 97 %, so it is paired with the lower end at five years. Ages below a year are left out: only
- * whole years are asked for, and on a log scale the first weeks would outweigh them.
+ * The table comes from a Cox model, so all its curves have one shape: the slope of log hazard over log age.
+ * `years_97pct` is where the lower end of a model's interval falls to 97 %, so it is paired with the lower end at five
+ * years. Ages below a year are left out: only whole years are asked for, and on a log scale the first weeks would
+ * outweigh them.
  */
 function shapeOf(all: readonly Drive[]): number {
   const points = all
@@ -127,6 +128,7 @@ function shapeOf(all: readonly Drive[]): number {
   const shape = sumSimple(points.map(({ x, y }) => x * y)) / sumSimple(points.map(({ x }) => x * x));
   if (shape > 0) return shape;
   throw new InputError(
-    `gives no falling curve; accepted: at least one model with ${FAILURES_FOR_SHAPE} failures and a years_97pct of 1 or more`,
+    `gives no falling curve; accepted: at least one model with ${FAILURES_FOR_SHAPE} ` +
+      'failures and a years_97pct of 1 or more',
   );
 }

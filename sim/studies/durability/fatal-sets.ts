@@ -1,0 +1,127 @@
+import { sumSimple } from 'simple-statistics';
+import { groupBy } from '../../collections.ts';
+import type { RandomStream } from '../../host.ts';
+import { byName } from '../../names.ts';
+import { domainsOf, fatalFailures, type Model } from './model.ts';
+import { weightedDraw } from './statistics.ts';
+
+type Nodes = readonly number[];
+
+/** Sets of nodes that are counted, not listed: one stripe of 8+3 has 330 fatal ones. */
+export interface Family {
+  readonly count: number;
+  /** Each set by the same chance; without `random` the first. */
+  pick(random?: RandomStream): Nodes;
+}
+
+/** Nodes by zone, rack and host. Trees of one shape differ only in names, and list their nodes in matching order. */
+interface Tree {
+  readonly shape: string;
+  readonly nodes: Nodes;
+  readonly children: readonly Tree[];
+}
+
+/** Subsets of one shape, as positions in a tree's nodes. */
+interface Subsets extends Family {
+  readonly size: number;
+  /** The shapes of what they take from the tree's children, sorted. */
+  readonly parts: readonly string[];
+}
+
+const EMPTY: Subsets = { size: 0, parts: [], count: 1, pick: () => [] };
+
+/**
+ * The smallest sets of nodes whose destruction loses data: all replicas of a partition, or m + 1 of its shards. Within
+ * a family the same positions share a host, a rack or a zone, so all its sets are equally likely to be destroyed.
+ */
+export function fatalSets(model: Model): readonly Family[] {
+  const size = fatalFailures(model);
+  const levels = (['zone', 'rack', 'host', 'node'] as const).map((level) => domainsOf(model.nodes, level));
+  const known = new Map<string, readonly Subsets[]>();
+  const families = alikeSets(model.sets, levels).flatMap((sets) =>
+    subsetsOf(treeOf(sets[0] ?? [], levels), size, known)
+      .filter((subsets) => subsets.size === size)
+      .map((subsets) => ({
+        ...subsets,
+        count: sets.length * subsets.count,
+        pick: (random?: RandomStream) => {
+          const { nodes } = treeOf(sets[random?.below(sets.length) ?? 0] ?? [], levels);
+          return treeOf(nodesAt(nodes, subsets.pick(random)), levels).nodes;
+        },
+      })),
+  );
+  return mergedByShape(families);
+}
+
+export function nodesAt(set: Nodes, positions: readonly number[]): Nodes {
+  return positions.map((position) => set[position] ?? 0);
+}
+
+/** Groups sets by shape. Most repeat the pattern of an earlier one, which is cheaper to see than a tree is to build. */
+function alikeSets(sets: Model['sets'], levels: readonly Nodes[]): readonly Model['sets'][] {
+  const patternOf = (set: Nodes) => {
+    const firsts: number[] = [];
+    for (const domainOf of levels)
+      for (const node of set) firsts.push(set.findIndex((other) => domainOf[other] === domainOf[node]));
+    return String.fromCharCode(...firsts);
+  };
+  const byShape = groupBy(groupBy(sets, patternOf).values(), ([first = []]) => treeOf(first, levels).shape);
+  return Array.from(byShape.values(), (groups) => groups.flat());
+}
+
+function treeOf(nodes: Nodes, [domainOf, ...lower]: readonly Nodes[]): Tree {
+  if (domainOf === undefined) return { shape: shapeOf([]), nodes, children: [] };
+  const domains = nodes.length === 1 ? [nodes] : [...groupBy(nodes, (node) => domainOf[node]).values()];
+  const children = domains.map((domain) => treeOf(domain, lower)).sort((a, b) => byName(a.shape, b.shape));
+  return {
+    shape: shapeOf(children.map(({ shape }) => shape)),
+    nodes: nodes.length === 1 ? nodes : children.flatMap((child) => child.nodes),
+    children,
+  };
+}
+
+function shapeOf(parts: readonly string[]): string {
+  return `(${parts.join('')})`;
+}
+
+/** The subsets of up to `maxSize` nodes, by shape. */
+function subsetsOf(tree: Tree, maxSize: number, known: Map<string, readonly Subsets[]>): readonly Subsets[] {
+  if (tree.children.length === 0) return [EMPTY, { ...EMPTY, size: 1, pick: () => [0] }];
+  let all = known.get(tree.shape);
+  if (all) return all;
+  all = [EMPTY];
+  let offset = 0;
+  for (const child of tree.children) {
+    const added = subsetsOf(child, maxSize, known);
+    all = mergedByShape(
+      all.flatMap((old) =>
+        added.filter(({ size }) => old.size + size <= maxSize).map((more) => joined(old, more, offset)),
+      ),
+    );
+    offset += child.nodes.length;
+  }
+  known.set(tree.shape, all);
+  return all;
+}
+
+function joined(old: Subsets, more: Subsets, offset: number): Subsets {
+  if (more.size === 0) return old;
+  return {
+    size: old.size + more.size,
+    parts: [...old.parts, shapeOf(more.parts)].sort(byName),
+    count: old.count * more.count,
+    pick: (random) => [...old.pick(random), ...more.pick(random).map((position) => offset + position)],
+  };
+}
+
+function mergedByShape(all: readonly Subsets[]): readonly Subsets[] {
+  return Array.from(groupBy(all, ({ size, parts }) => size + shapeOf(parts)).values(), (alike): Subsets => {
+    const [first = EMPTY] = alike;
+    if (alike.length === 1) return first;
+    return {
+      ...first,
+      count: sumSimple(alike.map(({ count }) => count)),
+      pick: (random) => (random ? weightedDraw(alike, ({ count }) => count, random) : first).pick(random),
+    };
+  });
+}

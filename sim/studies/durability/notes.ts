@@ -1,0 +1,155 @@
+import {
+  counted,
+  formatBytes,
+  formatList,
+  formatMs,
+  formatNumber,
+  formatPercent,
+  shorten,
+} from '../../../reports/compare/format.ts';
+import type { DurabilityResult, Row } from './durability.ts';
+import { DAY_MS } from './model.ts';
+
+type Assumptions = DurabilityResult['assumptions'];
+type Log = NonNullable<Assumptions['log']>;
+
+const MACHINES_FROM = {
+  option: 'as given',
+  cluster: 'those of the cluster',
+  log: 'those that it names; if others never failed, the rate is too high',
+};
+
+/** What the user's files and options were taken to mean. */
+export function assumptionNotes({ durability, refused, assumptions }: DurabilityResult): readonly string[] {
+  const { log, survival } = assumptions;
+  return [
+    ...(log ? logNotes(log) : []),
+    ...(survival ? [ageNote(survival, durability)] : []),
+    ...modelNotes(durability[0], assumptions),
+    ...refused.map((reason) => `Left out: ${reason}.`),
+  ];
+}
+
+export function methodNotes({ durability: [base], assumptions }: DurabilityResult): readonly string[] {
+  const { log, survival, years, outages } = assumptions;
+  const covered = [
+    `the sampling error of about ${formatNumber(years)} simulated years a design (--years)`,
+    ...(log ? ['the chance in the log’s counts'] : []),
+    ...(survival ? ['the interval of the drives’ survival'] : []),
+  ];
+  const fatalFailures = base.replicas - base.repairReadsPerByte + 1;
+  return [
+    'Data is lost when all replicas of a partition, or more than m shards of a code k+m, are destroyed within ' +
+      'one repair time. Fewer replica sets make a loss rarer but larger.',
+    ...(outages.source ? [`${outages.source}.`] : []),
+    `The interval covers ${formatList(covered)}. It does not cover wrong assumptions: twice the ` +
+      `failure rates give up to ${1 << fatalFailures} times the risk.`,
+    `Not modelled: unreadable sectors, bad batches,${survival ? '' : ' ageing (see --age),'} ` +
+      'repairs delayed by outages or lack of space, loss of metadata, software defects and ' +
+      'operator errors. Each adds risk.',
+  ];
+}
+
+export function ageOf(years: number): string {
+  return years === 0 ? 'new drives' : `drives ${counted(years, 'year')} old`;
+}
+
+function ageNote({ source, shape, hazard }: NonNullable<Assumptions['survival']>, rows: readonly Row[]): string {
+  const rates = new Set(rows.map(({ afr, ageYears }) => `${formatPercent(afr, 3)} for ${ageOf(ageYears ?? 0)}`));
+  const beyond = rows.some(({ ageYears }) => (ageYears ?? 0) > 4)
+    ? ' The curve is extrapolated beyond five years.'
+    : '';
+  return (
+    `Each node is one drive on the survival curve of ${source} (--survival, --model): Weibull with shape ` +
+    `${formatNumber(shape)}, and ${formatPercent(Math.exp(-hazard.middle), 3)} left after five years. The annual ` +
+    `failure rate is ${formatList([...rates])} (--age).${beyond}`
+  );
+}
+
+function logNotes(log: Log): readonly string[] {
+  const { bursts, closePairs } = log;
+  const rules = log.byRule.map(({ rule, count }) => `${rule}: ${formatNumber(count)}`).join(', ');
+  const rate = log.isRateReplaced
+    ? `Its annual failure rate of ${formatPercent(log.perMachineYear, 3)} is replaced by that of --afr or ` +
+      '--age, so that no drive counts twice; only its bursts are added'
+    : log.destructive === 0
+      ? 'The rate is taken as the highest that such a log allows'
+      : `That gives an annual failure rate of ${formatPercent(log.perMachineYear, 3)}`;
+  const assumed = log.isShareAssumed
+    ? ' The log omits the returns, so this is assumed: it is the share of removals that ' +
+      'were final in Google’s cluster trace of 2011.'
+    : '';
+  const within = `within ${formatMs(log.burstMs)}`;
+  const burstCount = bursts.reduce((sum, { count }) => sum + count, 0);
+  return [
+    ...(log.hasEnds || log.share < 1
+      ? []
+      : [
+          'Warning: no outage in the log has an end. If the log just omits the returns, the risk is far ' +
+            'too high: say by --share how many outages destroy data.',
+        ]),
+    ...guessWarning(log),
+    `Of ${counted(log.outages, 'outage')} in the log, ${formatNumber(log.destructive)} count as ` +
+      `destroying all data of a ${log.unit} (--each), by their end, duration or cause (--destroys; ` +
+      `${rules}). The others are ignored.`,
+    ...(log.share < 1
+      ? [`Each of those destroys data only with a chance of ${formatPercent(log.share, 3)} (--share).${assumed}`]
+      : []),
+    `The log is taken to cover ${counted(log.machines, 'machine')} (--machines: ` +
+      `${MACHINES_FROM[log.machinesFrom]}), all in service for ${formatNumber(log.periodMs / DAY_MS, 4)} days ` +
+      `(--period). ${rate}.`,
+    burstCount === 0
+      ? `The log has no burst of destructive outages ${within}. Bursts too rare to show in it are not in the interval.`
+      : `The log has ${counted(burstCount, 'burst')} of up to ${bursts.at(-1)?.size} such outages ` +
+        `${within}. Bursts strike machines at random, across racks and zones. Bursts too rare to show ` +
+        'in the log are not in the interval.',
+    ...(closePairs.isTooMany
+      ? [
+          `Warning: the log has ${counted(closePairs.seen, 'pair')} of such outages within one repair time, and ` +
+            `the model expects ${formatNumber(closePairs.expected)}. So the estimate is probably too low; the ` +
+            'upper end of the interval counts them as simultaneous.',
+        ]
+      : []),
+  ];
+}
+
+function guessWarning({ guessedCauses }: Log): readonly string[] {
+  if (guessedCauses.length === 0) return [];
+  const named = guessedCauses.slice(0, 5).map(({ cause, count }) => `“${shorten(cause, 40)}” (${formatNumber(count)})`);
+  if (guessedCauses.length > named.length) named.push(counted(guessedCauses.length - named.length, 'other cause'));
+  return [
+    'Warning: some outages shorter than a day count as destroying data only because their cause names a disk: ' +
+      `${named.join(', ')}. If the data survived, use --destroys no-end,24h.`,
+  ];
+}
+
+function modelNotes(base: Row, { cluster, copying, drives, outages, log }: Assumptions): readonly string[] {
+  const kinds = outages.kinds.map(
+    ({ scope, perYear, share }) =>
+      `each ${scope} has ${formatNumber(perYear)} a year, destroying a host’s data with ` +
+      `a chance of ${formatPercent(share, 3)}`,
+  );
+  const repair = copying
+    ? `Repair begins after ${formatMs(copying.detectionMs)}; then all peers of a node copy its ` +
+      `${formatBytes(copying.bytes)} at ${formatBytes(base.repairBytesPerS ?? 0)}/s each, and k ` +
+      'times as much under a code k+m'
+    : `Repair takes ${formatMs(base.repairMs)} (--repair-time) with any design, which favours ` +
+      'codes and few replica sets (see --repair-speed)';
+  return [
+    ...(drives
+      ? [
+          `Each node is one drive with an annual failure rate of ${formatPercent(drives.perYear, 3)} ` +
+            `(--afr${drives.source ? `; ${drives.source}` : ''}).`,
+        ]
+      : []),
+    kinds.length === 0
+      ? 'No outages of whole racks or zones are assumed (--outages).'
+      : `Correlated outages${log ? ', in addition to the log' : ''} (--outages): ` +
+        `${kinds.join('; ')}. Domains fail independently.`,
+    `The base design has ${counted(cluster.hosts, 'host')}, ${counted(cluster.racks, 'rack')} ` +
+      `and ${counted(cluster.partitions, 'partition')} (--cluster, --nodes, --partitions). Each ` +
+      'other row changes one thing.',
+    ...cluster.warnings.map((warning) => `Warning: ${warning}.`),
+    `${repair}.`,
+  ];
+}
