@@ -1,16 +1,14 @@
-import { resolve } from 'node:path';
 import { Command } from 'commander';
-import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { ACCEPTED_CODES, parseCode } from '../../algorithms/codes/code.ts';
 import { UserError } from '../../experiment/user-error.ts';
-import { writeWhole } from '../../files.ts';
-import { whatIfStudy } from '../../studies/what-if/answer.ts';
-import { assessCeph } from '../../studies/what-if/ceph/assess.ts';
 import type { Question } from '../../studies/what-if/question.ts';
-import { numberBetween, parseNames, refuse, wholeBetween } from '../options.ts';
+import { studyWhatIf } from '../../studies/what-if/study.ts';
+import { numberBetween, parseNames, refuse, wholeBetween, withTraceOptions } from '../options.ts';
 import { presentStudy, repeatCommand, type StudyOptions, stageLines, withStudyOptions } from '../output/study.ts';
 
 const CHANGES = ['drain', 'lose', 'reweight', 'add', 'after', 'balance'] as const;
 const MAX_NEW_HOSTS = 200;
+const MAX_RATE = 100_000;
 const MAX_BACKFILLS = 64;
 
 export function whatIfCommand(): Command {
@@ -18,7 +16,7 @@ export function whatIfCommand(): Command {
     .description('say what a change of your cluster moves, whether it fits, and how long it takes. It only reads files')
     .requiredOption(
       '--cluster <path>',
-      'a folder with the JSON of `ceph osd dump`, `osd crush dump`, `osd df tree`, `df`',
+      'a folder with the JSON of `ceph osd dump`, `osd crush dump`, `osd df tree` and `df`; or a file that lists disks',
     )
     .option('--drain <list>', 'mark these out and copy their data, such as osd.5 or host:host06', repeated(String))
     .option('--lose <list>', 'mark these out and rebuild their data from the other shards', repeated(String))
@@ -36,23 +34,25 @@ export function whatIfCommand(): Command {
       '--network <Gbit/s>',
       'the link of each host (default: 10)',
       numberBetween((text) => (numberIn(text, 'g|gbit|gbit/s|gbps') * 1e9) / 8, 1e6, 1e12, 'Gbit/s, such as 25'),
-    );
-  return withStudyOptions(command).action(answer);
+    )
+    .option(
+      '--code <code>',
+      'for a listing: copies, or a code such as 8+2 (default: 3)',
+      (text) => (parseCode(text) ?? refuse(text, ACCEPTED_CODES)).name,
+    )
+    .option('--class <name>', 'for a listing: the device class (default: the one that holds most)')
+    .option('--stored <size>', 'for a listing without used bytes: what the disks hold, such as 70% or 1pb')
+    .option('--rate <n>', "add the latency of evenkeel's store at so many requests a second", wholeBetween(1, MAX_RATE))
+    .option('--trace <file>', "add the latency of evenkeel's store under this recorded trace");
+  return withStudyOptions(withTraceOptions(command)).action(answer);
 }
 
 async function answer(options: Question & StudyOptions, command: Command): Promise<void> {
   if (!CHANGES.some((change) => options[change]))
     throw new UserError(`found no change; accepted: one or more of --${CHANGES.join(', --')}`);
   const root = process.cwd();
-  const { result, scripts = {} } = await assessCeph(options, root, stageLines(command));
-  const paths: string[] = [];
-  for (const [name, text] of Object.entries<string>(scripts)) {
-    const file = resolve(root, options.out, name);
-    await writeWhole(file, text);
-    paths.push(placeOf(root, file));
-  }
-  const study = whatIfStudy(result, options, repeatCommand(command), paths);
-  await presentStudy(root, '.', study, { ...result, scripts: paths }, options);
+  const { study, figures } = await studyWhatIf(options, root, repeatCommand(command), stageLines(command));
+  await presentStudy(root, '.', study, figures, options);
 }
 
 /** A comma-separated list, whose option may also be given several times. */

@@ -33,7 +33,7 @@ export function willRunLong(raw: unknown, { devices }: Topology): boolean {
 }
 
 /** Data does not move between classes of disks, so a long run takes the class that holds most. */
-export function largestClass(topology: Topology): Topology {
+export function largestClass(topology: Topology, setting = 'cluster.import.class'): Topology {
   const classes = Array.from(
     groupBy(topology.devices, ({ deviceClass }) => deviceClass),
     ([name, devices]) => ({ name, devices, bytes: sum(devices.map(({ usedBytes, weight }) => usedBytes ?? weight)) }),
@@ -41,7 +41,7 @@ export function largestClass(topology: Topology): Topology {
   const [largest, ...others] = classes.filter(({ name }) => name !== '').sort((a, b) => b.bytes - a.bytes);
   if (largest === undefined || others.length === 0) return topology;
   const left = topology.devices.length - largest.devices.length;
-  const warning = `class ${largest.name} holds most; ${left} other disks are left out (cluster.import.class)`;
+  const warning = `class ${largest.name} holds most; ${left} other disks are left out (${setting})`;
   return { ...topology, devices: largest.devices, warnings: [...topology.warnings, warning] };
 }
 

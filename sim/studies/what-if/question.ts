@@ -1,9 +1,11 @@
 import { formatSome } from '../../../reports/compare/format.ts';
 import { UserError } from '../../experiment/user-error.ts';
+import { InputError } from '../../input/input-error.ts';
 import { didYouMean } from '../../names.ts';
+import type { TraceOptions } from '../compare/options.ts';
 
 /** The options of `evenkeel what-if`. A target is a name such as `osd.5` or `host06`, or `host:host06`. */
-export interface Question {
+export interface Question extends TraceOptions {
   readonly cluster: string;
   readonly drain?: readonly string[];
   readonly lose?: readonly string[];
@@ -17,7 +19,16 @@ export interface Question {
   readonly maxBackfills?: number;
   /** Of each host, in bytes a second. */
   readonly network?: number;
+  readonly trace?: string;
+  /** Requests a second. */
+  readonly rate?: number;
+  /** These three say what a listing of disks does not. */
+  readonly code?: string;
+  readonly class?: string;
+  readonly stored?: string;
 }
+
+export type OnStage = (stage: string) => Promise<void>;
 
 export interface Rates {
   readonly diskBytesPerS: number;
@@ -49,4 +60,15 @@ export function findTarget<T extends { readonly type: string; readonly name: str
   const examples = new Map(known.map((each) => [each.type, each.type === 'disk' ? each.name : fullName(each)]));
   const accepted = `a name of the cluster, such as ${formatSome([...examples.values()])}`;
   throw new UserError(`${flag}: found '${target}'; accepted: ${accepted}${didYouMean(target, names)}`);
+}
+
+/** Runs work, and blames its input errors on the path that an option gave. */
+export function blaming(flag: string, path: string) {
+  return async <T>(work: () => T | Promise<T>): Promise<T> => {
+    try {
+      return await work();
+    } catch (error) {
+      throw error instanceof InputError ? new UserError(`${flag}: ${error.about(path)}`) : error;
+    }
+  };
 }

@@ -22,16 +22,29 @@ export interface ShardMove {
   readonly bytes: number;
 }
 
+export interface Bottleneck {
+  readonly name: string;
+  readonly kind: 'disk' | 'link';
+  /** What it carries, and how long this alone takes. */
+  readonly work?: { readonly direction: 'in' | 'out'; readonly bytes: number; readonly ms: number };
+}
+
 export interface Duration extends Rates {
   readonly ms: number;
-  /** The disk or link with the most work, and how long this work alone takes. */
-  readonly bottleneck: {
-    readonly name: string;
-    readonly kind: 'disk' | 'link';
-    readonly direction: 'in' | 'out';
-    readonly bytes: number;
-    readonly ms: number;
-  };
+  readonly bottleneck: Bottleneck | null;
+}
+
+/** Null where a window has too few requests. */
+type Requests = Readonly<Record<'getP50Ms' | 'getP99Ms' | 'availability', number | null>>;
+
+/** What clients of evenkeel's store feel. */
+export interface Latency {
+  readonly pool: string;
+  readonly requestsPerS: number;
+  readonly windowMs: number;
+  readonly transfers: number;
+  readonly before: Requests;
+  readonly during: Requests;
 }
 
 /** Counts of partitions; Ceph calls them PGs. */
@@ -60,6 +73,9 @@ export type Warning =
   | { readonly kind: 'backfilling' | 'mapped-otherwise' | 'down' | 'unordered'; readonly count: number }
   | { readonly kind: 'resizing' | 'local-code'; readonly pool: string }
   | { readonly kind: 'sizes-disagree'; readonly poolBytes: number; readonly diskBytes: number }
+  | { readonly kind: 'crowded' | 'unmatched'; readonly count: number }
+  | { readonly kind: 'listing'; readonly text: string }
+  | { readonly kind: 'no-capacities' }
   | { readonly kind: 'not-hdd'; readonly disk: string };
 
 export interface WhatIf extends ReturnType<typeof fitOf> {
@@ -71,6 +87,9 @@ export interface WhatIf extends ReturnType<typeof fitOf> {
   /** Null if no data moves. */
   readonly duration: { readonly fast: Duration; readonly slow: Duration } | null;
   readonly plan: Plan | null;
+  /** Set if a long run stopped before all had moved. */
+  readonly unfinished?: { readonly leftBytes: number; readonly why: string };
+  readonly latency?: Latency;
   readonly hasRealSizes: boolean;
   readonly warnings: readonly Warning[];
   readonly disks: readonly DiskFill[];

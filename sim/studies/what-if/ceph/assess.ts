@@ -1,4 +1,4 @@
-import { type Question, ratesOf } from '../question.ts';
+import { type OnStage, type Question, ratesOf } from '../question.ts';
 import { type DiskFill, fitOf, type Plan, totalsOf, type Warning, type WhatIf } from '../result.ts';
 import { playBackfill } from './backfill.ts';
 import { balanced } from './balance.ts';
@@ -7,12 +7,13 @@ import { Fills } from './fills.ts';
 import { loadCluster } from './load.ts';
 import { canMoveSingly, orderedMoves } from './move-order.ts';
 import { allMoves, healthOf, type Move } from './moves.ts';
+import { sceneOf } from './scene.ts';
 import { type Remap, upmapScripts } from './scripts.ts';
 
 const MAX_CURVE_POINTS = 400;
 
 /** Answers the question for a folder of Ceph's dumps. @throws UserError */
-export async function assessCeph(question: Question, root: string, onStage: (stage: string) => Promise<void>) {
+export async function assessCeph(question: Question, root: string, onStage: OnStage) {
   await onStage('mapping the PGs');
   const { cluster: changed, epoch, hasRealSizes, warnings } = await loadCluster(question, root);
   const { balance, drain, lose, reweight, add, after } = question;
@@ -40,7 +41,11 @@ export async function assessCeph(question: Question, root: string, onStage: (sta
     moves: moves.map(({ pg, from, to, bytes }) => ({ partition: pg.id, from: from?.name ?? null, to: to.name, bytes })),
   };
   const followsChange = [drain, lose, reweight, add, after].some((change) => change !== undefined);
-  return { result, scripts: planned && upmapScripts(planned.remaps, epoch, followsChange) };
+  return {
+    result,
+    scripts: planned?.remaps.length ? upmapScripts(planned.remaps, epoch, followsChange) : {},
+    scene: () => sceneOf(cluster, moves, rates.fast),
+  };
 }
 
 function planFor(changed: Cluster, goal: number | undefined) {

@@ -1,7 +1,7 @@
 import { groupBy } from '../../../collections.ts';
 import { type Flow, fairRates, type Load, type Resource } from '../../../simulator/flows/fair-rates.ts';
 import type { Rates } from '../question.ts';
-import type { Duration } from '../result.ts';
+import type { Bottleneck } from '../result.ts';
 import type { Cluster, Disk, Pg } from './cluster.ts';
 import { type Move, upDisks } from './moves.ts';
 
@@ -9,7 +9,8 @@ import { type Move, upDisks } from './moves.ts';
 const STEP_SHARE = 0.04;
 
 /** One direction of a disk, or of a host's link. */
-interface Channel extends Resource, Pick<Duration['bottleneck'], 'name' | 'kind' | 'direction'> {
+interface Channel extends Resource, Omit<Bottleneck, 'work'> {
+  readonly direction: 'in' | 'out';
   /** All that it has to carry. */
   bytes: number;
   /** The backfills that hold a reservation on it. */
@@ -22,13 +23,14 @@ interface Backfill extends Flow<Channel> {
   readonly reservations: readonly Channel[];
   readonly isDegraded: boolean;
   bytesLeft: number;
+  bytesPerS: number;
 }
 
 /**
  * Plays the moves as flows, as if no disk filled up. A PG starts once it has a reservation on its primary and on each
  * target, degraded PGs first.
  *
- * @returns also the moves that start at once; undefined if no data moves
+ * @returns also the backfills that start at once; undefined if no data moves
  */
 export function playBackfill(moves: readonly Move[], disks: Cluster['disks'], rates: Rates) {
   const channels = new Channels(rates);
@@ -38,10 +40,10 @@ export function playBackfill(moves: readonly Move[], disks: Cluster['disks'], ra
   );
   let waiting = Array.from(byPg, ([pg, own]) => backfillOf(pg, own, disks, channels));
   // Ceph follows no plan's order. Sorting by seed mixes disks and pools.
-  const turn = ({ moves: [first] }: Backfill) => (first ? first.pg.seed / first.pg.pool.pgs : 0);
+  const turn = ({ moves: [move] }: Backfill) => (move ? move.pg.seed / move.pg.pool.pgs : 0);
   waiting.sort((a, b) => Number(b.isDegraded) - Number(a.isDegraded) || turn(a) - turn(b));
   let running: Backfill[] = [];
-  let firstMoves: readonly Move[] | undefined;
+  let first: readonly Backfill[] | undefined;
   let seconds = 0;
   while (waiting.length + running.length > 0) {
     waiting = waiting.filter((backfill) => {
@@ -50,8 +52,8 @@ export function playBackfill(moves: readonly Move[], disks: Cluster['disks'], ra
       running.push(backfill);
       return false;
     });
-    firstMoves ??= running.flatMap((backfill) => backfill.moves);
     seconds += advance(running);
+    first ??= running.map((backfill) => ({ ...backfill }));
     running = running.filter(({ bytesLeft, reservations }) => {
       if (bytesLeft >= 1) return true;
       for (const channel of reservations) channel.reserved--;
@@ -59,15 +61,16 @@ export function playBackfill(moves: readonly Move[], disks: Cluster['disks'], ra
     });
   }
   const bottleneck = channels.busiest();
-  return bottleneck && firstMoves && { duration: { ...rates, ms: 1000 * seconds, bottleneck }, firstMoves };
+  return bottleneck && first && { duration: { ...rates, ms: 1000 * seconds, bottleneck }, first };
 }
 
 /** Returns the seconds that pass. */
 function advance(running: readonly Backfill[]): number {
-  const speeds = fairRates(running).map(({ bytesPerS }) => bytesPerS);
-  const ends = Float64Array.from(running, ({ bytesLeft }, i) => bytesLeft / (speeds[i] ?? 0)).sort();
+  const rates = fairRates(running);
+  for (const [i, backfill] of running.entries()) backfill.bytesPerS = rates[i]?.bytesPerS ?? 0;
+  const ends = Float64Array.from(running, ({ bytesLeft, bytesPerS }) => bytesLeft / bytesPerS).sort();
   const seconds = ends[Math.floor(STEP_SHARE * running.length)] ?? 0;
-  for (const [i, backfill] of running.entries()) backfill.bytesLeft -= seconds * (speeds[i] ?? 0);
+  for (const backfill of running) backfill.bytesLeft -= seconds * backfill.bytesPerS;
   return seconds;
 }
 
@@ -86,7 +89,7 @@ function backfillOf(pg: Pg, moves: readonly Move[], disks: Cluster['disks'], cha
   ].map((resource): Load<Channel> => ({ resource, factor: 1 }));
   for (const { resource } of loads) resource.bytes += pg.shardBytes;
   const reservations = [channels.disk(primary, 'out'), ...targets.map((target) => channels.disk(target, 'in'))];
-  return { moves, loads, maxBytesPerS: Infinity, reservations, isDegraded, bytesLeft: pg.shardBytes };
+  return { moves, loads, maxBytesPerS: Infinity, reservations, isDegraded, bytesLeft: pg.shardBytes, bytesPerS: 0 };
 }
 
 class Channels {
@@ -105,14 +108,12 @@ class Channels {
     return from.host === to.host ? [] : [this.#get('link', from.host, 'out'), this.#get('link', to.host, 'in')];
   }
 
-  busiest(): Duration['bottleneck'] | undefined {
+  busiest(): Bottleneck | undefined {
     return Array.from(this.#all.values(), ({ name, kind, direction, bytes, capacity }) => ({
       name,
       kind,
-      direction,
-      bytes,
-      ms: (1000 * bytes) / capacity,
-    })).sort((a, b) => b.ms - a.ms)[0];
+      work: { direction, bytes, ms: (1000 * bytes) / capacity },
+    })).sort((a, b) => b.work.ms - a.work.ms)[0];
   }
 
   #get(kind: Channel['kind'], name: string, direction: Channel['direction']): Channel {

@@ -34,6 +34,7 @@ export function balanced(cluster: Cluster, goal: number | undefined): Cluster {
   const planner = new Planner(cluster);
   const inService = [...cluster.disks.values()].filter(({ isIn }) => isIn);
   const groups = [...groupBy(inService, ({ group }) => group).values()];
+  planner.untangle(inService);
   let reached = 0;
   for (const group of groups.sort((a, b) => planner.fills.peak(b) - planner.fills.peak(a))) {
     const capacityBytes = sumSimple(group.map((disk) => disk.capacityBytes));
@@ -48,7 +49,7 @@ export function balanced(cluster: Cluster, goal: number | undefined): Cluster {
 class Planner {
   readonly fills: Fills;
   readonly #cluster: Cluster;
-  readonly #osds = new Map<Pg, number[]>();
+  readonly #shardsOf = new Map<Pg, readonly Shard[]>();
   readonly #shardsOn: ReadonlyMap<number, Set<Shard>>;
 
   constructor(cluster: Cluster) {
@@ -59,16 +60,44 @@ class Planner {
     for (const pg of pgs) {
       if (map.upmaps.has(pg.id) || isLost(pg, disks) || !pg.osds.every((osd) => disks.has(osd))) continue;
       const osds = [...pg.osds];
-      this.#osds.set(pg, osds);
-      for (const [position, osd] of osds.entries()) this.#shardsOn.get(osd)?.add({ pg, osds, position });
+      const shards = osds.map((osd, position) => {
+        const shard = { pg, osds, position };
+        this.#shardsOn.get(osd)?.add(shard);
+        return shard;
+      });
+      this.#shardsOf.set(pg, shards);
     }
   }
 
   /** The PG as Ceph maps it with the planned entry. */
   planned(pg: Pg): Pg {
-    const osds = this.#osds.get(pg) ?? pg.osds;
+    const osds = this.#shardsOf.get(pg)?.[0]?.osds ?? pg.osds;
     const isSame = osds.every((osd, position) => heldBefore({ ...pg, before: pg.osds }, position, osd));
     return isSame ? pg : { ...pg, ...withUpmap(pg, pairsFor(pg.raw, osds) ?? pg.pairs, this.#cluster.map) };
+  }
+
+  /** Where CRUSH makes shards trade places, keeps all but those that must leave their disks, if pairs can do that. */
+  untangle(inService: Disk[]): void {
+    const { disks } = this.#cluster;
+    for (const [pg, shards] of this.#shardsOf) {
+      if (canMoveSingly(pg, disks)) continue;
+      const { rule, raw, before } = pg;
+      const wanted = [...before];
+      for (const [position, from] of before.map((osd) => disks.get(osd)).entries()) {
+        if (from === undefined || from.isIn) continue;
+        const suits = (to: Disk) =>
+          to.group === from.group &&
+          rule.keepsSpread(wanted, from.id, to.id) &&
+          pairsFor(raw, wanted.with(position, to.id));
+        wanted[position] = (this.#emptiestFirst(inService).find(suits) ?? from).id;
+      }
+      if (rule.spreadOf(wanted) !== rule.spreadOf(raw) || !rule.passesMonitor(wanted) || !pairsFor(raw, wanted))
+        continue;
+      for (const shard of shards) {
+        const [from, to] = [shard.osds, wanted].map((osds) => disks.get(osds[shard.position] ?? -1));
+        if (from && to) this.#apply({ shard, from, to });
+      }
+    }
   }
 
   /**
@@ -158,7 +187,7 @@ class Planner {
     return (
       pg.rule.passesMonitor(wanted) &&
       pairsFor(pg.raw, wanted) !== undefined &&
-      (canMoveSingly({ ...pg, osds: wanted }, disks) || !canMoveSingly(pg, disks))
+      (canMoveSingly({ ...pg, osds: wanted }, disks) || !canMoveSingly({ ...pg, osds }, disks))
     );
   }
 

@@ -1,9 +1,8 @@
 import { resolve } from 'node:path';
 import { UserError } from '../../../experiment/user-error.ts';
-import { InputError } from '../../../input/input-error.ts';
 import { type Dumps, readChangedDumps, readDumps } from '../../../topology/ceph/osd-map/dumps.ts';
 import { osdMapOf } from '../../../topology/ceph/osd-map/osd-map.ts';
-import type { Question } from '../question.ts';
+import { blaming, type Question } from '../question.ts';
 import { changedMap } from './changed-map.ts';
 import { type Cluster, disksOf, remappedPgs, sizedPgs } from './cluster.ts';
 import { dumpWarnings } from './warnings.ts';
@@ -12,8 +11,8 @@ const DEFAULT_BACKFILL_FULL = 0.9;
 
 /** Reads the dumps and makes the changes. @throws UserError */
 export async function loadCluster(question: Question, root: string) {
-  const inCluster = blaming(`--cluster: ${question.cluster}`);
-  const inAfter = question.after === undefined ? inCluster : blaming(`--after: ${question.after}`);
+  const inCluster = blaming('--cluster', question.cluster);
+  const inAfter = question.after === undefined ? inCluster : blaming('--after', question.after);
   const dumps = await inCluster(() => readDumps(resolve(root, question.cluster)));
   const after: Partial<Dumps> = await inAfter(async () =>
     question.after ? readChangedDumps(resolve(root, question.after)) : {},
@@ -34,15 +33,5 @@ export async function loadCluster(question: Question, root: string) {
     epoch: dumps.osdDump.epoch,
     hasRealSizes: oldPgs.every(({ id }) => dumps.pgDump?.has(id)),
     warnings: dumpWarnings(dumps, oldPgs),
-  };
-}
-
-function blaming(place: string) {
-  return async <T>(work: () => T | Promise<T>): Promise<T> => {
-    try {
-      return await work();
-    } catch (error) {
-      throw error instanceof InputError ? new UserError(`${place} ${error.message}`) : error;
-    }
   };
 }

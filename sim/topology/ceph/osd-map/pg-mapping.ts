@@ -79,6 +79,6 @@ export function hashShare({ pool, seed }: MappedPg): number {
   return (seed < range / 2 && seed + range / 2 >= pool.pgs ? 2 : 1) / range;
 }
 
-function nextPowerOfTwo(count: number): number {
+export function nextPowerOfTwo(count: number): number {
   return 1 << (32 - Math.clz32(count - 1));
 }

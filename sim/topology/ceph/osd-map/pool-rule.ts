@@ -1,5 +1,6 @@
 import { type CrushBucket, type CrushStep, crushKnobs } from '../../../algorithms/placements/crush/crush-map.ts';
 import { CrushMapper } from '../../../algorithms/placements/crush/crush-mapper.ts';
+import { groupBy } from '../../../collections.ts';
 import { InputError } from '../../../input/input-error.ts';
 import { type Bucket, type Crush, type Location, locationsIn, type OsdMap, type Pool, realName } from './osd-map.ts';
 
@@ -72,6 +73,13 @@ export class PoolRule {
         return false;
     }
     return osds.every(isUsable);
+  }
+
+  /** The numbers of shards that share a domain, at each step. Two sets are spread alike if this text is equal. */
+  spreadOf(osds: readonly number[]): string {
+    const sharing = ({ domains }: Level) =>
+      Array.from(groupBy(osds, (osd) => domains.get(osd)?.realName).values(), ({ length }) => length).sort();
+    return this.#blocks.flatMap(({ levels }) => levels.map(sharing)).join(';');
   }
 
   /** Whether a PG on `osds` is spread as before, at every step of the rule, once one shard has moved. */

@@ -1,0 +1,112 @@
+import { describe, expect, it } from 'vitest';
+import { ask, dumpsOf, folderWith, mappingOf, RULES, SMALL, unzipped } from '../testdata/clusters.ts';
+
+describe('a change of a Ceph cluster', () => {
+  it.each([
+    ['none', {}],
+    ['h1', { drain: ['host:h1'] }],
+    ['r1', { lose: ['r1'] }],
+    ['added', { add: [{ like: 'h2', count: 1, under: 'r3' }] }],
+  ])('maps every PG as Ceph does, under rules of several steps: %s', async (name, change) => {
+    expect(await mappingOf({ cluster: RULES, ...change })).toEqual(JSON.parse(unzipped(`${RULES}-pgs.json.gz`))[name]);
+  });
+
+  it('moves the same for a drain and a loss, but only the loss degrades PGs', async () => {
+    const { result: drain } = await ask({ cluster: SMALL, drain: ['host03'] });
+    const { result: loss } = await ask({ cluster: SMALL, lose: ['host03'] });
+    expect(drain).toMatchObject({ shardsToMove: 452, fits: false, disksOverLimit: 2, bytesMissing: 0 });
+    expect(drain.fullest).toEqual({ name: 'osd.1', percent: expect.closeTo(93.23) });
+    expect(drain.bytesToMove / 1e12).toBeCloseTo(19.3655, 3);
+    expect(loss.moves).toEqual(drain.moves);
+    expect([drain.health.degraded, loss.health.degraded]).toEqual([0, 426]);
+  });
+
+  it('counts lost PGs and those without a place, and rebuilds nothing of the lost', async () => {
+    const { result } = await ask({ cluster: SMALL, lose: ['host01', 'host02', 'host03'] });
+    const before = Object.entries(await mappingOf({ cluster: SMALL }));
+    const lost = before.filter(([, osds]) => osds.filter((osd) => osd < 12).length === 3).map(([id]) => id);
+    // The pool of 2+2 finds no fourth host.
+    const unplaced = before.filter(([id, osds]) => osds.length === 4 && !lost.includes(id));
+    expect(result).toMatchObject({ fits: false, health: { lost: lost.length, unplaced: unplaced.length } });
+    expect(result.moves.filter(({ partition }) => lost.includes(partition))).toEqual([]);
+  });
+
+  it('takes the backfill-full ratio of the dump, and says how much room is missing', async () => {
+    const dumps = dumpsOf(SMALL);
+    dumps['osd-dump'].backfillfull_ratio = 0.5;
+    // 184 TB are 60 % full.
+    expect((await ask({ cluster: folderWith(dumps) })).result.bytesMissing / 1e12).toBeCloseTo(18.4, 3);
+  });
+
+  it('frees the copies that a pool gives up, and moves nothing for a mere split', async () => {
+    const { 'osd-dump': map, df } = dumpsOf(SMALL);
+    Object.assign(map.pools[0], { size: 2, pg_num: 700 });
+    const { result } = await ask({ cluster: SMALL, after: folderWith({ map }) });
+    const freed = result.disks.map((disk) => ((disk.percentBefore - disk.percent) / 100) * disk.capacityBytes);
+    expect(result.shardsToMove).toBe(0);
+    expect(freed.reduce((a, b) => a + b) / df.pools[0].stats.stored).toBeCloseTo(1, 6);
+  });
+});
+
+describe('the duration', () => {
+  /** A cluster whose only data is in the first PGs of one pool, 1 TB each. */
+  function withData(pool: number, pgs: number): string {
+    const dumps = dumpsOf(SMALL);
+    for (const { stats } of dumps['df'].pools) stats.stored = 0;
+    const stat = (seed: number) => ({ pgid: `${pool}.${seed.toString(16)}`, stat_sum: { num_bytes: 1e12 } });
+    const pgDump = { pg_map: { pg_stats: Array.from({ length: pgs }, (_, seed) => stat(seed)) } };
+    return folderWith({ ...dumps, pgs: `dumped all\n${JSON.stringify(pgDump)}` });
+  }
+
+  it('of one copy is its size over the slower of disk and link', async () => {
+    const { result } = await ask({ cluster: withData(1, 1), drain: ['7'], backfillRate: [1e7, 1e9], network: 1e8 });
+    expect(result.duration).toMatchObject({
+      slow: { ms: 1e8, bottleneck: { kind: 'disk' } },
+      fast: { ms: 1e7, bottleneck: { kind: 'link' } },
+    });
+  });
+
+  it('of coded shards is bound by a drained disk, which alone has them, but not by a lost one', async () => {
+    const question = { cluster: withData(2, 256), backfillRate: [1e8, 1e8] } as const;
+    const held = Object.values(await mappingOf(question)).filter((osds) => osds.length === 4 && osds.includes(15));
+    const paperMs = (1000 * held.length * 0.5e12) / 1e8;
+    const fastOf = async (change: object) => (await ask({ ...question, ...change })).result.duration?.fast;
+    const drain = await fastOf({ drain: ['osd.15'] });
+    expect(drain?.bottleneck).toMatchObject({ name: 'osd.15', work: { direction: 'out', ms: paperMs } });
+    expect((drain?.ms ?? 0) / paperMs).toBeCloseTo(1, 2);
+    const loss = await fastOf({ lose: ['osd.15'] });
+    expect(loss?.bottleneck?.name).not.toBe('osd.15');
+    expect(loss?.ms).toBeLessThan(paperMs);
+  });
+});
+
+describe('dumps', () => {
+  const small = dumpsOf(SMALL);
+  const edited = (file: string, old: string, text: string) => ({
+    [file]: JSON.stringify(small[file]).replace(old, text),
+  });
+
+  it('are read beside notes, behind a prompt and with nan', async () => {
+    const df = `\ufeff[root@mon ~]# ceph df -f json\r\n${edited('df', '{', '{"ratio": -nan,')['df']}\r\n`;
+    const { result } = await ask({ cluster: folderWith({ ...small, df, 'notes.txt': 'Monday' }), drain: ['osd.15'] });
+    expect(result).toMatchObject({ shardsToMove: 159, warnings: [] });
+  });
+
+  it.each([
+    ['ceph df -f json > df.json', { df: undefined }],
+    ['pg-dump.json is not valid JSON', { 'pg-dump.json': '{"pg_stats": [' }],
+    ['two different dumps', { older: { ...small['osd-dump'], epoch: 1 } }],
+    ['choose_args', edited('crush-dump', '"choose_args":{}', '"choose_args":{"-1":[]}')],
+    ['bucket default with alg straw ', edited('crush-dump', 'straw2', 'straw')],
+    ['step choosemsr', edited('crush-dump', 'chooseleaf_indep', 'choosemsr')],
+    ['within itself', edited('crush-dump', '"items":[', '"items":[{"id":-1,"weight":1},')],
+    ['osd-dump at pools.0.pg_num', edited('osd-dump', '"pg_num":512', '"pg_num":0')],
+    ['at most 524288', edited('osd-dump', '"pg_num":512', '"pg_num":1e9')],
+    ['lacks the size of osd.3', edited('osd-df-tree', '"id":3,', '"id":99,')],
+  ])('are refused with "%s"', async (complaint, files) => {
+    await expect(ask({ cluster: folderWith({ ...small, ...files }) })).rejects.toMatchObject({
+      name: 'UserError',
+      message: expect.stringContaining(complaint),
+    });
+  });
+});

@@ -1,0 +1,63 @@
+import { describe, expect, it } from 'vitest';
+import { groupBy } from '../../../collections.ts';
+import { ask, mappingOf, RULES, SMALL, withScripts } from '../testdata/clusters.ts';
+
+const idOf = (name: string | null) => Number(name?.slice('osd.'.length));
+
+describe('a plan', () => {
+  it('reaches the fullest disk of osdmaptool with at most 60 % of its 5.16 TB', async () => {
+    const { result } = await ask({ cluster: SMALL, balance: 0.6142 });
+    expect(result.fullest.percent).toBeLessThanOrEqual(61.42);
+    expect(result.bytesToMove).toBeLessThan(0.6 * 5.158e12);
+    expect(result.plan?.curve.at(-1)).toEqual({ bytes: result.bytesToMove, percent: result.fullest.percent });
+  });
+
+  it('is empty for a goal that is met, and comes near the mean of 60 % for one below it', async () => {
+    expect((await ask({ cluster: SMALL, balance: 0.8 })).result.moves).toEqual([]);
+    expect((await ask({ cluster: SMALL, balance: 0.1 })).result.fullest.percent).toBeLessThan(60.5);
+  });
+
+  it('makes a drain fit without moving more', async () => {
+    const { result } = await ask({ cluster: SMALL, drain: ['host03'], balance: 0.85 });
+    expect(result.fits).toBe(true);
+    expect(result.bytesToMove).toBeLessThanOrEqual(result.plan?.without.bytesToMove ?? 0);
+  });
+
+  it.each([{}, { drain: ['osd.7'] }])(
+    'keeps rule, class and room at each move, and can be undone: %j',
+    async (change) => {
+      const { result, scripts } = await ask({ cluster: RULES, ...change, balance: true });
+      const mapping = await mappingOf({ cluster: RULES });
+      const fills = result.disks.map(({ percentBefore }) => percentBefore);
+      // By pool, the OSDs in each domain that its rule names: 9 in a rack, 3 in a host.
+      const domainSizes = [[], [9, 3], [9, 3], [3], [9], [3, 1]];
+      const spreadOf = (pg: string) =>
+        domainSizes[Number(pg[0])]?.map((size) =>
+          Array.from(
+            groupBy(mapping[pg] ?? [], (osd) => Math.floor(osd / size)).values(),
+            ({ length }) => length,
+          ).sort(),
+        );
+      expect(result.fullest.percent).toBeLessThan(60);
+      for (const { partition, bytes, ...move } of result.moves) {
+        const [from, to, spread] = [idOf(move.from), idOf(move.to), spreadOf(partition)];
+        mapping[partition] = mapping[partition]?.map((osd) => (osd === from ? to : osd)) ?? [];
+        for (const [osd, added] of [
+          [from, -bytes],
+          [to, bytes],
+        ] as const)
+          fills[osd] = (fills[osd] ?? 0) + (100 * added) / (result.disks[osd]?.capacityBytes ?? 0);
+        expect(spreadOf(partition), partition).toEqual(spread);
+        expect(fills[to]).toBeLessThan(90);
+        // The last pool's rule names no class, so CRUSH may choose another.
+        if (from !== 7 || !partition.startsWith('5.')) expect(to % 3 === 2).toBe(from % 3 === 2);
+      }
+      const [plan = '', undo = ''] = Object.values<string>(scripts);
+      const planned = await mappingOf({ cluster: withScripts(RULES, [plan]), ...change });
+      for (const [pg, osds] of Object.entries(planned)) expect(osds.toSorted(), pg).toEqual(mapping[pg]?.toSorted());
+      expect(await mappingOf({ cluster: withScripts(RULES, [plan, undo]), ...change })).toEqual(
+        await mappingOf({ cluster: RULES, ...change }),
+      );
+    },
+  );
+});

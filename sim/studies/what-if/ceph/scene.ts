@@ -1,0 +1,45 @@
+import { codeOf } from '../../../algorithms/codes/code.ts';
+import { groupBy } from '../../../collections.ts';
+import { UserError } from '../../../experiment/user-error.ts';
+import { MAX_PARTITIONS } from '../../../store/metadata/config.ts';
+import { nextPowerOfTwo, stableMod } from '../../../topology/ceph/osd-map/pg-mapping.ts';
+import type { Scene } from '../latency.ts';
+import type { Rates } from '../question.ts';
+import { totalsOf } from '../result.ts';
+import { nodeId } from '../store-trial.ts';
+import { playBackfill } from './backfill.ts';
+import type { Cluster } from './cluster.ts';
+import type { Move } from './moves.ts';
+
+/** The pool that moves most, with the backfills that start at once. Undefined if nothing moves. */
+export function sceneOf({ disks, pgs }: Cluster, moves: readonly Move[], rates: Rates): Scene | undefined {
+  const byPool = [...groupBy(moves, ({ pg }) => pg.pool)];
+  const [[pool, own] = []] = byPool.sort(([, a], [, b]) => totalsOf(b).bytesToMove - totalsOf(a).bytesToMove);
+  if (pool === undefined || own === undefined) return undefined;
+  const whole = pgs.filter((pg) => pg.pool === pool && pg.before.filter((osd) => disks.has(osd)).length === pool.size);
+  if (whole.length === 0)
+    throw new UserError(`no PG of ${pool.name} has ${pool.size} shards yet; accepted: no --rate or --trace here`);
+  const rows = Array.from(
+    { length: Math.min(MAX_PARTITIONS, nextPowerOfTwo(whole.length)) },
+    (_, partition) => whole[stableMod(partition, whole.length)],
+  );
+  const inPool = new Set(whole.flatMap(({ before, osds }) => [...before, ...osds]));
+  const used = [...disks.values()].filter(({ id }) => inPool.has(id));
+  const positions = new Map(used.map(({ id }, position) => [id, position]));
+  const idOf = (osd: number) => nodeId(positions.get(osd) ?? 0);
+  const owners = rows.map((pg) => pg?.before.map(idOf) ?? []);
+  const transfers = (playBackfill(own, disks, rates)?.first ?? []).flatMap((backfill) => {
+    // The store moves one shard of a partition at a time, and only to a disk that has none.
+    const move = backfill.moves.find(({ pg, to }) => rows.includes(pg) && !pg.before.includes(to.id));
+    if (move?.from === undefined) return [];
+    const { bytesPerS } = backfill;
+    return { partition: rows.indexOf(move.pg), from: idOf(move.from.id), to: idOf(move.to.id), bytesPerS };
+  });
+  return {
+    pool: pool.name,
+    code: codeOf(pool.dataShards, pool.size - pool.dataShards).name,
+    hosts: used.map(({ host }) => host),
+    before: { owners, down: [], transfers: [] },
+    during: { owners, down: used.filter(({ isUp }) => !isUp).map(({ id }) => idOf(id)), transfers },
+  };
+}

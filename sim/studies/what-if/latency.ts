@@ -1,0 +1,79 @@
+import { meanOf } from '../../collections.ts';
+import { deliverableBytes } from '../../experiment/demand.ts';
+import type { Moment } from '../../experiment/long-run/moment.ts';
+import { playWindow } from '../../experiment/long-run/window.ts';
+import { pacingOf } from '../../experiment/trace-pace.ts';
+import { trafficOf } from '../../experiment/trial.ts';
+import { traceFields } from '../../traffic/schema.ts';
+import { type OnStage, type Question, ratesOf } from './question.ts';
+import type { Latency } from './result.ts';
+import { nodeId, storeTrial, UNLIMITED } from './store-trial.ts';
+
+/** A window costs its length times the number of disks. */
+const MAX_WINDOW_DISK_MS = 2_000_000;
+const MIN_WINDOW_MS = 6_000;
+const MAX_WINDOW_MS = 30_000;
+/** So that neither gateways nor a few keys are the bottleneck. */
+const DISKS_PER_GATEWAY = 50;
+const KEYS_PER_DISK = 20;
+export const GET_BYTES = 64_000;
+
+/** One pool before the change, and while most is moving. */
+export interface Scene {
+  readonly pool: string;
+  readonly code: string;
+  /** The host of each data node, in order. */
+  readonly hosts: readonly string[];
+  readonly before: Moment;
+  readonly during: Moment;
+}
+
+/** Plays the traffic against evenkeel's full store at both moments. */
+export async function latencyIn(scene: Scene, question: Question, root: string, onStage: OnStage): Promise<Latency> {
+  const trial = await trialOf(scene, question, root);
+  const plan = await trafficOf(root, trial.variant, trial.seed);
+  const measure = async (moment: 'before' | 'during') => {
+    await onStage(`measuring latency ${moment} the change`);
+    const { figures } = playWindow(trial, plan, scene[moment]).record;
+    const read = (name: string) => figures[name]?.value ?? null;
+    return { getP50Ms: read('getP50Ms'), getP99Ms: read('getP99Ms'), availability: read('availability') };
+  };
+  return {
+    pool: scene.pool,
+    requestsPerS: (1000 * plan.expectedRequests) / plan.durationMs,
+    windowMs: plan.durationMs,
+    transfers: scene.during.transfers.length,
+    before: await measure('before'),
+    during: await measure('during'),
+  };
+}
+
+async function trialOf({ code, hosts, during }: Scene, question: Question, root: string) {
+  const { diskBytesPerS, hostBytesPerS } = ratesOf(question).fast;
+  const duration = Math.round(Math.min(MAX_WINDOW_MS, Math.max(MIN_WINDOW_MS, MAX_WINDOW_DISK_MS / hosts.length)));
+  const bytesPerSecond = meanOf(during.transfers.map(({ bytesPerS }) => bytesPerS)) ?? diskBytesPerS;
+  const frontEnds = { count: 1 + Math.ceil(hosts.length / DISKS_PER_GATEWAY) };
+  const cluster = {
+    code,
+    zones: ['all'],
+    partitions: during.owners.length,
+    data: { count: hosts.length, overrides: Object.fromEntries(hosts.map((host, i) => [nodeId(i), { host }])) },
+    gateways: frontEnds,
+    clients: frontEnds,
+    network: { bandwidthPerS: hostBytesPerS },
+    settings: { metadata: { transfers: { bytesPerSecond, clientP99LimitMs: UNLIMITED } } },
+  };
+  const playing = (traffic: object) => storeTrial(root, { duration, warmup: '1s', cluster, traffic });
+  const { rate, trace } = question;
+  const keys = { count: KEYS_PER_DISK * hosts.length, popularity: { kind: 'uniform' } };
+  const trial = playing(
+    trace === undefined
+      ? { rate, keys, sizes: { kind: 'fixed', bytes: GET_BYTES }, mix: { get: 1 } }
+      : Object.fromEntries(Object.entries(question).filter(([name]) => traceFields.includes(name))),
+  );
+  const { scenario } = trial.variant;
+  if (!('trace' in scenario.traffic)) return trial;
+  const recorded = { ...scenario.traffic, largest: deliverableBytes(scenario.cluster) };
+  const pacing = await pacingOf(root, scenario, recorded);
+  return playing({ ...recorded, ...pacing.at(rate === undefined ? 1 : pacing.timeScaleFor(rate)), rate: undefined });
+}

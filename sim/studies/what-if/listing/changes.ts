@@ -1,0 +1,82 @@
+import { groupBy } from '../../../collections.ts';
+import { UserError } from '../../../experiment/user-error.ts';
+import type { Device } from '../../../topology/device.ts';
+import { findTarget, type Question } from '../question.ts';
+import { nodeId } from '../store-trial.ts';
+
+/** The changes as the faults of a scenario whose data nodes are `devices`: the listed ones, then the new. */
+export function changesOn(listed: readonly Device[], question: Question) {
+  const { drain = [], lose = [], reweight = [] } = question;
+  const domains = domainsOf(listed);
+  const added = newDevices(domains, question);
+  const devices = [...listed, ...added];
+  const named = (flag: string, targets: readonly string[]) =>
+    targets.flatMap((target) => findTarget(flag, target, domains).devices);
+  const factors = new Map([
+    ...reweight.flatMap(({ target, factor }) => named('--reweight', [target]).map((each) => [each, factor] as const)),
+    ...named('--drain', drain).map((each) => [each, 0] as const),
+  ]);
+  const lost = new Set(named('--lose', lose));
+  const drained = listed.filter((each) => factors.get(each) === 0 && !lost.has(each));
+  const remaining = devices.filter((each) => factors.get(each) !== 0 && !lost.has(each));
+  if (remaining.length === 0)
+    throw new UserError('the change leaves no disk in service; accepted: a part of the cluster');
+  const idsOf = (some: Iterable<Device>) => Array.from(some, (each) => nodeId(devices.indexOf(each)));
+  const faults = [
+    { kind: 'add-nodes', target: idsOf(added) },
+    { kind: 'crash', mode: 'machine', target: idsOf(lost) },
+    { kind: 'drain', target: idsOf(drained) },
+    ...remaining.flatMap((each) => {
+      const factor = factors.get(each);
+      return factor ? { kind: 'set-weight', target: idsOf([each]), weight: factor * each.weight } : [];
+    }),
+  ];
+  return {
+    devices,
+    faults: faults.filter(({ target }) => target.length > 0).map((fault) => ({ ...fault, at: '1s' })),
+    lost: new Set(idsOf(lost)),
+    remaining: new Set(idsOf(remaining)),
+  };
+}
+
+/** Disks and racks may have the same name in several places, so each is also known by its path. */
+function domainsOf(devices: readonly Device[]) {
+  const level = (type: string, nameOf: (device: Device) => string, parentOf: (device: Device) => string = () => '') =>
+    [...groupBy(devices, nameOf)].flatMap(([name, members]) => {
+      const places = [...groupBy(members, parentOf)];
+      const paths = places.map(([parent, within]) => ({ type, name: `${parent}/${name}`, devices: within }));
+      return name === '' ? [] : [...paths, ...(places.length === 1 ? [{ type, name, devices: members }] : [])];
+    });
+  return [
+    ...level(
+      'disk',
+      ({ name }) => name,
+      ({ host }) => host,
+    ),
+    ...level('host', ({ host }) => host),
+    ...level(
+      'rack',
+      ({ rack }) => rack,
+      ({ zone }) => zone,
+    ),
+    ...level('zone', ({ zone }) => zone),
+  ];
+}
+
+function newDevices(domains: ReturnType<typeof domainsOf>, { add = [] }: Question): readonly Device[] {
+  const ofType = (...types: string[]) => domains.filter(({ type }) => types.includes(type));
+  const hosts = add.flatMap(({ like, count, under }) => {
+    const { devices } = findTarget('--add', like, ofType('host'));
+    const [neighbour] = under === undefined ? [] : findTarget('--add', under, ofType('rack', 'zone')).devices;
+    const placed = devices.map((each) => (neighbour ? { ...each, rack: neighbour.rack, zone: neighbour.zone } : each));
+    return Array.from({ length: count }, () => placed);
+  });
+  return hosts.flatMap((devices, i) =>
+    devices.map((each, disk) => ({
+      ...each,
+      host: `new-${i + 1}`,
+      name: `new-${i + 1}.${disk}`,
+      usedBytes: undefined,
+    })),
+  );
+}

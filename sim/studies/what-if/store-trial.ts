@@ -1,0 +1,22 @@
+import { resolveVariant } from '../../experiment/load.ts';
+import { scenarioSchema } from '../../experiment/scenario.ts';
+import type { Trial } from '../../experiment/trial-input.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { readableIssues } from '../../input/readable-issues.ts';
+
+const NAME = 'what-if';
+
+/** Far above any limit of time, latency or count that the store could reach. */
+export const UNLIMITED = 1e9;
+
+/** A trial of evenkeel's own store, from the fields of a scenario. @throws UserError if the store refuses them */
+export function storeTrial(root: string, fields: object): Trial {
+  const raw = { name: NAME, question: NAME, hypothesis: NAME, variants: { [NAME]: {} }, ...fields };
+  const { data: scenario, error } = scenarioSchema.safeParse(raw, { reportInput: true });
+  if (error) throw new UserError(`${NAME}: ${readableIssues(error)[0]?.line}`);
+  return { root, variant: resolveVariant({ file: NAME, scenario, raw, sets: [] }, NAME), seed: 1, command: '' };
+}
+
+export function nodeId(position: number): string {
+  return `data-${position + 1}`;
+}
