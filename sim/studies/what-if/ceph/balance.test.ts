@@ -28,15 +28,13 @@ describe('a plan', () => {
     async (change) => {
       const { result, scripts } = await ask({ cluster: RULES, ...change, balance: true });
       const mapping = await mappingOf({ cluster: RULES });
+      const unplanned = await mappingOf({ cluster: RULES, ...change });
       const fills = result.disks.map(({ percentBefore }) => percentBefore);
       // By pool, the OSDs in each domain that its rule names: 9 in a rack, 3 in a host.
       const domainSizes = [[], [9, 3], [9, 3], [3], [9], [3, 1]];
-      const spreadOf = (pg: string) =>
+      const spreadOf = (pg: string, osds = mapping[pg]) =>
         domainSizes[Number(pg[0])]?.map((size) =>
-          Array.from(
-            groupBy(mapping[pg] ?? [], (osd) => Math.floor(osd / size)).values(),
-            ({ length }) => length,
-          ).sort(),
+          Array.from(groupBy(osds ?? [], (osd) => Math.floor(osd / size)).values(), ({ length }) => length).sort(),
         );
       expect(result.fullest.percent).toBeLessThan(60);
       for (const { partition, bytes, ...move } of result.moves) {
@@ -47,7 +45,8 @@ describe('a plan', () => {
           [to, bytes],
         ] as const)
           fills[osd] = (fills[osd] ?? 0) + (100 * added) / (result.disks[osd]?.capacityBytes ?? 0);
-        expect(spreadOf(partition), partition).toEqual(spread);
+        // Some of the random upmaps break their rule, until the change makes the monitor drop them.
+        expect([spread, spreadOf(partition, unplanned[partition])], partition).toContainEqual(spreadOf(partition));
         expect(fills[to]).toBeLessThan(90);
         // The last pool's rule names no class, so CRUSH may choose another.
         if (from !== 7 || !partition.startsWith('5.')) expect(to % 3 === 2).toBe(from % 3 === 2);
@@ -55,9 +54,7 @@ describe('a plan', () => {
       const [plan = '', undo = ''] = Object.values<string>(scripts);
       const planned = await mappingOf({ cluster: withScripts(RULES, [plan]), ...change });
       for (const [pg, osds] of Object.entries(planned)) expect(osds.toSorted(), pg).toEqual(mapping[pg]?.toSorted());
-      expect(await mappingOf({ cluster: withScripts(RULES, [plan, undo]), ...change })).toEqual(
-        await mappingOf({ cluster: RULES, ...change }),
-      );
+      expect(await mappingOf({ cluster: withScripts(RULES, [plan, undo]), ...change })).toEqual(unplanned);
     },
   );
 });

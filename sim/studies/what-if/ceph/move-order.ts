@@ -8,7 +8,11 @@ class Progress {
   readonly #osds = new Map<Pg, readonly number[]>();
 
   keepsRule({ pg, from, to }: Move): boolean {
-    return from === undefined || pg.rule.keepsSpread(this.#osds.get(pg) ?? pg.before, from.id, to.id);
+    const { rule, raw, before } = pg;
+    const osds = this.#osds.get(pg) ?? before;
+    if (from === undefined || rule.keepsSpread(osds, from.id, to.id)) return true;
+    // An old upmap entry may have broken the rule, which this move restores.
+    return !osds.includes(to.id) && rule.spreadOf(osds.with(osds.indexOf(from.id), to.id)) === rule.spreadOf(raw);
   }
 
   apply({ pg, from, to }: Move): void {
