@@ -53,9 +53,9 @@ export function whyStuck(obstacle: Obstacle, { assumed }: LongRunRecord): string
     case 'zoneGuard':
       return `zoneGuard forbids the repair: ${obstacle.why}`;
     case 'refused':
-      return `Metadata refuses it: ${shorten(obstacle.why, 200)}`;
+      return `Metadata refuses it: ${shorten(obstacle.why, 320)}`;
     case 'planner':
-      return `No further move is planned: ${shorten(obstacle.why, 200)}`;
+      return `No further move is planned: ${shorten(obstacle.why, 320)}`;
     case 'paused':
       return 'Transfers are paused';
     case 'endless':
