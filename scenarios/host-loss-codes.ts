@@ -2,8 +2,11 @@ import { at, defineScenario } from 'evenkeel';
 
 const DATA_BYTES = 200e12;
 
-/** 15 hosts of 4 disks. */
-const disks = Array.from({ length: 60 }, (_, i) => [`data-${i + 1}`, { host: `host-${(i >> 2) + 1}` }] as const);
+/** 15 hosts of 4 disks, in 5 racks. */
+const disks = Array.from({ length: 60 }, (_, i) => {
+  const host = Math.floor(i / 4);
+  return [`data-${i + 1}`, { host: `host-${host + 1}`, rack: `r${(host % 5) + 1}` }] as const;
+});
 
 /** The same data under a code. One host holds a fifteenth of what that stores, and its repair reads k times as much. */
 function coded(dataShards: number, parityShards: number) {

@@ -36,6 +36,7 @@ export interface PageParts {
   /** Set if there are too many variants to draw them all. */
   readonly standings: Standings | null;
   readonly sweep: Html | null;
+  readonly longRun: Html | null;
   readonly page: PageData;
   readonly drawings: ReadonlyMap<string, Drawing>;
 }
@@ -48,7 +49,17 @@ interface Section {
 }
 
 /** The page's body: the result first, then its evidence, then the replay commands. */
-export function body({ comparison, trials: all, card, statement, standings, sweep, page, drawings }: PageParts): Html {
+export function body({
+  comparison,
+  trials: all,
+  card,
+  statement,
+  standings,
+  sweep,
+  longRun,
+  page,
+  drawings,
+}: PageParts): Html {
   const trials = standings === null ? all : onlyOf(all, standings.closer);
   const shown = drawnRecords(trials, page.seed);
   const lead = shown[page.baseline] ?? shown[0];
@@ -63,6 +74,7 @@ export function body({ comparison, trials: all, card, statement, standings, swee
   const isAboutHotspot = statement.leads.some(({ kind, isAside }) => kind === 'hotspot' && !isAside);
   const sections: readonly Section[] = [
     { id: 'backends', label: 'Backends', content: backendsSection(comparison.backends) },
+    { id: 'long-run', label: 'Long run', content: longRun },
     { id: 'live', label: 'Live', content: liveSection(comparison.live) },
     ...(isAboutHotspot ? [hot] : []),
     {
@@ -110,11 +122,12 @@ function navigation(sections: readonly Section[]): Html {
 function moves(shown: readonly RunRecord[], page: PageData, charts: Html | null): Html | null {
   const isIdle = shown.some((record) => standstill(record) !== null);
   if (charts === null && !isIdle) return null;
+  const more = shown.some(({ longRun }) => longRun?.bounds.length) ? ' more' : '';
   const total = ({ ledger, figures }: RunRecord) =>
     `${formatNumber(ledger.entries.length + ledger.omitted, 9)} moves, ${formatValue(figures['bytesMoved']?.value ?? null, 'bytes')}`;
   const list = (record: RunRecord, variant: number) => movesTable(record, variant, mostMoves(shown));
   const reason = (record: RunRecord) => shorten(standstill(record)?.why ?? 'no reason recorded', 200);
-  const parts = [charts ?? html`<h2>Why did nothing move?</h2>`];
+  const parts = [charts ?? html`<h2>Why did nothing${more} move?</h2>`];
   if (shown.some(({ ledger }) => ledger.entries.length > 0))
     parts.push(
       html`<h3>Every move, its cause, and whether it helped to even out disk usage</h3><p class="muted">Evenness is the peak to mean of stored bytes at a move's start and end, so it includes other moves of that time.</p>`,
@@ -180,7 +193,8 @@ function limitations(
   const notes = [
     ...thinningNotes(page, trials),
     ...new Set(shown.flatMap((record) => record.notes)),
-    ...absent,
+    // The moves and the redundancy of a long run have their own charts.
+    ...(shown.some(({ longRun }) => longRun !== undefined) ? [] : absent),
     ...(calm && hot ? [hot] : []),
   ];
   return html`<h2>Limitations</h2><ul class="notes">${notes.map((note) => html`<li>${note}</li>`)}</ul>`;

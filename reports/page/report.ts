@@ -15,6 +15,7 @@ import { PATTERNS } from './figure.ts';
 import { escapeHtml } from './html.ts';
 import type { ReportSummary } from './index-page.ts';
 import { body } from './layout.ts';
+import { longRunSection } from './long-run.ts';
 import { digest, pageStyle } from './style.ts';
 import { sweepSection } from './sweep.ts';
 
@@ -52,6 +53,7 @@ export async function renderReport({ comparison, records }: ReportInput): Promis
   for (const chart of CHARTS) if (chart.drawable(page)) drawings.set(chart.id, await draw(chart, page));
 
   const sweep = await sweepSection(comparison, card);
+  const longRun = await longRunSection(records, card, drawn.variants);
   const [scripts, style] = await Promise.all([pageScripts(), pageStyle()]);
   const specs = Object.fromEntries([...drawings].map(([id, { spec }]) => [id, spec]));
   const summary: ReportSummary = {
@@ -86,7 +88,7 @@ export async function renderReport({ comparison, records }: ReportInput): Promis
 </head>
 <body>
 ${PATTERNS.text}
-${body({ comparison, trials, card, statement, standings: ranks, sweep, page, drawings }).text}
+${body({ comparison, trials, card, statement, standings: ranks, sweep, longRun, page, drawings }).text}
 <script type="application/json" id="summary">${JSON.stringify(summary).replaceAll('<', '\\u003c')}</script>
 <script type="text/plain" id="payload">${pack(JSON.stringify({ page, specs }))}</script>
 <script type="text/plain" id="application">${scripts.application.packed}</script>

@@ -88,7 +88,7 @@ const GROUPS: readonly BenchmarkGroup[] = [
     run: async () => fullStackTable([await fullStack(SMALL, 60_000, 7), await fullStack(LARGE, 60_000, 5)]),
   },
   {
-    name: 'long-run',
+    name: 'real-size',
     about: 'a long run and one window on 1,000 disks and 5 PB, with 20,000 gets a second',
     alone: true,
     nodeOptions: NURSERY,

@@ -11,6 +11,9 @@ import { type RepairTask, repairTasks } from './repair-queue.ts';
 import type { Reservations } from './reservations.ts';
 import type { TransferControl } from './transfer-control.ts';
 
+/** In a larger cluster a decision does not list each node that is down or full. */
+const MAX_EXPLAINED_NODES = 32;
+
 /**
  * Starts repairs, the most urgent first, as far as the limits on open transfers allow. It completes live owners, and moves
  * replicas away from nodes that were replaced or have no space for what they lack.
@@ -19,6 +22,8 @@ export class Repairs {
   readonly #leader: Leader;
   readonly #control: TransferControl;
   readonly #targets: PlacementTargets;
+  /** Of this round, by the bytes that they have room for. */
+  readonly #withRoom = new Map<number, readonly MapNode[]>();
   #ranking: { readonly map: ClusterMap; readonly nodes: readonly MapNode[] } | undefined;
 
   constructor(leader: Leader, control: TransferControl, targets: PlacementTargets) {
@@ -32,6 +37,7 @@ export class Repairs {
     const { state, clock, settings } = this.#leader;
     const isFull = () => this.#control.transfers.repairs >= settings.transfers.repairs;
     if (isFull()) return [];
+    this.#withRoom.clear();
     const moves: Move[] = [];
     for (const task of repairTasks(state, clock.nowMs())) {
       if (isFull()) break;
@@ -193,13 +199,28 @@ export class Repairs {
     yield* preferred;
     const zones = new Set(staying.map((node) => placeOf(node)?.zone));
     const inSameZone: NodeId[] = [];
-    for (const { id, zone } of this.#emptiestFirst()) {
+    for (const { id, zone } of this.#worthTrying(partition)) {
       if (replicas.includes(id) || preferred.includes(id)) continue;
       if (zones.has(zone)) inSameZone.push(id);
       else yield id;
     }
     for (const id of inSameZone) if (!sharesHost(id, staying)) yield id;
     for (const id of inSameZone) if (sharesHost(id, staying)) yield id;
+  }
+
+  /** Thousands of repairs may wait in a full cluster, and must not each try all its nodes in each round. */
+  #worthTrying(number: number): readonly MapNode[] {
+    const { state, usage } = this.#leader;
+    const ranked = this.#emptiestFirst();
+    const partition = state.partition(number);
+    if (partition === undefined || ranked.length <= MAX_EXPLAINED_NODES) return ranked;
+    const hasSpareCopy = [...partition.readers, ...partition.former.keys()].some((node) => state.nodes.isUp(node));
+    const bytes = hasSpareCopy ? 0 : partition.bytes;
+    const found =
+      this.#withRoom.get(bytes) ??
+      ranked.filter(({ id, liveness }) => liveness === 'up' && usage.whyTooFull(id, bytes, true) === undefined);
+    this.#withRoom.set(bytes, found);
+    return found;
   }
 
   /** This takes a pass over all partitions, so it is done once for each map, and only if it is needed. */
