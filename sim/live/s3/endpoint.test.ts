@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { WholeStore } from '../../store/testdata/whole-store.ts';
 import { numbered, startRig } from '../../testdata/s3-rig.ts';
+import type { Access } from './access.ts';
 import { startS3Endpoint } from './endpoint.ts';
 import { newId, PARTS, STAGED, UPLOADS } from './layout.ts';
 import { sweepParts } from './multipart.ts';
@@ -158,6 +159,17 @@ describe('streams', () => {
     outgoing.destroy();
     await expect(answer).rejects.toThrow();
     await expect.poll(() => keys(''), PATIENT).toEqual(['.s3/buckets/box']);
+  });
+
+  it('stops reading for a client that has left, and records the download as cut off', async () => {
+    const ended: Access[] = [];
+    const { open, send } = await startRig(1_000, { onAccess: (access) => ended.push(access) });
+    await send('PUT /box/k', {}, 'x'.repeat(200_000));
+    const { outgoing, answer } = open('GET /box/k');
+    outgoing.on('response', () => outgoing.destroy()).end();
+    await expect(answer).rejects.toThrow();
+    await expect.poll(() => ended.at(-1), PATIENT).toMatchObject({ operation: 'GetObject', error: 'CutOff' });
+    expect(ended.at(-1)?.sentBytes).toBeLessThan(200_000);
   });
 
   it('sweeps what a crash left, and nothing that is in use', async () => {

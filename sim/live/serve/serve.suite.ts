@@ -178,7 +178,9 @@ describe.concurrent('evenkeel serve', () => {
     const words = 'run web-day --variants random --rate 20 --cluster status.json --trace logs/access.log';
     const replay = await project.run(...words.split(' '));
     expect(replay).toMatchObject({ code: 0, output: expect.stringContaining('evenkeel status --json') });
-    expect(readFileSync(join(project.folder, 'reports/out/runs/web-day/random-seed-1.json'), 'utf8')).toContain('bucket/hot');
+    expect(readFileSync(join(project.folder, 'reports/out/runs/web-day/random-seed-1.json'), 'utf8')).toContain(
+      'bucket/hot',
+    );
   });
 
   it('refuses an edit to a port that another program has', async (context) => {
