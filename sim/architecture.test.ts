@@ -33,6 +33,7 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
   ['sim/files.ts', []],
   ['sim/installation.ts', []],
   ['sim/names.ts', []],
+  ['sim/percent.ts', []],
   ['sim/input', ['sim/names.ts']],
   ['sim/algorithms', ['sim/host.ts', 'sim/names.ts']],
   ['sim/store', ['sim/collections.ts', 'sim/host.ts', 'sim/names.ts', 'sim/algorithms']],
@@ -104,7 +105,7 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
 
 describe('the architecture', () => {
   it.each(MAY_IMPORT)('%s imports only what it may', (place, others) => {
-    const allowed = [place, ...others];
+    const allowed = [place, 'sim/percent.ts', ...others];
     const strays = product
       .filter(({ file }) => within(file, place))
       .flatMap(({ file, local }) =>

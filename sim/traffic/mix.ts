@@ -1,5 +1,6 @@
 import type { RandomStream } from '../host.ts';
 import { notNegative, strict } from '../input/fields.ts';
+import { percent } from '../percent.ts';
 import { type RequestShape, type ShapeName, shapeNames, shapes } from './shapes.ts';
 
 type Weights = { readonly [name in ShapeName]?: number | undefined };
@@ -72,11 +73,10 @@ export class Mix {
   /** `get 90 %, put 10 %` */
   describe(): string {
     return this.#names
-      .map((name, i) => `${name} ${percent(((this.#upTo[i] ?? 0) - (this.#upTo[i - 1] ?? 0)) / this.#total)}`)
+      .map(
+        (name, i) =>
+          `${name} ${percent(((this.#upTo[i] ?? 0) - (this.#upTo[i - 1] ?? 0)) / this.#total, { digits: 3 })}`,
+      )
       .join(', ');
   }
-}
-
-function percent(share: number): string {
-  return `${Number((share * 100).toPrecision(3))} %`;
 }

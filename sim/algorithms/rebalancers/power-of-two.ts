@@ -1,8 +1,9 @@
 import { z } from 'zod';
+import { percent } from '../../percent.ts';
 import { murmur3Word } from '../hashes/hash.ts';
 import type { PlannedMove, RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
 import { getsOwnZone, holdMs, Layout, type LayoutNode, type LayoutPartition, occupied } from './shared/layout.ts';
-import { percent, standstill } from './shared/standstill.ts';
+import { standstill } from './shared/standstill.ts';
 
 const options = z.strictObject({
   draws: z.int().min(1).default(2).describe('Number of nodes drawn; more draws find the emptiest node more often.'),
@@ -37,7 +38,9 @@ function whyNone(view: RebalanceView): Standstill {
     view,
     () =>
       'this rebalancer never moves old data: it places only partitions that hold nothing yet, and replicas of nodes that leave',
-    (node) => `${percent(fullness(node))} full; keeps its replicas (${node.replicas}), and is given only what is new`,
+    (node) =>
+      `${percent(fullness(node), { decimals: 1 })} full; keeps its replicas (${node.replicas}), ` +
+      `and is given only what is new`,
   );
 }
 

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { percent } from '../../percent.ts';
 import type { PlannedMove, Rebalancer, RebalancerDefinition, RebalanceView, Standstill } from './rebalancer.ts';
 import {
   evacuate,
@@ -11,7 +12,7 @@ import {
   type Step,
 } from './shared/layout.ts';
 import { Ranking } from './shared/ranking.ts';
-import { percent, standstill } from './shared/standstill.ts';
+import { standstill } from './shared/standstill.ts';
 
 const share = (fallback: number) => z.number().gt(0).max(1).default(fallback);
 const factor = (fallback: number) => z.number().min(0).default(fallback);
@@ -78,9 +79,13 @@ class Watermarks implements Rebalancer {
         return 'no node is over the high watermark, and the nodes are as even in their number of partitions as moves between those under the low one can make them';
       },
       (node) => {
-        const full = percent(occupied(node) / node.capacityBytes);
-        const [low, high] = [this.#low(node), this.#high(node)].map((bytes) => percent(bytes / node.capacityBytes));
-        const holds = `${node.replicas} partition${node.replicas === 1 ? '' : 's'}, ${percent(node.bytes / node.capacityBytes)} of the disk`;
+        const full = percent(occupied(node) / node.capacityBytes, { decimals: 1 });
+        const [low, high] = [this.#low(node), this.#high(node)].map((bytes) =>
+          percent(bytes / node.capacityBytes, { decimals: 1 }),
+        );
+        const holds =
+          `${node.replicas} partition${node.replicas === 1 ? '' : 's'}, ` +
+          `${percent(node.bytes / node.capacityBytes, { decimals: 1 })} of the disk`;
         if (isOpen(node)) return `${full} used, under the low watermark (${low}); holds ${holds}`;
         const mark = occupied(node) > this.#high(node) ? `high watermark (${high})` : `low watermark (${low})`;
         return `${full} used, over the ${mark}: takes nothing; holds ${holds}`;

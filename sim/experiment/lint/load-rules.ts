@@ -1,3 +1,4 @@
+import { percent } from '../../percent.ts';
 import { BUSY } from '../demand.ts';
 import type { Warning } from '../warning.ts';
 import { fillMethod, hasClientCache } from '../workload/fill.ts';
@@ -50,7 +51,9 @@ export const idle: Rule = ({ faults }, variants) => {
     return aboutTraffic('no request reads or writes a block: data nodes have nothing to do');
   if (busiest >= IDLE || variants.length < 2 || (faults.length > 0 && !isReplay) || !isOfBalancers) return [];
   return aboutTraffic(
-    `data nodes are busy for ${percent(busiest)} of the busiest second: no request queues, so all balancers perform alike; 50 % takes about ${Math.round(0.5 / busiest)} times as many requests${rateFor(variants, 0.5 / busiest)}`,
+    `data nodes are busy for ${percent(busiest, { digits: 2 })} of the busiest second: no request queues, ` +
+      `so all balancers perform alike; ` +
+      `50 % takes about ${Math.round(0.5 / busiest)} times as many requests${rateFor(variants, 0.5 / busiest)}`,
   );
 };
 
@@ -59,7 +62,9 @@ export const overload: Rule = (_scenario, variants) => {
   const least = Math.min(...variants.map(({ demand }) => demand.mean));
   if (least <= 1 || variants.some(mayExceedCapacity)) return [];
   return aboutTraffic(
-    `data nodes would have to be busy for ${percent(least)} of the time, however evenly it is spread: under every variant queues grow until requests time out; ask for less${rateFor(variants, BUSY.aim / least)}, or add nodes${nodesFor(variants, least)}`,
+    `data nodes would have to be busy for ${percent(least, { digits: 2 })} of the time, ` +
+      `however evenly it is spread: under every variant queues grow until requests time out; ` +
+      `ask for less${rateFor(variants, BUSY.aim / least)}, or add nodes${nodesFor(variants, least)}`,
   );
 };
 
@@ -70,7 +75,9 @@ export const noReserve: Rule = ({ faults }, variants) => {
   if (!hasFaults || least <= BUSY.most || least > 1) return [];
   if (variants.some(mayExceedCapacity)) return [];
   return aboutTraffic(
-    `data nodes are busy for ${percent(least)} of the time, however evenly it is spread: when one fails, the others can't take over its share; ask for less${rateFor(variants, BUSY.aim / least)}, or add nodes${nodesFor(variants, least)}`,
+    `data nodes are busy for ${percent(least, { digits: 2 })} of the time, however evenly it is spread: ` +
+      `when one fails, the others can't take over its share; ` +
+      `ask for less${rateFor(variants, BUSY.aim / least)}, or add nodes${nodesFor(variants, least)}`,
   );
 };
 
@@ -80,7 +87,9 @@ export const slowedDown: Rule = (_scenario, variants) => {
   const recordedShare = replay === undefined ? 0 : replay.busyShare / replay.timeScale;
   if (replay === undefined || replay.timeScale >= 1 || recordedShare <= BUSY.most) return [];
   return aboutTraffic(
-    `at its recorded pace, ${Math.round(replay.recordedPerS)} requests/s, the trace would keep data nodes busy for ${percent(recordedShare)} of the time; it takes more nodes${nodesFor(variants, recordedShare)}`,
+    `at its recorded pace, ${Math.round(replay.recordedPerS)} requests/s, ` +
+      `the trace would keep data nodes busy for ${percent(recordedShare, { digits: 2 })} of the time; ` +
+      `it takes more nodes${nodesFor(variants, recordedShare)}`,
   );
 };
 
@@ -89,7 +98,8 @@ export const overfull: Rule = (_scenario, variants) => {
   const least = Math.min(...variants.map(({ demand }) => demand.stored));
   if (least <= 1) return [];
   return aboutTraffic(
-    `the objects of the trace take ${percent(least)} of the disks, with their redundancy; it takes larger ones (cluster.data.disk.capacity), or more nodes${nodesFor(variants, least)}`,
+    `the objects of the trace take ${percent(least, { digits: 2 })} of the disks, with their redundancy; ` +
+      `it takes larger ones (cluster.data.disk.capacity), or more nodes${nodesFor(variants, least)}`,
   );
 };
 
@@ -145,8 +155,4 @@ function aboutTraffic(message: string): Warning[] {
 /** Client caches reduce the load, and a variant with `expect` is overloaded on purpose. */
 function mayExceedCapacity(variant: LintedVariant): boolean {
   return hasClientCache(variant.scenario) || variant.expect !== undefined;
-}
-
-function percent(share: number): string {
-  return `${Number((share * 100).toPrecision(2))} %`;
 }

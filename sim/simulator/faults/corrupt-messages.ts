@@ -1,7 +1,7 @@
 import { z } from 'zod';
+import { percent } from '../../percent.ts';
 import { withFlippedBit } from '../flipped-message.ts';
 import { defineFault } from './fault.ts';
-import { percent } from './percent.ts';
 import { linksText, peers, touchMessages } from './touched-messages.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { percent } from '../../percent.ts';
 import { defineFault } from './fault.ts';
-import { percent } from './percent.ts';
 
 /** Matches no life of a node, so this fault does not restart it. */
 const NEVER = -1;

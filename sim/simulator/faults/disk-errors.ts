@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { RandomStream } from '../../host.ts';
+import { percent } from '../../percent.ts';
 import { type DiskOperation, type DiskOperationKind, type DiskOverlay, FAILED } from '../disk-operation.ts';
 import { defineFault, type FaultContext } from './fault.ts';
 import { layOver } from './lay-over.ts';
-import { percent } from './percent.ts';
 import { Supervisor } from './supervisor.ts';
 
 /** Some reads fail (a weak sector, a bad cable), and a second try may succeed. A process that aborts is restarted when the fault ends. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { percent } from '../../percent.ts';
 import { defineFault } from './fault.ts';
-import { percent } from './percent.ts';
 import { touchMessages } from './touched-messages.ts';
 
 const rate = z.number().gt(0).max(1).describe('share of the messages, 0 to 1');

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { Message, RandomStream } from '../../host.ts';
+import { percent } from '../../percent.ts';
 import type { Firewall } from '../node.ts';
 import { defineFault } from './fault.ts';
 import { layOver } from './lay-over.ts';
-import { percent } from './percent.ts';
 
 /**
  * A node that refuses requests at once while its heartbeats look well. It seems idle, so balancers that choose the least loaded

@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { percent } from '../../percent.ts';
 import { defineFault } from './fault.ts';
-import { percent } from './percent.ts';
 import { linksText, peers, touchMessages } from './touched-messages.ts';
 
 /** Messages vanish at random (a bad cable, a congested switch); between some nodes only, a gray failure that probes elsewhere miss. */

@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import type { RandomStream } from '../../host.ts';
+import { percent } from '../../percent.ts';
 import type { DiskOperation, DiskOverlay } from '../disk-operation.ts';
 import { defineFault } from './fault.ts';
 import { layOver } from './lay-over.ts';
-import { percent } from './percent.ts';
 
 /** Maximum number of pieces of a read. */
-const MOST_PIECES = 4;
+const MAX_PIECES = 4;
 
 /**
  * A read gives fewer bytes than were asked for, as read(2) may. A host asks again for the rest until it has all (`sim/live` does), so its
@@ -41,7 +41,7 @@ class ShortReads implements DiskOverlay {
 
   apply(operation: DiskOperation): void {
     if (operation.kind !== 'read' || !operation.result.ok || this.#random.next() >= this.#rate) return;
-    operation.accessMs *= 2 + this.#random.below(MOST_PIECES - 1);
+    operation.accessMs *= 2 + this.#random.below(MAX_PIECES - 1);
     this.touched++;
   }
 }

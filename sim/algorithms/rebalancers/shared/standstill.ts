@@ -47,10 +47,6 @@ export function requestsBesideShare(node: LayoutNode, { nodes }: Layout): string
   return `${ofShare(node, nodes, 'heat')} × its share of the requests, ${node.heat.toFixed(0)} a second`;
 }
 
-export function percent(share: number): string {
-  return `${(100 * share).toFixed(1)} %`;
-}
-
 function ofShare(node: LayoutNode, nodes: readonly LayoutNode[], what: 'bytes' | 'heat'): string {
   const total = nodes.reduce((sum, other) => sum + other[what], 0);
   return (total === 0 || node.share === 0 ? 0 : node[what] / (node.share * total)).toFixed(2);

@@ -1,4 +1,5 @@
 import type { TimerHandler } from '../../../host.ts';
+import { percent } from '../../../percent.ts';
 import type { Verdict } from '../traffic-window.ts';
 import { EJECTED, type PooledBackend } from './backend-pool.ts';
 import type { OutlierEjectionConfig } from './config.ts';
@@ -93,7 +94,10 @@ export class OutlierEjection implements BackendPolicy, TimerHandler {
     for (const record of judged) {
       const rate = successRateOf(record);
       if (rate < threshold)
-        this.#eject(record, `success rate ${percent(rate)}, accepted among its peers: ${percent(threshold)}`);
+        this.#eject(
+          record,
+          `success rate ${percent(toPermille(rate))}, accepted among its peers: ${percent(toPermille(threshold))}`,
+        );
     }
   }
 
@@ -104,7 +108,8 @@ export class OutlierEjection implements BackendPolicy, TimerHandler {
     if (judged.length < minimumBackends) return;
     for (const record of judged) {
       const share = 1 - successRateOf(record);
-      if (share > threshold) this.#eject(record, `${percent(share)} failed, accepted: ${percent(threshold)}`);
+      if (share > threshold)
+        this.#eject(record, `${percent(toPermille(share))} failed, accepted: ${percent(toPermille(threshold))}`);
     }
   }
 
@@ -153,10 +158,6 @@ function successRateOf({ successes, faults }: History): number {
   return successes / (successes + faults);
 }
 
-function percent(share: number): string {
-  return `${Math.round(share * 1_000) / 10} %`;
-}
-
 /**
  * The success rate below which a backend is an outlier among its peers: mean − factor × standard deviation of all rates.
  *
@@ -169,4 +170,8 @@ export function successRateThreshold(rates: readonly number[], stdevFactor: numb
   const mean = rates.reduce((sum, rate) => sum + rate, 0) / rates.length;
   const variance = rates.reduce((sum, rate) => sum + (rate - mean) * (rate - mean), 0) / rates.length;
   return mean - stdevFactor * Math.sqrt(variance);
+}
+
+function toPermille(share: number): number {
+  return Math.round(share * 1_000) / 1_000;
 }

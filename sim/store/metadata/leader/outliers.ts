@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../host.ts';
+import { percent } from '../../../percent.ts';
 import type { HealthReport, NodeHealth } from '../../messages/metadata.ts';
 import type { MetadataSettings } from '../config.ts';
 import { HoldDown } from './hold-down.ts';
@@ -106,7 +107,7 @@ export class Outliers {
     const share = health.failures / health.attempts;
     const usualShare = median(others.map(({ failures, attempts }) => failures / attempts));
     if (share >= errorShare && 2 * usualShare <= share) {
-      return `${percent(share)} of attempts fail, ${percent(usualShare)} elsewhere`;
+      return `${percent(share, { decimals: 0 })} of attempts fail, ${percent(usualShare, { decimals: 0 })} elsewhere`;
     }
     const usualMs = median(others.filter(({ p50Ms }) => p50Ms > 0).map(({ p50Ms }) => p50Ms));
     if (usualMs > 0 && health.p50Ms >= slowLeastMs && health.p50Ms >= slowFactor * usualMs) {
@@ -114,8 +115,4 @@ export class Outliers {
     }
     return undefined;
   }
-}
-
-function percent(share: number): string {
-  return `${(100 * share).toFixed(0)} %`;
 }
