@@ -35,7 +35,7 @@ it.each<[Caveat, string]>([
   [{ kind: 'not-significant', variants: ['edgy'] }, 'no significant difference to edgy'],
   [
     { kind: 'unfit', variants: ['edgy', 'slow'] },
-    'slow missed an objective on every seed; edgy missed an objective, which may be chance',
+    'slow missed an objective (all seeds); edgy missed an objective, which may be chance',
   ],
 ])('words the caveat $kind', (caveat, clause) => {
   expect(phrase({ ...decide(card), caveats: [caveat] }, card)).toBe(`${WINNER}; ${clause}`);

@@ -106,7 +106,7 @@ function unfitInRanking(unfit: Unfit, { baseline, variants }: Scorecard): string
 
 function unfitByName(unfit: Unfit): string[] {
   const howOf = ({ why, failedShare }: Unfit[number]) =>
-    `${why}${failedShare === 1 ? ' on every seed' : ', which may be chance'}`;
+    `${why}${failedShare === 1 ? ' (all seeds)' : ', which may be chance'}`;
   const surestFirst = unfit.toSorted((a, b) => b.failedShare - a.failedShare);
   return [...groupBy(surestFirst, howOf)].map(
     ([how, those]) => `${formatSome(those.map(({ variant }) => shorten(variant)))} ${how}`,

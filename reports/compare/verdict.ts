@@ -164,6 +164,16 @@ function violations(card: Scorecard, kind: 'correctness' | 'liveness'): Failure[
   });
 }
 
+/** {@link missedObjectives} by the variants' names alone. */
+export function missedInBrief({ slos }: Scorecard): string[] {
+  const missed = slos.filter(({ failedSeeds }) => failedSeeds.length > 0);
+  const objectiveOf = ({ label, max, min, unit }: SloOutcome) => `${inSentence(label)} ${formatLimits(max, min, unit)}`;
+  return [...groupBy(missed, objectiveOf)].map(
+    ([objective, by]) =>
+      `The objective ${objective} is missed by ${formatSome(by.map(({ variant }) => shorten(variant)))}`,
+  );
+}
+
 export function missedObjectives(card: Scorecard): string[] {
   const missed = card.slos.filter((slo) => slo.failedSeeds.length > 0);
   return [...new Set(missed.map(sloKey))].flatMap((key) => {

@@ -1,4 +1,4 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { compare } from 'evenkeel/compare';
@@ -39,6 +39,17 @@ it('gives a program what the command prints as JSON', { timeout: TIMEOUT_MS }, a
   const { stdout } = await evenkeel('compare', join(out, 'two-turns.json'), ...words);
   const { exitCode, ...printed } = result;
   expect(JSON.parse(stdout)).toEqual(JSON.parse(JSON.stringify(printed)));
+});
+
+it('gives the exit code of the command if a custom balancer throws', { timeout: TIMEOUT_MS }, async () => {
+  const balancer = join(out, 'broken.ts');
+  await writeFile(
+    balancer,
+    "export default { name: 'broken', create: () => ({ pick() { throw new Error('no'); } }) };",
+  );
+  const variants = { ...scenario.variants, mine: { balancer } };
+  const { exitCode, comparison } = await compare({ ...scenario, variants }, { seeds: 1, jobs: 1, out, cache: false });
+  expect([exitCode, comparison.failures.length]).toEqual([2, 1]);
 });
 
 it('rejects with the first mistake', async () => {

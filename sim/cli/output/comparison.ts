@@ -15,6 +15,7 @@ import {
   expectedViolations,
   figureByFigure,
   malfunctions,
+  missedInBrief,
   missedObjectives,
   qualifications,
 } from '../../../reports/compare/verdict.ts';
@@ -53,7 +54,7 @@ export function comparisonText(
     ]),
     ...answersIn(result).map(describeAnswer),
   ].filter(Boolean);
-  const notes = notesOn(result, card)
+  const notes = notesOn(result, card, verbose)
     .filter((note) => !answer.sentence.includes(note))
     .map((note) => bullet(note));
   const report = `report  ${placeOf(root, result.report)}`;
@@ -70,7 +71,7 @@ function headed(sentences: readonly string[]): string[] {
 }
 
 /** The most important first. */
-function notesOn(result: SessionResult, card: Scorecard): string[] {
+function notesOn(result: SessionResult, card: Scorecard, verbose: boolean): string[] {
   return [
     card.load === null ? [] : `This holds ${card.load.holds} (${card.load.replayed})`,
     resemblance(result.comparison),
@@ -79,7 +80,7 @@ function notesOn(result: SessionResult, card: Scorecard): string[] {
     expectedViolations(card),
     qualifications(card),
     describeUndecided(card),
-    missedObjectives(card),
+    verbose ? missedObjectives(card) : missedInBrief(card),
     grayNodes(firstSeed(result)),
   ].flat();
 }

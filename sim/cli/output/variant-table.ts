@@ -37,7 +37,7 @@ export function variantTable(card: Scorecard): string {
       : `Means of ${dropped.length > 0 ? 'up to ' : ''}${counted(seeds.length, 'seed')}`,
     has(']') && '[ ] 95 % interval',
     has('~') && '~ may be chance',
-    has('✗') && '✗ missed its objective',
+    has('✗') && '✗ missed its objective on some seed',
   ];
   return `${fittedTable(head, rows)}\n${pc.dim(wrapped(legend.filter(Boolean).join('; ')))}`;
 }
