@@ -53,7 +53,7 @@ export function trendSpec({ over, steps, lines, unit, points, limits = [] }: Tre
     high: Math.min(high ?? value, unit === 'fraction' && value <= 1 ? 1 : Infinity) / size,
   }));
   const y = (field: string) =>
-    ({ field, type: 'quantitative', title, scale: { zero: false }, axis: { tickCount: 5, format: '~r' } }) as const;
+    ({ field, type: 'quantitative', title, scale: { zero: false }, axis: { tickCount: 5, format: '.6~r' } }) as const;
   const shared = {
     x: {
       field: 'step',

@@ -107,7 +107,7 @@ function isSettled(cell: ScorecardCell, rival: ScorecardCell, row: ScorecardRow,
   const isSame = card.alike.some((group) => group.includes(cell.variant) && group.includes(rival.variant));
   if (cell === rival || isSame || isDisqualified(cell, card)) return true;
   if (beats(rival, cell, row) || beats(cell, rival, row)) return true;
-  // A variant that did less than is needed on one seed is never compared.
+  // A variant that did less than is needed is not compared.
   if (row.tooLittle.includes(cell.variant) || row.tooLittle.includes(rival.variant)) return true;
   // A lower bound never wins.
   if (cell.atLeast && rival.atLeast) return true;

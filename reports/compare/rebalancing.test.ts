@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { syntheticRecord } from '../testdata/synthetic.ts';
-import { rebalancing } from './rebalancing.ts';
+import { leavesWorkUndone, rebalancing } from './rebalancing.ts';
 
 it('reports cost and benefit from the first moved byte to the last', () => {
   const record = syntheticRecord('p2c', 1, { buckets: 10, durationMs: 10_000, calm: true });
@@ -52,4 +52,12 @@ it('leaves bytes that wait to be freed out of the evenness after the moves', () 
     figures: { ownedPeakToMean: { label: '', unit: 'ratio', better: 'lower', value: 1.17 } },
   });
   expect(stored).toEqual({ before: 1.9, after: 1.17 });
+});
+
+it.each([
+  [[0.9, 1.1, 1], false],
+  [[0.97, 0.98, 0.99], true],
+  [[0.5, 0.6, 1], true],
+])('tells the luck of a layout from undone work: %j', (shares, isUndone) => {
+  expect(leavesWorkUndone(shares)).toBe(isUndone);
 });

@@ -1,4 +1,5 @@
 import { median as medianOf } from 'simple-statistics';
+import { meanOf } from '../../sim/collections.ts';
 import type { RunRecord } from '../../sim/record/schema.ts';
 
 /** A measure before anything was moved, and when all was done. */
@@ -64,4 +65,10 @@ const NEARLY_ALL = 0.95;
 /** Whether one value of `bytesMovedOverLeast` is clearly below both 1 and another. */
 export function movedTooLittle(share: number, other: number): boolean {
   return share < NEARLY_ALL * Math.min(1, other);
+}
+
+/** Whether `bytesMovedOverLeast` is below 1 on all seeds, or clearly so on average. One seed's layout may be luck. */
+export function leavesWorkUndone(shares: readonly (number | null)[]): boolean {
+  const mean = meanOf(shares);
+  return mean !== null && (movedTooLittle(mean, 1) || shares.every((share) => share === null || share < 1));
 }

@@ -9,6 +9,7 @@ import { FITNESS_ERROR, type Fitness, fitnessOf } from './fitness.ts';
 import { headlineFigures } from './headline.ts';
 import { describeLoad } from './load.ts';
 import { differenceIn, meanOverAllSeeds, meanWithInterval, type PairedDifference, withBounds } from './paired.ts';
+import { leavesWorkUndone } from './rebalancing.ts';
 import { describeFirstDivergence } from './revisions.ts';
 import { type StateOutcome, stateOutcomes } from './run-states.ts';
 import { arrangeTrials, finishedTrials, onlyOf, type Trials } from './trials.ts';
@@ -66,7 +67,7 @@ export interface ScorecardRow {
   readonly apart: readonly { readonly better: string; readonly worse: string }[];
   /** Variants that lack a sample where another has one: they can neither lead nor be best. */
   readonly partial: readonly string[];
-  /** Variants that stayed below the necessary minimum on some seed. They are not compared. */
+  /** Variants that stayed clearly below the necessary minimum. They are not compared. */
   readonly tooLittle: readonly string[];
   /** The best mean against the nearest that it doesn't beat, fully sampled ones first; where it beats all, against the second best. */
   readonly lead: { readonly variant: string; readonly over: string; readonly difference: PairedDifference } | null;
@@ -235,9 +236,6 @@ function differByObjective(
   );
 }
 
-/** The optimum of a figure. A variant below it has left work undone, so it is not better. */
-const MIN_NEEDED: Readonly<Record<string, number>> = { bytesMovedOverLeast: 1 };
-
 type Pairs = readonly (readonly [one: string, other: string])[];
 
 /** All pairs of variants; where the question is how one of them does, or there are many, its pairs with each other. */
@@ -254,8 +252,7 @@ function compareFigure(
   pairs: Pairs,
   areApart: AreApart,
 ): ScorecardRow {
-  const leastNeeded = MIN_NEEDED[key] ?? Number.NEGATIVE_INFINITY;
-  const didLess = (variant: string) => valuesOf(variant).some((value) => value !== null && value < leastNeeded);
+  const didLess = (variant: string) => key === 'bytesMovedOverLeast' && leavesWorkUndone(valuesOf(variant));
   const isBound = (variant: string) => trials.of(variant).some((record) => record?.figures[key]?.atLeast === true);
   const isKnown = (one: string, other: string) =>
     !isCutShort(trials, key, one, other) && !isCutShort(trials, key, other, one);

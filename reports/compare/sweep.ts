@@ -1,5 +1,5 @@
 import { answeringRow, directedHeadlines, failingMore } from './deciding-figure.ts';
-import { formatLimits, formatList, formatSome, formatValue, inSentence, shorten } from './format.ts';
+import { formatSome, formatValue, inSentence, shorten } from './format.ts';
 import type { Compared, Lead } from './lead.ts';
 import { cellOf, ranked, type Scorecard, type ScorecardRow } from './scorecard.ts';
 
@@ -85,20 +85,12 @@ function phraseSweep({ kind, leaders }: SweepDecision, row: ScorecardRow, card: 
     : [`${shorten(first)} is best${found}`];
 }
 
-function describeUnfit({ slos, rows, fitness }: Scorecard): string[] {
-  const missed = rows.flatMap(({ figure, label, unit }) => {
-    const failed = slos.filter((slo) => slo.figure === figure && slo.failedSeeds.length > 0);
-    const who = namesOf(failed.map(({ variant }) => variant));
-    const limits = new Set(failed.map(({ max, min }) => formatLimits(max, min, unit)));
-    const limit = formatList([...limits], 'or');
-    const objective = `The objective for ${inSentence(label)}, ${limit}`;
-    return failed.length === 0 ? [] : `${objective}, is missed on at least one seed by ${who}`;
-  });
+/** The table marks missed objectives, and the verdict names them. */
+function describeUnfit({ fitness }: Scorecard): string[] {
   const others = fitness.unfit.filter((each) => each.missed.length === 0);
-  const reasons = [...new Set(others.map(({ why }) => why))].map(
+  return [...new Set(others.map(({ why }) => why))].map(
     (why) => `${namesOf(others.filter((each) => each.why === why).map(({ variant }) => variant))} ${why}`,
   );
-  return [...missed, ...reasons];
 }
 
 function tableOf(card: Scorecard): NonNullable<Lead['table']> {

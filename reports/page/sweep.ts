@@ -20,8 +20,8 @@ export async function sweepSection({ sweep }: Comparison, card: Scorecard): Prom
   const leading = leadingRows(card).filter(({ cells }) => cells.some(({ mean }) => mean !== null));
   const others = card.rows.filter((row) => !leading.includes(row) && varies(row));
   return html`<div id="sweep">${await grid(leading)}
-<p class="look">Means over the seeds, with their 95 % band. A dashed line is an objective, which every seed must meet.
-A triangle is a lower bound.</p>
+<p class="look">Means over the seeds, with their 95 % band. A dashed line is an objective, which every seed must meet;
+✗ in the table marks a miss. A triangle is a lower bound.</p>
 <details><summary>All other figures that change</summary>${await grid(others)}</details></div>`;
 }
 

@@ -5,6 +5,7 @@ import { afterAll, expect, it } from 'vitest';
 import { loadSession, planSession } from '../studies/compare/plan.ts';
 import { evenkeel } from '../testdata/command-line.ts';
 import { resolveVariant } from './load.ts';
+import { trafficOf } from './trial.ts';
 
 const out = mkdtempSync(join(tmpdir(), 'evenkeel-swept-'));
 afterAll(() => rmSync(out, { recursive: true }));
@@ -43,6 +44,18 @@ it('reads the file that each value names', async () => {
     ['import=a.csv', { data: { count: 3 } }],
     ['import=b.csv', { data: { count: 4 } }],
   ]);
+});
+
+it('plays a log at each rate', async () => {
+  const trace = join(out, 'access.log');
+  const line = (second: number) => `- - - [01/Jul/1995:00:00:${second} -0400] "GET /${second} HTTP/1.0" 200 6245\n`;
+  writeFileSync(trace, Array.from({ length: 50 }, (_, i) => line(10 + i)).join(''));
+  const options = { trace, sweep: 'traffic.rate=20,200', set: [], out, cache: false as const };
+  const loaded = await loadSession(out, scenario('a: {}'), options);
+  for (const rate of [20, 200]) {
+    const { expectedRequests } = await trafficOf(out, resolveVariant(loaded, `rate=${rate}`), 1);
+    expect(expectedRequests / rate).toBeCloseTo(1, 0);
+  }
 });
 
 it.each([

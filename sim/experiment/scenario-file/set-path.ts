@@ -22,18 +22,18 @@ export function parseSetting(text: string): Setting {
 }
 
 /**
- * The `--set` text for `--sweep cluster.partitions=16,64`.
+ * Reads `--sweep cluster.partitions=16,64`.
  *
  * @throws UserError without a path, or with an empty value.
  */
-export function sweepSetting(text: string): string {
+export function parseSweep(text: string): { path: string; values: readonly unknown[] } {
   const [, path, list = ''] = /^\s*([^=]*[^=\s])\s*=(.*)$/s.exec(text) ?? [];
   const json = parseValue(`[${list}]`);
   const items: unknown[] = Array.isArray(json) ? json : list.split(',').map((item) => parseValue(item.trim()));
   const values = items.length === 1 ? items.flat() : items;
   if (path === undefined || values.length < 2 || values.includes(''))
     throw new UserError(`--sweep: found '${text}'; accepted: two or more values, such as cluster.partitions=16,64`);
-  return `sweep=${JSON.stringify({ [path]: values })}`;
+  return { path, values };
 }
 
 export function valueAt(root: unknown, path: string): unknown {

@@ -6,7 +6,7 @@ import { lint } from '../../experiment/lint/lint.ts';
 import { type LoadedScenario, loadScenario, resolveVariant } from '../../experiment/load.ts';
 import { DEFAULT_SEEDS } from '../../experiment/scenario.ts';
 import { listNames } from '../../experiment/scenario-file/algorithm-list.ts';
-import { sweepSetting } from '../../experiment/scenario-file/set-path.ts';
+import { parseSweep } from '../../experiment/scenario-file/set-path.ts';
 import { firstSeeds, type Round, type SweepPlan } from '../../experiment/sweep/sweep-plan.ts';
 import { checkTrial } from '../../experiment/trial.ts';
 import { UserError, withErrorPrefix } from '../../experiment/user-error.ts';
@@ -14,7 +14,7 @@ import type { Warning } from '../../experiment/warning.ts';
 import { didYouMean } from '../../names.ts';
 import type { Comparison, RunRecord } from '../../record/schema.ts';
 import { fileSettings, type SessionOptions } from './options.ts';
-import { loadWithTraffic } from './traffic.ts';
+import { loadWithTraffic, unpaced } from './traffic.ts';
 
 /** A scenario that was loaded and checked, with the variants and seeds to run. */
 export interface PlannedSession extends Pick<SweepPlan, 'backends' | 'nextRound'> {
@@ -69,6 +69,8 @@ export async function planSession(
     seeds,
     ...(isSequential ? { nextRound: planNextRound } : {}),
     ...(await lint(root, loaded, variants, options.seeds && seeds.length)),
+    // No single load holds for all values.
+    ...(loaded.sweep?.axis.path.startsWith('traffic') && { replay: undefined }),
     current: current ?? inUse(loaded, variants),
   };
 }
@@ -78,9 +80,14 @@ export async function loadSession(root: string, reference: string, options: Sess
   const lists = listNames.flatMap((list) => (options[list] === undefined ? [] : [`${list}=${options[list]}`]));
   // `--set` comes last, since it may refer to variants that a list creates.
   const sets = [...lists, ...fileSettings(options), ...options.set];
-  const loaded = await loadWithTraffic(root, reference, sets, options);
-  if (options.sweep === undefined) return loaded;
-  return loadScenario(root, reference, [...loaded.sets, sweepSetting(options.sweep)]);
+  if (options.sweep === undefined) return loadWithTraffic(root, reference, sets, options);
+  const { path, values } = parseSweep(options.sweep);
+  // A trace must be repeated often enough for the fastest pace of the sweep.
+  const pace = options.trace && /^traffic\.(rate|timeScale)$/.exec(path)?.[1];
+  const fastest = pace ? { [pace]: Math.max(...values.map(Number)) } : {};
+  const loaded = await loadWithTraffic(root, reference, sets, { ...options, ...fastest });
+  const swept = [...unpaced(loaded.scenario.traffic, fastest), `sweep=${JSON.stringify({ [path]: values })}`];
+  return loadScenario(root, reference, [...loaded.sets, ...swept]);
 }
 
 /** Under a sweep, the name of one of the scenario's variants stands for all its values. */

@@ -47,7 +47,7 @@ export async function loadWithTraffic(
 }
 
 /** A pace on the command line replaces the scenario's. */
-function unpaced(traffic: TrafficSpec, { rate, timeScale }: SessionOptions): readonly string[] {
+export function unpaced(traffic: TrafficSpec, { rate, timeScale }: Partial<SessionOptions>): readonly string[] {
   if (!('trace' in traffic) || (rate ?? timeScale) === undefined) return [];
   return [setting('traffic', { ...traffic, rate: undefined, timeScale: undefined })];
 }
