@@ -248,7 +248,9 @@ const MAX_SWEPT_VALUES = 50;
 
 const sweptValues = z
   .array(z.unknown(), accepted('a list of values'))
-  .refine(({ length }) => length >= 2 && length <= MAX_SWEPT_VALUES, `accepted: 2 to ${MAX_SWEPT_VALUES} values`);
+  .refine(({ length }) => length >= 2 && length <= MAX_SWEPT_VALUES, {
+    error: ({ input }) => `found ${Object(input).length}; accepted: 2 to ${MAX_SWEPT_VALUES} values`,
+  });
 
 export const DEFAULT_SEEDS = 5;
 

@@ -19,6 +19,7 @@ it.each([
   ['variants.big: cluster.gateways.count: found 10001', ['variants.big={"set":{"cluster.gateways.count":10001}}']],
   ['cluster.data.cpu.cores: found 1025', ['cluster.data.cpu.cores=1025']],
   ['traffic.sizes.bytes: found "6tb"', ['traffic.sizes={"kind":"fixed","bytes":"6tb"}']],
+  ['found 51; accepted: 2 to 50 values', [`sweep={"traffic.rate":[${Array(51).fill(1)}]}`]],
   ['seeds: found 1000000000', ['seeds=1e9']],
   ['variants: found 10001; accepted: at most 10000', [variants(10_001)]],
   ['variants × values of the sweep: found 12000', [variants(4_000), 'sweep={"traffic.rate":[1,2,3]}']],
