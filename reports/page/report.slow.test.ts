@@ -196,6 +196,14 @@ describe.skipIf(!HAS_CHROMIUM)(
       await page.context().close();
     }, 120_000);
 
+    it('shows the partitions and keys of the selected cell of a heatmap', async () => {
+      const { page } = await open(browser, written.path);
+      await page.locator('.heat-grid').last().locator('i').first().click();
+      await page.keyboard.press('ArrowDown');
+      expect(await page.textContent('#heat-grids output')).toMatch(/^data-2 under p2c.*Partitions: 1 .*<b>1<.b>.png/s);
+      await page.context().close();
+    }, 60_000);
+
     it('reads without scripts, follows the dark system, and is no wider than a telephone', async () => {
       const { page } = await open(browser, join(folder, 'deep', 'typical.html'), {
         script: false,

@@ -250,6 +250,16 @@ export function syntheticRecord(variant: string, seed: number, options: Syntheti
       random: perBucket((loads, allOf) => round(1 + Math.sqrt((2 * Math.log(loads.length + 1) * loads.length) / Math.max(1, allOf * 1.6)))),
       storedPeakToMean: perBucket(() => round(1 + skew * 0.4)),
     },
+    heat: [0, 0.25, 0.5, 0.75].map((from) => ({
+      startMs: at(from),
+      endMs: at(from + 0.25),
+      nodes: Array.from({ length: dataNodes }, (_, partition) => ({
+        id: `data-${partition + 1}`,
+        requests: 100,
+        partitions: [{ partition, requests: 20 }],
+        keys: [{ key: `<b>${partition}</b>.png`, partition, requests: 10 }],
+      })),
+    })),
     hotspots: options.calm ? [] : [
       {
         subject: 'node', id: `data-${(4 % dataNodes) + 1}`, startMs: at(0.72), endMs: at(0.8), peakFactor: round(1.5 + skew * 3), meanFactor: round(1.3 + skew * 2),

@@ -361,7 +361,7 @@ describe('a run', () => {
     const { code, stdout, stderr } = await evenkeelProcess(
       ['compare', SCENARIO, '--seeds', '15', '--jobs', '1', '--out', out],
       (text, kill) => {
-        if (sent || !/\d+\/30 /.test(text)) return;
+        if (sent || !/ 1\/30 /.test(text)) return;
         sent = true;
         kill('SIGTERM');
       },
