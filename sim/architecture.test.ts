@@ -85,6 +85,16 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
     ],
   ],
   [
+    'sim/studies/backends/fit',
+    [
+      'sim/collections.ts',
+      'sim/names.ts',
+      'sim/traffic',
+      'sim/studies/backends/log',
+      'sim/studies/backends/proxies.ts',
+    ],
+  ],
+  [
     'sim/studies/durability',
     [
       'sim/files.ts',

@@ -38,7 +38,7 @@ export function forecastsOf(
     const runs = records.filter(({ variant, seed }) => variant.name === policy && card.seeds.includes(seed));
     const mean = (of: (run: RunRecord) => number | null | undefined) =>
       meanOf(runs.map((run) => of(run) ?? null)) ?? Number.NaN;
-    const served = log.backends.map(({ node }) => mean((run) => requestsOf(run, node)));
+    const served = log.backends.map(({ node }) => mean((run) => answersOf(run, node)));
     const total = served.reduce((sum, requests) => sum + requests, 0);
     return {
       policy,
@@ -51,9 +51,10 @@ export function forecastsOf(
 }
 
 /** A node's counts end with the traffic, when an overloaded one still has a queue to serve. */
-function requestsOf({ nodes }: RunRecord, node: string): number {
+function answersOf({ nodes }: RunRecord, node: string): number {
   const { total, series } = nodes.find(({ id }) => id === node) ?? {};
-  return (total?.requests ?? 0) + (series?.queueMean.at(-1) ?? 0);
+  const errors = series?.errors.reduce((sum, count) => sum + count, 0) ?? 0;
+  return (total?.requests ?? 0) - errors + (series?.queueMean.at(-1) ?? 0);
 }
 
 /**

@@ -63,7 +63,7 @@ function describeAdvice(advice: Advice, { policy }: Forecast, log: LoggedBackend
       `It gives ${formatList(advice.mismatches.map(describeMismatch))}`,
       'If the proxy runs another policy, name it with --current',
     ];
-  const matches = `The replay of ${policy} matches the log's ${formatNumber(log.requests)} requests`;
+  const matches = `The replay matches the log's ${formatNumber(log.requests)} requests in ${formatMs(log.durationMs)}`;
   if (advice.kind === 'keep') {
     const now = `p50 of ${formatMs(logged.getP50Ms)} or p99 of ${formatMs(logged.getP99Ms)}`;
     return [`Keep ${policy}: no policy lowers your ${now} by ${formatPercent(TIE_WITHIN)}`, matches];
@@ -108,18 +108,19 @@ function describeBackends(log: LoggedBackends): readonly string[] {
 }
 
 /** Slow spells, outages and absences, in order of time. */
-export function eventsOf({ backends, clockMs, durationMs }: LoggedBackends) {
+export function eventsOf({ backends, allSlow, clockMs, durationMs }: LoggedBackends) {
   const clock = (ms: number) => new Date(clockMs + ms).toISOString().slice(11, 19);
   const when = ({ fromMs, untilMs }: Period) =>
     untilMs - fromMs > 0.99 * durationMs
       ? 'throughout'
-      : `from ${clock(fromMs)} to ${clock(untilMs)} (${formatMs(fromMs)} to ${formatMs(untilMs)} into the log)`;
+      : `from ${clock(fromMs)} to ${clock(untilMs)} (${formatMs(fromMs)} to ${formatMs(untilMs)} in)`;
+  const eventOf = (who: string, what: string, period: Period) => ({
+    fromMs: period.fromMs,
+    lengthMs: period.untilMs - period.fromMs,
+    sentence: `${who} ${what} ${when(period)}`,
+  });
   const events = backends.flatMap(({ name, slow, outages, absences }) => {
-    const event = (period: Period, what: string) => ({
-      fromMs: period.fromMs,
-      lengthMs: period.untilMs - period.fromMs,
-      sentence: `${shorten(name)} ${what} ${when(period)}`,
-    });
+    const event = (period: Period, what: string) => eventOf(shorten(name), what, period);
     const isOfOutage = ({ fromMs }: Period) => outages.some((each) => fromMs >= each.fromMs && fromMs <= each.untilMs);
     return [
       ...slow.map((each) => event(each, `was ${formatNumber(each.factor, 2)} × slower than the others`)),
@@ -129,12 +130,20 @@ export function eventsOf({ backends, clockMs, durationMs }: LoggedBackends) {
       ...absences.filter((each) => !isOfOutage(each)).map((each) => event(each, 'got no requests')),
     ];
   });
-  return events.sort((a, b) => a.fromMs - b.fromMs);
+  const common = allSlow.map((period) => eventOf('All backends', 'were slow', period));
+  return [...events, ...common].sort((a, b) => a.fromMs - b.fromMs);
 }
 
-function caveatsOf({ backends, hasWholeSeconds, proxy, notes }: LoggedBackends, { policy }: Forecast): string[] {
+function caveatsOf(
+  { backends, allSlow, hasWholeSeconds, proxy, notes }: LoggedBackends,
+  { policy }: Forecast,
+): string[] {
   const weights = backends.map(({ weight }) => String(weight));
+  const unexplained = backends.filter(({ slow, hasQueued }) => slow.length > 0 && !hasQueued).map(({ name }) => name);
   return [
+    allSlow.length > 0 && 'If the backends share a processor or a database, the forecast may be far off',
+    unexplained.length > 0 &&
+      `The forecast assumes that ${formatSome(unexplained, 2)} would be just as slow with fewer requests`,
     new Set(weights).size > 1 && `The shares suggest the weights ${formatSome(weights)}, which all policies keep`,
     !backends.some(({ hasQueued }) => hasQueued) && 'No backend shows a queue, so their capacity is a guess',
     policy === 'hash' && 'The forecast leaves out caches that the hash may keep warm',

@@ -1,6 +1,7 @@
 import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
 import { type Answer, answerOf, describeInterruption } from './answer.ts';
 import { backendsLead } from './backends.ts';
+import { demoLead } from './demo.ts';
 import { hotspotLead } from './hotspot-lead.ts';
 import { longRunLead, standInLead } from './long-run.ts';
 import type { Scorecard } from './scorecard.ts';
@@ -33,6 +34,7 @@ const LEADS: readonly ((compared: Compared) => Lead | undefined)[] = [
   sweepLead,
   longRunLead,
   standInLead,
+  demoLead,
   hotspotLead,
 ];
 

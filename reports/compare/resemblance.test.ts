@@ -30,7 +30,8 @@ const APART: Resemblance = {
 
 it('sets the times of the log beside the simulated ones, and says whether they are those of one cluster', () => {
   expect(resemblance({ resemblance: ALIKE })).toEqual([
-    'Logged: get 17 ms, p99 29 ms; put 5 ms, p99 9 ms. Simulated with p2c at the log’s own pace: get 10 ms, p99 16 ms; put 4 ms, p99 8 ms',
+    'Logged in the 60 s compared: get 17 ms, p99 29 ms; put 5 ms, p99 9 ms. ' +
+      'Simulated with p2c at the log’s own pace: get 10 ms, p99 16 ms; put 4 ms, p99 8 ms',
     'Log and simulation are less than 2 × apart in gets and puts: the simulated cluster resembles yours',
   ]);
   expect(resemblance({})).toEqual([]);

@@ -7,7 +7,8 @@ export function resemblance({ resemblance: found }: Pick<Comparison, 'resemblanc
   const logged = found.times.map(({ loggedMs }) => loggedMs);
   const simulated = found.times.map(({ simulatedMs }) => simulatedMs);
   return [
-    `Logged: ${timesIn(found, logged)}. Simulated with ${found.variant} at the log’s own pace: ${timesIn(found, simulated)}`,
+    `Logged in the ${formatMs(found.playedMs)} compared: ${timesIn(found, logged)}. ` +
+      `Simulated with ${found.variant} at the log’s own pace: ${timesIn(found, simulated)}`,
     [consequence(found), ...remedy(found)].join('. '),
   ];
 }

@@ -29,6 +29,7 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   compare: {
     summary: "compare a scenario's variants, and write the report",
     examples: [
+      'compare backends --trace nginx.log.gz --save fit.yaml',
       'compare web-day --trace access.log.gz',
       'compare web-day --balancers power-of-two,./my-balancer.ts --watch',
       'compare node-loss --seeds 10 --junit junit.xml --markdown result.md',

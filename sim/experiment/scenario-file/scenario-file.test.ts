@@ -43,6 +43,11 @@ async function load(text: string, name: string, ...sets: string[]) {
   return loadScenario(root, name, sets);
 }
 
+it('a scenario may be saved as UTF-16, with its extension in capitals', async () => {
+  await writeFile(join(root, 'wide.YAML'), `\ufeff${YAML}`, 'utf16le');
+  expect((await loadScenario(root, 'wide.YAML', [])).scenario).toEqual((await load(YAML, 'plain.yaml')).scenario);
+});
+
 const mistake = (work: Promise<unknown>) =>
   work.then(
     () => 'none',

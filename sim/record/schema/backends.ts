@@ -37,6 +37,7 @@ export const loggedBackendsSchema = z.strictObject({
     failTimeoutMs: ms.describe('how long a backend is left out after a failed attempt'),
   }),
   backends: z.array(backend),
+  allSlow: z.array(period).describe('when all backends were slow at once'),
   notes: z.array(z.string()).describe('what was left out of the log'),
 });
 export type LoggedBackends = z.infer<typeof loggedBackendsSchema>;

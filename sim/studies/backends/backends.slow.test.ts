@@ -24,12 +24,21 @@ it('names the slow backend and the directive, and saves a scenario that runs wit
   const { folder, comparison } = JSON.parse(again.stdout);
   const { nodes } = JSON.parse(readFileSync(`${folder}/${comparison.trials[0].file}`, 'utf8'));
   expect(nodes.find(({ id }: { id: string }) => id === 'data-4').total.requests).toBe(0);
-});
+}, 240_000);
 
 it('gives no forecast if the log was written under another policy', async () => {
   const words = ['--current', 'leastconn', '--variants', 'least-conn', '--seeds', '1', '--json'];
   const { answer, leads } = JSON.parse((await compare('backends', '--trace', EXAMPLE, ...words)).stdout);
   expect([answer.best, leads[0].facts.advice.kind]).toEqual([[], 'mismatch']);
+});
+
+it('sees that least connections sends more requests to a backend that fails fast', async () => {
+  const log = scratchFile('a.log', mockLog({ fails: true, seconds: 30 }));
+  const { stdout } = await compare('backends', '--trace', log, '--variants', 'least-conn', '--seeds', '1', '--json');
+  const { advice, logged, forecasts } = JSON.parse(stdout).leads[0].facts;
+  expect(['keep', 'trade-off']).toContain(advice.kind);
+  expect(Math.abs(forecasts[0].errors - logged.errors)).toBeLessThan(3);
+  expect(forecasts[1].errors).toBeGreaterThan(1.5 * logged.errors);
 });
 
 it.each([

@@ -9,7 +9,7 @@ import { type PlannedSession, planSession } from '../compare/plan.ts';
 import { fitBackends } from './fit/fit.ts';
 import { isAnswered } from './fit/visits.ts';
 import { type LogOptions, type ProxyLog, readProxyLog } from './log/read-log.ts';
-import { arrivalsOf, nodeOf, scenarioOf } from './scenario.ts';
+import { arrivalsOf, scenarioOf } from './scenario.ts';
 import { summaryOf } from './summary.ts';
 import { variantCalled, variantsOf } from './variants.ts';
 
@@ -57,8 +57,7 @@ export async function planBackends(root: string, options: BackendsOptions): Prom
   checkSize(trace, log);
   const current = variantCalled(options.current ?? 'round-robin');
   const fit = fitBackends(log, current);
-  const servers = Object.fromEntries(fit.backends.map(({ name }, i) => [nodeOf(i), name]));
-  const scenario = { ...scenarioOf(fit), variants: variantsOf(root, log.proxy, servers, { ...options, current }) };
+  const scenario = { ...scenarioOf(fit), variants: variantsOf(root, log.proxy, fit, { ...options, current }) };
   const arrivals = arrivalsOf(log, fit.backends.length);
   // Named by its content, so that the commands in an earlier report still repeat its trials.
   const digest = createHash('sha256').update(JSON.stringify(scenario)).update(arrivals).digest('hex').slice(0, 8);
@@ -72,9 +71,9 @@ export async function planBackends(root: string, options: BackendsOptions): Prom
   if (save !== undefined) await writeScenario(resolve(root, save), scenario, arrivals);
   return {
     ...session,
-    // The linter advises the author of a scenario, and this one has none.
+    // Both speak of the scenario's data nodes and files, which the user did not write.
     warnings: [],
-    replay: session.replay && { ...session.replay, trace },
+    replay: undefined,
     backends: summaryOf(log, fit, save ?? file),
   };
 }
@@ -115,7 +114,10 @@ function checkSize(path: string, { requests }: ProxyLog): void {
 
 async function writeScenario(path: string, scenario: object, arrivals: string): Promise<void> {
   const trace = path.replace(/\.\w+$/, '.arrivals.jsonl');
-  const document = new Document({ ...scenario, traffic: { trace: `./${basename(trace)}` } });
+  const document = new Document(
+    { ...scenario, traffic: { trace: `./${basename(trace)}` } },
+    { aliasDuplicateObjects: false },
+  );
   document.commentBefore = ' Each data node is a backend: queueDepth is its slots, and seek its service time.';
   visit(document, {
     Map(_, map) {

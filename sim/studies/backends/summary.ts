@@ -2,6 +2,7 @@ import { quantile, sum } from 'simple-statistics';
 import { groupBy, mapValues } from '../../collections.ts';
 import type { LoggedBackends } from '../../record/schema.ts';
 import type { Fit } from './fit/fit.ts';
+import { commonSpells } from './fit/service-time.ts';
 import { isAnswered, type Period } from './fit/visits.ts';
 import type { ProxyLog } from './log/read-log.ts';
 import { PROXIES } from './proxies.ts';
@@ -19,6 +20,7 @@ export function summaryOf(log: ProxyLog, { backends, rules, durationMs }: Fit, s
     section: PROXIES[proxy].section,
     directives: mapValues(PROXIES[proxy].policies, ({ lines }) => [...lines]),
     requests: requests.length,
+    allSlow: commonSpells(backends.map(({ service }) => service)).map(period),
     logged: {
       getP50Ms: quantile(times, 0.5),
       getP99Ms: quantile(times, 0.99),

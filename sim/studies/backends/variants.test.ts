@@ -12,7 +12,8 @@ it.each([
 ])('%s is the variant %s', (spelling, name) => expect(variantCalled(spelling)).toBe(name));
 
 it("balancers are added to the proxy's policies, and the current one comes first", () => {
-  const variants = variantsOf('.', 'ALB', {}, { balancers: 'least_conn,peak-ewma', current: 'random' });
+  const fit = { backends: [], rules: { timeoutMs: 1, retries: false, failTimeoutMs: 0 } };
+  const variants = variantsOf('.', 'ALB', fit, { balancers: 'least_conn,peak-ewma', current: 'random' });
   expect(Object.keys(variants)).toEqual(['random', 'round-robin', 'least-conn', 'peak-ewma']);
-  expect(() => variantsOf('.', 'nginx', {}, { current: 'ip_hash' })).toThrow("--current: found 'ip_hash'");
+  expect(() => variantsOf('.', 'nginx', fit, { current: 'ip_hash' })).toThrow("--current: found 'ip_hash'");
 });

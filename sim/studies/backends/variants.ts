@@ -5,27 +5,33 @@ import { UserError } from '../../experiment/user-error.ts';
 import { isObject } from '../../input/fields.ts';
 import { didYouMean } from '../../names.ts';
 import type { SessionOptions } from '../compare/options.ts';
+import type { Fit } from './fit/fit.ts';
 import type { ProxyName } from './log/proxied-request.ts';
 import { PROXIES, policyCalled } from './proxies.ts';
+import { nodeOf } from './scenario.ts';
 
 /** A variant's name. evenkeel's own names come first: `ring-hash` is not Envoy's `RING_HASH`. */
 export function variantCalled(text: string): string {
   return balancers.has(text) ? text : (policyCalled(text) ?? text);
 }
 
-/**
- * The proxy's policies and the balancers that the user adds, the one in use first.
- *
- * @param servers - The backends' names, by data node.
- */
+/** The proxy's policies and the balancers that the user adds, the one in use first. */
 export function variantsOf(
   root: string,
   proxy: ProxyName,
-  servers: Readonly<Record<string, string>>,
+  { backends, rules }: Pick<Fit, 'backends' | 'rules'>,
   { balancers: list = '', current }: Pick<SessionOptions, 'balancers'> & { readonly current: string },
 ): Readonly<Record<string, unknown>> {
+  const servers = Object.fromEntries(backends.map(({ name }, i) => [nodeOf(i), name]));
+  // nginx's balancers lower the weight of a backend only for failures that the proxy counts.
+  const uncounted = rules.failTimeoutMs === 0 ? { maxFails: 0 } : undefined;
+  const fitted: Readonly<Record<string, object | undefined>> = {
+    'smooth-weighted-round-robin': uncounted,
+    'least-outstanding': uncounted,
+    'nginx-hash-consistent': { ...uncounted, servers },
+  };
   const own = mapValues(PROXIES[proxy].policies, ({ balancer: name, options }) => ({
-    balancer: { name, options: name === 'nginx-hash-consistent' ? { servers } : options },
+    balancer: { name, options: fitted[name] ?? options },
   }));
   const isJson = /^\s*[[{]/.test(list);
   const names = list.split(',').map((name) => variantCalled(name.trim()));

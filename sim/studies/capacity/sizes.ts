@@ -40,7 +40,10 @@ function byHosts({ cluster, faults }: Scenario, most: number): Sizes {
   const order = hosts.flat();
   // A fault may name a node, host or rack that a smaller cluster lacks.
   const mayShrink = !/"(data-\d|host:|rack:)/.test(JSON.stringify(faults));
-  const fewest = mayShrink ? hosts.slice(0, Math.max(replication, byZone.length)).flat().length : nodes.length;
+  // Backends of a proxy have one partition, so a further node is of use only as a further replica.
+  const isMirrored = cluster.partitions === 1 && replication === data.count;
+  const leastHosts = Math.max(isMirrored ? Math.max(2, writeQuorum) : replication, byZone.length);
+  const fewest = mayShrink ? hosts.slice(0, leastHosts).flat().length : nodes.length;
   const inWholeHosts = (least: number) => {
     let count = 0;
     for (let i = 0; count < least; i++) count += hosts[i % hosts.length]?.length ?? 1;
@@ -62,7 +65,8 @@ function byHosts({ cluster, faults }: Scenario, most: number): Sizes {
     counts: [...new Set([nodes.length, ...levelsBetween(fewest, most).map(inWholeHosts)])].sort((a, b) => a - b),
     settingsFor: (count) => {
       const overrides = Object.fromEntries(overridesFor(count).map((each, i) => [`data-${i + 1}`, each]));
-      const fields = { import: null, zones, replication, writeQuorum, data: { ...data, count, overrides } };
+      const replicas = isMirrored ? count : replication;
+      const fields = { import: null, zones, replication: replicas, writeQuorum, data: { ...data, count, overrides } };
       return [
         ...Object.entries(fields).map(([name, value]) => `cluster.${name}=${JSON.stringify(value)}`),
         `faults=${JSON.stringify(faults)}`,

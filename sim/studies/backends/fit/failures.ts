@@ -12,7 +12,8 @@ export interface Failing extends Period {
 
 /** A period in which the proxy sent a backend nothing. */
 export interface Pause extends Period {
-  readonly isAfterFailure: boolean;
+  /** When the last attempt before it failed; undefined if it follows no failure. */
+  readonly failedMs: number | undefined;
 }
 
 /** Failures belong to one outage while fewer answers than this lie between them. */
@@ -36,7 +37,8 @@ export function pausesOf(visits: readonly Visit[], all: readonly ProxiedRequest[
     const isAfterFailure = failedMs >= fromMs;
     const missed = (countBefore(untilMs) - countBefore(isAfterFailure ? fromMs : busyUntilMs)) / turn;
     // A failure makes a pause likely, so that less proof is needed.
-    if (missed >= MIN_MISSED_TURNS / (isAfterFailure ? 3 : 1)) pauses.push({ fromMs, untilMs, isAfterFailure });
+    if (missed >= MIN_MISSED_TURNS / (isAfterFailure ? 3 : 1))
+      pauses.push({ fromMs, untilMs, failedMs: isAfterFailure ? failedMs : undefined });
     if (visit === undefined) break;
     fromMs = visit.atMs;
     busyUntilMs = Math.max(busyUntilMs, visit.atMs + visit.tookMs);

@@ -44,7 +44,7 @@ describe('the fit', () => {
       isRetried: false,
     });
     const visits = [visit(0, 'answered'), visit(20, 'failed'), visit(30, 'failed'), visit(40, 'answered')];
-    const { outages } = failuresOf(visits, [{ fromMs: 20, untilMs: 30, isAfterFailure: true }], 60);
+    const { outages } = failuresOf(visits, [{ fromMs: 20, untilMs: 30, failedMs: 20 }], 60);
     expect(outages).toEqual([{ fromMs: 20, untilMs: 35, share: 1, afterMs: 0 }]);
   });
 });

@@ -43,7 +43,9 @@ export function fitBackends(log: ProxyLog, policy: string): Fit {
     const { slots = 1, hasQueued = false } = queues[i] ?? {};
     const services = servicesOf(visits.filter(isAnswered), slots);
     // Under a hash, a backend is idle whenever its keys are.
-    const pauses = pausesOf(visits, requests, groups.length).filter((each) => each.isAfterFailure || policy !== 'hash');
+    const pauses = pausesOf(visits, requests, groups.length).filter(
+      (each) => each.failedMs !== undefined || policy !== 'hash',
+    );
     return { name, visits, slots, hasQueued, services, pauses };
   });
   const allPauses = seen.flatMap(({ pauses }) => pauses);
@@ -65,17 +67,20 @@ export function fitBackends(log: ProxyLog, policy: string): Fit {
     const hasAnswered = services.length > 0;
     const service = serviceTimeOf(hasAnswered ? services : (peers[0] ?? []), durationMs);
     const slow = hasAnswered ? slowSpells(service, peers, durationMs) : [];
-    // The replay has its own time-outs in the queue of a slow backend, and another policy may avoid them.
-    const isOfQueue = ({ outcome, atMs }: Visit) => outcome === 'timeout' && slow.some((each) => isWithin(each, atMs));
     return {
       ...{ ...backend, weight: weights?.[i] ?? 1, service, slow },
-      ...failuresOf(
-        visits.filter((visit) => !isOfQueue(visit)),
-        pauses,
-        durationMs,
-      ),
-      absences: pauses.filter(({ isAfterFailure }) => !(isAfterFailure && rules.failTimeoutMs > 0)),
+      ...failuresOf(withoutQueueTimeouts(visits, slow), pauses, durationMs),
+      absences: pauses.filter(({ failedMs }) => failedMs === undefined || rules.failTimeoutMs === 0),
     };
   });
   return { backends, rules, durationMs };
+}
+
+/** The replay has its own time-outs in the queue of a slow backend, and another policy may avoid them. */
+function withoutQueueTimeouts(visits: readonly Visit[], slow: readonly Spell[]): readonly Visit[] {
+  let isSlow = false;
+  return visits.filter(({ outcome, atMs }) => {
+    if (outcome === 'answered') isSlow = slow.some((spell) => isWithin(spell, atMs));
+    return !(isSlow && outcome === 'timeout');
+  });
 }

@@ -22,7 +22,7 @@ export function rulesOf({ proxy, requests }: ProxyLog, visits: readonly Visit[],
   const timeouts = failed.filter(({ outcome }) => outcome === 'timeout').map(({ tookMs }) => tookMs);
   const longestMs = max(visits.map((visit) => (isAnswered(visit) ? visit.tookMs : 0)));
   const loggedMs = timeouts.length === 0 ? 0 : median(timeouts);
-  const leftOutMs = pauses.filter((pause) => pause.isAfterFailure).map(({ fromMs, untilMs }) => untilMs - fromMs);
+  const leftOutMs = pauses.map(({ failedMs = Infinity, untilMs }) => untilMs - failedMs).filter((ms) => ms > 0);
   const isPassive = defaults.failTimeoutMs > 0 && leftOutMs.length > 0;
   return {
     // A backend may answer 504 itself, sooner than other requests succeed.

@@ -31,11 +31,13 @@ const MIN_LOST_MS = 1_500;
 export function serviceTimeOf(services: readonly Service[], endMs: number): ServiceTime {
   const floorMs = Math.max(MIN_SERVICE_MS, min(services.map(({ waitMs, serviceMs }) => waitMs + serviceMs)));
   const times = services.map(({ serviceMs }) => Math.max(floorMs, serviceMs));
+  // A spell at the end of the log lasts until its queue has drained.
+  const drainedMs = services.reduce((last, { startMs, serviceMs }) => Math.max(last, startMs + serviceMs), endMs);
   const cuts = changePoints(times.map((ms) => Math.log(1 + ms)));
+  const edges = cuts.map((at) => mean(services.slice(at - 1, at + 1).map(({ startMs }) => startMs)));
   const levels = [0, ...cuts].map((from, i) => {
     const ms = times.slice(from, cuts[i]);
-    const fromMs = from === 0 ? 0 : (services[from]?.startMs ?? 0);
-    return { fromMs, untilMs: services[cuts[i] ?? -1]?.startMs ?? endMs, ms, meanMs: mean(ms) };
+    return { fromMs: edges[i - 1] ?? 0, untilMs: edges[i] ?? drainedMs, ms, meanMs: mean(ms) };
   });
   const limitMs = MIN_SPELL_FACTOR * min(levels.map(({ meanMs }) => meanMs));
   const usual = levels.filter(({ meanMs }) => meanMs < limitMs).flatMap(({ ms }) => ms);
@@ -65,17 +67,38 @@ function percentilesOf(times: number[]): Readonly<Record<string, number>> {
 /** When a backend was slow beside its peers. A hold-up of all of them is the fault of none. */
 export function slowSpells(own: ServiceTime, peers: readonly (readonly Service[])[], endMs: number): readonly Spell[] {
   const edges = [...new Set([0, ...own.spells.flatMap(({ fromMs, untilMs }) => [fromMs, untilMs])])];
-  const slow: Spell[] = [];
-  for (const [i, fromMs] of edges.entries()) {
-    const untilMs = edges[i + 1] ?? endMs;
+  const relative = edges.flatMap((fromMs, i) => {
+    const untilMs = Math.min(edges[i + 1] ?? endMs, endMs);
     const others = peers.flatMap((services) => meanWithin(services, { fromMs, untilMs }) ?? []);
-    if (others.length === 0) continue;
+    if (others.length === 0) return [];
     const ownMs = own.meanMs * (own.spells.find((spell) => spell.fromMs === fromMs)?.factor ?? 1);
     // Not the median, since half of the backends may be slow.
-    const factor = ownMs / Math.max(1, quantile(others, 0.3));
-    if (factor < MIN_SLOW_FACTOR) continue;
-    const before = slow.at(-1)?.untilMs === fromMs ? slow.pop() : undefined;
-    slow.push(before === undefined ? { fromMs, untilMs, factor } : joined(before, { fromMs, untilMs, factor }));
+    return { fromMs, untilMs, factor: ownMs / Math.max(1, quantile(others, 0.3)) };
+  });
+  return slowAmong(relative);
+}
+
+/** When all backends were slow at once. */
+export function commonSpells(all: readonly ServiceTime[]): readonly Period[] {
+  const overlap = (a: Period, b: Period) => ({
+    fromMs: Math.max(a.fromMs, b.fromMs),
+    untilMs: Math.min(a.untilMs, b.untilMs),
+  });
+  return all
+    .map(({ spells }): readonly Period[] => slowAmong(spells))
+    .reduce((common, own) =>
+      common
+        .flatMap((a) => own.map((b) => overlap(a, b)))
+        .filter(({ fromMs, untilMs }) => untilMs - fromMs >= MIN_LOST_MS),
+    );
+}
+
+/** The spells that are worth naming. Those that follow each other become one. */
+function slowAmong(spells: readonly Spell[]): readonly Spell[] {
+  const slow: Spell[] = [];
+  for (const spell of spells.filter(({ factor }) => factor >= MIN_SLOW_FACTOR)) {
+    const before = slow.at(-1)?.untilMs === spell.fromMs ? slow.pop() : undefined;
+    slow.push(before === undefined ? spell : joined(before, spell));
   }
   return slow.filter(({ fromMs, untilMs, factor }) => (factor - 1) * (untilMs - fromMs) >= MIN_LOST_MS);
 }
