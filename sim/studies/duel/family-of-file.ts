@@ -13,7 +13,7 @@ const METHODS = [
 ] as const;
 
 /**
- * Recognises a placement or a rebalancer by what its `create` returns, since the definitions of all families look alike.
+ * Recognises a placement or a rebalancer by what its `create` returns, since all definitions look alike.
  * Undefined for a balancer, and for a broken file, whose mistake is reported when the duel loads it.
  */
 export async function familyOfFile(file: string): Promise<Family | undefined> {
