@@ -47,11 +47,12 @@ function hotKeys({ share, maxReaders, leastPerS, keepMs }: Options, over: Rebala
         if (joining.length > 0 || moving.has(number)) continue;
         const reads = topReadsOf(partition);
         if (readers.length >= readersFor(reads, mean, replicas.length)) continue;
-        const to = coolest(layout, partition);
+        const taken = reads / (replicas.length + readers.length + 1);
+        const to = coolest(layout, partition, taken);
         const [from] = replicas;
         if (to === undefined || from === undefined) continue;
         // Keeps the next hot partition from choosing the same node.
-        to.heat += reads / (replicas.length + readers.length + 1);
+        to.heat += taken;
         const why = `one key is read ${reads.toFixed(0)} times a second, from ${replicas.length + readers.length} nodes`;
         copies.push({ partition: number, from, to: to.id, cause: 'heat', asReader: true, why });
       }
@@ -88,13 +89,17 @@ function meanHeat(layout: Layout): number {
   return members.reduce((sum, { heat }) => sum + heat, 0) / members.length;
 }
 
-/** The eligible node with the least load per weight. */
-function coolest(layout: Layout, { replicas, readers = [], bytes }: RebalancePartition): LayoutNode | undefined {
+/** The eligible node with the least load per weight once it serves `taken` reads more. */
+function coolest(
+  layout: Layout,
+  { replicas, readers = [], bytes }: RebalancePartition,
+  taken: number,
+): LayoutNode | undefined {
   const candidates = layout.members().filter((node) => {
     const serves = replicas.includes(node.id) || readers.includes(node.id);
     return node.accepts && !serves && node.bytes + bytes <= node.capacityBytes;
   });
-  return minBy(candidates, ({ heat, weight }) => heat / weight);
+  return minBy(candidates, ({ heat, weight }) => (heat + taken) / weight);
 }
 
 /**

@@ -288,3 +288,10 @@ describe.each(['host', 'rack'] as const)('within one zone, replicas stay on thei
     }
   });
 });
+
+it('hot-keys copies a hot key to the larger of two idle nodes', () => {
+  const seen = view([node('hot'), node('small', { weight: 0.1 }), node('large')], { hot: [10] });
+  const traffic = [{ requestsPerS: 100, topKeyPerS: 100, bytesPerS: 0, writtenBytesPerS: 0 }];
+  const partitions = seen.partitions.map((partition) => ({ ...partition, traffic }));
+  expect(plan('hot-keys', { ...seen, partitions })).toEqual(['0: hot → large']);
+});
