@@ -5,7 +5,7 @@ import { playWindow } from '../../experiment/long-run/window.ts';
 import { pacingOf } from '../../experiment/trace-pace.ts';
 import { trafficOf } from '../../experiment/trial.ts';
 import { traceFields } from '../../traffic/schema.ts';
-import { type OnStage, type Question, ratesOf } from './question.ts';
+import { type OnStage, type Question, ratesOf, slowProgress } from './question.ts';
 import type { Latency } from './result.ts';
 import { nodeId, storeTrial, UNLIMITED } from './store-trial.ts';
 
@@ -33,8 +33,9 @@ export async function latencyIn(scene: Scene, question: Question, root: string, 
   const trial = await trialOf(scene, question, root);
   const plan = await trafficOf(root, trial.variant, trial.seed);
   const measure = async (moment: 'before' | 'during') => {
-    await onStage(`measuring latency ${moment} the change`);
-    const { figures } = playWindow(trial, plan, scene[moment]).record;
+    const stage = `measuring latency ${moment} the change`;
+    await onStage(stage);
+    const { figures } = playWindow(trial, plan, scene[moment], slowProgress(stage, onStage)).record;
     const read = (name: string) => figures[name]?.value ?? null;
     return { getP50Ms: read('getP50Ms'), getP99Ms: read('getP99Ms'), availability: read('availability') };
   };

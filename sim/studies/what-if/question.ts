@@ -30,6 +30,18 @@ export interface Question extends TraceOptions {
 
 export type OnStage = (stage: string) => Promise<void>;
 
+const MAX_SILENCE_MS = 10_000;
+
+/** Reports the share of a stage that is done, if the stage takes long. */
+export function slowProgress(stage: string, onStage: OnStage): (share: number) => void {
+  let saidMs = performance.now();
+  return (share) => {
+    if (performance.now() - saidMs < MAX_SILENCE_MS) return;
+    saidMs = performance.now();
+    void onStage(`${stage}, ${Math.floor(100 * share)} %`);
+  };
+}
+
 export interface Rates {
   readonly diskBytesPerS: number;
   readonly hostBytesPerS: number;

@@ -1,18 +1,21 @@
 import { resolve } from 'node:path';
+import { formatPercent } from '../../../../reports/compare/format.ts';
 import { whyStuck } from '../../../../reports/compare/long-run-sentences.ts';
 import { largestClass } from '../../../experiment/cluster/imported-size.ts';
 import { LongRun } from '../../../experiment/long-run/long-run.ts';
 import { longRunInput } from '../../../experiment/long-run/long-trial.ts';
 import { summaryOf } from '../../../experiment/long-run/results/summary.ts';
+import type { Start } from '../../../experiment/long-run/start/start.ts';
 import { trafficOf } from '../../../experiment/trial.ts';
 import { UserError } from '../../../experiment/user-error.ts';
 import { readText } from '../../../input/text.ts';
-import type { LongRunRecord } from '../../../record/schema.ts';
+import type { LongRunRecord, Obstacle } from '../../../record/schema.ts';
 import { readTopology, type Topology } from '../../../topology/read.ts';
 import type { Scene } from '../latency.ts';
-import { blaming, type OnStage, type Question, type Rates, ratesOf } from '../question.ts';
+import { blaming, type OnStage, type Question, type Rates, ratesOf, slowProgress } from '../question.ts';
 import { type DiskFill, type Duration, fitOf, type Health, type ShardMove, type WhatIf } from '../result.ts';
 import { changesOn } from './changes.ts';
+import { withFullestFirst } from './fullest-first.ts';
 import { longTrial } from './scenario.ts';
 
 /** Answers the question by long runs on evenkeel's own placement, for a file that lists disks. @throws UserError */
@@ -20,11 +23,12 @@ export async function assessListing(question: Question, root: string, onStage: O
   const topology = await readListing(question, root);
   const changes = changesOn(topology.devices, question);
   const play = async (pace: 'fast' | 'slow') => {
-    await onStage(`moving the data at the ${pace} rate`);
+    const stage = `moving the data at the ${pace} rate`;
+    await onStage(stage);
     const rates = ratesOf(question)[pace];
     const trial = longTrial(topology, changes, question, rates, root);
     const input = longRunInput(trial, await trafficOf(root, trial.variant, trial.seed));
-    const run = new LongRun(input).play();
+    const run = new LongRun({ ...input, start: startFor(input.start, question) }).play(slowProgress(stage, onStage));
     const summary = summaryOf(run, input);
     return { run, summary, duration: durationOf(run, summary, rates) };
   };
@@ -40,7 +44,7 @@ export async function assessListing(question: Question, root: string, onStage: O
     placement: 'evenkeel',
     ...totals,
     ...fit,
-    ...(obstacle && { fits: false, unfinished: { leftBytes, why: whyStuck(obstacle, summary) } }),
+    ...(obstacle && { fits: false, unfinished: { leftBytes, why: whyOf(obstacle, summary, question) } }),
     pools: [{ name: pool, ...totals }],
     health,
     duration: bytesToMove > 0 ? { fast, slow } : null,
@@ -66,6 +70,20 @@ async function readListing(question: Question, root: string): Promise<Topology> 
   if (question.stored === undefined && !listed.devices.some(({ usedBytes }) => usedBytes))
     throw new UserError(`--cluster: ${question.cluster} gives no used bytes; accepted: with --stored, such as 70%`);
   return largestClass(listed, '--class');
+}
+
+function startFor(start: Start, { balance, add, reweight }: Question): Start {
+  if (balance === undefined) return start;
+  if (reweight) throw new UserError('--balance: on a listing it goes by fill alone; accepted: without --reweight');
+  // Under a goal that is met already, new hosts would stay empty.
+  return withFullestFirst(start, balance === true || add ? 0 : 100 * balance);
+}
+
+function whyOf(obstacle: Obstacle, summary: LongRunRecord, { balance }: Question): string {
+  if (obstacle.kind !== 'space') return whyStuck(obstacle, summary);
+  const { limit, neededFill } = obstacle;
+  const advice = neededFill < limit && !balance ? ': try --balance' : '';
+  return `The rest does not fit below ${formatPercent(limit)}; the mean would be ${formatPercent(neededFill, 3)}${advice}`;
 }
 
 function durationOf({ history }: LongRun, { bounds }: LongRunRecord, rates: Rates): Duration {
