@@ -33,3 +33,14 @@ export function exitOnSignals(): void {
       if (process.listenerCount(signal) === 1) process.exit(interruptedCode());
     });
 }
+
+/** Runs work that blocks the event loop, where no handler would run: a signal then ends the process by itself. */
+export async function killable<T>(work: () => Promise<T>): Promise<T> {
+  const handlers = SIGNALS.flatMap((signal) => process.listeners(signal).map((handler) => [signal, handler] as const));
+  for (const [signal, handler] of handlers) process.removeListener(signal, handler);
+  try {
+    return await work();
+  } finally {
+    for (const [signal, handler] of handlers) process.on(signal, handler);
+  }
+}

@@ -21,6 +21,7 @@ import { largeGet } from '../../live/serve/serve.bench.ts';
 import { didYouMean } from '../../names.ts';
 import { againstCpp, type HoldFigures, hold, mm1, p2c } from '../../simulator/kernel/kernel.bench.ts';
 import { runStripeBench } from '../../store/stripes/stripe.bench.ts';
+import { runWhatIfBench } from '../../studies/what-if/what-if.bench.ts';
 import { type LargeLogFigures, largeLogs } from '../../traffic/trace/read-trace.bench.ts';
 
 /** `npm run bench -- [group…]`: runs benchmark groups by name, the usual ones if none is named. */
@@ -94,6 +95,7 @@ const GROUPS: readonly BenchmarkGroup[] = [
     nodeOptions: NURSERY,
     run: runLongRunBench,
   },
+  { name: 'what-if', about: 'processor time of a drain and of a plan on 876 disks', alone: true, run: runWhatIfBench },
   {
     name: 'memory',
     about: 'retained memory over a long run, 12 data nodes',

@@ -3,6 +3,7 @@ import { ACCEPTED_CODES, parseCode } from '../../algorithms/codes/code.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import type { Question } from '../../studies/what-if/question.ts';
 import { studyWhatIf } from '../../studies/what-if/study.ts';
+import { killable } from '../interrupt.ts';
 import { numberBetween, parseNames, refuse, wholeBetween, withTraceOptions } from '../options.ts';
 import { presentStudy, repeatCommand, type StudyOptions, stageLines, withStudyOptions } from '../output/study.ts';
 
@@ -51,7 +52,9 @@ async function answer(options: Question & StudyOptions, command: Command): Promi
   if (!CHANGES.some((change) => options[change]))
     throw new UserError(`found no change; accepted: one or more of --${CHANGES.join(', --')}`);
   const root = process.cwd();
-  const { study, figures } = await studyWhatIf(options, root, repeatCommand(command), stageLines(command));
+  const { study, figures } = await killable(() =>
+    studyWhatIf(options, root, repeatCommand(command), stageLines(command)),
+  );
   await presentStudy(root, '.', study, figures, options);
 }
 

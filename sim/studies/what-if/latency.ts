@@ -11,7 +11,7 @@ import { nodeId, storeTrial, UNLIMITED } from './store-trial.ts';
 
 /** A window costs its length times the number of disks. */
 const MAX_WINDOW_DISK_MS = 2_000_000;
-const MIN_WINDOW_MS = 6_000;
+const MIN_WINDOW_MS = 4_000;
 const MAX_WINDOW_MS = 30_000;
 /** So that neither gateways nor a few keys are the bottleneck. */
 const DISKS_PER_GATEWAY = 50;
@@ -74,7 +74,7 @@ async function trialOf({ code, hosts, during }: Scene, question: Question, root:
   );
   const { scenario } = trial.variant;
   if (!('trace' in scenario.traffic)) return trial;
-  const recorded = { ...scenario.traffic, largest: deliverableBytes(scenario.cluster) };
+  const { rate: _, ...recorded } = { ...scenario.traffic, largest: deliverableBytes(scenario.cluster) };
   const pacing = await pacingOf(root, scenario, recorded);
-  return playing({ ...recorded, ...pacing.at(rate === undefined ? 1 : pacing.timeScaleFor(rate)), rate: undefined });
+  return playing({ ...recorded, ...pacing.at(rate === undefined ? 1 : pacing.timeScaleFor(rate)) });
 }

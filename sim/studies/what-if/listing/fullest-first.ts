@@ -14,10 +14,10 @@ type FillOf = (node: LayoutNode, moreBytes?: number) => number;
 
 /** The start of a long run whose rebalancer relieves the fullest disk until that is at `goalPercent`, or stuck. */
 export function withFullestFirst(start: Start, goalPercent: number): Start {
-  // A listed fill is no whole number of shards.
+  // A listed fill is no whole number of shards. A negative rest fades as shards leave, so it does not count.
   const rests = new Map(start.usedBytes);
   for (const id of start.owners.flat()) rests.set(id, (rests.get(id) ?? 0) - start.replicaBytes);
-  const fillOf: FillOf = (node, moreBytes = 0) => fullPercent(node, (rests.get(node.id) ?? 0) + moreBytes);
+  const fillOf: FillOf = (node, moreBytes = 0) => fullPercent(node, Math.max(0, rests.get(node.id) ?? 0) + moreBytes);
   const definition: RebalancerDefinition<{ holdMs: number }> = {
     name: 'fullest-first',
     summary: 'Moves shards from the fullest disk to the one that ends emptiest.',

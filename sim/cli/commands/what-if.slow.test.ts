@@ -1,0 +1,75 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { dumpsOf, folderWith, SMALL } from '../../studies/what-if/testdata/clusters.ts';
+import { evenkeel } from '../../testdata/command-line.ts';
+
+function whatIf(cluster: string, words: string) {
+  return evenkeel('what-if', '--cluster', cluster, '--out', folderWith(), ...words.split(' '));
+}
+
+async function resultOf(cluster: string, words: string) {
+  const { stdout, stderr } = await whatIf(cluster, `${words} --json`);
+  expect(stderr).toBe('');
+  return JSON.parse(stdout);
+}
+
+describe('evenkeel what-if', () => {
+  it('answers on one screen', async () => {
+    const { stdout } = await whatIf(SMALL, '--drain host:host03');
+    expect(stdout.replace(/\s+/g, ' ')).toMatch(
+      /moves 19.4 TB .* does not fit: 2 disks pass 90 %.* osd.1, ends at 93.2 %/,
+    );
+    expect(stdout.split('\n').length).toBeLessThan(25);
+  });
+
+  it('keeps names out of the scripts, and as text in the page', async () => {
+    const dumps = JSON.stringify(dumpsOf(SMALL)).replaceAll(/host02|volumes/g, '<i>\\n`date`');
+    const { report, scripts } = await resultOf(folderWith(JSON.parse(dumps)), '--balance 65%');
+    expect(readFileSync(report, 'utf8')).toContain('&lt;i&gt;');
+    expect(readFileSync(report, 'utf8')).not.toContain('<i>');
+    expect(scripts).toHaveLength(2);
+    for (const file of scripts)
+      expect(readFileSync(file, 'utf8')).toMatch(/^(#[^`\n]*\n)+set -e\n(ceph osd [\w-]+ \d\.\w+[ \d]*\n)+$/);
+  });
+
+  it('shows that backfills slow clients', async () => {
+    const { before, during } = (await resultOf(SMALL, '--lose osd.15 --rate 100')).latency;
+    expect(during.getP99Ms).toBeGreaterThan(2 * before.getP99Ms);
+  });
+
+  it.each([
+    ['--quiet', 'found no change'],
+    ['--drain host:hots03', "did you mean 'host:host03'"],
+    ['--drain default', 'no disk in service'],
+    ['--reweight osd.1=2', 'a factor from 0 to 1'],
+    ['--add osd.1', 'such as host:'],
+    ['--balance 0.7', 'such as 69%'],
+    ['--balance --code 3', '--cluster is a folder'],
+  ])('refuses %s', async (words, complaint) => {
+    expect(await whatIf(SMALL, words)).toMatchObject({ code: 2, stderr: expect.stringContaining(complaint) });
+  });
+});
+
+describe('evenkeel what-if on a listing', () => {
+  const rows = [7, 5, 5, 5, 4, 4].map((used, i) => `d${i},h${i},10TB,${used}TB`);
+  const listing = () => `${folderWith({ 'disks.csv': ['name,host,capacity,used', ...rows].join('\n') })}/disks.csv`;
+
+  it('fills a new disk in its bytes over the rate, and says whose placement it is', async () => {
+    const { sentence, bytesToMove, duration, moves } = await resultOf(listing(), '--add h1 --backfill-rate 50');
+    expect(sentence).toContain('evenkeel’s own placement');
+    expect(bytesToMove / (30e12 / 7)).toBeCloseTo(1, 0);
+    expect(duration.fast.ms / 1000 / (bytesToMove / 50e6)).toBeCloseTo(1, 1);
+    expect(moves[0].to).toBe('new-1.0');
+  });
+
+  it('balances by moving little more than the excess', async () => {
+    const { fullest, bytesToMove, disks } = await resultOf(listing(), '--balance 60%');
+    expect(fullest.percent).toBeLessThanOrEqual(60);
+    expect(bytesToMove / disks[0].capacityBytes).toBeLessThan(0.11);
+  });
+
+  it('says that half of the disks do not hold it all', async () => {
+    const result = await resultOf(listing(), '--drain h0,h1 --lose d2 --backfill-rate 50');
+    expect(result).toMatchObject({ fits: false, unfinished: { why: expect.stringContaining('does not fit') } });
+  });
+});
