@@ -9,7 +9,9 @@ export const tooFewDomains: Rule = (_scenario, variants) => {
       .filter(({ role, standby }) => role === 'data' && !standby)
       .map(({ id, zone, rack }) => ({ zone, rack, host: cluster.data.overrides[id]?.host ?? id }));
     const exposure = exposureOn(clusterCode(cluster), places);
-    return exposure === undefined ? [] : [describeExposure(exposure)];
+    // Nobody expects a cluster of one zone to survive its loss. The report still says so.
+    const isIntended = exposure?.level === 'zone' && cluster.zones.length === 1;
+    return exposure === undefined || isIntended ? [] : [describeExposure(exposure)];
   });
   return [...new Set(messages)].map((message) => ({ path: 'cluster.code', message }));
 };
