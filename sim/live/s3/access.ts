@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import type { S3Request } from './request.ts';
 
 /** A request that has ended, as log and metrics see it. It holds no credential and no signature. */
 export interface Access {
@@ -30,8 +31,10 @@ export function newAccess(started: Date, client: string | undefined): Access {
 
 const LOGGED_PARAMETERS = ['prefix', 'uploadId', 'partNumber'];
 
-export function loggedQuery(query: URLSearchParams): string {
-  return [...query]
+export function noteRequest(access: Access, { bucket, key, query }: S3Request): void {
+  access.bucket = bucket;
+  access.keys = key === '' ? [] : [key];
+  access.query = [...query]
     .filter(([name]) => LOGGED_PARAMETERS.includes(name))
     .map(([name, value]) => `${name}=${encodeURIComponent(value)}`)
     .join('&');

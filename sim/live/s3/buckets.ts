@@ -25,8 +25,12 @@ const configurationSchema = z
   })
   .optional();
 
+export async function findBucket(store: Store, bucket: string): Promise<ListEntry | undefined> {
+  return isBucketName(bucket) ? await store.find(BUCKETS + bucket) : undefined;
+}
+
 export async function requireBucket(store: Store, bucket: string): Promise<ListEntry> {
-  const found = isBucketName(bucket) ? await store.find(BUCKETS + bucket) : undefined;
+  const found = await findBucket(store, bucket);
   if (found === undefined) throw new S3Error('NoSuchBucket', `The bucket '${bucket}' does not exist.`);
   return found;
 }

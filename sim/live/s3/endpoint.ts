@@ -4,10 +4,11 @@ import { createServer as createTlsServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import type { StoreClient } from '../../store/client/client.ts';
 import { InvalidRequest } from '../../store/client/validate.ts';
-import { type Access, loggedQuery, newAccess } from './access.ts';
+import { type Access, newAccess, noteRequest } from './access.ts';
 import { S3Error } from './errors.ts';
-import { isLoopback, refuseWebPages } from './hosts.ts';
+import { bucketInHost, isLoopback, refuseWebPages } from './hosts.ts';
 import { sweepParts } from './multipart.ts';
+import { isPathStyle } from './path-style.ts';
 import { Payload } from './payload.ts';
 import { type Reply, S3Request } from './request.ts';
 import { operationOf, perform } from './router.ts';
@@ -55,12 +56,17 @@ export async function startS3Endpoint(client: StoreClient, options: S3Options): 
   const store = new Store(client);
 
   async function replyTo(incoming: IncomingMessage, response: ServerResponse, access: Access): Promise<Reply> {
-    const request = new S3Request(incoming.method ?? '', incoming.url ?? '', incoming.headersDistinct, domain);
-    access.bucket = request.bucket;
-    access.keys = request.key === '' ? [] : [request.key];
-    access.query = loggedQuery(request.query);
+    const read = (bucket?: string) =>
+      new S3Request(incoming.method ?? '', incoming.url ?? '', incoming.headersDistinct, bucket);
+    const inHost = bucketInHost(incoming.headers.host ?? '', domain);
+    let request = read(inHost);
+    noteRequest(access, request);
     const signatures = secrets.size > 0 ? authenticate(request, secrets, store.now().getTime()) : undefined;
     if (signatures === undefined) refuseWebPages(request.headers, domain);
+    else if (inHost !== undefined && domain === undefined && (await isPathStyle(read(), inHost, store))) {
+      request = read();
+      noteRequest(access, request);
+    }
     const operation = operationOf(request);
     access.operation = operation.name;
     const payload = new Payload(request, bodyOf(incoming, response), signatures);

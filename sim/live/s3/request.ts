@@ -1,5 +1,4 @@
 import { invalid } from './errors.ts';
-import { bucketInHost } from './hosts.ts';
 
 const SIGNATURE_PARAMETER = /^x-amz-(algorithm|credential|date|expires|signature|signedheaders)$/;
 
@@ -17,8 +16,8 @@ export class S3Request {
   /** The same, and those that a presigner has moved into the query. */
   readonly headers: ReadonlyMap<string, string>;
 
-  /** @param domain - Below which host names begin with a bucket. */
-  constructor(method: string, url: string, headers: NodeJS.Dict<readonly string[]>, domain?: string) {
+  /** @param bucket - That of a virtual host. */
+  constructor(method: string, url: string, headers: NodeJS.Dict<readonly string[]>, bucket?: string) {
     if (!url.startsWith('/')) throw invalid('InvalidURI', 'path', cut(url, '?')[0], 'one that begins with /');
     const [rawPath, query] = cut(url, '?');
     this.method = method;
@@ -27,12 +26,16 @@ export class S3Request {
     for (const [name, values = []] of Object.entries(headers)) this.sentHeaders.set(name, values.join(','));
     this.headers = query === '' ? this.sentHeaders : new Map([...headersIn(this.query), ...this.sentHeaders]);
     const path = uriDecode(rawPath).slice(1);
-    const bucket = bucketInHost(this.headers.get('host') ?? '', domain);
     [this.bucket, this.key] = bucket === undefined ? cut(path, '/') : [bucket, path];
   }
 
   get isRead(): boolean {
     return this.method === 'GET' || this.method === 'HEAD';
+  }
+
+  /** Several SDKs name the operation. On an unknown virtual host, its key has been taken for a bucket. */
+  get lacksKey(): boolean {
+    return this.key === '' && this.parameter('x-id')?.endsWith('Object') === true;
   }
 
   parameter(name: string): string | undefined {

@@ -115,10 +115,8 @@ const READ_ARGUMENT =
 const SELECTING_HEADERS = ['x-amz-copy-source', 'x-amz-write-offset-bytes'];
 
 export function operationOf(request: S3Request): Operation {
-  // Several SDKs name the operation. On an unknown virtual host, the key would be taken for a bucket.
-  const meant = request.parameter('x-id');
-  if (request.key === '' && meant?.endsWith('Object'))
-    throw new S3Error('InvalidRequest', `${meant} needs bucket and key. For a bucket in the host name, set s3.domain.`);
+  if (request.lacksKey)
+    throw new S3Error('InvalidRequest', 'An object needs bucket and key. For a bucket in the host name, set s3.domain.');
   const route = routeOf(request);
   const operation = OPERATIONS[route];
   if (operation === undefined) throw new S3Error('NotImplemented', `${route} is not supported.`);
