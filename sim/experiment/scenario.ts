@@ -162,10 +162,7 @@ const clusterSchema = strict({
     ...machine,
   }).prefault({}),
   metadata: strict({
-    count: z
-      .literal([1, 3, 5], { error: 'accepted: 1, 3 or 5' })
-      .default(1)
-      .describe('initial members of the Raft group'),
+    count: z.literal([1, 3, 5], accepted('1, 3 or 5')).default(1).describe('initial members of the Raft group'),
     standby: wholeFromZero
       .default(0)
       .describe('further metadata nodes, switched off until the operation add-metadata-member starts them'),

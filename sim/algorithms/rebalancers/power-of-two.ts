@@ -5,8 +5,15 @@ import type { PlannedMove, RebalancerDefinition, RebalanceView, Standstill } fro
 import { getsOwnZone, holdMs, Layout, type LayoutNode, type LayoutPartition, occupied } from './shared/layout.ts';
 import { standstill } from './shared/standstill.ts';
 
+const MAX_DRAWS = 1_000_000;
+
 const options = z.strictObject({
-  draws: z.int().min(1).default(2).describe('Number of nodes drawn; more draws find the emptiest node more often.'),
+  draws: z
+    .int()
+    .min(1)
+    .max(MAX_DRAWS)
+    .default(2)
+    .describe('Number of nodes drawn; more draws find the emptiest node more often.'),
   seed: z.int().min(0).default(0).describe('Seed of the draws.'),
   holdMs,
 });

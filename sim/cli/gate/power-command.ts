@@ -6,7 +6,7 @@ import { type Planted, powerOf } from '../../../reports/gate/power.ts';
 import type { Builds } from '../../../reports/gate/power-draw.ts';
 import { powerForReadme, powerForTerminal } from '../../../reports/gate/power-tables.ts';
 import { writeTable } from '../../search/mutation/report.ts';
-import { jobsOption, parseCount, parseNames } from '../options.ts';
+import { jobsOption, parseNames, wholeBetween } from '../options.ts';
 import { progressLines } from '../output/progress.ts';
 import { HARMLESS, REGRESSIONS } from './power-changes.ts';
 import { type CopyOptions, measureCopies } from './power-copies.ts';
@@ -17,6 +17,7 @@ interface PowerOptions extends SuiteOptions {
   readonly write?: true;
 }
 
+const MAX_RUNS = 1_000_000;
 /** Shares of the seeds to try, to show whether fewer would do. */
 const SHARES = [0.5, 0.75, 1];
 /** Where the manual shows the result: behind the line `begin`. */
@@ -30,7 +31,7 @@ export function powerCommand(): Command {
     .description(
       'measure the gate itself: plant harmless changes and real regressions in copies of the project, and count which of them fail it',
     )
-    .option('--runs <n>', 'gate runs to draw for each share of the seeds', parseCount, 400)
+    .option('--runs <n>', 'gate runs to draw for each share of the seeds', wholeBetween(1, MAX_RUNS), 400)
     .option('--only <scenarios>', 'only these scenarios of the suite, comma-separated', parseNames)
     .addOption(jobsOption())
     .option('--json', 'print the result as JSON')

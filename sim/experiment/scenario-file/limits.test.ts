@@ -20,6 +20,8 @@ it.each([
   ['cluster.data.cpu.cores: found 1025', ['cluster.data.cpu.cores=1025']],
   ['traffic.sizes.bytes: found "6tb"', ['traffic.sizes={"kind":"fixed","bytes":"6tb"}']],
   ['found 51; accepted: 2 to 50 values', [`sweep={"traffic.rate":[${Array(51).fill(1)}]}`]],
+  ['faults.0.writes: found 1000000000', ['faults=[{"kind":"misdirected-write","writes":1e9}]']],
+  ['draws: found 1000000000', ['cluster.rebalancer={"name":"power-of-two","options":{"draws":1e9}}']],
   ['seeds: found 1000000000', ['seeds=1e9']],
   ['variants: found 10001; accepted: at most 10000', [variants(10_001)]],
   ['variants × values of the sweep: found 12000', [variants(4_000), 'sweep={"traffic.rate":[1,2,3]}']],

@@ -32,7 +32,7 @@ const MAX_COUNTS: readonly (readonly [most: number, ...paths: string[]])[] = [
   [10_000, 'traffic.loads', ...inEachLoad('phases')],
   [10_000_000, ...inEachLoad('arrivals.users')],
   [1_000_000, 'faults'],
-  [10_000_000, 'faults.*.flips'],
+  [10_000_000, 'faults.*.flips', 'faults.*.writes'],
 ];
 
 /** @throws UserError for the first size beyond its limit. The schema reports values of a wrong type. */

@@ -116,7 +116,10 @@ const SELECTING_HEADERS = ['x-amz-copy-source', 'x-amz-write-offset-bytes'];
 
 export function operationOf(request: S3Request): Operation {
   if (request.lacksKey)
-    throw new S3Error('InvalidRequest', 'An object needs bucket and key. For a bucket in the host name, set s3.domain.');
+    throw new S3Error(
+      'InvalidRequest',
+      'An object needs bucket and key. For a bucket in the host name, set s3.domain.',
+    );
   const route = routeOf(request);
   const operation = OPERATIONS[route];
   if (operation === undefined) throw new S3Error('NotImplemented', `${route} is not supported.`);
