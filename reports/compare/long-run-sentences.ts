@@ -24,7 +24,8 @@ export function outcome({ longRun, figures, scenario }: LongRecord): string {
   const [repairMs, balanceMs] = [read('timeToFullRedundancyMs'), read('timeToBalanceMs')];
   const lost = read('lostPartitions');
   const parts = lost > 0 ? [`the data of ${lost} of ${counted(scenario.partitions, 'partition')} is lost`] : [];
-  if (obstacle !== undefined) {
+  if (obstacle?.kind === 'latency') parts.push(`${moved} have to move, which takes at least ${formatMs(balanceMs)}`);
+  else if (obstacle !== undefined) {
     const left = leftBytes > 0 ? `${formatBytes(leftBytes)} left` : 'work left';
     parts.push(`${obstacle.kind === 'space' ? 'it does not fit' : 'it does not finish'}: ${moved} moved, ${left}`);
   } else {
@@ -32,6 +33,7 @@ export function outcome({ longRun, figures, scenario }: LongRecord): string {
     const took = isRepair && formatMs(repairMs) === formatMs(balanceMs) ? '' : ` in ${formatMs(balanceMs)}`;
     parts.push(read('bytesMoved') === 0 ? 'no data moves' : `${moved} move${took}`);
     if (isRepair) parts.push(`redundancy is back after ${formatMs(repairMs)}`);
+    else if (repairMs > 0 && lost === 0) parts.push('some data stays out of reach on nodes that are down');
   }
   const causes = formatSome(
     events.map(({ what }) => shorten(what, 60)),
@@ -40,7 +42,7 @@ export function outcome({ longRun, figures, scenario }: LongRecord): string {
   return `${events.length === 0 ? 'Without a fault' : `With ${causes}`}, ${formatList(parts)}`;
 }
 
-export function whyStuck(obstacle: Obstacle, { assumed }: LongRunRecord): string {
+export function whyStuck(obstacle: Obstacle, { assumed: { transfers } }: LongRunRecord): string {
   switch (obstacle.kind) {
     case 'space': {
       const { setting, limit, neededFill } = obstacle;
@@ -61,7 +63,7 @@ export function whyStuck(obstacle: Obstacle, { assumed }: LongRunRecord): string
     case 'endless':
       return 'The rebalancer moves the same partitions again and again, so the run was stopped';
     case 'latency':
-      return `No move begins while get p99 is over transfers.clientP99LimitMs, ${formatMs(assumed.transfers.clientP99LimitMs)}`;
+      return `No move begins while get p99 is over transfers.clientP99LimitMs, ${formatMs(transfers.clientP99LimitMs)}`;
   }
 }
 
@@ -78,18 +80,20 @@ function limit({ by, where, places }: Bound, { assumed: { transfers }, throttled
   const place = (one: string, many: string) =>
     places > 1 ? `${many} (most of all ${shorten(where)})` : `${one} ${shorten(where)}`;
   const rate = perSecond(transfers.bytesPerSecond);
+  const disk = `${places > 1 ? 'disks such as ' : ''}${shorten(where)}`;
+  const { bytesPerSecond = 0, unthrottledEndMs = 0 } = throttled ?? {};
   switch (by) {
     case 'repairs':
     case 'moves':
       return `transfers.${by} (${transfers[by]} at once, ${rate} each)`;
     case 'perNode':
-      return `transfers.perNode (${transfers.perNode} at once on ${places > 1 ? 'disks such as ' : ''}${shorten(where)}, ${rate} each)`;
+      return `transfers.perNode (${transfers.perNode} at once on ${disk}, ${rate} each)`;
     case 'bytesPerSecond':
       return `transfers.bytesPerSecond (${rate} for each of the few open transfers)`;
     case 'latency':
       return (
         `transfers.clientP99LimitMs (${formatMs(transfers.clientP99LimitMs)}, which slows each transfer to about ` +
-        `${perSecond(throttled?.bytesPerSecond ?? 0)}; without it the run ends at ${formatMs(throttled?.unthrottledEndMs ?? 0)})`
+        `${perSecond(bytesPerSecond)}; without it the run ends at ${formatMs(unthrottledEndMs)})`
       );
     case 'disk':
       return place('the disk', 'the disks');

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../collections.ts';
 import type { LongRunRecord } from '../../../record/schema.ts';
 import type { LongRun } from '../long-run.ts';
 import { type Disk, rackName } from '../start/disks.ts';
@@ -28,16 +27,22 @@ export function eventsOf({ script, start: { disks } }: LongRun): LongRunRecord['
   return events.sort((a, b) => a.atMs - b.atMs);
 }
 
-/** The host, rack or zone that these disks make up, or else their names or their number. */
+/** The hosts, racks or zones that these disks make up, or else their names or their number. */
 function nameOf(struck: readonly Disk[], all: readonly Disk[]): string {
   const count = `${struck.length} disks`;
   const domains = { host: ({ host }: Disk) => host, rack: rackName, zone: ({ zone }: Disk) => zone };
-  for (const [level, domainOf] of Object.entries(struck.length > 1 ? domains : {})) {
-    const [name, ...others] = groupBy(struck, domainOf).keys();
-    const isWhole = all.every((disk) => domainOf(disk) !== name || disk.standby || struck.includes(disk));
-    if (name && others.length === 0 && isWhole) return `${name.includes(level) ? '' : `${level} `}${name} (${count})`;
-  }
-  return struck.length > MAX_NAMED || struck.length === 0 ? count : struck.map(({ name }) => name).join(', ');
+  const [whole] = Object.entries(domains)
+    .flatMap(([level, domainOf]) => {
+      const names = [...new Set(struck.map(domainOf))];
+      const isWhole = all.every((disk) => !names.includes(domainOf(disk)) || disk.standby || struck.includes(disk));
+      return isWhole && names.length < struck.length && !names.includes('') ? { level, names } : [];
+    })
+    .sort((a, b) => a.names.length - b.names.length);
+  if (whole === undefined)
+    return struck.length > MAX_NAMED || struck.length === 0 ? count : struck.map(({ name }) => name).join(', ');
+  const { level, names } = whole;
+  const labels = names.map((name) => (name.includes(level) ? name : `${level} ${name}`));
+  return `${names.length > MAX_NAMED ? `${names.length} ${level}s` : labels.join(', ')} (${count})`;
 }
 
 /** Replaces the ids in a sentence of the store with the user's names. */
