@@ -26,13 +26,15 @@ export function eventsOf(record: RunRecord, most: number): { events: RunEvent[];
   for (const { startMs, level, peakPartitions } of record.durability.spans)
     add(startMs, 'redundancy', [], `${counted(peakPartitions, 'partition')} ${level}`);
   for (const { atMs, epoch, why } of record.epochs) add(atMs, 'epoch', [], `epoch ${epoch}: ${why}`);
-  for (const { atMs, by, subject, chose, why } of record.decisions.entries)
+  // The decisions of a long run are on another clock than its window.
+  const decisions = record.longRun === undefined ? record.decisions : { entries: [], omitted: 0 };
+  for (const { atMs, by, subject, chose, why } of decisions.entries)
     add(atMs, 'decision', [subject, chose], `${by}${subject === 'balance' ? '' : `, ${subject}`}: ${chose}; ${why}`);
   for (const { startMs, cause, partition, from, to, bytes, outcome, why } of record.ledger.entries) {
     const move = `partition ${partition}, ${formatBytes(bytes)} from ${from} to ${to}`;
     add(startMs, 'move', [from, to], `${move} for ${cause}, ${outcome}: ${why}`);
   }
-  const left = record.decisions.omitted + record.ledger.omitted;
+  const left = decisions.omitted + record.ledger.omitted;
   // If there are too many events, rare kinds are kept first.
   return {
     events: all.slice(0, most).sort((a, b) => a.atMs - b.atMs),

@@ -28,6 +28,7 @@ export function courseSpec(
   const values = runs.flatMap(({ variant, run }) =>
     run.course.map((point, order) => ({ variant, order, time: point.atMs / unitMs, value: point[measure] / size })),
   );
+  const interpolate = measure === 'leftBytes' ? 'linear' : 'step-after';
   const faults = runs[0]?.run.events.map(({ atMs }) => ({ time: atMs / unitMs })) ?? [];
   const x = { field: 'time', type: 'quantitative', title: timeUnit, axis: { tickCount: 6 } } as const;
   const y = { field: 'value', type: 'quantitative', title, axis: { tickCount: 5 } } as const;
@@ -40,7 +41,11 @@ export function courseSpec(
     height: 200,
     layer: [
       { data: { values: faults }, mark: { type: 'rule', stroke: 'var(--muted)', strokeDash: [4, 4] }, encoding: { x } },
-      { data: { values }, mark: 'line', encoding: { x, y, color, order: { field: 'order', type: 'quantitative' } } },
+      {
+        data: { values },
+        mark: { type: 'line', interpolate },
+        encoding: { x, y, color, order: { field: 'order', type: 'quantitative' } },
+      },
     ],
   };
 }

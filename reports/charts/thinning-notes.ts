@@ -30,7 +30,7 @@ export function thinningNotes(page: PageData, trials: Trials): string[] {
     notes.push(`The picture of the cluster has ${instants} instants: loads are the highest between one and the next.`);
   const unseen = page.variants.flatMap(({ name, transfers, rebalancing }) => {
     const missing = rebalancing.movedBytes - transfers.reduce((sum, { bytes }) => sum + bytes, 0);
-    return missing >= 1 ? [`${formatBytes(missing)} of ${name}`] : [];
+    return transfers.length > 0 && missing >= 1 ? [`${formatBytes(missing)} of ${name}`] : [];
   });
   if (unseen.length > 0)
     notes.push(`Where bytes went is shown for the pairs of nodes that moved most; left out: ${formatList(unseen)}.`);

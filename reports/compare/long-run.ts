@@ -23,9 +23,10 @@ export function longRunLead({ records, card }: Compared): Lead | undefined {
   const { longRun, variant, seed } = record;
   const { obstacle } = longRun;
   const { course, disks, ...facts } = longRun;
+  const hasFailed = obstacle !== undefined || (record.figures['lostPartitions']?.value ?? 0) > 0;
   const which = [
     ...(card.variants.length > 1 ? [`variant ${shorten(variant.name)}`] : []),
-    ...(card.seeds.length > 1 ? [`the worst of ${card.seeds.length} seeds`] : []),
+    ...(card.seeds.length > 1 ? [`the ${hasFailed ? 'worst' : 'slowest'} of ${card.seeds.length} seeds`] : []),
   ];
   const stuck = longRecords(records).filter((other) => other.longRun.obstacle?.kind === 'space');
   const others = [...new Set(stuck.map((other) => shorten(other.variant.name)))];

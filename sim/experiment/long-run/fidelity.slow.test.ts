@@ -47,3 +47,12 @@ describe('a long run agrees with the full store, in the mean of five seeds', () 
     300_000,
   );
 });
+
+it('a latency limit that the window cannot keep slows the long run to the least rate', async () => {
+  const transfers = { clientP99LimitMs: 1, leastBytesPerSecond: 8e6 };
+  const settings = { 'cluster.settings.metadata.transfers': transfers, 'traffic.rate': 100, warmup: '8s' };
+  const { longRun: run, figures } = await runTrial(await trialOf('heal-a-terabyte.yaml', settings));
+  expect(run?.bounds[0]?.by).toBe('latency');
+  const expectedMs = (1_000 * 1.2e12) / (4 * transfers.leastBytesPerSecond);
+  expect(Math.abs(Number(figures['timeToFullRedundancyMs']?.value) / expectedMs - 1)).toBeLessThan(0.1);
+});
