@@ -22,7 +22,13 @@ export default defineScenario({
   ],
   duration: '40s',
   warmup: '4s',
-  cluster: { data: { count: 12, disk: { seek: '5ms' } }, gateways: { count: 2 }, clients: { count: 6 } },
+  // Balancers are compared on one given cluster, so that the slow disk holds the same pages in every trial.
+  cluster: {
+    data: { count: 12, disk: { seek: '5ms' } },
+    gateways: { count: 2 },
+    clients: { count: 6 },
+    layout: 'fixed',
+  },
   traffic: { profile: 'nasa-web-day', timeScale: 1157 },
   fill: 'fastest',
   faults: [at('10s').crash('data-3').for('6s'), at('26s').slowDisk('data-8', { factor: 6 }).for('8s')],
