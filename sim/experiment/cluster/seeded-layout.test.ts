@@ -5,6 +5,7 @@ import { murmur3 } from '../../algorithms/hashes/hash.ts';
 import { createPlacement } from '../../algorithms/placements/registry.ts';
 import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
 import { guardedPlacement } from '../custom/guarded-placement.ts';
+import { withCustomClusterParts } from '../custom/load-parts.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { runTrial } from '../trial.ts';
 import { withSeededLayout } from './seeded-layout.ts';
@@ -69,9 +70,31 @@ describe('the layout of a seed', () => {
     ['names its nodes', (_, p) => `data-${1 + (p % 2)}`],
     ['prefers a node', (ids) => ids.find((id) => id === 'data-3') ?? ids[0]],
     ['indexes a table', (ids, p) => ids[p >> 3]],
+    ['deals partitions out in turn', (ids, p) => ids[p % 3]],
     ['cuts ranges', (ids, p) => ids[Math.min(3, p >> 3)]],
   ])('stays as written for a placement that %s', (_, owner) => {
     expect(layouts(custom(owner))).toEqual(layouts(custom(owner), 'fixed'));
+  });
+
+  it('keeps the numbers of nodes and partitions for a placement that hashes ids', () => {
+    const isAllowed = (id: string, p: number) => p >= 8 || Number(id.slice(5)) <= 2;
+    const all = layouts(custom((ids, p) => lowest(ids, (id) => (isAllowed(id, p) ? murmur3(`${p}/${id}`) : Infinity))));
+    expect(new Set(all.flatMap((owners) => owners.slice(0, 8)))).toEqual(new Set(['data-1', 'data-2']));
+    expect(new Set(all.map(String)).size).toBe(SEEDS.length);
+  });
+
+  it('varies the partitions where other ids only swap the nodes', () => {
+    const shuffled = custom((ids, p) => ids.toSorted((a, b) => murmur3(a) - murmur3(b))[murmur3(`${p}`) % 4]);
+    expect(new Set(layouts(shuffled).map(peakOf)).size).toBeGreaterThan(1);
+  });
+
+  it('keeps the ids that the code names', async () => {
+    const create = (nodes: typeof NODES) => {
+      const ids = nodes.map(({ id }) => id).filter((id) => id !== 'data-2');
+      return { replicas: (p: number) => ({ nodes: [lowest(ids, (id) => murmur3(`${p}/${id}`))] }) };
+    };
+    const cluster = await withCustomClusterParts({ placement: { name: 'mine', create } }, 'mine.ts', '.');
+    expect(layouts(Object(cluster).placement).flat()).not.toContain('data-2');
   });
 
   it('keeps the ids that options name', () => {

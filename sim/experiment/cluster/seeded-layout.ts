@@ -6,17 +6,20 @@ import { layOut } from './components.ts';
 
 type Definition = PlacementDefinition<unknown>;
 
-/** Changes the two inputs that a placement can hash. 0 leaves an input as it is. */
+/** Changes the two inputs that a placement can hash. */
 interface Salt {
-  /** Written before the number of each node, which keeps the order of the ids: data-7 becomes data-120007. */
-  readonly ids: number;
+  /** Digits before the number of each node, which keep the order of the ids: data-7 becomes data-0007. */
+  readonly ids: string;
   /** Added to each partition's number. */
   readonly partitions: number;
 }
 
 /** Layouts repeat after so many seeds, so that the numbers of partitions stay small. */
 const MAX_LAYOUTS = 1024;
-const MAX_PROBED_PARTITIONS = 32;
+const MAX_LEADING_ZEROS = 128;
+const MAX_PROBED_PARTITIONS = 64;
+const NO_SALT: Salt = { ids: '', partitions: 0 };
+const LEVELS = ['zone', 'rack', 'host', 'id'] as const;
 /** These placements deal partitions out in turn, and are meant to start at 0. */
 const DEALT_IN_TURN = ['modulo', 'kafka', 'directory'];
 
@@ -32,40 +35,68 @@ export function withSeededLayout<Scenario extends { readonly cluster: ClusterSpe
   const layout = (seed + MAX_LAYOUTS - 1) % MAX_LAYOUTS;
   if (cluster.layout === 'fixed' || layout === 0) return scenario;
   const definition = findAlgorithm('placement', placements, cluster.placement.name);
-  const saltOf = (input: keyof Salt) => (isHashed(input, definition, cluster) ? layout : 0);
-  const name = salted(definition, { ids: saltOf('ids'), partitions: saltOf('partitions') * cluster.partitions });
+  const saltOf = typeof cluster.placement.name === 'string' ? shippedSalt : customSalt;
+  const name = salted(definition, saltOf(layout, definition, cluster));
   return { ...scenario, cluster: { ...cluster, placement: { ...cluster.placement, name } } };
 }
 
-/** Whether the input is only a source of chance. One that has a meaning, as the index of a table has, must stay. */
-function isHashed(input: keyof Salt, definition: Definition, cluster: ClusterSpec): boolean {
-  const { name, options } = cluster.placement;
-  if (input === 'ids' && /data-\d/.test(JSON.stringify(parseOptions('placement', definition, options)))) return false;
-  if (typeof name === 'string') return input === 'ids' || !DEALT_IN_TURN.includes(name);
-  const step = input === 'ids' ? 1 : cluster.partitions;
+function shippedSalt(layout: number, definition: Definition, cluster: ClusterSpec): Salt {
+  return {
+    ids: namesNodes(definition, cluster) ? '' : `${layout}000`,
+    partitions: DEALT_IN_TURN.includes(definition.name) ? 0 : layout * cluster.partitions,
+  };
+}
+
+/**
+ * Ids and partitions may have a meaning in custom code, so it gets the smallest change that varies its layout. Leading
+ * zeros change the hash of an id but not its number. Partitions change only where that is not enough.
+ */
+function customSalt(layout: number, definition: Definition, cluster: ClusterSpec): Salt {
+  if (namesNodes(definition, cluster)) return NO_SALT;
+  const ids = (each: number) => ({ ids: '0'.repeat(each % MAX_LEADING_ZEROS) });
+  const partitions = (each: number) => ({ partitions: each * cluster.partitions });
+  const byIds = levelsVariedBy(ids, definition, cluster);
+  const needsPartitions = levelsVariedBy(partitions, definition, cluster).some((level) => !byIds.includes(level));
+  return { ...NO_SALT, ...(byIds.length > 0 && ids(layout)), ...(needsPartitions && partitions(layout)) };
+}
+
+/** Whether a node's id stands in the options, or the loader has found one in the code. */
+function namesNodes(definition: Definition, { placement }: ClusterSpec): boolean {
+  const options = JSON.stringify(parseOptions('placement', definition, placement.options));
+  return 'namesNodes' in definition || /data-\d/.test(options);
+}
+
+/** The levels at which a salt changes which replicas lie together. To swap whole nodes is no change. */
+function levelsVariedBy(salt: (layout: number) => Partial<Salt>, definition: Definition, cluster: ClusterSpec) {
   try {
-    const [first, last] = [1, MAX_LAYOUTS - 1].map((layout) =>
-      sampleOwners(salted(definition, { ids: 0, partitions: 0, [input]: layout * step }), cluster),
+    const samples = [1, MAX_LAYOUTS - 1].map((layout) =>
+      sampleOwners(salted(definition, { ...NO_SALT, ...salt(layout) }), cluster),
     );
-    return first !== last;
+    return LEVELS.filter((level) => {
+      const domains = samples.map((owners) => owners.map((node) => node[level]));
+      const [first, last] = domains.map((names) => names.map((name) => names.indexOf(name)).join());
+      return first !== last;
+    });
   } catch {
     // It needs the real input. If it fails with that too, the trial reports it.
-    return false;
+    return [];
   }
 }
 
-function sampleOwners(definition: Definition, cluster: ClusterSpec): string {
+function sampleOwners(definition: Definition, cluster: ClusterSpec): PlacementNode[] {
   const nodes = layOut(cluster)
     .filter(({ role }) => role === 'data')
     .map(({ id, weight, zone, rack }) => ({ id, weight, zone, rack, host: cluster.data.overrides[id]?.host ?? id }));
   const placement = createPlacement(definition, cluster.placement.options, nodes);
   const length = Math.min(cluster.partitions, MAX_PROBED_PARTITIONS);
-  return Array.from({ length }, (_, partition) => placement.replicas(partition, cluster.replication).nodes).join();
+  return Array.from({ length }, (_, partition) => placement.replicas(partition, cluster.replication).nodes)
+    .flat()
+    .flatMap((owner) => nodes.find(({ id }) => id === owner) ?? []);
 }
 
 function salted(definition: Definition, salt: Salt): Definition {
   const aliasOf = (node: PlacementNode): PlacementNode => {
-    const id = salt.ids === 0 ? node.id : node.id.replace(/\d+$/, (number) => `${salt.ids}000${number}`);
+    const id = node.id.replace(/\d+$/, (number) => `${salt.ids}${number}`);
     return { ...node, id, host: node.host === node.id ? id : node.host };
   };
   const create: Definition['create'] = (nodes, options, before) => {

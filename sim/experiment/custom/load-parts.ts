@@ -70,13 +70,13 @@ function partLoader(file: string, root: string, placeOf: (path: readonly string[
     if (isDefinition(value)) {
       if ('toJSON' in value) return value;
       checkDefinition(kind, value, where);
-      return loaded(value, { kind, name: value.name, file, label: value.name });
+      return loaded(value, { kind, name: value.name, file, label: value.name }, String(value.create));
     }
     if (typeof value !== 'string' || !isPath(value)) return undefined;
     const beside = resolve(dirname(file), value);
     const found = [beside, resolve(root, value)].find(existsSync) ?? beside;
-    const { definition, label } = await importPart(kind, found, value, where);
-    return loaded(definition, { kind, name: definition.name, file: found, label });
+    const { definition, source, label } = await importPart(kind, found, value, where);
+    return loaded(definition, { kind, name: definition.name, file: found, label }, source);
   };
   const replaced = async (value: unknown, path: readonly string[]): Promise<unknown> => {
     const field = fieldAt(path);
@@ -112,8 +112,9 @@ export async function logFormatOf(format: string, root: string, place: string): 
   return Object.assign(guardedLogFormat(definition as CustomLogFormat, label), { origin, toJSON: () => format });
 }
 
-function loaded(definition: object, origin: PartOrigin): object {
-  return { ...guarded(origin.kind, definition), origin, toJSON: () => origin.label };
+function loaded(definition: object, origin: PartOrigin, code: string): object {
+  const layout = origin.kind === 'placement' && /['"`]data-\d/.test(code) && { namesNodes: true };
+  return { ...guarded(origin.kind, definition), ...layout, origin, toJSON: () => origin.label };
 }
 
 /** Shipped parts run without guards, which cost each call some time: their test suites hold them to the same contract. */

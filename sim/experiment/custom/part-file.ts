@@ -69,7 +69,7 @@ export async function importPart(kind: PartKind, file: string, written: string, 
   const digest = createHash('sha256').update(source).digest('hex').slice(0, 16);
   // The digest must not depend on the project's location.
   const called = isAbsolute(written) ? basename(written) : written;
-  return { definition, label: `${definition.name} (${called}, sha256 ${digest})` };
+  return { definition, source, label: `${definition.name} (${called}, sha256 ${digest})` };
 }
 
 async function imported(file: string, where: string) {
