@@ -130,7 +130,8 @@ function moves(shown: readonly RunRecord[], page: PageData, charts: Html | null)
   const parts = [charts ?? html`<h2>Why did nothing${more} move?</h2>`];
   if (shown.some(({ ledger }) => ledger.entries.length > 0))
     parts.push(
-      html`<h3>Every move, its cause, and whether it helped to even out disk usage</h3><p class="muted">Evenness is the peak to mean of stored bytes at a move's start and end, so it includes other moves of that time.</p>`,
+      html`<h3>Every move, its cause, and whether it helped to even out the data</h3>
+<p class="muted">The data imbalance at a move's start and end includes other moves of that time.</p>`,
       eachVariant(shown, total, list, page.baseline),
     );
   if (isIdle && charts !== null) parts.push(html`<h3>Why nothing more moved</h3>`);

@@ -7,7 +7,7 @@ import type { GaugeSource } from './cluster/gauges.ts';
 import { Heat } from './cluster/heat.ts';
 import { toHotspot } from './cluster/hot-subject.ts';
 import { Hotspots } from './cluster/hotspots.ts';
-import { Imbalance, ownedPeakToMean, storedPeakToMean } from './cluster/imbalance.ts';
+import { Imbalance, ownedPeakToMean } from './cluster/imbalance.ts';
 import { Ledger } from './cluster/ledger.ts';
 import { NodeSeries } from './cluster/node-series.ts';
 import { type NodeInfo, NodeTable, type ProcessState } from './cluster/node-table.ts';
@@ -110,7 +110,7 @@ export class Recorder {
     this.#imbalance = new Imbalance(data, gauges, this.buckets, warmupMs, input.expectedRequests);
     this.#heat = new Heat(data, this.buckets, warmupMs);
     this.#hotspots = new Hotspots(hotspot, durationMs, partitions, data, warmupMs);
-    this.#ledger = new Ledger(this.buckets, () => storedPeakToMean(data, gauges));
+    this.#ledger = new Ledger(this.buckets, () => ownedPeakToMean(data, gauges, this.#history.partitions));
     this.#history = new ClusterHistory(this.#table, this.#ledger, this.buckets, { warmupMs, durationMs });
     this.#scheduleNext();
   }

@@ -77,8 +77,8 @@ export class ClusterHistory {
           this.#epochs.add({ atMs: roundTime(nowMs), epoch: this.#epoch, why: event.why });
         }
         this.#truth.setMap(event.map);
-        this.#ledger.setMap(event.map);
         for (const node of event.map.nodes) this.#setMembership(node.id, node.membership, nowMs);
+        this.#ledger.setMap(event.map, nowMs);
         break;
       case 'node-state':
         this.#setMembership(event.node, event.membership, nowMs);

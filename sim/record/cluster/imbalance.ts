@@ -10,10 +10,7 @@ import type { TrackedNode } from './node-table.ts';
 import { randomPeakToMean } from './random-peak.ts';
 
 /** Peak-to-mean of stored bytes per weight over the live data nodes; null if nothing is stored. */
-export function storedPeakToMean(
-  nodes: readonly TrackedNode[],
-  gauges: Pick<GaugeSource, 'storedBytes'>,
-): number | null {
+function storedPeakToMean(nodes: readonly TrackedNode[], gauges: Pick<GaugeSource, 'storedBytes'>): number | null {
   const loads = nodes
     .filter((node) => node.live)
     .map((node) => ({ load: gauges.storedBytes(node.info.id), weight: node.dataWeight }));

@@ -33,6 +33,20 @@ describe('moves and repairs', () => {
     expect(figures['bytesMovedOverLeast']?.value).toBe(210 / 50);
   });
 
+  it('judges a move by the map that follows it, though the source has freed nothing yet', () => {
+    const { gauges, at, finish } = stage();
+    Object.assign(gauges, { partitionBytes: () => 100 });
+    gauges.now.set('data-0', { usedBytes: 200 });
+    const owners = (second: string) => [['data-0'], [second], ['data-2'], ['data-3']];
+    const move = { transferId: 1, blocks: 1, why: '' };
+    at(0, '', map(1, owners('data-0')));
+    at(1_500, '', { kind: 'move-started', ...move, cause: 'load', partition: 1, from: 'data-0', to: 'data-1' });
+    at(1_600, '', { kind: 'move-ended', ...move, outcome: 'done', bytes: 100 });
+    at(1_600, '', map(2, owners('data-1')));
+    at(1_700, '', map(3, owners('data-2')));
+    expect(finish().ledger.entries[0]?.helped).toEqual({ before: 2, after: 1 });
+  });
+
   it('adds up who sent how much to whom, and what came back to a node that had given it up', () => {
     const { at, finish } = stage();
     const copy = (atMs: number, partition: number, from: string, to: string, cause: 'load' | 'repair') =>

@@ -10,23 +10,27 @@ import { Flows } from './flows.ts';
 type Started = Extract<StoreEvent, { kind: 'move-started' }>;
 type Ended = Extract<StoreEvent, { kind: 'move-ended' }>;
 type Copied = Extract<StoreEvent, { kind: 'copied' }>;
+type Move = { readonly entry: LedgerEntry; readonly before: number | null };
 
 /** Every move and repair: the first 2,000 in full, all of them in the totals. */
 export class Ledger {
   readonly #buckets: Buckets;
-  readonly #storedPeakToMean: () => number | null;
+  readonly #measureImbalance: () => number | null;
+  #imbalance: { readonly second: number; readonly value: number | null } | undefined;
+  /** The moves that were done since the last map. */
+  readonly #justDone: Move[] = [];
   readonly #entries = new CappedList<LedgerEntry>(2_000);
-  readonly #open = new Map<number, { readonly entry: LedgerEntry; readonly before: number | null }>();
+  readonly #open = new Map<number, Move>();
   readonly #movedBytes = new Map<MoveCause, number[]>();
   readonly #totals = new Map<MoveCause, number>();
   readonly #flows = new Flows();
   /** A rebuilt shard counts with all its sources. */
   repairBytesRead = 0;
 
-  /** `storedPeakToMean` returns the current imbalance of stored bytes, to show whether a move helped. */
-  constructor(buckets: Buckets, storedPeakToMean: () => number | null) {
+  /** `measureImbalance` returns the current data imbalance, to show whether a move helped. */
+  constructor(buckets: Buckets, measureImbalance: () => number | null) {
     this.#buckets = buckets;
-    this.#storedPeakToMean = storedPeakToMean;
+    this.#measureImbalance = measureImbalance;
   }
 
   start(event: Started, nowMs: number): void {
@@ -44,11 +48,14 @@ export class Ledger {
       why,
       helped: null,
     };
-    if (this.#entries.add(entry)) this.#open.set(event.transferId, { entry, before: this.#storedPeakToMean() });
+    if (this.#entries.add(entry)) this.#open.set(event.transferId, { entry, before: this.#imbalanceAt(nowMs) });
   }
 
-  setMap(map: ClusterMap): void {
+  setMap(map: ClusterMap, nowMs: number): void {
     this.#flows.setMap(map);
+    this.#imbalance = undefined;
+    // Metadata announces the end of a move before the map that shows it.
+    for (const move of this.#justDone.splice(0)) if (move.entry.endMs === roundTime(nowMs)) this.#judge(move, nowMs);
   }
 
   /** Body bytes arrived at node `to`. */
@@ -69,14 +76,26 @@ export class Ledger {
     const open = this.#open.get(event.transferId);
     if (open === undefined) return;
     this.#open.delete(event.transferId);
-    const { entry, before } = open;
+    const { entry } = open;
     entry.bytes = event.bytes;
     entry.blocks = event.blocks;
     entry.endMs = roundTime(nowMs);
     entry.outcome = event.outcome;
     if (event.why !== '') entry.why = `${entry.why}; ${event.why}`;
     if (event.outcome !== 'done') return;
-    const after = this.#storedPeakToMean();
+    this.#judge(open, nowMs);
+    this.#justDone.push(open);
+  }
+
+  /** A measurement reads the whole map, so it is reused within a second of the same map. */
+  #imbalanceAt(nowMs: number): number | null {
+    const second = Math.floor(nowMs / 1_000);
+    if (this.#imbalance?.second !== second) this.#imbalance = { second, value: this.#measureImbalance() };
+    return this.#imbalance.value;
+  }
+
+  #judge({ entry, before }: Move, nowMs: number): void {
+    const after = this.#imbalanceAt(nowMs);
     if (before !== null && after !== null) entry.helped = { before: roundValue(before), after: roundValue(after) };
   }
 

@@ -33,7 +33,7 @@ export const ledgerEntrySchema = z.strictObject({
   helped: z
     .strictObject({ before: z.number(), after: z.number() })
     .nullable()
-    .describe('peak-to-mean of stored bytes in proportion to weight, before and after'),
+    .describe('peak-to-mean of the bytes that the map assigns, in proportion to weight, before and after'),
 });
 
 export const ledgerSchema = z.strictObject({
