@@ -14,13 +14,13 @@ const runs = [{ measurement: { scenario: 'busy', seeds: [1, 2, 3], variants }, p
 
 it('gives Bencher a benchmark for each variant, and a measure for each finished figure', () => {
   // Student's t for two degrees of freedom is 4.303, and the standard error is 1 / √3.
-  expect(JSON.parse(bencherJson(runs))).toEqual({
-    'busy/mine': {
-      p99: { value: 10, lower_value: expect.closeTo(7.516), upper_value: expect.closeTo(12.484) },
-      availability: expect.objectContaining({ value: 0.75 }),
-      goodput: expect.objectContaining({ value: 4 }),
-    },
-  });
+  const measures = {
+    p99: { value: 10, lower_value: expect.closeTo(7.516), upper_value: expect.closeTo(12.484) },
+    availability: expect.objectContaining({ value: 0.75 }),
+    goodput: expect.objectContaining({ value: 4 }),
+  };
+  expect(JSON.parse(bencherJson(runs, 1))).toEqual({ 'busy/mine': [{ measures }] });
+  expect(JSON.parse(bencherJson(runs, 0))).toEqual({ 'busy/mine': measures });
 });
 
 it('gives github-action-benchmark only values of which smaller is better', () => {

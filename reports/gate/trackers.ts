@@ -1,3 +1,4 @@
+import { mapValues } from '../../sim/collections.ts';
 import { formatNumber } from '../compare/format.ts';
 import { meanWithInterval } from '../compare/paired.ts';
 import { sampledFigures } from './measurement.ts';
@@ -16,8 +17,8 @@ function trackedFigures(runs: Runs) {
   );
 }
 
-/** Bencher Metric Format, version 0: https://bencher.dev/docs/reference/bencher-metric-format */
-export function bencherJson(runs: Runs): string {
+/** Bencher Metric Format: https://bencher.dev/docs/reference/bencher-metric-format */
+export function bencherJson(runs: Runs, version: 0 | 1): string {
   const benchmarks: Record<string, object> = {};
   for (const { scenario, variant, figure, values } of trackedFigures(runs)) {
     const { value, low, high } = meanWithInterval(values);
@@ -25,7 +26,7 @@ export function bencherJson(runs: Runs): string {
     const metric = { value, lower_value: low ?? undefined, upper_value: high ?? undefined };
     benchmarks[name] = { ...benchmarks[name], [figure]: metric };
   }
-  return JSON.stringify(benchmarks, null, 2);
+  return JSON.stringify(version === 0 ? benchmarks : mapValues(benchmarks, (measures) => [{ measures }]), null, 2);
 }
 
 /** The input of the tool `customSmallerIsBetter`: https://github.com/benchmark-action/github-action-benchmark */

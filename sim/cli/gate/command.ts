@@ -46,7 +46,8 @@ export function gateCommand(): Command {
     )
     .option('--no-wall-clock', 'with --against: compare the figures in virtual time only')
     .option('--json', 'print the result as JSON (schema: reports/gate/result.schema.json)')
-    .option('--bencher <file>', 'write the figures in Bencher Metric Format, too')
+    .option('--bencher <file>', 'write the figures in Bencher Metric Format version 1, too')
+    .option('--bencher-v0 <file>', 'the same in version 0, for older Bencher projects')
     .option('--github-benchmark <file>', 'write the figures for github-action-benchmark (customSmallerIsBetter), too')
     .option('--report', 'write the HTML report of every scenario, not only of those that fail')
     .addOption(shardOption().conflicts(['against', 'merge']))
@@ -75,7 +76,8 @@ async function writeOutputs(root: string, { runs, result }: Judged, options: Gat
   await writeResultFiles(root, options, {
     junit: async () => (await import('../../../reports/gate/junit.ts')).junitXml(result),
     markdown: () => markdown(result),
-    bencher: () => bencherJson(runs.map(suiteRun)),
+    bencher: () => bencherJson(runs.map(suiteRun), 1),
+    bencherV0: () => bencherJson(runs.map(suiteRun), 0),
     githubBenchmark: () => githubBenchmarkJson(runs.map(suiteRun)),
   });
   // With --json stdout is the result alone; GitHub reads both.

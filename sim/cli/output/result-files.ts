@@ -4,7 +4,13 @@ import type { Command } from 'commander';
 import { messageOf, UserError } from '../../experiment/user-error.ts';
 import { makeFolder, writeWhole } from '../../files.ts';
 
-const FLAGS = { junit: 'junit', markdown: 'markdown', bencher: 'bencher', githubBenchmark: 'github-benchmark' };
+const FLAGS = {
+  junit: 'junit',
+  markdown: 'markdown',
+  bencher: 'bencher',
+  bencherV0: 'bencher-v0',
+  githubBenchmark: 'github-benchmark',
+};
 const FORMATS = Object.keys(FLAGS) as (keyof typeof FLAGS)[];
 
 /** Additional output files for CI. */
