@@ -100,6 +100,19 @@ describe('the gate', () => {
     },
   );
 
+  it.each([
+    ['I12', '+-+', '-++', false],
+    ['I12', '+--', '---', false],
+    ['I12', '++-', '---', true],
+    ['I8-last-copy', '+', '-', false],
+  ])('takes %s, judged on the seeds %s and then %s, for lost: %s', (id, before, after, isLost) => {
+    const of = (marks: string) => {
+      const verdicts = [...marks].map((mark) => (mark === '+' ? 'held' : 'not-judged'));
+      return measurement(Array(marks.length).fill(10), { checks: { [id]: verdicts } });
+    };
+    expect(judge([{ baseline: of(before), head: of(after), policies }]).some((row) => row.isCheck)).toBe(isLost);
+  });
+
   it('has nothing to say of checks that are judged as before, or now for the first time', () => {
     const before = measurement([10, 10], { checks: { I1: ['held', 'held'], L1: ['not-judged', null] } });
     const after = measurement([10, 10], {

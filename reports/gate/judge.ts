@@ -1,4 +1,5 @@
 import { sum } from 'simple-statistics';
+import { formatSeeds } from '../compare/format.ts';
 import { judgeAcrossModels, levelOf, tooFewSeeds, undecided } from './judge-figure.ts';
 import { lengthMismatch, type MeasuredVariant, type Measurement } from './measurement.ts';
 import type { Policies } from './policy.ts';
@@ -8,6 +9,8 @@ import { judgeWithBounds, unlessMovesAreMissing } from './unfinished-work.ts';
 import { acceptHint } from './words.ts';
 
 const DEFAULT_HINT = acceptHint();
+/** These checks judge a race that few trials have, so any change may take their verdict away. */
+const RARELY_JUDGED = ['I8-last-copy'];
 
 export interface Case {
   readonly baseline: Measurement | undefined;
@@ -22,8 +25,8 @@ export interface Case {
 /**
  * Compares what was measured with the baselines, figure by figure. Knows nothing of how either was run.
  *
- * Anything missing, extra or without a sample is `cannot-judge`: an empty or partial comparison never passes. So is a check
- * that no longer comes to a verdict: it says nothing about the store any more. What a check finds violated is not judged here.
+ * Anything missing, extra or without a sample is `cannot-judge`: an empty or partial comparison never passes. So is a
+ * check that no longer comes to a verdict. What a check finds violated is not judged here.
  */
 export function judge(cases: readonly Case[]): readonly JudgedFigure[] {
   const level = levelFor(cases);
@@ -122,11 +125,18 @@ function lostChecks(
 ): readonly JudgedFigure[] {
   return Object.entries(base.checks).flatMap(([id, before]) => {
     const after = head.checks[id];
-    if (after === undefined) return [unjudged(scenario, variant, id, 'the run has no such check')];
+    const row = (note: string): JudgedFigure => ({ ...unjudged(scenario, variant, id, note), isCheck: true });
+    if (after === undefined) return row('the run has no such check');
+    if (RARELY_JUDGED.includes(id) || !isLost(before.map(judged), after.map(judged))) return [];
     const lost = seeds.filter((_, i) => judged(before[i]) && !judged(after[i]));
-    if (lost.length === 0) return [];
-    return [unjudged(scenario, variant, id, `judged in the baseline, not any more with seeds ${lost.join(', ')}`)];
+    return row(`judged in the baseline, not any more with ${formatSeeds(lost)}`);
   });
+}
+
+/** Where only some seeds give a check something to judge, chance decides which. */
+function isLost(wasJudged: readonly boolean[], isJudged: readonly boolean[]): boolean {
+  if (wasJudged.every(Boolean)) return isJudged.includes(false);
+  return wasJudged.filter(Boolean).length > wasJudged.length / 2 && !isJudged.includes(true);
 }
 
 function judged(verdict: MeasuredVariant['checks'][string][number] | undefined): boolean {

@@ -60,6 +60,8 @@ describe('the result', () => {
   it.each([
     ['passed', [figure('same'), figure('different'), figure('unclear'), figure('improved')], []],
     ['regressed', [figure('same'), figure('regressed')], []],
+    ['regressed', [figure('regressed'), figure('cannot-judge', { isCheck: true })], []],
+    ['cannot-judge', [figure('same'), figure('cannot-judge', { isCheck: true })], []],
     ['cannot-judge', [], []],
     ['cannot-judge', [figure('regressed'), figure('cannot-judge')], []],
     ['liveness-violated', [figure('regressed')], [violation('liveness')]],

@@ -16,6 +16,7 @@ const judgedFigure = z.strictObject({
   scenario: z.string(),
   variant: z.string().describe("'' where the scenario as a whole can't be judged"),
   figure: z.string().describe("its name, or the id of a check; '' where the variant as a whole can't be judged"),
+  isCheck: z.literal(true).optional().describe('the row is about a check that is no longer judged'),
   label: z.string(),
   unit: figureSchema.shape.unit.nullable(),
   policy: z.enum(['paired', 'band', 'exact', 'ratchet', 'budget']).nullable(),
@@ -91,8 +92,11 @@ function verdictOf({
 }: Pick<GateResult, 'figures' | 'violated' | 'wallClock'>): GateResult['verdict'] {
   if (violated.some(({ kind }) => kind === 'correctness')) return 'correctness-violated';
   if (violated.length > 0) return 'liveness-violated';
-  if (figures.length === 0 || figures.some((row) => row.judgement === 'cannot-judge')) return 'cannot-judge';
-  return [...figures, ...wallClock].some((row) => row.judgement === 'regressed') ? 'regressed' : 'passed';
+  const unjudged = figures.filter((row) => row.judgement === 'cannot-judge');
+  if (figures.length === 0 || unjudged.some((row) => !row.isCheck)) return 'cannot-judge';
+  // An algorithm that does less also gives the checks less to judge, which must not hide its regression.
+  if ([...figures, ...wallClock].some((row) => row.judgement === 'regressed')) return 'regressed';
+  return unjudged.length > 0 ? 'cannot-judge' : 'passed';
 }
 
 export function fails({ judgement }: JudgedFigure): boolean {
