@@ -57,7 +57,7 @@ export function whyStuck(obstacle: Obstacle, { assumed: { transfers } }: LongRun
     case 'refused':
       return `Metadata refuses it: ${shorten(obstacle.why, 320)}`;
     case 'planner':
-      return `No further move is planned: ${shorten(obstacle.why, 320)}`;
+      return `Nothing more moves: ${shorten(obstacle.why, 320)}`;
     case 'paused':
       return 'Transfers are paused';
     case 'endless':

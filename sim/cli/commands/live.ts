@@ -75,7 +75,9 @@ async function live(reference: string, given: LiveOptions, setup: LiveSetup, wor
 async function prepare(reference: string, given: LiveOptions, setup: LiveSetup) {
   if (given.watch) throw new UserError('--watch: found with live; accepted with run and compare');
   if (given.seeds === 'auto') throw new UserError("--seeds: found 'auto' with live; accepted: a number or a list");
-  const { loaded, variants } = await planSession(setup.root, reference, given, ROUNDS);
+  // Real processes hold only the traffic's objects.
+  const set = [...given.set, 'cluster.stored=none'];
+  const { loaded, variants } = await planSession(setup.root, reference, { ...given, set }, ROUNDS);
   for (const name of variants)
     await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkPlayable(resolveVariant(loaded, name), setup));
   const calibrated = join(given.out, MACHINE_FILE);
@@ -86,7 +88,7 @@ async function prepare(reference: string, given: LiveOptions, setup: LiveSetup) 
     ...(given.rounds === undefined ? {} : { seeds: firstSeeds(given.rounds) }),
     machine: given.machine ?? calibrated,
     // Real processes are always filled by puts.
-    set: [...given.set, 'fill=clients', 'cluster.hosts.single=true'],
+    set: [...set, 'fill=clients', 'cluster.hosts.single=true'],
     cache: given.cache || join(setup.folder, 'cache'),
   };
 }

@@ -53,5 +53,9 @@ function obstacleTo({ metadata, redundancy, start }: LongRun, awaiting: readonly
   const isFull = (id: NodeId) => leader.usage.whyTooFull(id, start.replicaBytes, isRepair) !== undefined;
   if (neededFill > capacity[setting] || receivers.some(isFull))
     return { kind: 'space', setting, limit: capacity[setting], neededFill };
-  return { kind: 'planner', why: isRepair ? 'no node can take the replicas' : (whyNone?.why ?? moves[0]?.held ?? '') };
+  if (isRepair) return { kind: 'planner', why: 'no node can take the replicas' };
+  const [move] = moves;
+  if (move === undefined) return { kind: 'planner', why: whyNone?.why ?? 'the plan is empty' };
+  const fate = move.held === '' ? `is cancelled each time it begins as a ${move.cause}` : `is held back: ${move.held}`;
+  return { kind: 'planner', why: `the move of partition ${move.partition} from ${move.from} to ${move.to} ${fate}` };
 }
