@@ -1,4 +1,5 @@
 import type { TopLevelSpec } from 'vega-lite';
+import { withWholeQuantities } from '../compare/format.ts';
 import { type Html, html, raw } from './html.ts';
 import { staticPage } from './style.ts';
 
@@ -36,7 +37,7 @@ export async function studyPage(study: Study): Promise<string> {
   );
   return staticPage(
     question,
-    html`<p class="answer">${sentence}.</p>
+    html`<p class="answer">${withWholeQuantities(sentence)}.</p>
 ${studyTable(table)}
 ${method && html`<ul>${notes.map((note) => html`<li>${note}</li>`)}</ul>`}
 ${await Promise.all(parts)}

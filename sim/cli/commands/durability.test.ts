@@ -96,6 +96,11 @@ describe('evenkeel durability', () => {
     expect(readFileSync(result.report, 'utf8')).toMatch(/code 4\+2.*?>\d\.\de-11<.*?>× 47<.*?>100\s%</);
   });
 
+  it('keeps at most m shards in a rack, as the store does, also for a code too wide for copysets', async () => {
+    const { stdout } = await durability('--nodes 48 --zones 1 --racks 6 --partitions 16 --code 15+3 --repair-time 6h');
+    expect(JSON.parse(stdout).durability).toMatchObject([{ survivesLossOf: 'rack' }]);
+  });
+
   it('gives older drives the risk of their higher failure rate', async () => {
     const [young, old] = JSON.parse((await durability(`${PAIR} --age 0,4y`)).stdout).durability;
     expect(old.afr).toBeGreaterThan(1.3 * young.afr);

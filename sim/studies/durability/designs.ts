@@ -2,8 +2,10 @@ import { join } from 'node:path';
 import { mean } from 'simple-statistics';
 import { z } from 'zod';
 import type { Code } from '../../algorithms/codes/code.ts';
+import { domainLimitOf } from '../../algorithms/codes/domain-limit.ts';
 import type { PlacementNode } from '../../algorithms/placements/placement.ts';
 import { createPlacement } from '../../algorithms/placements/registry.ts';
+import { withinLimit } from '../../algorithms/placements/shared/within-limit.ts';
 import { layOut } from '../../experiment/cluster/components.ts';
 import { withImportedCluster } from '../../experiment/cluster/expand.ts';
 import { withCustomParts } from '../../experiment/custom/load-parts.ts';
@@ -91,9 +93,13 @@ export async function replicaSets(design: Design, root: string): Promise<Model['
   const { name, options } = withCluster.parse(raw).cluster.placement;
   const placement = createPlacement(name, options, nodes);
   const positions = new Map(nodes.map(({ id }, position) => [id, position]));
+  const byId = new Map(nodes.map((node) => [node.id, node]));
+  const limit = domainLimitOf(design.code, nodes);
   const sets = new Map<string, readonly number[]>();
   for (let partition = 0; partition < design.partitions; partition++) {
-    const set = placement.replicas(partition, design.code.width).nodes.map((id) => positions.get(id) ?? 0);
+    const placed = placement.replicas(partition, design.code.width).nodes;
+    const owners = limit ? withinLimit(limit, byId, partition, placed) : placed;
+    const set = owners.map((id) => positions.get(id) ?? 0);
     sets.set(set.sort((a, b) => a - b).join(), set);
   }
   return [...sets.values()];

@@ -58,6 +58,7 @@ const HOUR_MS = 3_600_000;
 const NODES = { usual: 120, least: 3, most: 1_000 };
 /** About 100 replicas on a node, at three a partition. */
 const PARTITIONS_A_NODE = 32;
+const MAX_COPYSET_NODES = 16;
 const USUAL_CODES = [codeOf(4, 2), codeOf(8, 3)];
 export const MAX_PARTITIONS = 65_536;
 
@@ -121,7 +122,8 @@ function designsOf(hardwares: readonly Hardware[], count: number, options: Durab
       `--${options.code ? 'code' : 'replicas'}: found ${tooWide.name}, which needs ${tooWide.width} nodes; ` +
         `accepted: at most the ${count} nodes`,
     );
-  const placements = placementsIn(options.placements ?? 'weighted-rendezvous,copysets', root);
+  const alternative = (codes[0]?.width ?? 0) <= MAX_COPYSET_NODES ? ',copysets' : '';
+  const placements = placementsIn(options.placements ?? `weighted-rendezvous${alternative}`, root);
   const repairs = repairsOf(options);
   const [[hardware], [code], [placement], [repair]] = [hardwares, codes, placements, repairs];
   if (!hardware || !code || !placement || !repair) throw new RangeError('a list of options is empty');

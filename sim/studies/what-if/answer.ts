@@ -17,18 +17,23 @@ import { type Bottleneck, fullestFirst, type WhatIf } from './result.ts';
 
 const MAX_POOL_ROWS = 6;
 const MAX_DISKS_NAMED = 4;
-const MAX_DISK_ROWS = 12;
+const MAX_DISK_ROWS = 8;
 
 /** @param scripts - The paths of the plan and of its undoing, if there is a plan. */
 export function whatIfStudy(result: WhatIf, question: Question, command: string, scripts: readonly string[]): Study {
   const changes = changesOf(question);
-  const { plan, warnings } = result;
+  const { plan, warnings, disks } = result;
+  const [group = '', ...otherGroups] = new Set(fullestFirst(disks).map((disk) => disk.group));
   return {
-    question: `What happens on ${changes}?`,
+    question: `What is the effect of ${changes}?`,
     sentence: [...lossOf(result), movementOf(result, changes), fitOf(result, question)].join('. '),
     table: poolTable(result),
-    picture: fillPicture(result),
-    details: [...(plan ? [planPicture(plan)] : []), diskTable(result)],
+    picture: fillPicture(result, group),
+    details: [
+      ...(plan ? [planPicture(plan)] : []),
+      diskTable(result),
+      ...otherGroups.map((other) => fillPicture(result, other)),
+    ],
     notes: [
       fullestNote(result),
       ...goalNotes(result, question),

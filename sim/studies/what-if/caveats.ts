@@ -11,10 +11,7 @@ const LISTING_METHOD =
 export function warningText(warning: Warning): string {
   switch (warning.kind) {
     case 'backfilling':
-      return (
-        `the dump has ${counted(warning.count, 'PG')} in backfill; what is left of ` +
-        'that is in neither bytes nor fills'
-      );
+      return `the answer leaves out the backfill of ${counted(warning.count, 'PG')} that is already under way`;
     case 'mapped-otherwise':
       return `\`ceph pg dump\` has ${counted(warning.count, 'PG')} elsewhere than the maps; take all dumps at one time`;
     case 'down':

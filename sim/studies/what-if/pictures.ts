@@ -4,18 +4,18 @@ import type { Plan, WhatIf } from './result.ts';
 const ROW_PX = 26;
 const DASHED = { type: 'rule' as const, strokeDash: [4, 4] };
 
-export function fillPicture({ disks, limitPercent }: WhatIf): Study['picture'] {
-  const values = disks.flatMap(({ name, host, percentBefore, percent }) =>
-    [
-      { percent: percentBefore, state: 'before' },
-      { percent, state: percent > limitPercent ? 'after, above the limit' : 'after' },
-    ].map((mark) => ({ ...mark, name, host })),
-  );
+/** One group of disks has a picture to itself: empty SSDs beside full hard disks would flatten its scale. */
+export function fillPicture({ disks: all, limitPercent }: WhatIf, group: string): Study['picture'] {
+  const disks = all.filter((disk) => disk.group === group);
+  const values = disks.flatMap(({ host, isIn, percentBefore, percent }) => [
+    ...(percentBefore > 0 ? [{ host, percent: percentBefore, state: 'before' }] : []),
+    ...(isIn ? [{ host, percent, state: percent > limitPercent ? 'after, above the limit' : 'after' }] : []),
+  ]);
   const hosts = [...new Set(disks.map(({ host }) => host))].sort(new Intl.Collator('en', { numeric: true }).compare);
   const x = { field: 'percent', type: 'quantitative', title: 'fill, %', scale: { zero: false } } as const;
   return {
-    title: 'The fill of each disk, by host',
-    caption: 'Each tick is a disk: before the change in the upper line, after it in the lower. The limit is dashed.',
+    title: `The fill of each disk, by host${group && ` (${group})`}`,
+    caption: 'Each tick is a disk in service, before the change (upper line) and after it. The limit is dashed.',
     spec: (widthPx) => ({
       height: ROW_PX * hosts.length,
       layer: [

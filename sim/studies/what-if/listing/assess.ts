@@ -83,7 +83,8 @@ function whyOf(obstacle: Obstacle, summary: LongRunRecord, { balance }: Question
   if (obstacle.kind !== 'space') return whyStuck(obstacle, summary);
   const { limit, neededFill } = obstacle;
   const advice = neededFill < limit && !balance ? ': try --balance' : '';
-  return `The rest does not fit below ${formatPercent(limit)}; the mean would be ${formatPercent(neededFill, 3)}${advice}`;
+  const mean = formatPercent(neededFill, 3);
+  return `The rest does not fit below ${formatPercent(limit)}; the mean would be ${mean}${advice}`;
 }
 
 function durationOf({ history }: LongRun, { bounds }: LongRunRecord, rates: Rates): Duration {

@@ -49,7 +49,8 @@ export function dumpsOf(cluster: string) {
 export function withScripts(cluster: string, scripts: readonly string[]): string {
   const dumps = dumpsOf(cluster);
   for (const [, pgid, ids = ''] of scripts.join('').matchAll(/^ceph osd (?:rm-)?pg-upmap-items (\S+)(.*)$/gm)) {
-    const mappings = Array.from(ids.matchAll(/(\d+) (\d+)/g), ([, from, to]) => ({ from: Number(from), to: Number(to) }));
+    const pairs = ids.matchAll(/(\d+) (\d+)/g);
+    const mappings = Array.from(pairs, ([, from, to]) => ({ from: Number(from), to: Number(to) }));
     // The last entry of a PG counts.
     dumps['osd-dump'].pg_upmap_items.push({ pgid, mappings });
   }
