@@ -4,7 +4,8 @@ import { byteSize } from '../input/units.ts';
 
 export const importSchema = strict({
   file: text.describe(
-    'relative to the scenario or to where evenkeel is started: a listing such as `ceph osd df tree -f json`, or a table',
+    'relative to the scenario or to where evenkeel is started: ' +
+      'a listing such as `ceph osd df tree -f json`, or a table',
   ),
   root: text.optional().describe('the CRUSH root to import; by default the one with the most devices'),
   class: text.optional().describe('only disks of this device class, such as `ssd`; by default all'),

@@ -64,7 +64,7 @@ function listingOf(text: string): Listing & Pick<Topology, 'format'> {
   throw new InputError(`has no column weight or capacity; accepted: a table with one, or the output of ${commands}`);
 }
 
-/** Tells disks of one name apart: `sdb` becomes `store1/sdb`, and the second disk called `store1` becomes `store1/2`. */
+/** Tells disks of one name apart: `sdb` becomes `store1/sdb`, and a second `store1` becomes `store1/2`. */
 function withDistinctNames(devices: readonly Device[]): readonly Device[] {
   const qualified = (all: readonly Device[], rename: (device: Device, position: number) => string) => {
     const byName = groupBy(all, ({ name }) => name);

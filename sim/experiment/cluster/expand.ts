@@ -142,7 +142,7 @@ function listingWarnings({ devices, warnings }: Topology, assumedBytes: number |
     ({ usedBytes, capacityBytes }) => usedBytes !== undefined && capacityBytes === undefined,
   );
   if (assumedBytes === undefined || !isFillGuessed) return listed;
-  const message = `the file gives no capacities, so fill is a guess, for disks of ${formatSize(assumedBytes)}; set yours`;
+  const message = `the file gives no capacities, so fill assumes disks of ${formatSize(assumedBytes)}; set yours`;
   return [...listed, { path: 'cluster.import.capacity', message }];
 }
 

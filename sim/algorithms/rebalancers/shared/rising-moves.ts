@@ -24,7 +24,7 @@ export function risingMoves(view: RebalanceView, plan: readonly PlannedMove[]): 
   return rising;
 }
 
-/** Whether a move takes a replica from outside the owners that placement computes to one of them, whatever its cause. */
+/** Whether a move takes a replica from outside the placement's target into it, whatever its cause. */
 export function isToTarget(
   { from, to, asReader }: Pick<PlannedMove, 'from' | 'to' | 'asReader'>,
   target: readonly NodeId[],
