@@ -71,6 +71,7 @@ export function adviceOf(
   const mismatches = mismatchesOf(log, current);
   if (mismatches.length > 0) return { kind: 'mismatch', mismatches };
   const isLessAvailable = (one: Forecast, other: Forecast) =>
+    other.errors < (1 - TIE_WITHIN) * one.errors &&
     failsMore(1 - one.errors / log.requests, 1 - other.errors / log.requests);
   const gains = (one: Forecast, over: Forecast) => [
     ...LATENCIES.filter((figure) => exceeds(over[figure], one[figure], 1 / (1 - TIE_WITHIN))),

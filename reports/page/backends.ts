@@ -20,7 +20,7 @@ export function backendsSection(log: LoggedBackends | undefined): Html | null {
 <p class="look">Each backend is fitted as a queue before slots, which serve one request each.
 Below, a slow spell is a slow disk, and every request is a get.</p>
 ${studyTable({ head, rows })}
-<ul class="notes">${eventsOf(log).map(({ sentence }) => html`<li>${sentence}.</li>`)}
+<ul>${eventsOf(log).map(({ sentence }) => html`<li>${sentence}.</li>`)}
 <li>${log.proxy} is replayed with a time-out of ${formatMs(timeoutMs)}.
 A failed request ${retries ? 'goes' : 'does not go'} to another backend.
 ${failTimeoutMs > 0 && `A backend that fails is left out for ${formatMs(failTimeoutMs)}.`}</li>

@@ -74,6 +74,8 @@ export interface RunFacts {
   readonly originMs?: number;
   readonly faults: readonly FaultRecord[];
   readonly faultsPlanned: number;
+  /** Whether a fault may touch nothing. */
+  readonly idleFaults?: boolean | undefined;
   /** When the last request was due. */
   readonly trafficEndedMs: number;
   /** Requests that the traffic sent, and answers that it received. */

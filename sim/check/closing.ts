@@ -44,7 +44,7 @@ export function closeChecks(checks: CheckSet, input: CheckerInput, facts: RunFac
   checks.revival.close(faults);
   checks.watch.close(faults, observedUntilMs);
   checks.corruption.close((id) => !down.has(id), observedUntilMs, faults);
-  checks.faultsFired.close(facts.faultsPlanned, faults);
+  checks.faultsFired.close(facts.faultsPlanned, faults, facts.idleFaults);
   checks.conservation.close(facts.balances);
 }
 

@@ -6,10 +6,11 @@ export class FaultsFiredCheck extends Check {
   readonly id = 'faults-fired';
   readonly statement = 'Every fault of the script started and touched something.';
 
-  close(planned: number, faults: readonly FaultRecord[]): void {
+  close(planned: number, faults: readonly FaultRecord[], mayBeIdle = false): void {
     for (const { line, effects, startMs, kind, targets } of faults) {
       if (effects > 0) this.tally.pass();
-      else this.tally.fail(`"${line}" touched nothing`, { timeMs: startMs, node: targets[0], event: kind });
+      else if (!mayBeIdle)
+        this.tally.fail(`"${line}" touched nothing`, { timeMs: startMs, node: targets[0], event: kind });
     }
     if (faults.length < planned)
       this.tally.fail(`${planned - faults.length} of ${planned} faults never started`, {

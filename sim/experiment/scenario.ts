@@ -335,6 +335,7 @@ export const scenarioSchema = strict({
       .enum(['sampled', 'all', 'off'], { error: 'accepted: sampled, all or off' })
       .default('sampled')
       .describe('keys whose operations must be linearizable: a sample and the hottest, all up to 20,000, or none'),
+    idleFaults: z.boolean().optional().describe('whether a fault may touch nothing, as one fitted to a log may'),
     determinism: z
       .boolean()
       .default(false)

@@ -79,6 +79,8 @@ export const fewPartitions: Rule = (_scenario, variants, written) => {
   const isChosen = z.object({ cluster: z.object({ partitions: z.number() }) }).safeParse(written).success;
   const [sparse] = variants
     .filter(({ settings }) => !('cluster.partitions' in settings))
+    // Nodes that all hold every partition are even.
+    .filter(({ scenario: { cluster } }) => cluster.replication < cluster.data.count + cluster.data.standby)
     .map(({ scenario: { cluster } }) => ({
       ...cluster,
       replicas: (cluster.partitions * cluster.replication) / (cluster.data.count + cluster.data.standby),

@@ -295,6 +295,7 @@ export class Observation implements KernelObserver {
         endMs: fault.endMs === null ? null : fault.endMs + this.#originMs,
       })),
       faultsPlanned: this.#trial.variant.scenario.faults.length,
+      idleFaults: this.#trial.variant.scenario.checks.idleFaults,
       trafficEndedMs: this.#endMs,
       sent,
       answered,

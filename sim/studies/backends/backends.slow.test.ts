@@ -19,8 +19,12 @@ it('names the slow backend and the directive, and saves a scenario that runs wit
   expect(code).toBe(0);
   expect(stdout).toMatch(/Use least-conn.*`least_conn;`.*10\.0\.0\.2:80 was .* slower .* 09:00:15 to 09:00:27/s);
 
-  const fewer = 'faults=[{"kind":"disable","target":"10.0.0.4:80","at":0}]';
+  const fewer =
+    'faults=[{"kind":"disable","target":"10.0.0.4:80","at":0},' +
+    '{"kind":"fast-errors","target":"data-4","at":1,"duration":9}]';
   const again = await compare(saved, '--variants', 'round-robin', '--seeds', '1', '--set', fewer, '--json');
+  // The second fault touches nothing, as a rare error of a log may.
+  expect(again.code).toBe(0);
   const { folder, comparison } = JSON.parse(again.stdout);
   const { nodes } = JSON.parse(readFileSync(`${folder}/${comparison.trials[0].file}`, 'utf8'));
   expect(nodes.find(({ id }: { id: string }) => id === 'data-4').total.requests).toBe(0);

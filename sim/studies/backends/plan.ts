@@ -58,7 +58,7 @@ export async function planBackends(root: string, options: BackendsOptions): Prom
   const current = variantCalled(options.current ?? 'round-robin');
   const fit = fitBackends(log, current);
   const scenario = { ...scenarioOf(fit), variants: variantsOf(root, log.proxy, fit, { ...options, current }) };
-  const arrivals = arrivalsOf(log, fit.backends.length);
+  const arrivals = arrivalsOf(log, fit);
   // Named by its content, so that the commands in an earlier report still repeat its trials.
   const digest = createHash('sha256').update(JSON.stringify(scenario)).update(arrivals).digest('hex').slice(0, 8);
   const file = join(options.out, 'fits', `${digest}.yaml`);

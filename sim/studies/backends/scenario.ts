@@ -7,6 +7,8 @@ import type { ProxyLog } from './log/read-log.ts';
 
 /** Every backend stores every key, and so many copies fill in about a second. */
 const MAX_COPIES = 120_000;
+/** A trial ends by reading every key, 16 at a time, and gives up after twice this. */
+const MAX_READ_BACK_MS = 1_800_000;
 const MAX_SLOTS = 4_096;
 /** Switches off a limit or a detector of the store that a proxy does not have. */
 const NEVER = 1e9;
@@ -34,6 +36,7 @@ export function scenarioOf({ backends, rules, durationMs }: Fit): Omit<ScenarioI
     duration: durationMs,
     answeredBy: ['getP99Ms', 'getP50Ms'],
     fill: 'fastest',
+    checks: { idleFaults: true },
     cluster: {
       zones: ['a'],
       partitions: 1,
@@ -91,13 +94,14 @@ function faultsOf({ service, outages, errors, absences }: BackendFit, target: st
  * The arrivals as a trace of JSON lines. All are gets, since a proxy passes a write to one backend, too. If there are
  * too many URLs, the rarest share keys, which matters only to a hash.
  */
-export function arrivalsOf({ proxy, requests }: ProxyLog, backends: number): string {
+export function arrivalsOf({ proxy, requests }: ProxyLog, { backends }: Fit): string {
   // HAProxy hashes the path alone. A character takes up to three bytes.
   const keyOf = (target: string) =>
     (proxy === 'HAProxy' ? target.replace(/\?.*/, '') : target).slice(0, MAX_KEY_BYTES / 3).trim() || '/';
   const keys = requests.map(({ target }) => keyOf(target));
   const ranked = [...groupBy(keys, (key) => key)].sort(([, a], [, b]) => b.length - a.length).map(([key]) => key);
-  const half = Math.floor(MAX_COPIES / backends / 2);
+  const readable = backends.map(({ slots, service }) => (MAX_READ_BACK_MS * Math.min(slots, 16)) / service.meanMs);
+  const half = Math.ceil(Math.min(MAX_COPIES / backends.length, ...readable) / 2);
   const standIns = new Map(ranked.map((key, rank) => [key, rank < half ? key : ranked[half + (rank % half)]]));
   const lines = requests.map(({ atMs }, i) => ({
     time_ms: Number(atMs.toFixed(3)),

@@ -20,6 +20,8 @@ export interface Pause extends Period {
 const MIN_ANSWERS_BETWEEN = 10;
 /** Fewer failures are scattered errors, unless the proxy left the backend out for them. */
 const MIN_FAILURES = 5;
+/** Scattered errors bunch by chance. An outage needs this log-likelihood ratio against their Poisson rate. */
+const MIN_SURPRISE = 15;
 /** A random balancer passes a backend over this often less than once in ten million turns. */
 const MIN_MISSED_TURNS = 25;
 
@@ -49,18 +51,25 @@ export function pausesOf(visits: readonly Visit[], all: readonly ProxiedRequest[
 
 /** Outages, and the errors outside them as one share of the whole log. */
 export function failuresOf(visits: readonly Visit[], pauses: readonly Pause[], endMs: number) {
-  const runs: { first: number; last: number }[] = [];
+  const runs: { first: number; last: number; failures: number }[] = [];
   for (const [i, visit] of visits.entries()) {
     if (isAnswered(visit)) continue;
     const run = runs.at(-1);
-    if (run !== undefined && i - run.last <= MIN_ANSWERS_BETWEEN) run.last = i;
-    else runs.push({ first: i, last: i });
+    if (run !== undefined && i - run.last <= MIN_ANSWERS_BETWEEN)
+      Object.assign(run, { last: i, failures: run.failures + 1 });
+    else runs.push({ first: i, last: i, failures: 1 });
   }
+  const long = runs.filter(({ failures }) => failures >= MIN_FAILURES);
+  const scattered = sum(runs.map(({ failures }) => (failures < MIN_FAILURES ? failures : 0)));
+  const usualShare = (scattered + 0.1) / (100 + visits.length - sum(long.map(({ first, last }) => last + 1 - first)));
   const outages = runs.flatMap(({ first, last }) => {
     const run = visits.slice(first, last + 1);
     const failed = run.filter((visit) => !isAnswered(visit));
     const isLeftOut = () => failed.some(({ atMs, tookMs }) => pauses.some((pause) => isWithin(pause, atMs + tookMs)));
-    return failed.length >= MIN_FAILURES || isLeftOut() ? [outageOf(run, visits[last + 1]?.atMs, endMs)] : [];
+    const expected = usualShare * run.length;
+    const surprise = failed.length * Math.log(failed.length / expected) - failed.length + expected;
+    const isBeyondChance = failed.length >= MIN_FAILURES && surprise > MIN_SURPRISE;
+    return isBeyondChance || isLeftOut() ? [outageOf(run, visits[last + 1]?.atMs, endMs)] : [];
   });
   const others = visits.filter(({ atMs }) => !outages.some((outage) => isWithin(outage, atMs)));
   const times = failureTimes(others);

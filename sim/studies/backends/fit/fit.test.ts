@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { mixPair, toUnit } from '../../../traffic/hash.ts';
 import { readProxyLog } from '../log/read-log.ts';
 import { mockLog } from '../testdata/mock-log.ts';
 import { scratchFile } from '../testdata/scratch-file.ts';
@@ -33,6 +34,14 @@ describe('the fit', () => {
     const { backends, rules } = await fitOf(mockLog({ fails: true, perS: 30, seconds: 30 }));
     expect(rules).toEqual({ timeoutMs: 60_000, retries: false, failTimeoutMs: 0 });
     expect(backends[1]).toMatchObject({ outages: [{ ...spell, share: 1 }], errors: [] });
+  });
+
+  it('takes no steady share of errors for outages', () => {
+    const visits = Array.from({ length: 5_000 }, (_, atMs): Visit => {
+      const outcome = toUnit(mixPair(1, atMs)) < 0.05 ? 'failed' : 'answered';
+      return { backend: 'a', atMs, tookMs: 1, outcome, isRetried: false };
+    });
+    expect(failuresOf(visits, [], 5_000)).toMatchObject({ outages: [], errors: [{ share: expect.closeTo(0.05, 1) }] });
   });
 
   it('ends an outage midway between the last failed attempt and the next success', () => {
