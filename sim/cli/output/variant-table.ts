@@ -37,6 +37,7 @@ export function variantTable(card: Scorecard): string {
       : `Means of ${dropped.length > 0 ? 'up to ' : ''}${counted(seeds.length, 'seed')}`,
     has(']') && '[ ] 95 % interval',
     has('~') && '~ may be chance',
+    has('≥') && '≥ the run ended first',
     has('✗') && '✗ missed its objective on some seed',
   ];
   return `${fittedTable(head, rows)}\n${pc.dim(wrapped(legend.filter(Boolean).join('; ')))}`;
@@ -56,7 +57,9 @@ function layout(card: Scorecard, figures: readonly ScorecardRow[], detail: Detai
   const columns = [
     { title: shorten(scenario, MAX_NAME_LENGTH), text: name },
     ...(dropped.length > 0 ? [{ title: 'Seeds', text: seeds }] : []),
-    ...(states.length > 0 ? [{ title: 'Run state', text: state }] : []),
+    ...(states.some((each) => each.states.some(({ state }) => state !== 'stable'))
+      ? [{ title: 'Run state', text: state }]
+      : []),
     ...figures.map((row) => {
       const shown = row === deciding && detail === 'nothing' ? 'difference' : detail;
       return { title: row.label, text: (variant: string) => cellText(variant, row, shown, card) };
@@ -76,8 +79,9 @@ function cellText(variant: string, row: ScorecardRow, detail: Detail, { slos }: 
   );
   const mean = `${formatCell(cell, row)}${isMissed ? ' ✗' : ''}`;
   const isEqual = cell.difference !== null && cell.difference.equal === cell.difference.pairs;
-  // A difference to 0 would only repeat the mean.
-  const saysNothing = !cell.atLeast && (isEqual || cell.difference?.baseMean === 0);
+  // A difference to 0 or to a lower bound says no more than the two means.
+  const saysNothing =
+    !cell.atLeast && (isEqual || cell.mean === 0 || cell.difference?.baseMean === 0 || cell.difference?.atLeast);
   const difference = detail === 'nothing' || saysNothing ? '' : formatDifference(cell, row, detail === 'interval');
   const mark = cell.judgement === 'unsure' && !cell.atLeast ? '~' : '';
   return COLOURS[cell.judgement](difference === '' ? mean : `${mean}  ${mark}${difference}`);
