@@ -107,10 +107,10 @@ export function headlineFigures(records: readonly RunRecord[], limit = 4): strin
     directed.map(([key]) => key).filter((key) => (records.length > 1 ? values(key).size > 1 : !values(key).has(null))),
   );
   const asked = askedFigures(records);
-  // Placements and rebalancers are not ranked by latency. Its objectives still decide which of them may win.
-  if (asked.includes('bytesMoved') && first.figures['ownedPeakToMean'])
-    return asked.filter((key, i) => i === 0 || informative.has(key) || first.figures[key]?.atLeast).slice(0, limit);
   const expected = records.flatMap(({ variant }) => variant.expected?.figures ?? []);
+  // Placements and rebalancers are not ranked by latency. Its objectives still decide which of them may win.
+  if (expected.length === 0 && asked.includes('bytesMoved') && first.figures['ownedPeakToMean'])
+    return asked.filter((key, i) => i === 0 || informative.has(key) || first.figures[key]?.atLeast).slice(0, limit);
   const chosen = new Set(
     [...first.scenario.slo, ...expected].map(({ figure }) => figure).filter((key) => informative.has(key)),
   );

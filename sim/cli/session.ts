@@ -1,5 +1,6 @@
 import pc from 'picocolors';
 import { describeReplay } from '../../reports/compare/load.ts';
+import { bullet } from '../../reports/export/terminal.ts';
 import type { PlannedSession } from '../studies/compare/plan.ts';
 import { type SessionResult, type SessionTrials, sweepSession, writeReports } from '../studies/compare/run.ts';
 import { outcomeOf, setExitCode } from './failure.ts';
@@ -25,7 +26,7 @@ export async function runTrials(
   if (session.replay !== undefined) say(describeReplay(session.replay));
   // With `--json`, warnings are part of the result.
   for (const { path, message } of options.json === true ? [] : session.warnings)
-    process.stderr.write(`${pc.yellow('warning')} ${session.loaded.file}: ${path}: ${message}\n`);
+    process.stderr.write(`${bullet(`${session.loaded.file}: ${path}: ${message}`, pc.yellow('warning'))}\n`);
   for (const text of session.loaded.scenario.outages?.played ?? []) say(text);
   return interruptible(async (interrupt) => {
     const progress = progressOf(session.loaded.scenario.name, isSilent);

@@ -10,8 +10,8 @@ import type { SessionOptions } from './options.ts';
 const PACE_OPTIONS = ['--rate', '--time-scale'];
 
 /**
- * Loads a scenario with the traffic that the command line asks for. The pace of `--trace` is chosen here and stored in the settings,
- * so that workers and the repeat command use the same.
+ * Loads a scenario with the traffic that the command line asks for. The pace of `--trace` is chosen here and
+ * stored in the settings, so that workers and the repeat command use the same.
  *
  * @param sets - As `--set` takes them.
  * @throws UserError or TrafficError on the first mistake
