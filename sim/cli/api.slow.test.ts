@@ -20,7 +20,7 @@ const scenario = {
   duration: '3s',
   cluster: { data: { count: 3 }, replication: 3 },
   traffic: { rate: 100, keys: { count: 50 } },
-  variants: { turns: { balancer: 'round-robin' }, mine: { balancer: './sim/algorithms/testdata/example-balancer.ts' } },
+  variants: { turns: { balancer: 'round-robin' }, mine: { balancer: './scenarios/examples/my-balancer.ts' } },
 } as const;
 
 it('gives a program what the command prints as JSON', { timeout: TIMEOUT_MS }, async () => {

@@ -28,5 +28,3 @@ export function drain(source: TrafficSource): TrafficRequest[] {
   for (let request = source.next(); request; request = source.next()) all.push({ ...request });
   return all;
 }
-
-export { sharedData } from './shared-data.ts';

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect, it } from 'vitest';
-import { sharedData } from '../testdata/traffic.ts';
+import { sharedData } from '../testdata/shared-data.ts';
 import { readTopology } from './read.ts';
 
 it('the disks of the real cluster of CERN stand in 2 rooms, 9 racks and 50 hosts', async (context) => {

@@ -12,7 +12,7 @@ const options = z.strictObject({
     .max(1000)
     .default(10)
     .describe(
-      'About how many other nodes share data with a node: fewer make a loss rarer and larger, more make repair faster. Rounded up to whole permutations of replicas − 1: that itself makes groups that hardly overlap, like Redis’ shards or MongoDB’s replica sets.',
+      'Nodes that share data with a node, rounded up to a multiple of replicas − 1; fewer make losses rarer but larger.',
     ),
   unequalWeights,
 });

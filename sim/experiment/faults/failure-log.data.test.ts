@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sharedData } from '../../testdata/traffic.ts';
+import { sharedData } from '../../testdata/shared-data.ts';
 import { smallScenario } from '../../testdata/trials.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { withFailureLogs } from './expand.ts';

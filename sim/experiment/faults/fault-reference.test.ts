@@ -111,5 +111,5 @@ function fields({ params, target, duration }: FaultKind): string {
     ...(duration === 'none' ? ['no `duration`'] : []),
     ...(duration === 'required' ? ['`duration` needed'] : []),
   ];
-  return [...described(params.shape), ...common].join('; ');
+  return [...described(params.shape), ...common].join('<br>');
 }

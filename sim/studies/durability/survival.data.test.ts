@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sharedData } from '../../testdata/traffic.ts';
+import { sharedData } from '../../testdata/shared-data.ts';
 import { BACKBLAZE_SURVIVAL, readSurvival } from './survival.ts';
 
 it('ships the curve that Backblaze’s table gives', async (context) => {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { sharedData } from '../../testdata/traffic.ts';
+import { sharedData } from '../../testdata/shared-data.ts';
 import { parseProfile, profileFile, serializeProfile } from './profile-file.ts';
 
 const committed = [

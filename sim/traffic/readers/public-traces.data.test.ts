@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sharedData } from '../../testdata/traffic.ts';
+import { sharedData } from '../../testdata/shared-data.ts';
 import { lruHitRatio } from '../profile/lru.ts';
 import { operations } from '../request.ts';
 import { readTrace } from '../trace/read-trace.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { sharedData } from '../../testdata/traffic.ts';
+import { sharedData } from '../../testdata/shared-data.ts';
 import { describeTrace } from './describe-trace.ts';
 import { readTrace } from './read-trace.ts';
 

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { fewestOpen } from '../../../../scenarios/examples/my-balancer.ts';
 import { placements } from '../../placements/registry.ts';
 import { rebalancers } from '../../rebalancers/registry.ts';
-import { fewestOpen } from '../../testdata/example-balancer.ts';
 import { balancerConformance } from '../balancer.conformance.ts';
 import { balancers } from '../registry.ts';
 
 const page = readFileSync(new URL('../../README.md', import.meta.url), 'utf8');
 
 it('the page on algorithms shows the example that is tested here', () => {
-  const example = readFileSync(new URL('../../testdata/example-balancer.ts', import.meta.url), 'utf8');
+  const example = readFileSync(new URL('../../../../scenarios/examples/my-balancer.ts', import.meta.url), 'utf8');
   expect(page).toContain(`\`\`\`ts\n${example}\`\`\``);
 });
 

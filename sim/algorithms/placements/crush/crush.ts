@@ -22,7 +22,7 @@ const options = z.strictObject({
     .enum(['out', 'removed'])
     .default('out')
     .describe(
-      'Handling of a node that leaves. out: it keeps its weight in the map, as a failed OSD does, and only its data moves. removed: as with `ceph osd crush remove`, all weights above it change, and about twice as much moves.',
+      'A node that leaves is out (only its data moves), or removed as by `ceph osd crush remove` (more moves).',
     ),
   rule: customRule,
 });

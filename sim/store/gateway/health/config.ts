@@ -15,7 +15,7 @@ const outlierEjectionSchema = z.strictObject({
     .boolean()
     .optional()
     .describe(
-      'whether one may be out where that share is less than one node; either value keeps the others strictly within it, as Envoy does since 1.28 (always_eject_one_host, 1.31). By default one more may be out than the share allows, as in gRPC and in Envoy up to 1.27',
+      'if set, that share is strict, and true still allows one node (Envoy 1.31); unset allows one more (gRPC)',
     ),
   consecutiveFaults: z.int().min(0).default(5).describe('consecutive faults that eject a node at once; 0: off'),
   successRate: z
