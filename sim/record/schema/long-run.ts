@@ -1,6 +1,9 @@
 import { z } from 'zod';
 import { count, ms } from './fields.ts';
 
+/** Not a `count`, which ends at 2⁵³: that is only 9 PB. */
+const bytes = z.number().nonnegative();
+
 /** A disk counts as nearly full above this share. */
 export const NEARLY_FULL = 0.9;
 
@@ -27,7 +30,7 @@ const obstacleSchema = z.discriminatedUnion('kind', [
 /** Repair and rebalancing of a cluster's real bytes. Times run from 0 of the scenario, for as long as it took. */
 export const longRunSchema = z.strictObject({
   assumed: z.strictObject({
-    storedBytes: count.describe('on the disks, all replicas counted'),
+    storedBytes: bytes.describe('on the disks, all replicas counted'),
     code: z.string().describe('3 for three copies, or 8+3'),
     replicaBytes: count,
     diskBytesPerS: z.number().describe('the median'),
@@ -47,7 +50,7 @@ export const longRunSchema = z.strictObject({
   }),
   events: z.array(z.strictObject({ atMs: ms, what: z.string().describe("a fault, by the user's names") })),
   endMs: ms.describe('when the last thing happened'),
-  leftBytes: count.describe('work that was never done'),
+  leftBytes: bytes.describe('work that was never done'),
   obstacle: obstacleSchema.optional().describe('why not; absent if all is done'),
   offTarget: count.describe('replicas that a rebalancer which follows the placement could not bring to their target'),
   crowded: count.describe('partitions that the loss of one host would harm more than at the start'),
@@ -57,7 +60,7 @@ export const longRunSchema = z.strictObject({
     .optional()
     .describe('the rate to which the latency limit slowed each transfer in the window'),
   windowAtMs: ms.describe('the moment at which the rest of the record was measured'),
-  course: z.array(z.strictObject({ atMs: ms, leftBytes: count, underReplicated: count })),
+  course: z.array(z.strictObject({ atMs: ms, leftBytes: bytes, underReplicated: count })),
   disks: z.array(
     z.strictObject({
       id: z.string(),
@@ -72,7 +75,7 @@ export const longRunSchema = z.strictObject({
 /** An ordinary trial that was asked about the moves of a cluster whose real bytes are known. */
 export const standInSchema = z.strictObject({
   simulatedBytes: count,
-  realBytes: count,
+  realBytes: bytes,
   why: z.string(),
 });
 
