@@ -148,10 +148,16 @@ export type SettingHints = {
     };
     /** N: replicas of each partition @default 3 */
     replication?: number;
-    /** W: replicas on which a write is durable before it is acknowledged @default 2 */
+    /** Reed–Solomon data+parity shards such as '8+3', or a number of copies; overrides replication */
+    code?: string | number;
+    /** W: replicas on which a write is durable before it is acknowledged; under a code k+m, 2 means k + 1
+     * @default 2 */
     writeQuorum?: number;
     /** units of placement, a power of two @default 256 */
     partitions?: number;
+    /** bytes on the disks, all replicas counted, which a long run moves: a size, a percentage, imported or
+     * none; imported by default if the question is about moves or repair */
+    stored?: number | string;
     /** @default "power-of-two" */
     balancer?: Balancer;
     /** @default "weighted-rendezvous" */
@@ -306,9 +312,8 @@ export type SettingHints = {
           maxEjectionMs?: number;
           /** share of the data nodes beyond which no more are ejected @default 0.1 */
           maxEjectedShare?: number;
-          /** whether one may be out where that share is less than one node; either value keeps the others
-           * strictly within it, as Envoy does since 1.28 (always_eject_one_host, 1.31). By default one more may
-           * be out than the share allows, as in gRPC and in Envoy up to 1.27 */
+          /** if set, that share is strict, and true still allows one node (Envoy 1.31); unset allows one more
+           * (gRPC) */
           alwaysEjectOne?: boolean;
           /** consecutive faults that eject a node at once; 0: off @default 5 */
           consecutiveFaults?: number;
@@ -499,8 +504,6 @@ export type SettingHints = {
         registerTimeoutMs?: number;
       };
       metadata?: {
-        /** k: replicas that restore a block; above 1 they are its shards @default 1 */
-        dataShards?: number;
         /** time between two heartbeats of a data node @default 1000 */
         heartbeatMs?: number;
         /** how long a node may serve after its last acknowledged beat; 3 beats or more @default 4000 */
@@ -591,6 +594,8 @@ export type SettingHints = {
         };
         /** time between two rounds of planning @default 250 */
         planEveryMs?: number;
+        /** how long a rebalancer's plan is kept; by default for one round, and in a long run by its size */
+        replanEveryMs?: number;
         /** how long membership must be stable before partitions are rebalanced @default 2000 */
         settleMs?: number;
         /** minimum time before a rebalanced partition may return to the node that it left @default 60000 */
@@ -672,6 +677,8 @@ export type SettingHints = {
     balancer?: Balancer;
     placement?: Placement;
     rebalancer?: Rebalancer;
+    /** Reed–Solomon data+parity shards such as '8+3', or a number of copies; overrides replication */
+    code?: string | number;
     /** overrides, by path in the scenario */
     set?: Record<string, unknown>;
     /** runs the store with a planted defect, by its name in sim/search/README.md */
@@ -691,6 +698,8 @@ export type SettingHints = {
       }>;
     };
   }>;
+  /** one path in the scenario with a list of values; every variant runs with each value */
+  sweep?: Record<string, Array<unknown>> | null;
   /** the variant that the others are compared with; the first one by default */
   baseline?: string;
   /** number of seeds, counted from 1, or auto: as many as the answer needs @default 5 */
@@ -727,6 +736,8 @@ export type SettingHints = {
     /** keys whose operations must be linearizable: a sample and the hottest, all up to 20,000, or none
      * @default "sampled" */
     linearizability?: "sampled" | "all" | "off";
+    /** whether a fault may touch nothing, as one fitted to a log may */
+    idleFaults?: boolean;
     /** whether the trial is run again, with and without observers, and must give the same events @default
      * false */
     determinism?: boolean;
@@ -1038,6 +1049,8 @@ type Balancer = "random"
     /** In that round robin, a failure lowers the effective weight by weight / maxFails; 0: failures cost
      * nothing. @default 1 */
     maxFails?: number;
+    /** The name of each data node in nginx’s `server` lines, which decides its points; by default its id. */
+    servers?: Record<string, string>;
   };
 }
 | {
@@ -1333,9 +1346,8 @@ type Placement = "modulo"
     /** Retry behaviour after a failed draw: a profile as in `ceph osd crush tunables`. A rule may override
      * each tunable. @default "jewel" */
     tunables?: "jewel" | "hammer" | "firefly" | "bobtail" | "argonaut";
-    /** Handling of a node that leaves. out: it keeps its weight in the map, as a failed OSD does, and only
-     * its data moves. removed: as with `ceph osd crush remove`, all weights above it change, and about
-     * twice as much moves. @default "out" */
+    /** A node that leaves is out (only its data moves), or removed as by `ceph osd crush remove` (more
+     * moves). @default "out" */
     departed?: "out" | "removed";
     /** Steps of a custom rule, as crushtool -d writes them; only this rule then separates replicas.
      * Default: distinct zones, racks, hosts. @default [] */
@@ -1393,9 +1405,8 @@ type Placement = "modulo"
   options?: {
     /** Nodes in a copyset; ideally the store’s number of replicas. @default 3 */
     replicas?: number;
-    /** About how many other nodes share data with a node: fewer make a loss rarer and larger, more make
-     * repair faster. Rounded up to whole permutations of replicas − 1: that itself makes groups that
-     * hardly overlap, like Redis’ shards or MongoDB’s replica sets. @default 10 */
+    /** Nodes that share data with a node, rounded up to a multiple of replicas − 1; fewer make losses
+     * rarer but larger. @default 10 */
     scatterWidth?: number;
     /** The algorithm ignores weights. If nodes differ in weight: refuse, or give all equal shares.
      * @default "refuse" */
@@ -1457,7 +1468,7 @@ type Rebalancer = "placement-target"
   options?: {
     /** How far a node's utilisation may be from the mean, in percentage points of capacity. @default 10 */
     thresholdPercent?: number;
-    /** Most bytes that one node gives or takes in one plan. @default 10737418240 */
+    /** Most bytes that one node gives or takes in one plan; by default 10 GiB, or the largest replica. */
     maxBytesPerNode?: number;
     /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
      * 10000 */
@@ -1471,11 +1482,11 @@ type Rebalancer = "placement-target"
     thresholdPercent?: number;
     /** Share of the nodes that give or take data at once; a move takes two. @default 20 */
     maxInvolvedPercent?: number;
-    /** Maximum bytes in flight. @default 536870912000 */
+    /** Maximum bytes in flight; by default 500 GiB, or the largest replica. */
     maxBytes?: number;
-    /** Maximum bytes in flight to one node. @default 27917287424 */
+    /** Maximum bytes in flight to one node; by default 26 GiB, or the largest replica. */
     maxBytesEntering?: number;
-    /** Maximum bytes in flight from one node. @default 27917287424 */
+    /** Maximum bytes in flight from one node; by default 26 GiB, or the largest replica. */
     maxBytesLeaving?: number;
     /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
      * 10000 */
