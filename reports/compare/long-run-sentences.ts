@@ -141,7 +141,7 @@ export function warnings({ assumed: { unmatched }, crowded, offTarget, obstacle 
     crowded > 0 && `${counted(crowded, 'partition')} ended with too many replicas on one host`,
     offTarget > 0 &&
       obstacle === undefined &&
-      `${counted(offTarget, 'replica')} could not reach the placement's target`,
+      `${counted(offTarget, 'replica')} stayed in place: the placement's choice is too full or refused`,
     unmatched.length > 0 && `Keeping replicas apart gives ${some} another fill at the start than your file has`,
   ].filter((sentence) => sentence !== false);
 }

@@ -124,6 +124,11 @@ describe('the faults of a long run', () => {
     expect(run.fullestDisk.value).toBeLessThan(0.97);
   });
 
+  it('are recorded beyond 2⁵³ bytes', async () => {
+    const run = await twelve([lose('zone:a')], { 'cluster.data.disk.capacity': 1e16 });
+    expect([run.assumed.storedBytes, run.leftBytes]).toEqual([48e15, 16e15]);
+  });
+
   it('follow a weight', async () => {
     const run = await twelve([{ kind: 'set-weight', target: 'data-1', weight: 0.25, at: '1h' }]);
     const { before, after } = run.disks[0] ?? {};

@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { sharedData } from '../../testdata/shared-data.ts';
 import { longRun, RATE, TB } from './testdata/runs.ts';
@@ -9,7 +10,7 @@ describe('ready questions on real listings', () => {
     ['drain', 'small-24', /^osd\.\d+ drained/, 2, 8],
     ['noon-expansion', 'racks-104', /^6 disks added/, 40, 50],
   ] as const)('%s on %s', async ([question, cluster, event, minTb, maxTb], context) => {
-    const file = sharedData(context, `ceph-what-if/${cluster}/osd-df-tree.json.gz`);
+    const file = resolve(sharedData(context, `ceph-what-if/${cluster}/osd-df-tree.json.gz`));
     const run = await longRun(question, { 'cluster.import': file });
     expect(run.events[0]?.what).toMatch(event);
     expect([run.obstacle, run.crowded, run.assumed.unmatched]).toEqual([undefined, 0, []]);
@@ -18,7 +19,7 @@ describe('ready questions on real listings', () => {
   });
 
   it('a lost host of 388 TB takes days, and fills hundreds of disks beyond 90 %', async (context) => {
-    const file = sharedData(context, 'ceph-what-if/real-876/osd-df-tree.json.gz');
+    const file = resolve(sharedData(context, 'ceph-what-if/real-876/osd-df-tree.json.gz'));
     const run = await longRun('rack-loss', { 'cluster.import': file, 'faults.0.target': 'host32' });
     expect(run.disks).toHaveLength(797);
     expect(Number(run.bytesMoved.value) / TB).toBeCloseTo(388, -1);

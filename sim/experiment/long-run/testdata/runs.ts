@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { longRunSchema } from '../../../record/schema.ts';
 import { loadScenario, resolveVariant } from '../../load.ts';
 import { trafficOf } from '../../trial.ts';
 import type { Trial } from '../../trial-input.ts';
@@ -26,7 +27,7 @@ export async function longRun(...choice: Parameters<typeof trialOf>) {
   const trial = await trialOf(...choice);
   const input = longRunInput(trial, await trafficOf(trial.root, trial.variant, trial.seed));
   const run = new LongRun(input).play();
-  const summary = summaryOf(run, input);
+  const summary = longRunSchema.parse(summaryOf(run, input));
   const held = (id: string) => input.start.owners.filter((ids) => ids.includes(id)).length * input.start.replicaBytes;
   return { run, held, ...summary, ...longRunValues(run, summary) };
 }
