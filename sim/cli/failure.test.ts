@@ -4,6 +4,10 @@ import { exitCodeOf, type Outcome, reportFailure } from './failure.ts';
 
 it.each<[Outcome, number, number]>([
   [{}, 0, 0],
+  [{ verdict: 'passed' }, 0, 0],
+  [{ verdict: 'regressed' }, 0, 1],
+  [{ verdict: 'cannot-judge' }, 0, 2],
+  [{ hasSurvivingMutant: true }, 0, 4],
   [{ isInterrupted: true }, 0, 130],
   [{ isInterrupted: true, hasFailedAlgorithm: true }, 0, 2],
   [{ hasFailedAlgorithm: true, hasUnmetExpectation: true }, 0, 5],

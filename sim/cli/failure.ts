@@ -1,20 +1,21 @@
 import pc from 'picocolors';
 import { unmetBy } from '../../reports/compare/expectations.ts';
 import { BaselineError } from '../../reports/gate/baseline.ts';
+import type { GateResult } from '../../reports/gate/result.ts';
 import { isUserError } from '../experiment/user-error.ts';
 import { type CheckResult, isViolated } from '../record/schema.ts';
 import type { SessionTrials } from '../studies/compare/run.ts';
 import { interruptedCode } from './interrupt.ts';
 
 /** Exit code of the gate for a figure that is worse than its policy allows. */
-export const REGRESSED = 1;
+const REGRESSED = 1;
 
 /** Exit code for bad usage or input. */
-export const BAD_INPUT = 2;
+const BAD_INPUT = 2;
 
 /** Exit codes for violated correctness and liveness checks. */
-export const CORRECTNESS_VIOLATED = 3;
-export const LIVENESS_VIOLATED = 4;
+const CORRECTNESS_VIOLATED = 3;
+const LIVENESS_VIOLATED = 4;
 
 /** Exit code for an unmet expectation. */
 const EXPECTATION_UNMET = 5;
@@ -27,19 +28,32 @@ export interface Outcome {
   readonly violated?: readonly Pick<CheckResult, 'kind'>[];
   readonly hasUnmetExpectation?: boolean;
   readonly hasFailedAlgorithm?: boolean;
+  /** The gate's verdict. */
+  readonly verdict?: GateResult['verdict'];
+  readonly hasSurvivingMutant?: boolean;
   readonly isInterrupted?: boolean;
 }
 
-const WORST_FIRST = [CORRECTNESS_VIOLATED, LIVENESS_VIOLATED, EXPECTATION_UNMET, BAD_INPUT];
+const WORST_FIRST = [CORRECTNESS_VIOLATED, LIVENESS_VIOLATED, EXPECTATION_UNMET, BAD_INPUT, REGRESSED];
+
+const BY_VERDICT: Readonly<Record<GateResult['verdict'], number>> = {
+  passed: 0,
+  regressed: REGRESSED,
+  'cannot-judge': BAD_INPUT,
+  'correctness-violated': CORRECTNESS_VIOLATED,
+  'liveness-violated': LIVENESS_VIOLATED,
+};
 
 /** The worst of the outcome and of an earlier code, so that neither an interrupt nor a later run hides a violation. */
 export function exitCodeOf(outcome: Outcome, earlier = 0): number {
-  const { violated = [], hasUnmetExpectation, hasFailedAlgorithm, isInterrupted } = outcome;
+  const { violated = [], hasUnmetExpectation, hasFailedAlgorithm, verdict, hasSurvivingMutant, isInterrupted } = outcome;
   const codes = [
     earlier,
     ...violated.map(({ kind }) => (kind === 'correctness' ? CORRECTNESS_VIOLATED : LIVENESS_VIOLATED)),
     hasUnmetExpectation && EXPECTATION_UNMET,
     hasFailedAlgorithm && BAD_INPUT,
+    verdict && BY_VERDICT[verdict],
+    hasSurvivingMutant && LIVENESS_VIOLATED,
   ];
   return WORST_FIRST.find((code) => codes.includes(code)) ?? (isInterrupted ? interruptedCode() : earlier);
 }

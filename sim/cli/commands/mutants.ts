@@ -9,7 +9,7 @@ import { type HuntLimits, hunt, TRIAL_LIMIT_MS } from '../../search/mutation/hun
 import { Ledger } from '../../search/mutation/ledger.ts';
 import { MutantProcess } from '../../search/mutation/mutant-process.ts';
 import { type Row, tableOf, writeTable } from '../../search/mutation/report.ts';
-import { LIVENESS_VIOLATED } from '../failure.ts';
+import { setExitCode } from '../failure.ts';
 import { parseNames, parseTime, parseTrials, parseWhole, requireKnown } from '../options.ts';
 
 interface MutantOptions {
@@ -44,7 +44,7 @@ export function mutantsCommand(): Command {
       const rows = await huntAll(root, chosen, limits, fresh === true);
       printTable(rows, trials);
       if (write) await writeTable(join(root, README), tableOf(rows, limits));
-      if (rows.some(({ hunt: { violated } }) => violated.length === 0)) process.exitCode = LIVENESS_VIOLATED;
+      setExitCode({ hasSurvivingMutant: rows.some(({ hunt: { violated } }) => violated.length === 0) });
     });
 }
 

@@ -2,7 +2,6 @@ import { basename, dirname, join } from 'node:path';
 import { Command } from 'commander';
 import { markdown } from '../../../reports/gate/markdown.ts';
 import { failurePage } from '../../../reports/gate/page.ts';
-import type { GateResult } from '../../../reports/gate/result.ts';
 import { annotations, terminal } from '../../../reports/gate/terminal.ts';
 import { bencherJson, githubBenchmarkJson } from '../../../reports/gate/trackers.ts';
 import { failing } from '../../../reports/gate/words.ts';
@@ -10,7 +9,7 @@ import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { writeWhole } from '../../files.ts';
 import { isPackaged } from '../../installation.ts';
 import { writeReports } from '../../studies/compare/run.ts';
-import { BAD_INPUT, CORRECTNESS_VIOLATED, LIVENESS_VIOLATED, REGRESSED } from '../failure.ts';
+import { exitCodeOf } from '../failure.ts';
 import { jobsOption, parseNames, withCacheOptions } from '../options.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../output/result-files.ts';
 import { shardOption } from '../shard-option.ts';
@@ -26,14 +25,6 @@ interface GateOptions extends SuiteOptions, ResultFiles {
   readonly wallClock: boolean;
   readonly report?: true;
 }
-
-const EXIT_CODES: Readonly<Record<GateResult['verdict'], number>> = {
-  passed: 0,
-  regressed: REGRESSED,
-  'cannot-judge': BAD_INPUT,
-  'correctness-violated': CORRECTNESS_VIOLATED,
-  'liveness-violated': LIVENESS_VIOLATED,
-};
 
 export function gateCommand(): Command {
   const command = withResultFiles(withSuiteOptions(new Command('gate')))
@@ -68,7 +59,7 @@ async function gate(root: string, options: GateOptions): Promise<void> {
   if (judged === undefined) return;
   const result = { ...judged.result, reports: await reportsOf(root, judged, options) };
   await writeOutputs(root, { ...judged, result }, options);
-  process.exitCode = EXIT_CODES[result.verdict];
+  process.exitCode = exitCodeOf({ verdict: result.verdict });
 }
 
 async function writeOutputs(root: string, { runs, result }: Judged, options: GateOptions): Promise<void> {
