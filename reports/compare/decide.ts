@@ -65,7 +65,7 @@ export function isSplit({ fitness: { isBeyondChance, fit, unfit } }: Scorecard):
 }
 
 function findWinners(row: ScorecardRow, card: Scorecard): Finding {
-  const { fit, contenders } = card.fitness;
+  const { fit, contenders, yardsticks } = card.fitness;
   const unfit = card.fitness.unfit.map(({ variant }) => variant);
   const failing = failingMore(row, card);
   const candidates = ranked(row, contenders).filter((variant) => !failing.includes(variant));
@@ -74,7 +74,7 @@ function findWinners(row: ScorecardRow, card: Scorecard): Finding {
   const leaders = nearerToFirst(row, candidates, candidates.find(isBeaten));
   const bySplit = isSplit(card) ? splitClaims(row, leaders, card) : [];
   const isWorse = (variant: string) => isBeaten(variant) || bySplit.some(({ worse }) => worse === variant);
-  const outdone = card.variants.filter((variant) => !leaders.includes(variant) && isWorse(variant));
+  const outdone = card.variants.filter((variant) => ![...leaders, ...yardsticks].includes(variant) && isWorse(variant));
   const [against = null] = ranked(row, outdone.includes(card.baseline) ? [card.baseline] : outdone);
   const direct = against !== null && isBeaten(against) ? [{ figure: row.figure, better: first, worse: against }] : [];
   const claims = distinct([...verdictClaims(card), ...direct, ...bySplit]);

@@ -2,7 +2,8 @@ import { isViolated } from '../../sim/record/schema.ts';
 import { isComparable } from './evenness.ts';
 import type { SloOutcome } from './failures.ts';
 import { askedFigures } from './headline.ts';
-import type { Trials } from './trials.ts';
+import { onlyOf, type Trials } from './trials.ts';
+import { yardsticksOf } from './yardsticks.ts';
 
 /** The part of a verdict's error rate that is spent on the claim that only some variants did their job. */
 export const FITNESS_ERROR = 0.01;
@@ -11,6 +12,8 @@ export const FITNESS_ERROR = 0.01;
 export interface Fitness {
   /** The figures that define the job, the most important first; empty if the scenario implies none. */
   readonly asked: readonly string[];
+  /** Variants under another load than the remedies. They are neither fit nor unfit. */
+  readonly yardsticks: readonly string[];
   /** On every seed: no objective missed, no check violated, nothing lost, and what the scenario asks about came to an end. */
   readonly fit: readonly string[];
   /** All others, with the figures whose objectives they missed. */
@@ -28,7 +31,10 @@ export interface Fitness {
 }
 
 /** Sorts variants by whether they did their job. One that did not can't win any figure. */
-export function fitnessOf(trials: Trials, slos: readonly SloOutcome[]): Fitness {
+export function fitnessOf(all: Trials, slos: readonly SloOutcome[]): Fitness {
+  const yardsticks = yardsticksOf(all);
+  const rivals = all.variants.filter((variant) => !yardsticks.includes(variant));
+  const trials = onlyOf(all, rivals);
   const asked = askedFigures(trials.ran()).filter((figure) => isComparable(trials.ran(), figure));
   const failures = trials.variants.map((variant) => {
     const records = trials.of(variant);
@@ -61,6 +67,7 @@ export function fitnessOf(trials: Trials, slos: readonly SloOutcome[]): Fitness 
   const began = trials.variants.filter((variant) => !trials.seeds.some((_, i) => movedNothing(trials, variant, i)));
   return {
     asked,
+    yardsticks,
     fit,
     contenders: [fit, began].find(({ length }) => length > 0) ?? trials.variants,
     unfit: failures

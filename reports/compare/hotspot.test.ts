@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { RunRecord } from '../../sim/record/schema.ts';
 import { describeCell, heatGrids } from '../charts/heat-grid.ts';
 import { comparing } from '../testdata/comparing.ts';
+import { decide } from './decide.ts';
 import { findHotspot } from './hotspot.ts';
 import { hotspotLead } from './hotspot-lead.ts';
 import { scorecard } from './scorecard.ts';
@@ -56,6 +57,23 @@ it('names key, nodes, cost and remedy from one seed, and takes less traffic for 
     'Variant doubled, seed 2: clients see a get p99 of 90 ms, against 20 ms with the traffic of today',
     'Best remedy, same seed: cache, p99 30 ms, the busiest node at 25 %. Price: no extra data moved, with cache=1mb',
   ]);
+});
+
+const LESS = { 'traffic.hottestKeyFactor': '1' };
+const MORE = { 'traffic.hottestKeyFactor': '2' };
+const at = (p99Ms: number, settings = {}): Played => ({ ...HOT, p99Ms, settings });
+
+it.each<[string, Record<string, Played>, string]>([
+  ['the baseline has the higher load', { doubled: HOT, today: at(20, LESS), cache: at(40, { a: 'b' }) }, 'cache'],
+  ['it has the lower load', { today: at(20), doubled: at(90, MORE), cache: at(40, { ...MORE, a: 'b' }) }, 'cache'],
+  ['only loads are compared', { doubled: HOT, today: at(20, LESS) }, 'today'],
+])('recommends less load only if no remedy is tried: %s', (_, variants, best) => {
+  expect(decide(compared(variants).card).best).toEqual([best]);
+});
+
+it('names no winner for beating a higher load', () => {
+  const { card } = compared({ today: at(20), doubled: at(90, MORE), cache: at(20, { a: 'b' }) });
+  expect(decide(card).kind).toBe('undecided');
 });
 
 it('names no remedy that is no better, and doubts one from a single seed', () => {

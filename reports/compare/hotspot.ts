@@ -5,6 +5,7 @@ import type { Compared } from './lead.ts';
 import { medianSeed } from './median-seed.ts';
 import { cellOf, ranked, type Scorecard } from './scorecard.ts';
 import { arrangeTrials } from './trials.ts';
+import { differences } from './yardsticks.ts';
 
 /** A variant on the seed of the finding. Its busiest node is that of the time in which the key was hot. */
 export type HotspotRun = ReturnType<typeof runOf>;
@@ -96,13 +97,6 @@ function runOf(record: RunRecord, untreated: RunRecord, hotKey: HotKey, operatio
     failedShare: 1 - (figure('availability') ?? 1),
     bytesMoved: figure('bytesMoved') ?? 0,
   };
-}
-
-/** The paths that two variants set differently. */
-function differences({ variant: one }: RunRecord, { variant: other }: RunRecord): string[] {
-  return Object.keys({ ...one.settings, ...other.settings }).filter(
-    (path) => one.settings[path] !== other.settings[path],
-  );
 }
 
 function isOfTraffic(path: string): boolean {

@@ -156,12 +156,13 @@ function alone(rows: readonly ScorecardRow[], card: Scorecard): string {
 function job(subjects: number, card: Scorecard): string {
   const { slos, fitness } = card;
   const objectives = new Set(slos.map(sloKey)).size;
+  const load = fitness.yardsticks.length > 0 ? ' under the load in question' : '';
   // A variant that met every objective but violated a check must not be said to miss an objective.
-  if (!fitness.unfit.every(({ missed }) => missed.length > 0)) return 'did what was asked';
+  if (!fitness.unfit.every(({ missed }) => missed.length > 0)) return `did what was asked${load}`;
   const what =
     objectives === 1 ? 'the objective' : objectives === 2 ? 'both objectives' : `all ${objectives} objectives`;
   const verb = subjects === 1 ? 'meets' : 'meet';
-  return `${verb} ${hasUnequalObjective(card) ? 'every objective that is compared' : what}`;
+  return `${verb} ${hasUnequalObjective(card) ? 'every objective that is compared' : what}${load}`;
 }
 
 function namesOf(variants: readonly string[], word: 'and' | 'or'): string {

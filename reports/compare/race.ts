@@ -58,8 +58,11 @@ export function describeUndecided(card: Scorecard): string[] {
 function stateOfRace(row: ScorecardRow, card: Scorecard) {
   const rival = cellOf(row, asksForRank(card) ? card.baseline : row.leaders[0]);
   if (rival === undefined) return { rival, running: row.cells, open: row.cells };
-  const running = row.cells.filter((cell) => cell.variant === card.baseline || !isOut(cell, rival, row, card));
-  return { rival, running, open: running.filter((cell) => !isSettled(cell, rival, row, card)) };
+  const { yardsticks } = card.fitness;
+  const kept = [card.baseline, ...yardsticks];
+  const running = row.cells.filter((cell) => kept.includes(cell.variant) || !isOut(cell, rival, row, card));
+  const open = running.filter((cell) => !yardsticks.includes(cell.variant) && !isSettled(cell, rival, row, card));
+  return { rival, running, open };
 }
 
 /** A close loser runs on: seeds differ in how hard they are, so its mean over fewer seeds could look better than its rival's. */
