@@ -46,7 +46,14 @@ const BY_VERDICT: Readonly<Record<GateResult['verdict'], number>> = {
 
 /** The worst of the outcome and of an earlier code, so that neither an interrupt nor a later run hides a violation. */
 export function exitCodeOf(outcome: Outcome, earlier = 0): number {
-  const { violated = [], hasUnmetExpectation, hasFailedAlgorithm, verdict, hasSurvivingMutant, isInterrupted } = outcome;
+  const {
+    violated = [],
+    hasUnmetExpectation,
+    hasFailedAlgorithm,
+    verdict,
+    hasSurvivingMutant,
+    isInterrupted,
+  } = outcome;
   const codes = [
     earlier,
     ...violated.map(({ kind }) => (kind === 'correctness' ? CORRECTNESS_VIOLATED : LIVENESS_VIOLATED)),
