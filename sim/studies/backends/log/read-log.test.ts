@@ -63,8 +63,8 @@ describe("a proxy's log", () => {
     ],
     [
       'ALB',
-      `http 2026-03-14T09:00:01.222Z app/lb/1 192.0.2.7:1 10.0.0.2:80 0.001 0.120 0.000 200 200 3 9 ${get} "curl" - - ` +
-        `arn:targetgroup/web/1 "Root=1" "-" "-" 0 ${start} "forward"`,
+      `http 2026-03-14T09:00:01.222Z app/lb/1 192.0.2.7:1 10.0.0.2:80 0.001 0.120 0.000 200 200 3 9 ${get} ` +
+        `"curl" - - arn:targetgroup/web/1 "Root=1" "-" "-" 0 ${start} "forward"`,
     ],
   ])('of %s gives arrival, backend and time (%#)', async (proxy, line) => {
     expect(await read([line])).toMatchObject({ proxy, clockMs: ARRIVAL_MS, requests: [{ attempts: [answered] }] });

@@ -67,7 +67,7 @@ async function proxiedLines(path: string, options: TraceOptions & ScanOptions) {
     else if (lines.push({ ...passage, target, host }) > MAX_REQUESTS) {
       const seconds = Math.floor(Math.abs(timeMs - (lines[0]?.stampMs ?? 0)) / 1_000);
       throw new UserError(
-        `${path}: found more than ${MAX_REQUESTS} requests; accepted: a part of under ${seconds} s, by --from and --until`,
+        `${path}: found over ${MAX_REQUESTS} requests; accepted: a part of under ${seconds} s, by --from and --until`,
       );
     }
   };
