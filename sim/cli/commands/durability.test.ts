@@ -80,6 +80,12 @@ describe('evenkeel durability', () => {
     expect(assumptions).toMatchObject({ log: { ...counted, machinesFrom: 'cluster' }, drives });
   });
 
+  it('lists only copies in `durability` by default, and beside them the codes that have enough hosts', async () => {
+    const result = JSON.parse((await durability('--nodes 6 --zones 3 --placements modulo --repair-time 1h')).stdout);
+    expect(result.durability).toMatchObject([{ replicas: 3 }, { replicas: 2 }, { replicas: 4 }]);
+    expect(result.codes).toMatchObject([{ code: '4+2' }]);
+  });
+
   it('compares copies and codes by risk, size of a loss, storage and repair', async () => {
     const design = '--nodes 12 --zones 3 --partitions 1 --placements rendezvous --outages none --afr 2%';
     const result = JSON.parse(

@@ -5,7 +5,7 @@ import { quoted } from '../../experiment/sweep/command.ts';
 import { writeWhole } from '../../files.ts';
 import { commandLine } from '../../installation.ts';
 import { durabilityStudy } from './answer.ts';
-import { assessDurability, type Effort } from './durability.ts';
+import { assessDurability, type Effort, type Row } from './durability.ts';
 import { type DurabilityOptions, questionOf } from './question.ts';
 
 /**
@@ -24,8 +24,12 @@ export async function studyDurability(
   const file = resolve(root, out, 'data-loss.yaml');
   await writeWhole(file, stringify(scenario));
   const place = placeOf(root, file);
+  // Programs read `replicas` in `durability` as a number of copies, so codes that nobody asked for stand apart.
+  const isAsked = (row: Row) => (options.code ?? options.replicas) !== undefined || row.code === String(row.replicas);
+  const durability = result.durability.filter(isAsked);
+  const codes = result.durability.filter((row) => !isAsked(row));
   return {
     study: durabilityStudy(result, command, commandLine(`run ${quoted(place)}`)),
-    figures: { ...result, scenario: place },
+    figures: { ...result, durability, codes, scenario: place },
   };
 }
