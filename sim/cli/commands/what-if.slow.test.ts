@@ -62,8 +62,9 @@ describe('evenkeel what-if on a listing', () => {
     expect(moves[0].to).toBe('new-1.0');
   });
 
-  it('balances by moving little more than the excess', async () => {
-    const { fullest, bytesToMove, disks } = await resultOf(listing(), '--balance 60%');
+  it.each(['--balance 60%', '--balance 60% --add h1'])('moves little more than the excess for %s', async (words) => {
+    const { fits, fullest, bytesToMove, disks } = await resultOf(listing(), words);
+    expect(fits).toBe(true);
     expect(fullest.percent).toBeLessThanOrEqual(60);
     expect(bytesToMove / disks[0].capacityBytes).toBeLessThan(0.11);
   });

@@ -39,12 +39,15 @@ export async function assessListing(question: Question, root: string, onStage: O
   const totals = { shardsToMove: Math.round(bytesToMove / assumed.replicaBytes), bytesToMove };
   const [disks, health] = [fillsOf(run, summary, changes.remaining), healthOf(run, changes)];
   const fit = fitOf(disks, 100 * run.start.settings.capacity.noBackfill, health);
+  // A long run expects new disks to get their full share, but a goal asks for less.
+  const meetsGoal = typeof question.balance === 'number' && fit.fullest.percent <= 100 * question.balance;
+  const isDone = meetsGoal && fit.fits && obstacle?.kind === 'planner';
   const pool = `all data, as ${run.metadata.state.code.striped ? assumed.code : `${assumed.code} copies`}`;
   const result: WhatIf = {
     placement: 'evenkeel',
     ...totals,
     ...fit,
-    ...(obstacle && { fits: false, unfinished: { leftBytes, why: whyOf(obstacle, summary, question) } }),
+    ...(obstacle && !isDone && { fits: false, unfinished: { leftBytes, why: whyOf(obstacle, summary, question) } }),
     pools: [{ name: pool, ...totals }],
     health,
     duration: bytesToMove > 0 ? { fast, slow } : null,
@@ -72,11 +75,10 @@ async function readListing(question: Question, root: string): Promise<Topology> 
   return largestClass(listed, '--class');
 }
 
-function startFor(start: Start, { balance, add, reweight }: Question): Start {
+function startFor(start: Start, { balance, reweight }: Question): Start {
   if (balance === undefined) return start;
   if (reweight) throw new UserError('--balance: on a listing it goes by fill alone; accepted: without --reweight');
-  // Under a goal that is met already, new hosts would stay empty.
-  return withFullestFirst(start, balance === true || add ? 0 : 100 * balance);
+  return withFullestFirst(start, balance === true ? 0 : 100 * balance);
 }
 
 function whyOf(obstacle: Obstacle, summary: LongRunRecord, { balance }: Question): string {
