@@ -14,6 +14,8 @@ export function warningText(warning: Warning): string {
       return `the answer leaves out the backfill of ${counted(warning.count, 'PG')} that is already under way`;
     case 'mapped-otherwise':
       return `\`ceph pg dump\` has ${counted(warning.count, 'PG')} elsewhere than the maps; take all dumps at one time`;
+    case 'unsized':
+      return `\`ceph pg dump\` gives no size for ${counted(warning.count, 'PG')}; each gets its share of its pool`;
     case 'down':
       return `nothing moves to ${counted(warning.count, 'OSD')} marked down but in; --lose marks an OSD out`;
     case 'unordered':
@@ -22,7 +24,7 @@ export function warningText(warning: Warning): string {
         'moves keep the rule only together'
       );
     case 'resizing':
-      return `the pool ${warning.pool} is changing its number of PGs, which moves further data`;
+      return `the pool ${warning.pool} is not at its target pg_num or pgp_num; the moves to get there are left out`;
     case 'local-code':
       return `the code of the pool ${warning.pool} counts as Reed–Solomon; its rebuilds and losses may differ`;
     case 'sizes-disagree':
@@ -63,7 +65,7 @@ function cephMethod({ hasRealSizes }: WhatIf, { add }: Question): readonly strin
       'erasure-coded parts. The data to move counts what is written.',
     hasRealSizes
       ? 'The sizes of PGs are those of ceph pg dump.'
-      : 'Each PG holds its share of its pool. Add the output of ceph pg dump for real sizes.',
+      : 'A PG holds its share of its pool, unless the output of ceph pg dump pgs -f json gives its size.',
     'Fills and times are as if no backfill stopped and clients wrote nothing. Ceph stops backfill into a disk at the ' +
       'backfill-full ratio. The times follow from assumed rates, and were not checked against a real backfill.',
     ...(add

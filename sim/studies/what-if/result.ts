@@ -70,7 +70,7 @@ export interface Plan {
 
 /** Reasons to doubt the figures. */
 export type Warning =
-  | { readonly kind: 'backfilling' | 'mapped-otherwise' | 'down' | 'unordered'; readonly count: number }
+  | { readonly kind: 'backfilling' | 'mapped-otherwise' | 'unsized' | 'down' | 'unordered'; readonly count: number }
   | { readonly kind: 'resizing' | 'local-code'; readonly pool: string }
   | { readonly kind: 'sizes-disagree'; readonly poolBytes: number; readonly diskBytes: number }
   | { readonly kind: 'crowded' | 'unmatched'; readonly count: number }

@@ -92,7 +92,38 @@ describe('dumps', () => {
     expect(result).toMatchObject({ shardsToMove: 159, warnings: [] });
   });
 
+  it('give the same sizes in the `ceph df` of Luminous, and where `ceph pg dump` has none', async () => {
+    const df = JSON.stringify(small['df'])
+      .replaceAll('"bytes_used"', '"raw_bytes_used"')
+      .replaceAll('"stored"', '"bytes_used"');
+    const pgs = [
+      { pgid: '1.0', state: 'unknown', up: [], stat_sum: { num_bytes: 0 } },
+      { pgid: '1.1', state: 'active+clean', stat_sum: { num_bytes: -4096 } },
+    ];
+    const { result } = await ask({ cluster: folderWith({ ...small, df, pgs }), drain: ['osd.7'] });
+    expect(result.moves).toEqual((await ask({ cluster: SMALL, drain: ['osd.7'] })).result.moves);
+    expect(result.warnings).toEqual([{ kind: 'unsized', count: 768 }]);
+  });
+
   it.each([
+    [12, 'chooseleaf_vary_r'],
+    [13, 'chooseleaf_stable'],
+  ])('may have the step of opcode %i, which sets %s', async (opcode, tunable) => {
+    const mappingWith = (old: string, text: string) =>
+      mappingOf({ cluster: folderWith({ ...small, ...edited('crush-dump', old, text) }) });
+    const byStep = await mappingWith('"steps":[', `"steps":[{"opcode":${opcode},"arg1":0,"arg2":0},`);
+    expect(byStep).toEqual(await mappingWith(`"${tunable}":1`, `"${tunable}":0`));
+    expect(byStep).not.toEqual(await mappingOf({ cluster: SMALL }));
+  });
+
+  it.each(['pg_num_target', 'pg_placement_num_target'])('bring a warning if --after sets only %s', async (key) => {
+    const after = folderWith(edited('osd-dump', `"${key}":512`, `"${key}":256`));
+    expect((await ask({ cluster: SMALL, after })).result.warnings).toEqual([{ kind: 'resizing', pool: 'volumes' }]);
+  });
+
+  it.each([
+    ['step opcode 99', edited('crush-dump', '"steps":[', '"steps":[{"opcode":99,"arg1":0,"arg2":0},')],
+    ['pool objects, whose size is 6', edited('osd-dump', '"size":4', '"size":6')],
     ['ceph df -f json > df.json', { df: undefined }],
     ['pg-dump.json is not valid JSON', { 'pg-dump.json': '{"pg_stats": [' }],
     ['two different dumps', { older: { ...small['osd-dump'], epoch: 1 } }],

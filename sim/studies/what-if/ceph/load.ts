@@ -32,6 +32,6 @@ export async function loadCluster(question: Question, root: string) {
     cluster,
     epoch: dumps.osdDump.epoch,
     hasRealSizes: oldPgs.every(({ id }) => dumps.pgDump?.has(id)),
-    warnings: dumpWarnings(dumps, oldPgs),
+    warnings: dumpWarnings(dumps, oldPgs, after.osdDump),
   };
 }

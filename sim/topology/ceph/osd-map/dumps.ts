@@ -15,6 +15,7 @@ const MAX_POOL_SIZE = 64;
 const name = z.string().transform((text) => text.replace(/\p{Cc}/gu, ' '));
 const count = z.int().min(0);
 const bytes = z.number().min(0);
+const shards = z.coerce.number().int().min(0).optional();
 const osdLists = z.array(z.object({ pgid: z.string(), osds: z.array(count) })).default([]);
 
 const osdDump = z.object({
@@ -32,6 +33,7 @@ const osdDump = z.object({
       pg_num: count.min(1),
       pg_placement_num: count.min(1),
       pg_num_target: count.optional(),
+      pg_placement_num_target: count.optional(),
       erasure_code_profile: name.default(''),
     }),
   ),
@@ -41,10 +43,24 @@ const osdDump = z.object({
     .array(z.object({ pgid: z.string(), mappings: z.array(z.object({ from: z.int(), to: z.int() })) }))
     .default([]),
   pg_temp: osdLists,
-  erasure_code_profiles: z
-    .record(z.string(), z.object({ k: z.coerce.number().int().min(1).optional(), plugin: name.optional() }))
-    .default({}),
+  erasure_code_profiles: z.record(z.string(), z.object({ k: shards, m: shards, plugin: name.optional() })).default({}),
 });
+
+/** Ceph prints these steps of a rule by number. Source: `CrushWrapper::dump_rule` and `crush_opcodes`. */
+const NUMBERED_STEPS = new Map<unknown, string>([
+  [10, 'set_choose_local_tries'],
+  [11, 'set_choose_local_fallback_tries'],
+  [12, 'set_chooseleaf_vary_r'],
+  [13, 'set_chooseleaf_stable'],
+]);
+
+const ruleStep = z.preprocess(
+  (step) =>
+    isObject(step) && 'opcode' in step
+      ? { op: NUMBERED_STEPS.get(step['opcode']) ?? `opcode ${step['opcode']}`, num: step['arg1'] }
+      : step,
+  z.object({ op: name, item: z.int().optional(), num: z.int().default(0), type: name.optional() }),
+);
 
 const crushDump = z.object({
   devices: z.array(z.object({ id: count, class: name.default('') })),
@@ -64,7 +80,7 @@ const crushDump = z.object({
     z.object({
       rule_id: count,
       rule_name: name,
-      steps: z.array(z.object({ op: name, item: z.int().optional(), num: z.int().default(0), type: name.optional() })),
+      steps: z.array(ruleStep),
     }),
   ),
   tunables: z.object({
@@ -84,21 +100,28 @@ const osdDf = z.object({ nodes: diskUsage, stray: diskUsage.default([]) }).trans
   return new Map(disks.map(({ id, kb, kb_used }) => [id, { capacityBytes: kb * 1024, usedBytes: kb_used * 1024 }]));
 });
 
+/** Before Nautilus there is no `stored`, and `bytes_used` means the same. */
+const poolStats = z.preprocess(
+  (stats) => (isObject(stats) ? { stored: stats['bytes_used'], ...stats } : stats),
+  z.object({ stored: bytes }),
+);
 const df = z
-  .object({ pools: z.array(z.object({ id: count, stats: z.object({ stored: bytes }) })) })
+  .object({ pools: z.array(z.object({ id: count, stats: poolStats })) })
   .transform(({ pools }) => new Map(pools.map(({ id, stats }) => [id, stats.stored])));
 
 const pgStat = z.object({
   pgid: z.string(),
+  state: z.string().optional(),
   up: z.array(count).optional(),
-  stat_sum: z.object({ num_bytes: bytes, num_omap_bytes: bytes.default(0) }),
+  stat_sum: z.object({ num_bytes: z.number(), num_omap_bytes: z.number().default(0) }),
 });
-const pgDump = z
-  .object({ pg_stats: z.array(pgStat) })
-  .transform(
-    ({ pg_stats }) =>
-      new Map(pg_stats.map(({ pgid, up, stat_sum: sum }) => [pgid, { up, bytes: sum.num_bytes + sum.num_omap_bytes }])),
+/** A PG that has not reported to the manager is `unknown`, with a size of 0. A counter can also drift below 0. */
+const pgDump = z.object({ pg_stats: z.array(pgStat) }).transform(({ pg_stats }) => {
+  const sized = pg_stats.filter(({ state, stat_sum }) => state !== 'unknown' && stat_sum.num_bytes >= 0);
+  return new Map(
+    sized.map(({ pgid, up, stat_sum: sum }) => [pgid, { up, bytes: sum.num_bytes + Math.max(0, sum.num_omap_bytes) }]),
   );
+});
 
 const SCHEMAS = { osdDump, crushDump, osdDf, df, pgDump };
 type Kind = keyof typeof SCHEMAS;
@@ -168,7 +191,7 @@ async function readJson(folder: string, file: string): Promise<unknown> {
 
 /** The list of PGs stands alone, at the top or within `pg_map`, depending on command and release. */
 function fieldsOf(json: unknown): Readonly<Record<string, unknown>> {
-  if (someHas(json, 'stat_sum')) return { pg_stats: json };
+  if (someHas(json, 'pgid')) return { pg_stats: json };
   if (!isObject(json)) return {};
   return isObject(json['pg_map']) ? json['pg_map'] : json;
 }

@@ -8,6 +8,7 @@ const MAX_PGS = 524_288;
 const ERASURE_CODED = 3;
 const HASHPSPOOL = 1;
 
+type DumpedPool = Dumps['osdDump']['pools'][number];
 export type Crush = Dumps['crushDump'];
 export type Bucket = Crush['buckets'][number];
 
@@ -65,26 +66,32 @@ export function osdMapOf({ osdDump, crushDump }: Pick<Dumps, 'osdDump' | 'crushD
   };
 }
 
-function poolOf(pool: Dumps['osdDump']['pools'][number], { erasure_code_profiles }: Dumps['osdDump']): Pool {
+function poolOf(pool: DumpedPool, osdDump: Dumps['osdDump']): Pool {
   const isErasureCoded = pool.type === ERASURE_CODED;
-  const dataShards = isErasureCoded ? erasure_code_profiles[pool.erasure_code_profile]?.k : 1;
-  if (dataShards === undefined)
-    throw new InputError(
-      `has no k for the erasure code profile '${pool.erasure_code_profile}' of the pool ${pool.pool_name}; ` +
-        'accepted: profiles with k and m',
-    );
   return {
     id: pool.pool,
     name: pool.pool_name,
     size: pool.size,
     minSize: pool.min_size,
-    dataShards,
+    dataShards: isErasureCoded ? dataShardsOf(pool, osdDump) : 1,
     isErasureCoded,
     rule: pool.crush_rule,
     pgs: pool.pg_num,
     placedPgs: pool.pg_placement_num,
     hashesPoolId: (pool.flags & HASHPSPOOL) !== 0,
   };
+}
+
+function dataShardsOf(pool: DumpedPool, { erasure_code_profiles }: Dumps['osdDump']): number {
+  const { k, m, plugin } = erasure_code_profiles[pool.erasure_code_profile] ?? {};
+  const profile = `the erasure code profile '${pool.erasure_code_profile}' of the pool ${pool.pool_name}`;
+  if (!k) throw new InputError(`has no k for ${profile}; accepted: profiles with k and m`);
+  // A profile can be overwritten while a pool uses it. LRC adds local shards to k and m.
+  if (m !== undefined && plugin !== 'lrc' && k + m !== pool.size)
+    throw new InputError(
+      `has ${k}+${m} in ${profile}, whose size is ${pool.size}; accepted: the k and m that the pool was made with`,
+    );
+  return k;
 }
 
 /** Maps may be edited by hand. */
