@@ -45,7 +45,8 @@ export function lowerAvailability(row: ScorecardRow, best: readonly string[], ca
   const availability = unlimitedAvailability(card);
   if (availability === undefined || availability === row) return [];
   const ours = cellOf(availability, ranked(availability, best).at(-1));
-  const theirs = cellOf(availability, ranked(availability, card.variants)[0]);
+  const rivals = card.variants.filter((variant) => !card.fitness.yardsticks.includes(variant));
+  const theirs = cellOf(availability, ranked(availability, rivals)[0]);
   if (ours?.rankedBy == null || theirs?.rankedBy == null || !failsMore(ours.rankedBy, theirs.rankedBy)) return [];
   const reading = ({ variant, mean }: typeof ours) => ({ variant, value: mean ?? 0 });
   return [{ kind: 'fails-more', ours: reading(ours), theirs: reading(theirs) }];

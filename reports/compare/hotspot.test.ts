@@ -76,6 +76,20 @@ it('names no winner for beating a higher load', () => {
   expect(decide(card).kind).toBe('undecided');
 });
 
+it('does not blame a remedy for failing more requests than fail under less load', () => {
+  const most = [0.9, 0.9, 0.9];
+  const { comparison, records } = comparing(
+    {
+      getP99Ms: { doubled: [89, 90, 91], today: [19, 20, 21], cache: [39, 40, 41] },
+      availability: { doubled: most, today: [1, 1, 1], cache: most },
+    },
+    { answeredBy: ['getP99Ms'] },
+  );
+  const settings: Record<string, object> = { today: LESS, cache: { a: 'b' } };
+  const runs = records.map((record) => withHeat(record, at(0, settings[record.variant.name])));
+  expect(decide(scorecard(comparison, runs))).toMatchObject({ best: ['cache'], caveats: [] });
+});
+
 it('names no remedy that is no better, and doubts one from a single seed', () => {
   const { comparison, records } = compared({ none: HOT, other: { ...HOT, p99Ms: 30, settings: { a: 'b' } } });
   const one = { comparison: { ...comparison, seeds: [1] }, records: records.filter(({ seed }) => seed === 1) };
