@@ -10,7 +10,7 @@ export default defineScenario({
   duration: '13s',
   // The rebalancer needs this time to find the key and copy it.
   warmup: '6s',
-  cluster: { data: { count: 9, disk: { seek: '12ms' } }, partitions: 64 },
+  cluster: { data: { count: 9, disk: { seek: '12ms' } }, partitions: 64, stored: 'none' },
   traffic: {
     rate: 260,
     keys: { count: 200, popularity: { kind: 'zipf', exponent: 1.3 } },
@@ -22,6 +22,6 @@ export default defineScenario({
     'doubled-with-replicas': { rebalancer: 'hot-keys' },
     'doubled-with-cache': { set: { 'cluster.client.cacheBytes': '1mb' } },
   },
-  answeredBy: ['getP99Ms', 'availability'],
+  answeredBy: ['getP99Ms', 'availability', 'bytesMoved'],
   baseline: 'doubled',
 });

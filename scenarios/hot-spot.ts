@@ -19,6 +19,8 @@ export default defineScenario({
     partitions: 256,
     placement: 'ranges',
     rebalancer: 'none',
+    // With --cluster, a long run would name no key, and judge each remedy while it is still copying.
+    stored: 'none',
   },
   traffic: {
     rate: 460,

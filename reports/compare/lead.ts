@@ -33,9 +33,9 @@ const LEADS: readonly ((compared: Compared) => Lead | undefined)[] = [
   backendsLead,
   sweepLead,
   longRunLead,
-  standInLead,
   demoLead,
   hotspotLead,
+  standInLead,
 ];
 
 /** All that is said before the evidence. */
