@@ -24,10 +24,13 @@ const withoutLocales = {
   setup: (each) => each.onLoad({ filter: /zod.v4.locales.index\.js$/ }, () => ({ contents: 'export {};' })),
 };
 
-/** Gives esbuild's metafile. `options` are esbuild's. */
-export async function buildProgram(home, folder, { external = [], ...options }) {
+/** `entries` are further entry points; the other `options` are esbuild's. */
+export async function buildProgram(home, folder, { entries = [], ...options }) {
   const { metafile } = await build({
-    entryPoints: ENTRIES.map((entry) => ({ in: entry, out: entry.replaceAll('/', '-').replace(/\.\w+$/, '') })),
+    entryPoints: [...ENTRIES, ...entries].map((entry) => ({
+      in: entry,
+      out: entry.replaceAll('/', '-').replace(/\.\w+$/, ''),
+    })),
     absWorkingDir: home,
     outdir: folder,
     outExtension: { '.js': '.mjs' },
@@ -38,7 +41,7 @@ export async function buildProgram(home, folder, { external = [], ...options }) 
     target: 'node20',
     minifyWhitespace: true,
     legalComments: 'none',
-    external: [...UNBUNDLED, ...external],
+    external: UNBUNDLED,
     define: { BUILT_HOME: JSON.stringify(relative(folder, home)) },
     // Bundled CommonJS packages require Node's modules.
     banner: { js: "import{createRequire as $require}from'node:module';const require=$require(import.meta.url);" },
@@ -49,7 +52,6 @@ export async function buildProgram(home, folder, { external = [], ...options }) 
   });
   for (const [file, { entryPoint }] of Object.entries(metafile.outputs))
     if (ENTRIES.includes(entryPoint)) writeFileSync(join(home, `${file}.sha256`), digestOf(home, file, metafile));
-  return metafile;
 }
 
 /** Digest of all code that an entry point can run: the trial cache's key. Names of chunks are left out, since a comment changes them. */

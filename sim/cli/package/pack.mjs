@@ -3,35 +3,31 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
-import { build } from 'esbuild';
+import { build, transform } from 'esbuild';
 import { keepPageScripts } from '../../../reports/page/bundle.ts';
 import { PACKED_SOURCES } from '../../experiment/sweep/packed-sources.ts';
 import { WORKER } from '../../experiment/sweep/worker-pool.ts';
 import { HOME, PACKAGED_PROGRAM } from '../../installation.ts';
+import { MUTANTS } from '../../mutants/mutants.ts';
 import { buildProgram } from './build.mjs';
 
-/** What `exports` in package.json names, without the ending. */
-const LIBRARIES = ['sim/index', 'sim/conformance'];
+/** What `exports` in package.json names, without the ending. The last two share their code with the program. */
+const INDEX = 'sim/index';
+const CONFORMANCE = 'sim/conformance';
 const COMPARE = 'sim/cli/api';
-const EXPORTS = [...LIBRARIES, COMPARE];
-
-/** Too large for the package: npm installs them. Other packages are bundled, which makes commands start faster. */
-const INSTALLED = ['vega', 'vega-lite', 'fast-xml-parser'];
+const EXPORTS = [INDEX, CONFORMANCE, COMPARE];
 
 const LIBRARY = { absWorkingDir: HOME, bundle: true, packages: 'external', platform: 'node', format: 'esm' };
 
 async function add() {
-  const { inputs } = await buildProgram(HOME, PACKAGED_PROGRAM, { external: INSTALLED, minify: true });
-  writeLicences([...Object.keys(inputs), ...(await keepPageScripts(PACKAGED_PROGRAM))]);
+  // npm installs the dependencies anyway, so bundling them would ship them twice.
+  await buildProgram(HOME, PACKAGED_PROGRAM, { entries: [`${CONFORMANCE}.ts`], packages: 'external', minify: true });
+  writeLicences(await keepPageScripts(PACKAGED_PROGRAM));
   await writeSources();
   writeDeclarations();
   // These would shadow the sources, so they come last.
-  await build({
-    ...LIBRARY,
-    entryPoints: LIBRARIES.map((name) => `${name}.ts`),
-    outdir: 'sim',
-    minify: true,
-  });
+  await build({ ...LIBRARY, entryPoints: [`${INDEX}.ts`], outdir: 'sim', minify: true });
+  writeFileSync(join(HOME, `${CONFORMANCE}.js`), "export * from '../.built/sim-conformance.mjs';\n");
   writeFileSync(join(HOME, `${COMPARE}.js`), "export * from '../../.built/sim-cli-api.mjs';\n");
 }
 
@@ -40,11 +36,18 @@ function remove() {
     rmSync(path, { recursive: true, force: true });
 }
 
-/** Shipped incidents plant their defects in the text of the store. */
+/** Shipped incidents plant their defects in the text of the store, so the files that they edit stay as they are. */
 async function writeSources() {
   const { metafile } = await build({ ...LIBRARY, entryPoints: [WORKER], write: false, metafile: true });
   const files = [...Object.keys(metafile.inputs), 'tsconfig.json'].sort();
-  const texts = files.map((file) => [file, readFileSync(join(HOME, file), 'utf8')]);
+  const edited = new Set(MUTANTS.flatMap(({ edits }) => edits.map(({ file }) => file)));
+  const texts = await Promise.all(
+    files.map(async (file) => {
+      const text = readFileSync(join(HOME, file), 'utf8');
+      if (edited.has(file) || !file.endsWith('.ts')) return [file, text];
+      return [file, (await transform(text, { loader: 'ts', format: 'esm', target: 'node20', minify: true })).code];
+    }),
+  );
   writeFileSync(PACKED_SOURCES, brotliCompressSync(JSON.stringify(texts)));
 }
 
