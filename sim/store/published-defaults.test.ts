@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import { balancers } from '../algorithms/balancers/registry.ts';
+import { capsOf } from '../algorithms/rebalancers/container-balancer.ts';
 import { rebalancers } from '../algorithms/rebalancers/registry.ts';
+import { DEFAULT_BYTES_PER_NODE } from '../algorithms/rebalancers/threshold.ts';
 
 const GIB = 1_073_741_824;
 
@@ -58,22 +60,21 @@ const published = [
   {
     of: 'Ozone 2.2, hdds.container.balancer: utilization.threshold, datanodes.involved.max.percentage, size.moved.max, size.entering.target.max, size.leaving.source.max',
     name: 'container-balancer',
-    defaults: {
-      thresholdPercent: 10,
-      maxInvolvedPercent: 20,
-      maxBytes: 500 * GIB,
-      maxBytesEntering: 26 * GIB,
-      maxBytesLeaving: 26 * GIB,
-    },
+    defaults: { thresholdPercent: 10, maxInvolvedPercent: 20 },
   },
   {
-    of: 'HDFS: balancer -threshold and dfs.balancer.max-size-to-move',
+    of: 'HDFS: balancer -threshold',
     name: 'threshold',
-    defaults: { thresholdPercent: 10, maxBytesPerNode: 10 * GIB },
+    defaults: { thresholdPercent: 10 },
   },
 ];
 
 it.each(published)('$name has the defaults of $of', ({ name, defaults }) => {
   const { options } = balancers.get(name) ?? rebalancers.get(name) ?? {};
   expect(options?.parse({})).toMatchObject(defaults);
+});
+
+it('caps bytes as Ozone and dfs.balancer.max-size-to-move do, while a replica fits', () => {
+  expect(capsOf({}, 5 * GIB)).toEqual({ maxBytes: 500 * GIB, maxBytesEntering: 26 * GIB, maxBytesLeaving: 26 * GIB });
+  expect(DEFAULT_BYTES_PER_NODE).toBe(10 * GIB);
 });

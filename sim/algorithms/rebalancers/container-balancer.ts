@@ -93,7 +93,7 @@ function balance(layout: Layout, chosen: Options, view: RebalanceView): void {
 }
 
 /** Ozone's defaults suit containers of 5 GB. Below one replica they would let nothing move. */
-function capsOf({ maxBytes, maxBytesEntering, maxBytesLeaving }: Options, replicaBytes: number) {
+export function capsOf({ maxBytes, maxBytesEntering, maxBytesLeaving }: Partial<Options>, replicaBytes: number) {
   return {
     maxBytes: maxBytes ?? Math.max(500 * GIB, replicaBytes),
     maxBytesEntering: maxBytesEntering ?? Math.max(26 * GIB, replicaBytes),

@@ -3,7 +3,7 @@ import type { RebalancerDefinition } from './rebalancer.ts';
 import { fullPercent, holdMs, type Layout, type LayoutNode, meanPercent, sized } from './shared/layout.ts';
 import { fullBesideMean, layoutRebalancer } from './shared/standstill.ts';
 
-const DEFAULT_BYTES_PER_NODE = 10 * 1024 * 1024 * 1024;
+export const DEFAULT_BYTES_PER_NODE = 10 * 1024 * 1024 * 1024;
 
 const options = z.strictObject({
   thresholdPercent: z

@@ -133,15 +133,16 @@ export const REGRESSIONS: readonly Regression[] = [
     figure: 'bytesMoved',
     edits: [
       {
-        file: 'sim/store/datanode/block-arrival.ts',
-        find: 'this.#store(body, generation);',
-        replace:
-          'if (!this.#again && block.checksum % 20 === 0) {\n      this.#again = true;\n      return this.#ask();\n    }\n    this.#store(body, generation);',
+        file: 'sim/store/datanode/block-fetch.ts',
+        find: 'this.#handler.onFetched(body, generation);',
+        replace: `if (this.#again || this.#block.checksum % 20 !== 0) return this.#handler.onFetched(body, generation);
+    this.#again = true;
+    this.#ask();`,
       },
       {
-        file: 'sim/store/datanode/block-arrival.ts',
-        find: '#asked = 0;',
-        replace: '#asked = 0;\n  #again = false;',
+        file: 'sim/store/datanode/block-fetch.ts',
+        find: '#readBytes = 0;',
+        replace: '#readBytes = 0;\n  #again = false;',
       },
     ],
   },

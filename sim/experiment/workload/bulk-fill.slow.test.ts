@@ -111,7 +111,7 @@ describe('a bulk fill', () => {
   it('writes to nodes that a move is filling, so that they need no repair', async () => {
     const scenario = smallScenario({
       fill: 'bulk',
-      cluster: { ...cluster, data: { count: 9, disk: { bandwidthPerS: '40mb' } } },
+      cluster: { ...cluster, layout: 'fixed', data: { count: 9, disk: { bandwidthPerS: '40mb' } } },
       traffic: { rate: 1, keys: { count: 1_200 }, sizes: { kind: 'fixed', bytes: '2mb' }, mix: { get: 1 } },
       variants: { only: { rebalancer: 'optimal' } },
     });
