@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { resolveVariant } from '../../experiment/load.ts';
+import { isLongRun } from '../../experiment/real-size.ts';
 import { capacityOf, monthsUntil, type Probe } from '../../studies/capacity/estimate.ts';
 import { peakRateOf, planCapacity } from '../../studies/capacity/plan.ts';
 import { evenkeel } from '../../testdata/command-line.ts';
@@ -60,6 +61,15 @@ it('searches over the mean rate, and finds the peak that goes with it', async ()
   const plan = await planCapacity(process.cwd(), 'web-day', { ...SHORT, set });
   expect(plan).toMatchObject({ currentRate: expect.closeTo(100), condition: 'without faults' });
   expect(await peakRateOf(process.cwd(), resolveVariant(await plan.scenarioAt(200), 'random'), 2)).toBeCloseTo(500, -1);
+});
+
+it.each([
+  [false, []],
+  [true, ['cluster.stored=imported']],
+])('runs long on an import: %s with %j', async (expected, set) => {
+  const cluster = 'scenarios/examples/small-24/osd-df-tree.json.gz';
+  const plan = await planCapacity(process.cwd(), 'rack-loss', { cluster, set, cache: false, out: '' });
+  expect(isLongRun(resolveVariant(await plan.scenarioAt(100), 'default').scenario)).toBe(expected);
 });
 
 it('resizes an imported cluster by whole hosts, evenly over its zones', async () => {

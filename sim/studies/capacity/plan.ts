@@ -1,5 +1,6 @@
 import { demandOf } from '../../experiment/demand.ts';
 import { type LoadedScenario, type ResolvedVariant, resolveVariant } from '../../experiment/load.ts';
+import { importedBytes } from '../../experiment/real-size.ts';
 import type { Scenario } from '../../experiment/scenario.ts';
 import { trafficOf } from '../../experiment/trial.ts';
 import { UserError } from '../../experiment/user-error.ts';
@@ -48,6 +49,11 @@ export async function planCapacity(
     );
   });
   const { sets, condition, notes } = faultsOf(written, hasFaults, asked.lose);
+  // An import alone makes no long run here: its windows would leave out the failover, and most of the traffic.
+  if (written.cluster.stored === undefined && importedBytes(written.cluster) > 0) {
+    sets.push('cluster.stored=none');
+    if (hasFaults) notes.push("Only the traffic's objects are moved; --set cluster.stored=imported moves your bytes.");
+  }
   const options = { ...asked, set: [...asked.set, ...sets] };
   const session = await planSession(root, reference, options);
   const { scenario } = session.loaded;
