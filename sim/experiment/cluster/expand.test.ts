@@ -127,8 +127,8 @@ describe('cluster.import', () => {
     });
   });
 
-  it('slows the hottest node of a far larger cluster', async () => {
-    await writeFile(join(folder, 'large.csv'), `weight${'\n1'.repeat(30)}`);
+  it('slows the hottest node of a cluster twice as large', async () => {
+    await writeFile(join(folder, 'large.csv'), `weight${'\n1'.repeat(12)}`);
     const slow = { kind: 'slow-disk', at: 1, target: 'data-2', factor: 2 };
     const { scenario, warnings } = await load({ import: 'large.csv', data: { count: 6 } }, [slow]);
     expect([scenario.faults, warnings]).toMatchObject([[{ target: 'hottest' }], [{ path: 'faults.0.target' }]]);

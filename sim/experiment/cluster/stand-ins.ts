@@ -10,13 +10,13 @@ export interface SyntheticNodes {
 /** Faults as a scenario's author writes them. */
 type Faults = readonly Readonly<Record<string, unknown>>[];
 
-/** In a cluster this many times as large as its own, a scenario's traffic may never reach a given node. */
-const MAX_GROWTH = 4;
+/** In a cluster this many times as large as its own, a scenario's traffic may hardly reach a given node. */
+const MIN_GROWTH = 2;
 
 /**
- * The faults of a scenario whose data nodes were replaced by a real cluster of `count` nodes. Standby nodes still come after all
- * others. If a fault names a node that the cluster lacks, the last node that no fault names takes its place, so that two faults
- * do not strike the same node.
+ * The faults of a scenario whose data nodes were replaced by a real cluster of `count` nodes. Standby nodes still come
+ * after all others. If a fault names a node that the cluster lacks, the last node that no fault names takes its place,
+ * so that two faults do not strike the same node.
  */
 export function withStandIns(
   faults: Faults,
@@ -34,13 +34,15 @@ export function withStandIns(
     else if (number > count && number <= before.count)
       standIns.set(name, unnamed.shift() ?? free[standIns.size % count] ?? name);
   }
-  const slowed = count > MAX_GROWTH * before.count ? soleSlowNode(faults) : undefined;
+  const slowed = count >= MIN_GROWTH * before.count ? soleSlowNode(faults) : undefined;
   if (slowed !== undefined && numberOf(slowed) <= before.count) standIns.set(slowed, 'hottest');
   const warnings: Warning[] = [];
   const renamed = withTargets(faults, (name, path) => {
     const standIn = standIns.get(name);
     const why =
-      name === slowed ? `among ${count} disks ${name} may serve nothing` : `the imported cluster has no ${name}`;
+      standIn === 'hottest'
+        ? `among ${count} disks ${name} may serve too little`
+        : `the imported cluster has no ${name}`;
     if (standIn !== undefined && numberOf(name) <= before.count)
       warnings.push({ path, message: `${why}; ${standIn} stands in for it` });
     return standIn ?? name;
