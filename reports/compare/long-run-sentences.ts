@@ -1,4 +1,4 @@
-import { sum } from 'simple-statistics';
+import { mean, sum } from 'simple-statistics';
 import { type Bound, type LongRunRecord, NEARLY_FULL, type Obstacle } from '../../sim/record/schema.ts';
 import {
   counted,
@@ -15,6 +15,11 @@ import type { LongRecord } from './long-run-case.ts';
 /** A bound is named if it held for this share of the time. */
 const MIN_BOUND_SHARE = 0.2;
 const MAX_EVENTS = 4;
+const MIN_REST_MS = 60_000;
+/** A disk that is busy for this share of the time never works off its queue. */
+const MIN_SATURATED_SHARE = 0.97;
+/** A p99 that rises by this factor gets an explanation. */
+const MIN_EXPLAINED_RISE = 5;
 
 /** What happened, how much moved, and how long that took or why it stopped. */
 export function outcome({ longRun, figures, scenario }: LongRecord): string {
@@ -30,16 +35,21 @@ export function outcome({ longRun, figures, scenario }: LongRecord): string {
     parts.push(`${obstacle.kind === 'space' ? 'it does not fit' : 'it does not finish'}: ${moved} moved, ${left}`);
   } else {
     const isRepair = repairMs > 0 && !figures['timeToFullRedundancyMs']?.atLeast;
+    // With rests between the faults the bytes are those of all, and the times those of the longest.
+    const hasRests = events.length > 1 && longRun.endMs - (events[0]?.atMs ?? 0) > balanceMs + MIN_REST_MS;
     const took = isRepair && formatMs(repairMs) === formatMs(balanceMs) ? '' : ` in ${formatMs(balanceMs)}`;
-    parts.push(read('bytesMoved') === 0 ? 'no data moves' : `${moved} move${took}`);
-    if (isRepair) parts.push(`redundancy is back after ${formatMs(repairMs)}`);
+    const span = hasRests ? ` in all (for up to ${formatMs(balanceMs)} at a time)` : took;
+    parts.push(read('bytesMoved') === 0 ? 'no data moves' : `${moved} move${span}`);
+    if (isRepair) parts.push(`redundancy is back after ${hasRests ? 'at most ' : ''}${formatMs(repairMs)}`);
     else if (repairMs > 0 && lost === 0) parts.push('some data stays out of reach on nodes that are down');
   }
-  const causes = formatSome(
-    events.map(({ what }) => shorten(what, 60)),
-    MAX_EVENTS,
-  );
-  return `${events.length === 0 ? 'Without a fault' : `With ${causes}`}, ${formatList(parts)}`;
+  return `${causes(events)}, ${formatList(parts)}`;
+}
+
+function causes(events: LongRunRecord['events']): string {
+  const named = events.map(({ what }) => shorten(what, 60));
+  if (named.length > MAX_EVENTS) return `With ${named.length} events, from ${named[0]} to ${named.at(-1)}`;
+  return named.length === 0 ? 'Without a fault' : `With ${formatList(named)}`;
 }
 
 export function whyStuck(obstacle: Obstacle, { assumed: { transfers } }: LongRunRecord): string {
@@ -106,21 +116,31 @@ function limit({ by, where, places }: Bound, { assumed: { transfers }, throttled
   }
 }
 
-export function fill({ disks, obstacle, bounds, assumed }: LongRunRecord): string[] {
+export function fill(run: LongRunRecord): string[] {
+  const { disks } = run;
   const serving = disks.flatMap(({ after, ...disk }) => (after === null ? [] : { ...disk, after }));
   const [fullest] = serving.toSorted((a, b) => b.after - a.after);
   if (fullest === undefined) return [];
   const { id, name, host, before, after } = fullest;
   const over = (moment: 'before' | 'after') => disks.filter((disk) => (disk[moment] ?? 0) > NEARLY_FULL).length;
-  const fits = obstacle === undefined && bounds.length > 0 && after <= assumed.capacity.repair;
-  const setting = after > assumed.capacity.noBackfill ? 'repair' : 'noBackfill';
-  const rule = `capacity.${setting} (${formatPercent(assumed.capacity[setting])})`;
+  const verdict = whetherItFits(run, after);
   const label = host === id || host === name ? shorten(name) : `${shorten(name)} on ${shorten(host)}`;
   return [
-    `${fits ? `It fits within ${rule}: the` : 'The'} fullest disk, ${label}, ends at ${formatPercent(after, 3)} ` +
+    `${verdict ? `${verdict}: the` : 'The'} fullest disk, ${label}, ends at ${formatPercent(after, 3)} ` +
       `(${formatPercent(before ?? 0, 3)} before); ${over('after')} of ${counted(serving.length, 'disk')} ` +
       `end over ${formatPercent(NEARLY_FULL)} (${over('before')} before)`,
   ];
+}
+
+/** Judged by the disks that gain data, since others may have been over a limit all along. */
+function whetherItFits({ disks, obstacle, bounds, offTarget, assumed: { capacity } }: LongRunRecord, fullest: number) {
+  if (obstacle !== undefined || bounds.length === 0) return undefined;
+  const filledTo = Math.max(...disks.map(({ before, after }) => (after !== null && after > (before ?? 0) ? after : 0)));
+  const setting = (['noBackfill', 'repair'] as const).find((name) => filledTo <= capacity[name]);
+  if (setting === undefined) return undefined;
+  const subject = fullest > capacity[setting] ? 'What moves' : 'It';
+  const proviso = offTarget > 0 ? `, but with ${counted(offTarget, 'replica')} left off the placement's choice` : '';
+  return `${subject} fits within capacity.${setting} (${formatPercent(capacity[setting])})${proviso}`;
 }
 
 export function latency({ figures, longRun }: LongRecord): string {
@@ -131,17 +151,29 @@ export function latency({ figures, longRun }: LongRecord): string {
   return `Get p99 is ${formatMs(before)} before and ${formatMs(during)} ${moment}, at ${load}`;
 }
 
+/** Why a light load can have a p99 of a second: gets queue behind the transfers' large blocks. */
+export function saturation({ figures, longRun, nodes }: LongRecord): string[] {
+  const [before, during] = [figures['getP99BeforeMs']?.value, figures['getP99Ms']?.value];
+  if (before == null || during == null || during < MIN_EXPLAINED_RISE * before) return [];
+  const names = new Map(longRun.disks.map(({ id, name }) => [id, shorten(name)]));
+  const saturated = nodes.flatMap(({ id, series }) =>
+    mean(series.utilisation.map(Number)) >= MIN_SATURATED_SHARE ? (names.get(id) ?? []) : [],
+  );
+  if (saturated.length === 0 || !figures['bytesMoved']?.value) return [];
+  return [
+    `Transfers and clients saturate ${formatSome(saturated)}, so gets queue there; ` +
+      'try a lower transfers.bytesPerSecond or transfers.perNode',
+  ];
+}
+
 /** What would otherwise go unnoticed. */
-export function warnings({ assumed: { unmatched }, crowded, offTarget, obstacle }: LongRunRecord): string[] {
+export function warnings({ assumed: { unmatched }, crowded }: LongRunRecord): string[] {
   const some = formatSome(
     unmatched.map((name) => shorten(name)),
     5,
   );
   return [
     crowded > 0 && `${counted(crowded, 'partition')} ended with too many replicas on one host`,
-    offTarget > 0 &&
-      obstacle === undefined &&
-      `${counted(offTarget, 'replica')} stayed in place: the placement's choice is too full or refused`,
     unmatched.length > 0 && `Keeping replicas apart gives ${some} another fill at the start than your file has`,
   ].filter((sentence) => sentence !== false);
 }

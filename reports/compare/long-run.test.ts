@@ -1,22 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { longRun } from '../../sim/experiment/long-run/testdata/runs.ts';
-import { syntheticRecord } from '../testdata/synthetic.ts';
-import { describedRun, type LongRecord } from './long-run-case.ts';
-import { assumptions, fill, outcome, speed, whyStuck } from './long-run-sentences.ts';
+import { longRecord } from '../testdata/long-record.ts';
+import { describedRun } from './long-run-case.ts';
+import { assumptions, fill, outcome, saturation, speed, whyStuck } from './long-run-sentences.ts';
 
-async function recordOf(scenario: string, variant: string, seed: number): Promise<LongRecord> {
-  const run = await longRun(scenario);
-  const figures = Object.fromEntries(
-    (['bytesMoved', 'timeToBalanceMs', 'timeToFullRedundancyMs'] as const).map(
-      (name) => [name, { label: name, unit: 'count', better: 'lower', ...run[name] }] as const,
-    ),
-  );
-  return { ...syntheticRecord(variant, seed, { buckets: 2, calm: true }), figures, longRun: run };
-}
-
-const healed = await recordOf('heal-a-terabyte.yaml', 'a', 1);
-const stuck = await recordOf('drain-does-not-fit.yaml', 'a', 2);
-const idle = await recordOf('full-beside-empty.yaml', 'b', 1);
+const healed = await longRecord('heal-a-terabyte.yaml', 'a', 1);
+const stuck = await longRecord('drain-does-not-fit.yaml', 'a', 2);
+const idle = await longRecord('full-beside-empty.yaml', 'b', 1);
 
 describe('the answer of a long run', () => {
   it('gives bytes, time, bound, fill and assumptions by the names of the user', () => {
@@ -31,6 +20,32 @@ describe('the answer of a long run', () => {
     expect(outcome(stuck)).toBe('With host store4 (2 disks) drained, it does not fit: 2.4 TB moved, 4 TB left');
     expect(obstacle && whyStuck(obstacle, stuck.longRun)).toContain('107 % full; the limit is capacity.noBackfill');
     expect(fill(stuck.longRun)[0]).not.toContain('fits');
+  });
+
+  it('judges the fit by the disks that gain data, and says what was left off target', () => {
+    const fillAfter = (before: number, after: number, offTarget = 0) =>
+      fill({ ...healed.longRun, offTarget, disks: [{ id: 'a', name: 'a', host: 'a', before, after }] })[0];
+    expect(fillAfter(0.8, 0.93)).toContain('It fits within capacity.repair (97 %): ');
+    expect(fillAfter(0.94, 0.93)).toContain('What moves fits within capacity.noBackfill (90 %): ');
+    expect(fillAfter(0, 0.89, 7)).toContain('(90 %), but with 7 replicas left off');
+  });
+
+  it('does not give the bytes of three faults the time of one', async () => {
+    const faults = ['1d', '2d', '3d'].map((at) => ({ kind: 'wipe-disk', target: 'osd.0', at, duration: '1s' }));
+    expect(outcome(await longRecord('heal-a-terabyte.yaml', 'a', 1, { faults }))).toMatch(
+      /^With 6 events, .* 3.6 TB move in all \(for up to 2.4\d h at a time\) .* after at most 2.4\d h/,
+    );
+  });
+
+  it('names the saturated disks if p99 soars', () => {
+    const nodes = healed.nodes.map((node) => ({
+      ...node,
+      series: { ...node.series, utilisation: [1, node.id === 'data-1' ? 1 : 0.5] },
+    }));
+    const p99 = (value: number) => ({ label: 'p99', unit: 'ms', better: 'lower', value }) as const;
+    const at = (ms: number) =>
+      saturation({ ...healed, nodes, figures: { ...healed.figures, getP99BeforeMs: p99(10), getP99Ms: p99(ms) } });
+    expect([at(20), at(1_000)]).toEqual([[], [expect.stringContaining('saturate osd.0, so')]]);
   });
 
   it('describes the worst seed of the first variant that does anything', () => {

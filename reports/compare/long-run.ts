@@ -3,7 +3,7 @@ import { answerOf } from './answer.ts';
 import { formatBytes, formatSome, shorten } from './format.ts';
 import type { Compared, Lead } from './lead.ts';
 import { describedRun, type LongRecord, longRecords } from './long-run-case.ts';
-import { assumptions, fill, latency, outcome, speed, warnings, whyStuck } from './long-run-sentences.ts';
+import { assumptions, fill, latency, outcome, saturation, speed, warnings, whyStuck } from './long-run-sentences.ts';
 import type { Scorecard } from './scorecard.ts';
 import { sweepLeaders } from './sweep.ts';
 
@@ -38,6 +38,7 @@ export function longRunLead({ records, card }: Compared): Lead | undefined {
       ...fill(longRun),
       ...(obstacle === undefined && others.length > 0 ? [`It does not fit with ${formatSome(others)}`] : []),
       latency(record),
+      ...saturation(record),
       ...warnings(longRun),
       assumptions(longRun),
     ],
@@ -49,9 +50,9 @@ export function longRunLead({ records, card }: Compared): Lead | undefined {
 export function standInLead({ records }: Compared): Lead | undefined {
   const standIn = records.find((record) => record.standIn !== undefined)?.standIn;
   if (standIn === undefined) return undefined;
-  const { simulatedBytes, realBytes, why } = standIn;
+  const { simulatedBytes, realBytes, why, isAside = false } = standIn;
   const sentence =
     `${formatBytes(simulatedBytes)} stood in for your ${formatBytes(realBytes)}, because ${why}: ` +
     'data moved and times to repair or balance are not those of your cluster';
-  return { kind: 'stand-in', sentences: [sentence], facts: standIn };
+  return { kind: 'stand-in', sentences: [sentence], isAside, facts: standIn };
 }

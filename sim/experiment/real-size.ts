@@ -37,7 +37,7 @@ export function importedBytes({ data }: ClusterSpec): number {
 
 /** What a long run cannot play of this scenario; undefined if it can play all. */
 export function unplayablePart({ faults, outages }: Pick<TrialScenario, 'faults' | 'outages'>): string | undefined {
-  if (outages !== undefined && outages.timeScale !== 1) return 'outages that are played faster than they happened';
+  if (outages !== undefined && outages.timeScale !== 1) return 'outages at a timeScale other than 1';
   for (const fault of faults) {
     if (!LONG_RUN_FAULTS.includes(fault.kind)) return `the fault ${fault.kind}`;
     const other = targetsOf(fault).find((name) => NO_DATA_NODE.test(name));
@@ -46,7 +46,12 @@ export function unplayablePart({ faults, outages }: Pick<TrialScenario, 'faults'
   return undefined;
 }
 
-export function isLongRun(scenario: TrialScenario): boolean {
+/** Leaves out the failure logs that become crashes at their real times, which a long run can play. */
+export function withoutRealTimeLogs(faults: readonly FaultInput[]): FaultInput[] {
+  return faults.filter((fault) => fault.kind !== 'failure-log' || (fault['timeScale'] ?? 1) !== 1);
+}
+
+export function isLongRun(scenario: Question & Pick<TrialScenario, 'cluster' | 'outages'>): boolean {
   const { cluster } = scenario;
   if (cluster.stored !== undefined) return cluster.stored !== 'none';
   return importedBytes(cluster) > 0 && asksAboutMoves(scenario) && unplayablePart(scenario) === undefined;

@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { parseCode } from '../../algorithms/codes/code.ts';
 import { groupBy } from '../../collections.ts';
 import type { Topology } from '../../topology/read.ts';
-import { asksAboutMoves, partitionsFor, unplayablePart } from '../real-size.ts';
+import { asksAboutMoves, partitionsFor, unplayablePart, withoutRealTimeLogs } from '../real-size.ts';
 import { scenarioSchema } from '../scenario.ts';
 
 /** Fits a scenario, as it is written, to the cluster that it imports. The check of the whole reports its mistakes. */
@@ -26,8 +26,7 @@ export function willRunLong(raw: unknown, { devices }: Topology): boolean {
   const written = writtenSchema.safeParse(raw).data;
   if (written === undefined) return false;
   if (written.cluster.stored !== undefined) return written.cluster.stored !== 'none';
-  // A failure log becomes crashes.
-  const others = written.faults.filter((fault) => fault.kind !== 'failure-log' || (fault['timeScale'] ?? 1) !== 1);
+  const others = withoutRealTimeLogs(written.faults);
   const hasBytes = devices.some(({ usedBytes = 0 }) => usedBytes > 0);
   return hasBytes && asksAboutMoves(written) && unplayablePart({ faults: others }) === undefined;
 }

@@ -4,6 +4,7 @@ import { readText } from '../../input/text.ts';
 import { openTraffic } from '../../traffic/open.ts';
 import { machineOf } from '../cluster/machines.ts';
 import { metadataSettings } from '../cluster/settings.ts';
+import { isLongRun, withoutRealTimeLogs } from '../real-size.ts';
 import { dataNodeIds, type FaultInput, type Scenario, scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 import type { Rewritten, Warning } from '../warning.ts';
@@ -68,7 +69,7 @@ export async function withFailureLogs(raw: unknown, root: string, place: string)
       timeScale,
       repairTime,
       copySpeed: copySpeed(scenario.cluster) || undefined,
-      played: [...(outages?.played ?? []), replayText(log.file, played, scenario.duration)],
+      played: [...(outages?.played ?? []), replayText(log.file, played, stage.endMs)],
     };
     faults.push(...played.outages.map(crashOf));
     warnings.push(
@@ -94,7 +95,7 @@ async function stageOf(scenario: Scenario, root: string): Promise<Stage> {
   const atMs = warmup + BEFORE * (duration - warmup);
   return {
     nodes: ids.map((id) => ({ id, name: overrides[id]?.name, host: overrides[id]?.host })),
-    endMs: duration,
+    endMs: isLongRun({ ...scenario, faults: withoutRealTimeLogs(faults) }) ? Infinity : duration,
     budget: {
       atMs,
       lengthMs: duration - atMs,

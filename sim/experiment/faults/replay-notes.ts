@@ -24,7 +24,8 @@ export function formatSpan(spanMs: number): string {
 /** `outages.csv: 31 days of outages in 32 s, without quiet time; ceph-07 is data-1, ceph-11 is data-2` */
 export function replayText(file: string, { outages, loggedMs, timeScale, standIns }: Replay, endMs: number): string {
   const firstMs = outages[0]?.startMs ?? 0;
-  const lastMs = outages.reduce((last, outage) => Math.max(last, Math.min(outage.endMs, endMs)), firstMs);
+  const times = outages.flatMap((outage) => [outage.startMs, Math.min(outage.endMs, endMs)]);
+  const lastMs = Math.max(firstMs, ...times.filter(Number.isFinite));
   const isCut = loggedMs > CUT * timeScale * (lastMs - firstMs);
   const names = Array.from(standIns, ([logged, target]) => (logged === target ? logged : `${logged} is ${target}`));
   return `${basename(file)}: ${formatSpan(loggedMs)} of outages in ${formatSpan(lastMs - firstMs)}${isCut ? ', without quiet time' : ''}; ${listed(names)}`;

@@ -38,6 +38,13 @@ describe('a trial on an import with used bytes', () => {
     expect(Number(standIn?.simulatedBytes) / (3 * 40 * 256 * 1024)).toBeCloseTo(1, 0);
   });
 
+  it('says so on the side where data moves in a question about latency', async () => {
+    const standInWith = async (settings: object) =>
+      (await runTrial(await heal({ answeredBy: ['getP99Ms'], ...settings }))).standIn;
+    expect(await standInWith({})).toMatchObject({ why: 'cluster.stored is not set to imported', isAside: true });
+    expect(await standInWith({ faults: [] })).toBeUndefined();
+  });
+
   it.each([
     [{ 'cluster.stored': 'imported', faults: [SLOW_DISK] }, 'cannot play the fault slow-disk; accepted: crash'],
     [{ 'cluster.stored': '80%', 'cluster.partitions': 2 }, 'larger than osd.0, 4 TB; use --set cluster.partitions=256'],
@@ -46,6 +53,16 @@ describe('a trial on an import with used bytes', () => {
     [{ 'cluster.stored': '0%' }, 'more than 0, or none'],
   ])('refuses %j', async (settings, message) => {
     await expect(heal(settings).then(({ root, variant }) => checkTrial(root, variant))).rejects.toThrow(message);
+  });
+
+  it('plays all of a failure log, however short the traffic', async () => {
+    const examples = '../../../../scenarios/examples';
+    const { variant } = await trialOf('rack-loss', {
+      'cluster.import': `${examples}/small-24/osd-df-tree.json.gz`,
+      faults: [{ kind: 'failure-log', file: `${examples}/outages.csv` }],
+    });
+    expect(variant.scenario.faults).toHaveLength(5);
+    expect(variant.scenario.outages?.played[0]).toContain('28 days of outages in 28 days;');
   });
 
   it('gives a ready question about 100 replicas a disk, unless the command line says otherwise', async () => {

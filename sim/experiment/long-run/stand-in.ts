@@ -6,10 +6,12 @@ import type { TrialScenario } from '../scenario.ts';
 /** Marks an ordinary trial whose moves could be taken for those of the imported cluster's data. */
 export function withStandIn(record: RunRecord, scenario: TrialScenario): RunRecord {
   const realBytes = Math.round(importedBytes(scenario.cluster));
-  if (realBytes === 0 || !asksAboutMoves(scenario)) return record;
+  const isAside = !asksAboutMoves(scenario);
+  if (realBytes === 0 || (isAside && !record.figures['bytesMoved']?.value)) return record;
   const disks = record.nodes.filter(({ role }) => role === 'data');
   const simulatedBytes = Math.round(sum(disks.map(({ series }) => series.storedBytes[0] ?? 0)));
   const part = unplayablePart(scenario);
-  const why = part === undefined ? 'cluster.stored is none' : `a long run cannot play ${part}`;
-  return { ...record, standIn: { simulatedBytes, realBytes, why } };
+  const stored = scenario.cluster.stored ?? 'not set to imported';
+  const why = part === undefined ? `cluster.stored is ${stored}` : `a long run cannot play ${part}`;
+  return { ...record, standIn: { simulatedBytes, realBytes, why, ...(isAside && { isAside }) } };
 }

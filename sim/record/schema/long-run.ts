@@ -77,6 +77,7 @@ export const standInSchema = z.strictObject({
   simulatedBytes: count,
   realBytes: bytes,
   why: z.string(),
+  isAside: z.literal(true).optional().describe('data moved, but the scenario asks about something else'),
 });
 
 export type LongRunRecord = z.infer<typeof longRunSchema>;

@@ -1,0 +1,15 @@
+import { longRun } from '../../sim/experiment/long-run/testdata/runs.ts';
+import type { LongRecord } from '../compare/long-run-case.ts';
+import { syntheticRecord } from './synthetic.ts';
+
+/** A real long run in a made-up window. */
+export async function longRecord(scenario: string, variant: string, seed: number, settings = {}): Promise<LongRecord> {
+  const run = await longRun(scenario, settings);
+  const figures = Object.fromEntries(
+    (['bytesMoved', 'timeToBalanceMs', 'timeToFullRedundancyMs'] as const).map(
+      (name) => [name, { label: name, unit: 'count', better: 'lower', ...run[name] }] as const,
+    ),
+  );
+  return { ...syntheticRecord(variant, seed, { buckets: 2, calm: true }), figures, longRun: run };
+}
+
