@@ -20,6 +20,13 @@ describe('validation across fields', () => {
     expect(complaint('seeds', 3)).toBe('none');
   });
 
+  it('says how to take a backend out of a fit', () => {
+    const overrides = { 'data-1': { name: 'a:80' }, 'data-2': { name: 'b:80' } };
+    expect(complaint('cluster', { partitions: 1, data: { count: 1, overrides } })).toContain(
+      'add the fault {"kind":"disable","target":"b:80","at":0}',
+    );
+  });
+
   it.each([
     ['cluster.replication', 7, 'cluster.replication: found 7; accepted: at most cluster.data.count, 6'],
     ['cluster.writeQuorum', 4, 'cluster.writeQuorum: found 4; accepted: at most cluster.replication, 3'],

@@ -46,8 +46,15 @@ export function checkScenario(place: string, scenario: Scenario): void {
 }
 
 function clusterMistakes({ cluster, ...rest }: Scenario): string[] {
-  const mistakes = redundancyMistakes(cluster);
   const { partitions, data, zones } = cluster;
+  const dropped = data.overrides[`data-${data.count + data.standby + 1}`]?.name;
+  // A fit of backends names each of them in its faults and in its hash, too.
+  if (partitions === 1 && dropped !== undefined)
+    return [
+      `cluster.data.count: found ${data.count}; accepted: all ${Object.keys(data.overrides).length} backends. ` +
+        `To take one out, add the fault ${JSON.stringify({ kind: 'disable', target: dropped, at: 0 })}`,
+    ];
+  const mistakes = redundancyMistakes(cluster);
   if (!Number.isInteger(Math.log2(partitions)) || partitions > MAX_PARTITIONS)
     mistakes.push(`cluster.partitions: found ${partitions}; accepted: a power of two up to ${MAX_PARTITIONS}`);
   if (new Set(zones).size !== zones.length)

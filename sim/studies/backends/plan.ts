@@ -118,7 +118,10 @@ async function writeScenario(path: string, scenario: object, arrivals: string): 
     { ...scenario, traffic: { trace: `./${basename(trace)}` } },
     { aliasDuplicateObjects: false },
   );
-  document.commentBefore = ' Each data node is a backend: queueDepth is its slots, and seek its service time.';
+  document.commentBefore =
+    ' Each data node is a backend: queueDepth is its slots, and seek its service time.\n' +
+    ' For one backend fewer, add the fault { kind: disable, target: data-1, at: 0 }.\n' +
+    ' For one more, copy an override, and raise both count and replication.';
   visit(document, {
     Map(_, map) {
       map.flow = map.items.every(({ value }) => isScalar(value));

@@ -14,10 +14,11 @@ const NAMES = {
 };
 
 const TAIL = /" \d{3} (?:\d+|-) (.*)$/;
-/** `name=value` or a bare value. Without quotes, a list goes on after `, ` and ` : `. */
-const FIELD = /(?:([a-z_]+)(?:=|: ))?(?:"([^"]*)"|((?:, | : |\S)+))/gi;
+/** `name=value` or a bare value. Without quotes or brackets, a list goes on after `, ` and ` : `. */
+const FIELD = /(?:([a-z_]+)(?:=|: |:(?=["\d])))?(?:"([^"]*)"|\[([^\]]*)\](?!:)|((?:, (?![a-z_]+=)| : |\S)+))/gi;
 const ADDRESS = /^(?:[\d.]+:\d+|\[[\da-f:.]+\]:\d+|unix:\S+)(?:$|, | : )/i;
 const SECONDS = /^(?:(?:\d{1,6}\.\d{3}|-)(?:, | : |$))+$/;
+const RETRIED_STATUSES = /^(?:50[0234], )+[1-5]\d\d$/;
 const MSEC = /^\d{10}\.\d{3}$/;
 /** ingress-nginx writes `[pool] [alternative pool] address`. */
 const INGRESS_POOL = / \[(\S+)\] \[\S*\] /;
@@ -25,7 +26,10 @@ const INGRESS_POOL = / \[(\S+)\] \[\S*\] /;
 /** The fields that follow status and bytes in a line of the Common Log Format. */
 export function appendedFields(line: string): NamedFields {
   const tail = TAIL.exec(line)?.[1] ?? '';
-  return Array.from(tail.matchAll(FIELD), ([, name = '', quoted, bare = '']) => [name, quoted ?? bare]);
+  return Array.from(tail.matchAll(FIELD), ([, name = '', quoted, bracketed, bare = '']) => [
+    name,
+    quoted ?? bracketed ?? bare.replace(/[,;]$/, ''),
+  ]);
 }
 
 /** Reads nginx's upstream variables by their names, or else by their form. */
@@ -47,7 +51,7 @@ export function nginxReader() {
     const fitting = times.filter(({ length }) => length === addresses.length);
     const guessed = (addresses.length === 1 && columns.total === undefined ? fitting[1] : undefined) ?? fitting[0];
     const tookMs = columns.time === undefined ? (guessed ?? []) : msIn(named('time'));
-    const statuses = listIn(named('status')).map(Number);
+    const statuses = listIn(named('status') ?? texts.findLast((text) => RETRIED_STATUSES.test(text))).map(Number);
     const attempts = addresses.flatMap((backend, i) => {
       const outcome = outcomeOf(statuses[i] || (i === addresses.length - 1 ? request.status : 502));
       const ms = tookMs[i];
@@ -72,5 +76,5 @@ function listIn(text = ''): readonly string[] {
 }
 
 function msIn(text: string | undefined): number[] {
-  return listIn(text).map((seconds) => Math.round(Number(seconds.replace(',', '.')) * 1_000) || 0);
+  return listIn(text).map((seconds) => Math.round(Number.parseFloat(seconds.replace(',', '.')) * 1_000) || 0);
 }

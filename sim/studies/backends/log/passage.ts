@@ -11,7 +11,8 @@ export function passageReader(): PassageReader {
   const nginx = nginxReader();
   const tokens = new Tokens();
   return (format, request, line, named) => {
-    if (named?.some(([name]) => name === 'upstream_host')) return envoy(request, Object.fromEntries(named));
+    const has = (field: string) => named?.some(([name]) => name === field);
+    if (has('upstream_host') && !has('upstream_addr')) return envoy(request, Object.fromEntries(named ?? []));
     if (named !== undefined || format === 'common-log') return nginx(request, line, named ?? appendedFields(line));
     tokens.split(line, 0);
     if (format === 'haproxy') return haproxy(request, tokens);

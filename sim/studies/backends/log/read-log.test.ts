@@ -15,6 +15,8 @@ describe("a proxy's log", () => {
     ['names', `${combined} rt=0.160 ua="${addresses}" us="502, 200" uct="-, 0.001" urt="${times}" msec=${msec}`],
     ['names without quotes', `${combined} upstream_addr: ${addresses} upstream_time=${times} rt=0.160 ${msec}`],
     ['ingress-nginx', `${combined} 310 0.160 [web-80] [] ${addresses} 0, 9 ${times} 502, 200 5ab3 ${msec}`],
+    ['brackets', `${combined} [${addresses}] [0.160] [${times}] ${msec}`],
+    ['commas and units', `${combined} upstream=${addresses}, urt=${times}s, rt=0.160s msec:${msec}`],
     ['a container', `web-1  | ${combined} "${addresses}" 0.160 ${times} ${msec}`],
     [
       'JSON',
@@ -23,6 +25,7 @@ describe("a proxy's log", () => {
         request: 'GET /a%20b',
         status: 200,
         request_time: 0.16,
+        upstream_host: 'web',
         upstream_addr: addresses,
         upstream_response_time: times,
       }),
@@ -72,6 +75,25 @@ describe("a proxy's log", () => {
 
   it('without backends is refused with the log_format that adds them', async () => {
     await expect(read([`${combined} 0.160`])).rejects.toThrow(/log_format.*\$upstream_addr.*\$upstream_response_time/s);
+  });
+
+  it('of ingress-nginx shows the time-out before a retry', async () => {
+    const { requests } = await read([`${combined} 310 0.160 [web-80] [] ${addresses} 0, 9 ${times} 504, 200 5ab3`]);
+    expect(requests[0]?.attempts.map(({ outcome }) => outcome)).toEqual(['timeout', 'answered']);
+  });
+
+  it('is cut by the times of arrival', async () => {
+    const line = (end: number, took: number) => `${combined.replace(':01 ', `:0${end} `)} 10.0.0.1:80 ${took}.000`;
+    const lines = [line(1, 1), line(8, 6), line(9, 2), line(9, 0)];
+    const tookMs = async (part: LogOptions) =>
+      (await read(lines, part)).requests.map(({ attempts }) => attempts[0]?.tookMs);
+    expect(await tookMs({ until: '09:00:05' })).toEqual([1_000, 6_000]);
+    expect(await tookMs({ from: '09:00:05' })).toEqual([2_000, 0]);
+  });
+
+  it('passes over a busier pool of one backend', async () => {
+    const line = (host: number) => `${combined} pool=${host === 1 ? 'auth' : 'web'} 10.0.0.${host}:80 0.120`;
+    expect((await read([1, 1, 1, 2, 3].map(line))).requests).toMatchObject([{ pool: 'web' }, { pool: 'web' }]);
   });
 
   it('keeps pools apart, even without their names', async () => {

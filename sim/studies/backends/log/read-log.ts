@@ -21,7 +21,7 @@ export interface ProxyLog {
 }
 
 export interface LogOptions extends TraceOptions {
-  /** The name of a pool, or of one of its backends; by default the busiest. */
+  /** The name of a pool, or of one of its backends; by default the busiest that has several backends. */
   readonly pool?: string;
 }
 
@@ -60,16 +60,16 @@ async function proxiedLines(path: string, options: TraceOptions & ScanOptions) {
   const lines: Line[] = [];
   let others = 0;
   const onRequest: ScanOptions['onRequest'] = (format) => (request, line, named) => {
-    const { timeMs, target, host, status } = request;
-    if (timeMs < fromMs || timeMs >= untilMs) return;
-    const passage = status === SWITCHING_PROTOCOLS ? undefined : passageOf(format.name, request, line, named);
+    const { timeMs, target, host, status, method } = request;
+    // Envoy logs a plain TCP connection with a dash for its method.
+    const isConnection = status === SWITCHING_PROTOCOLS || method === '-';
+    const passage = isConnection ? undefined : passageOf(format.name, request, line, named);
+    // A line is written when its request ends. Cut by that time, a part would lose its slowest requests.
+    const atMs = passage === undefined ? timeMs : arrivalOf(passage);
+    if (atMs < fromMs || atMs >= untilMs) return;
     if (passage === undefined || passage.attempts.length === 0) others++;
-    else if (lines.push({ ...passage, target, host }) > MAX_REQUESTS) {
-      const seconds = Math.floor(Math.abs(timeMs - (lines[0]?.stampMs ?? 0)) / 1_000);
-      throw new UserError(
-        `${path}: found over ${MAX_REQUESTS} requests; accepted: a part of under ${seconds} s, by --from and --until`,
-      );
-    }
+    else if (lines.push({ ...passage, target, host }) > MAX_REQUESTS)
+      throw new UserError(`${path}: found over ${MAX_REQUESTS} requests; accepted: a part, such as ${tenthOf(lines)}`);
   };
   const { origin } = await scanTrace(path, { ...options, onRequest }, () => {});
   if (lines.length + others === 0 && (options.from ?? options.until) !== undefined)
@@ -81,12 +81,26 @@ async function proxiedLines(path: string, options: TraceOptions & ScanOptions) {
   return { lines, notes };
 }
 
+function arrivalOf({ stampMs, ageMs }: Passage): number {
+  return stampMs - ageMs;
+}
+
+/** The flags that choose a tenth of these lines, from their middle. */
+function tenthOf(lines: readonly Line[]): string {
+  const seconds = Float64Array.from(lines, (line) => Math.floor(arrivalOf(line) / 1_000)).sort();
+  const at = (share: number) => seconds[Math.floor(share * seconds.length)] ?? 0;
+  const written = (second: number) => new Date(second * 1_000).toISOString().replace('.000', '');
+  return `--from ${written(at(0.45))} --until ${written(at(0.55) + 1)}`;
+}
+
 async function partOf(path: string, { from, until, ...options }: TraceOptions & ScanOptions) {
   if (from === undefined && until === undefined) return { fromMs: -Infinity, untilMs: Infinity };
   const recording = { path, root: options.root, ...(await surveyTrace(path, options)) };
+  const fromMs = await msFromStart('--from', from ?? 0, recording);
+  const untilMs = await msFromStart('--until', until ?? Infinity, recording);
   return {
-    fromMs: recording.startMs + (await msFromStart('--from', from ?? 0, recording)),
-    untilMs: recording.startMs + (await msFromStart('--until', until ?? Infinity, recording)),
+    fromMs: fromMs === 0 ? -Infinity : recording.startMs + fromMs,
+    untilMs: untilMs === recording.durationMs ? Infinity : recording.startMs + untilMs,
   };
 }
 
@@ -101,7 +115,11 @@ function chosenPool(all: readonly Line[], wanted: string | undefined) {
   const pools = poolsOf(all);
   const names = pools.map(([name]) => name);
   const isOnWanted = ({ attempts }: Line) => attempts.some(({ backend }) => backend === wanted);
-  const found = pools.find(([name, lines]) => wanted === undefined || name === wanted || lines.some(isOnWanted));
+  const isBalanced = (lines: readonly Line[]) => new Set(lines.map(({ attempts }) => attempts[0]?.backend)).size > 1;
+  const found =
+    wanted === undefined
+      ? (pools.find(([, lines]) => isBalanced(lines)) ?? pools[0])
+      : pools.find(([name, lines]) => name === wanted || lines.some(isOnWanted));
   if (found === undefined)
     throw new UserError(`--pool: found '${wanted}'; accepted: a pool or a backend of the log: ${formatSome(names)}`);
   const [name, lines] = found;
