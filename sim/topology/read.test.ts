@@ -199,6 +199,7 @@ describe('listings of other stores', () => {
 
   it.each([
     '4 1gb 1gb 1gb 2gb 50 h1 192.0.2.1 es',
+    '4 0 0.0 1gb 1gb 1gb 1gb 2gb 50 h1 192.0.2.1 es dim',
     'node disk.total disk.used\nes 2gb 1gb',
     '[{"node":"es","disk.total":"2147483648","disk.used":"1gb"},{"node":"UNASSIGNED","disk.total":null}]',
   ])('of Elasticsearch may be %j', (text) => {

@@ -4,7 +4,7 @@ import { atLine, InputError, inField } from '../../input/input-error.ts';
 import { timesLike } from '../../input/moments.ts';
 import { type Row, tableOf } from '../../input/table.ts';
 import type { Failure, FailureReader } from './failure.ts';
-import { isDown, isUp, outagesOf } from './state-changes.ts';
+import { checkStarts, goesDownAndUp, isDown, isUp, outagesOf, withoutRepeats } from './state-changes.ts';
 
 export const FAILURE_FORMATS = {
   /** A table or JSON objects: one for each outage, or one for each start and each end. */
@@ -63,8 +63,10 @@ function csvTable(text: string): Failure[] {
   if (table === undefined || missing !== undefined)
     throw new InputError(`has no column ${missing}; accepted: node, start, end or duration, cause`);
   const { columns, rows, samples, separator, ignored } = table;
-  const hasEnds = columns.end !== undefined || columns.duration !== undefined;
-  if (!hasEnds && !samples('event').some(isUp) && ignored.length > 0)
+  const events = rows.map(({ cell }) => cell('event'));
+  // Monitors also list how long a machine was up.
+  const hasEnds = columns.end !== undefined || (columns.duration !== undefined && !goesDownAndUp(events));
+  if (!hasEnds && !events.some(isUp) && ignored.length > 0)
     throw new InputError(
       `has no column end or duration (found ${ignored.join(', ')}); name one so, and leave it empty where a machine never came back`,
     );
@@ -72,7 +74,7 @@ function csvTable(text: string): Failure[] {
   const times = timesLike([...samples('start'), ...ends], { fromStart: 'ms', separator });
   const endMs = ({ cell }: Row<keyof typeof COLUMNS>, startMs: number) => {
     if (!NO_END.test(cell('end'))) return inField('end', () => times.ms(cell('end')));
-    if (columns.end !== undefined || NO_END.test(cell('duration'))) return null;
+    if (!hasEnds || columns.end !== undefined || NO_END.test(cell('duration'))) return null;
     return startMs + inField('duration', () => durationMs(cell('duration'), table.title('duration')));
   };
   const failureIn = (row: Row<keyof typeof COLUMNS>) =>
@@ -84,7 +86,8 @@ function csvTable(text: string): Failure[] {
       const startMs = inField('start', () => times.ms(row.cell('start')));
       return lasting({ node, startMs, endMs: endMs(row, startMs), cause: row.cell('cause') });
     });
-  if (hasEnds || columns.event === undefined) return rows.map(failureIn);
+  if (hasEnds || columns.event === undefined) return withoutRepeats(rows.map(failureIn));
+  checkStarts(events);
   if (times.assumed !== undefined && samples('start').some((time) => /[.,]/.test(time)))
     throw new InputError('has times without a unit; accepted: dates, Unix times, or whole ms from the start');
   return outagesOf(

@@ -6,8 +6,15 @@ interface StateChange extends Failure {
   readonly isDown: boolean;
 }
 
-const UP = /\b(?:up|end(?:ed)?|ok|online|recover(?:ed|y)?|re(?:solved|stored|paired)|cleared|fixed|ready|healthy)\b/;
-const DOWN = /\b(?:down|offline|fail(?:ed|ure)?|fault|crash(?:ed)?|firing|problem|critical|un(?:reachable|healthy))\b/;
+const anyOf = (...lists: readonly string[]) => new RegExp(`\\b(?:${lists.join(' ').replaceAll(' ', '|')})\\b`);
+const UP = anyOf(
+  'up end ended ok online recover recovered recovery resolve resolved restored repaired cleared fixed',
+  'ready healthy available reachable alive closed',
+);
+const DOWN = anyOf(
+  'down offline fail failed failure fault crash crashed firing problem critical',
+  'unreachable unhealthy unavailable dead lost alerting trigger triggered open opened',
+);
 
 function wordsOf(event: string): string {
   return event.replace(/(?<=[a-z])(?=[A-Z])|_/g, ' ').toLowerCase();
@@ -24,6 +31,27 @@ export function isDown(event: string): boolean {
   // `stop` may be said of the machine or of its outage.
   if (!/\bstop/.test(words) && (DOWN.test(words) || /\b(?:start(?:ed)?|begin)\b/.test(words))) return true;
   throw new InputError(`event: found '${event}'; accepted: down and up, start and end, or firing and resolved`);
+}
+
+/** True if the lines go down and up. In a list of whole outages, the state is `resolved`, or `up` in nearly all. */
+export function goesDownAndUp(events: readonly string[]): boolean {
+  const downs = events.filter((event) => /^(?:down|start|offline)$/i.test(event)).length;
+  const ups = events.filter((event) => /^(?:up|end|online)$/i.test(event)).length;
+  return ups + downs === events.length && ups > 0 && ups <= 2 * downs;
+}
+
+/** After `crash`, with no word for an end, `start` may be said of the machine. @throws InputError if so */
+export function checkStarts(events: readonly string[]): void {
+  const start = events.find((event) => /\bstart/.test(wordsOf(event)) && !DOWN.test(wordsOf(event)));
+  if (start !== undefined && !events.some(isUp) && events.some((event) => DOWN.test(wordsOf(event))))
+    throw new InputError(`has the event '${start}', which may begin or end an outage; accepted: down and up`);
+}
+
+/** An alert is sent again while it fires, without an end, and once more with its end. */
+export function withoutRepeats(failures: readonly Failure[]): Failure[] {
+  const idOf = ({ node, startMs, cause }: Failure) => `${node} ${startMs} ${cause}`;
+  const ended = new Set(failures.filter(({ endMs }) => endMs !== null).map(idOf));
+  return failures.filter((failure) => failure.endMs !== null || !ended.has(idOf(failure)));
 }
 
 /**

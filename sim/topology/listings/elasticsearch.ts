@@ -9,11 +9,14 @@ type Row = Readonly<Record<string, unknown>>;
 
 /** The columns of output without a header. */
 const DEFAULT_TITLES = 'shards disk.indices disk.used disk.avail disk.total disk.percent host ip node'.split(' ');
+/** Later versions of Elasticsearch 8 add three columns after the first, and one at the end. */
+const NEWER_TITLES = ['shards', 'undesired', 'write load', 'forecast', ...DEFAULT_TITLES.slice(1), 'node.role'];
+const FIVE_SIZES = /(?: +[\d.]+[kmgtp]?b){5} /;
 
 /** Elasticsearch and OpenSearch, as text or JSON. They list no zones. */
 export const elasticsearch: ListingFormat = {
   name: '_cat/allocation',
-  signature: /(?:^|\s)disk\.total\s|"disk\.total"\s*:|^ *\d+(?: +[\d.]+[kmgtp]?b){4} +\d+ /m,
+  signature: /(?:^|\s)disk\.total\s|"disk\.total"\s*:|^ *\d+(?: +\d+ +\S+ +\S+b)?(?: +[\d.]+[kmgtp]?b){4} +\d+ /m,
   read(text) {
     const devices: Device[] = [];
     const unsized: string[] = [];
@@ -38,7 +41,7 @@ export const elasticsearch: ListingFormat = {
 };
 
 function eachRow(text: string, add: (row: Row) => void): void {
-  let titles = text.includes('disk.total') ? [] : DEFAULT_TITLES;
+  let titles = text.includes('disk.total') ? [] : FIVE_SIZES.test(text) ? NEWER_TITLES : DEFAULT_TITLES;
   eachLine(text, (line) => {
     const cells = line.split(/\s+/);
     if (cells.includes('disk.total')) titles = cells;

@@ -12,6 +12,11 @@ function read(text: string, unit?: TimeUnit) {
 
 const noon = Date.UTC(2024, 4, 13, 12);
 
+it("a scanner's request in a JSON log is no malformed line", () => {
+  const line = (method: string, status: number) => JSON.stringify({ time: 1, uri: '/a', method, status });
+  expect(read([line('GET', 404), line('', 400), line('SSTP_DUPLEX_POST', 405)].join('\n')).records).toHaveLength(1);
+});
+
 describe('a table of requests', () => {
   const put = { timeMs: noon, op: 'put', key: 'a, b.png', sizeBytes: 2000 };
   const get = { timeMs: noon + 1500, op: 'get', key: 'c', sizeBytes: 30 };

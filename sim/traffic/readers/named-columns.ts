@@ -17,7 +17,10 @@ const COLUMNS = {
     'timestamp_ms timestamp_us timestamp_ns time_micros EdgeStartTimestamp EdgeEndTimestamp',
   ),
   key: names('key object object_id object_key object_name obj obj_id cs_object blob file filename'),
-  url: names('request_uri url uri path request_url request_path cs_uri ClientRequestURI ClientRequestPath'),
+  url: names(
+    'request_uri url uri path request_url request_path cs_uri ClientRequestURI ClientRequestPath',
+    'x-envoy-origin-path',
+  ),
   request: names('request'),
   id: names('id name'),
   bucket: names('bucket bucket_name cs_bucket'),
@@ -70,7 +73,7 @@ const METHODS: ReadonlyMap<string, string> = new Map(
 );
 const ACCEPTED_WORDS = [...METHODS.keys()].join(', ');
 /** Methods that are not for objects. */
-const OTHER_METHODS = /^(?:OPTIONS|PATCH|CONNECT|TRACE|PROPFIND|PURGE|MKCOL)$/;
+const OTHER_METHODS = /^(?:OPTIONS|PATCH|CONNECT|TRACE|PROPFIND|PROPPATCH|PURGE|MKCOL|REPORT|(?:UN)?LOCK|PRI)$/;
 
 /** Null markers of databases and spreadsheets. */
 const NOTHING = /^(?:|-|n\/?a|nan|null|none)$/i;
@@ -229,6 +232,14 @@ class NamedReader implements LineReader {
     }
     // Envoy logs plain TCP connections without method and path.
     if (request.status === 0 && NOTHING.test(cell('operation')) && request.method === '') return false;
+    // Scanners send any word as a method, or none, and servers refuse them.
+    if (
+      request.status >= 400 &&
+      request.method === '' &&
+      rows.columns.operation !== undefined &&
+      !methodCalled(cell('operation'))
+    )
+      return false;
     this.#takeOperation(cell('operation'), request);
     request.objectBytes = this.#bytes('objectSize', cell('objectSize'));
     request.sentBytes = this.#bytes('sent', cell('sent'));
@@ -288,15 +299,7 @@ class NamedReader implements LineReader {
       request.method ||= 'GET';
       return;
     }
-    // Also as object stores say it: GetObject, REST.GET.OBJECT.
-    const method =
-      METHODS.get(text) ??
-      METHODS.get(
-        text
-          .normalize('NFKC')
-          .toLowerCase()
-          .replace(/^(?:rest|s3)\.|[._ ]?objects?$/g, ''),
-      );
+    const method = methodCalled(text);
     if (method === undefined && !OTHER_METHODS.test(text))
       throw new BadField(this.#title('operation'), text, ACCEPTED_WORDS);
     request.method = method ?? text;
@@ -348,6 +351,19 @@ class NamedReader implements LineReader {
   #title(column: Column): string {
     return this.#rows?.titles[this.#rows.columns[column] ?? -1] ?? column;
   }
+}
+
+/** Also as object stores say it: GetObject, REST.GET.OBJECT. */
+function methodCalled(text: string): string | undefined {
+  return (
+    METHODS.get(text) ??
+    METHODS.get(
+      text
+        .normalize('NFKC')
+        .toLowerCase()
+        .replace(/^(?:rest|s3)\.|[._ ]?objects?$/g, ''),
+    )
+  );
 }
 
 /** The resolution of the times, over which requests with equal times are spread. */

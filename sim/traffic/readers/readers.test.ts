@@ -170,6 +170,11 @@ describe('the readers of binary records', () => {
     expect(parse(worldCup98, record(match.replace(' 42 ', ' 53 ')))).toEqual({ ...file, missing: true });
     expect(parse(worldCup98, record(match.replace(' 00 42 ', ' 06 42 ')))).toBeUndefined();
   });
+
+  it('read a range of World Cup 98 at its own size, and no refused write', () => {
+    expect(parse(worldCup98, record(match.replace(' 42 ', ' 48 ')))).toMatchObject({ rangeBytes: 24_736 });
+    expect(parse(worldCup98, record(match.replace(' 00 42 ', ' 03 52 ')))).toBeUndefined();
+  });
 });
 
 function csvParser(): LineParser {

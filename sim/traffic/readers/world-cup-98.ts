@@ -7,7 +7,7 @@ const methods: readonly RecordedOperation[] = ['get', 'head', 'put', 'put', 'del
 const METHODS = 9;
 const TYPES = 13;
 /** The lower six bits of the status number the answers. */
-const status = { ok: 2, notModified: 13, notFound: 19 };
+const status = { ok: 2, partial: 8, notModified: 13, firstError: 15, notFound: 19 };
 const NO_SIZE = 0xffffffff;
 /** The site was up from April to July 1998. */
 const SEASON = { fromS: 891_000_000, untilS: 902_000_000 };
@@ -19,7 +19,8 @@ const isInSeason = (timeS: number) => timeS >= SEASON.fromS && timeS < SEASON.un
  * object, u32 size, u8 method, u8 status, u8 type, u8 server.
  *
  * As in a common log: POST and PUT → put, a GET that was answered 304 → head, 404 means that there is no such object, and
- * the size is that of an answer 200. Whole seconds are the grid.
+ * the size is that of an answer 200. An answer 206 is a range, and refused writes are left out.
+ * Whole seconds are the grid.
  */
 export const worldCup98 = binaryTable({
   name: 'world-cup-98',
@@ -40,12 +41,17 @@ export const worldCup98 = binaryTable({
     if (op === undefined) return [];
     const answer = record.readUInt8(17) & 63;
     const sizeBytes = record.readUInt32BE(12);
+    if ((op === 'put' || op === 'delete') && answer >= status.firstError) return [];
+    const hasBody = op === 'get' && sizeBytes !== NO_SIZE;
     return {
       timeMs: timeS * 1000,
       op: op === 'get' && answer === status.notModified ? 'head' : op,
       key: `object/${record.readUInt32BE(8)}`,
       client: String(record.readUInt32BE(4)),
-      ...(op === 'get' && answer === status.ok && sizeBytes !== NO_SIZE ? { sizeBytes } : {}),
+      ...(hasBody && answer === status.ok ? { sizeBytes } : {}),
+      ...(hasBody && answer === status.partial && sizeBytes > 0
+        ? { rangeBytes: sizeBytes, leastBytes: sizeBytes }
+        : {}),
       missing: answer === status.notFound,
     };
   },
