@@ -35,7 +35,7 @@ export async function longRunSection(
     await overTime('underReplicated', 'When is redundancy back?', 'Partitions that lack a replica'),
     await studyFigure({
       title: 'How full does each disk get?',
-      caption: `Variant ${shorten(lead.variant.name)}, seed ${lead.seed}. A disk with one mark was added or is gone.`,
+      caption: `Variant ${shorten(lead.variant.name)}, seed ${lead.seed}. Unchanged, new and lost disks have one mark.`,
       spec: (widthPx) => fillSpec(drawn(lead), widthPx),
     }),
   ];
