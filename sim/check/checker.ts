@@ -6,9 +6,10 @@ import type { CheckResult } from '../record/schema.ts';
 import type { StoreEvent } from '../store/events.ts';
 import { CheckSet, MAX_KEYS } from './check-set.ts';
 import type { CheckerInput, RunFacts } from './checker-input.ts';
-import { closeChecks } from './closing.ts';
+import { closeChecks, readObstacle } from './closing.ts';
 import type { Found } from './consistency/durability.ts';
 import { OwnerHistory } from './owner-history.ts';
+import { Reachability } from './reachability.ts';
 import type { PartitionBytes } from './redundancy/partition-bytes.ts';
 
 /**
@@ -196,6 +197,12 @@ export class Checker {
     const keys = this.#checks.model.acknowledgedKeys();
     const stride = Math.max(1, keys.length / limit);
     return keys.filter((_, i) => Math.floor(i / stride) !== Math.floor((i - 1) / stride));
+  }
+
+  /** Those of some keys whose reads must be answered. */
+  withinReach(keys: readonly string[], { faults, services }: Pick<RunFacts, 'faults' | 'services'>): string[] {
+    const obstacle = readObstacle(this.#checks, new Reachability(this.#down, faults, services), this.#ownerHistory);
+    return keys.filter((key) => obstacle(this.#checks.durability.locationsOf(key)) === undefined);
   }
 
   /** The result of reading a key back after the run. `error`: why it could not be read. */

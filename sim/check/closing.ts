@@ -2,7 +2,7 @@ import type { ClusterMap, MapNode } from '../algorithms/cluster-map.ts';
 import type { NodeId } from '../host.ts';
 import type { CheckSet } from './check-set.ts';
 import type { CheckerInput, RunFacts } from './checker-input.ts';
-import type { BlockLocations } from './consistency/durability.ts';
+import type { BlockLocations, Obstacle } from './consistency/durability.ts';
 import type { OwnerHistory } from './owner-history.ts';
 import { Reachability } from './reachability.ts';
 import { whyNotReplaced } from './redundancy/zone-losses.ts';
@@ -26,9 +26,7 @@ export function closeChecks(checks: CheckSet, input: CheckerInput, facts: RunFac
   checks.operations.close(Math.max(0, facts.sent - facts.answered));
   checks.gateway.close(facts.sent, facts.answered, facts.gateways);
   const reach = new Reachability(down, faults, facts.services);
-  checks.durability.close(
-    (where) => reach.obstacle ?? replicasOutOf(reach, where, checks.fatalLosses, observations.ownerHistory),
-  );
+  checks.durability.close(readObstacle(checks, reach, observations.ownerHistory));
   const excuse =
     map === undefined
       ? undefined
@@ -46,6 +44,10 @@ export function closeChecks(checks: CheckSet, input: CheckerInput, facts: RunFac
   checks.corruption.close((id) => !down.has(id), observedUntilMs, faults);
   checks.faultsFired.close(facts.faultsPlanned, faults, facts.idleFaults);
   checks.conservation.close(facts.balances);
+}
+
+export function readObstacle({ fatalLosses }: CheckSet, reach: Reachability, owners: OwnerHistory): Obstacle {
+  return (where) => reach.obstacle ?? replicasOutOf(reach, where, fatalLosses, owners);
 }
 
 /** A full cluster waits for an operator: each incomplete partition has an owner that is full, and fits on no other member. */

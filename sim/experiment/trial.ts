@@ -26,7 +26,7 @@ import { Causality } from './workload/causality.ts';
 import { TrafficDriver } from './workload/driver.ts';
 import { fill } from './workload/fill.ts';
 import { RequestSampler } from './workload/request-sampler.ts';
-import { abandonReadBack, type ReadBack, readBack } from './workload/stock.ts';
+import { type ReadBack, readBack } from './workload/stock.ts';
 import { tracedHost } from './workload/traced-host.ts';
 
 /** A lower rate per second is assumed to be a mistake, such as a typo or an unscaled trace. */
@@ -205,10 +205,7 @@ class TrialRun {
     this.#watcher.onProgress?.('checking the data');
     this.#observation.close();
     this.#pass('settled');
-    const reading = readBack(this.#cluster.livingClients, this.#observation.acknowledged());
-    reading.run.start();
-    kernel.runUntil(() => reading.run.done, kernel.nowMs + READ_BACK_LIMIT_MS);
-    const read = abandonReadBack(reading);
+    const read = this.#readBack(this.#observation.acknowledged());
     this.#pass('read-back', read);
     return this.#observation.record({
       faults: this.#faults,
@@ -220,6 +217,21 @@ class TrialRun {
       fingerprint: kernel.fingerprint(),
       requests: this.#sampler?.finish(originMs, scenario.duration),
     });
+  }
+
+  /** If keys that are out of reach use up the time, the unread keys within reach get a turn of their own. */
+  #readBack(keys: Iterable<string>): ReadBack[] {
+    const kernel = this.#kernel;
+    const { run, found } = readBack(this.#cluster.livingClients, keys);
+    run.start();
+    kernel.runUntil(() => run.done, kernel.nowMs + READ_BACK_LIMIT_MS);
+    const unread = run.abandon();
+    const reachable = this.#observation.withinReach(unread, this.#faults);
+    const again = new Set(reachable.length < unread.length ? reachable : []);
+    const unanswered = unread
+      .filter((key) => !again.has(key))
+      .map((key) => ({ key, found: undefined, error: 'timeout' }));
+    return [...found, ...unanswered, ...(again.size > 0 ? this.#readBack(again) : [])];
   }
 
   *#keySpaceWithProgress(): TrafficPlan['keySpace'] {

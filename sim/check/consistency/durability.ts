@@ -10,9 +10,6 @@ import type { ResurrectionCheck } from './resurrection.ts';
 /** The result of reading a key back: generation 0 if there is no such key; undefined if it cannot be read. */
 export type Found = { readonly generation: number; readonly checksum: number } | undefined;
 
-/** The read-back ran out of time before a key's turn. */
-export const NOT_ASKED = 'not-asked';
-
 /** Errors of a read that say nothing about the key: it may exist or not. */
 const NO_ANSWER: ReadonlySet<string> = new Set([
   ...['metadata-unavailable', 'overloaded', 'refused', 'reset', 'timeout'],
@@ -148,17 +145,12 @@ export class DurabilityCheck extends Check {
    * answer that lacks the key is one.
    */
   close(obstacle: Obstacle): void {
-    // Reads of keys that are out of reach use up the time of those behind them.
-    let heldUpBy: string | undefined;
-    for (const { key, wanted, error: cause } of this.#unread) {
-      const error = cause === NOT_ASKED ? 'timeout' : cause;
+    for (const { key, wanted, error } of this.#unread) {
       if (this.#excused(key)) {
         this.tally.pass();
         continue;
       }
-      const own = ANSWER.has(error) ? undefined : obstacle(this.#locationsOf(key));
-      if (cause !== NOT_ASKED) heldUpBy ??= own;
-      const why = cause === NOT_ASKED ? (own ?? heldUpBy) : own;
+      const why = ANSWER.has(error) ? undefined : obstacle(this.locationsOf(key));
       if (why !== undefined || NO_ANSWER.has(error)) {
         this.#unanswered++;
         this.#lastError = why ?? error;
@@ -189,7 +181,7 @@ export class DurabilityCheck extends Check {
   }
 
   #excused(key: string): boolean {
-    const where = this.#locationsOf(key);
+    const where = this.locationsOf(key);
     const excused = [...this.#mayBeLost].some(
       (each) => (where === 'anywhere' || where.has(each)) && this.#truth.isReportedLost(each),
     );
@@ -197,7 +189,7 @@ export class DurabilityCheck extends Check {
     return excused;
   }
 
-  #locationsOf(key: string): BlockLocations {
+  locationsOf(key: string): BlockLocations {
     const history = this.#model.known(key);
     return history?.scattered === true ? 'anywhere' : this.#layout.partitionsOf(key, history?.mostBytes ?? 0);
   }

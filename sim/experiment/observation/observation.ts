@@ -193,6 +193,11 @@ export class Observation implements KernelObserver {
     return this.#checker.keysToVerify(READ_BACK_KEYS);
   }
 
+  /** Those of some keys whose reads must be answered. */
+  withinReach(keys: readonly string[], faults: TrialEnd['faults']): string[] {
+    return this.#checker.withinReach(keys, this.#faultsAndServices(recordsOf(faults)));
+  }
+
   /** Stops listening, so that the read-back leaves no mark. */
   close(): void {
     this.#stillOpen = this.#openRequests();
@@ -205,7 +210,7 @@ export class Observation implements KernelObserver {
 
   record(end: TrialEnd): RunRecord {
     if (this.#recorder === undefined) throw new Error('a trial was asked for its record before it began');
-    const faults = end.faults.windows().map((window) => ({ ...window, targets: [...window.targets] }));
+    const faults = recordsOf(end.faults);
     const openWrites = [...end.openWrites];
     const checks = this.#judge({ ...end, openWrites }, faults);
     const record = this.#recorder.finish({
@@ -288,23 +293,29 @@ export class Observation implements KernelObserver {
     for (const { key, found, error } of readBack) this.#checker.verifyReadBack(key, found, error);
     return this.#checker.finish({
       nowMs: this.#kernel.nowMs,
+      ...this.#faultsAndServices(faults),
+      faultsPlanned: this.#trial.variant.scenario.faults.length,
+      idleFaults: this.#trial.variant.scenario.checks.idleFaults,
+      trafficEndedMs: this.#endMs,
+      sent,
+      answered,
+      ...(this.#endState ?? endStateOf(this.#kernel, this.#cluster)),
+      leastBytes: this.#membership.demanded(),
+      observedUntilMs: this.#closedMs,
+      originMs: this.#originMs,
+    });
+  }
+
+  #faultsAndServices(faults: readonly FaultRecord[]) {
+    return {
       // The checks use the kernel's clock, since they began before time 0 was known.
       faults: faults.map((fault) => ({
         ...fault,
         startMs: fault.startMs + this.#originMs,
         endMs: fault.endMs === null ? null : fault.endMs + this.#originMs,
       })),
-      faultsPlanned: this.#trial.variant.scenario.faults.length,
-      idleFaults: this.#trial.variant.scenario.checks.idleFaults,
-      trafficEndedMs: this.#endMs,
-      sent,
-      answered,
       services: { gateways: this.#cluster.gatewayIds, metadata: this.#cluster.metadataIds },
-      ...(this.#endState ?? endStateOf(this.#kernel, this.#cluster)),
-      leastBytes: this.#membership.demanded(),
-      observedUntilMs: this.#closedMs,
-      originMs: this.#originMs,
-    });
+    };
   }
 
   /** Counts only running clients: the requests of the others ended with their processes. */
@@ -352,4 +363,8 @@ function processState(event: WorldEvent): 'up' | 'down' | 'paused' {
     case 'process-ended':
       return 'down';
   }
+}
+
+function recordsOf(faults: TrialEnd['faults']): FaultRecord[] {
+  return faults.windows().map((window) => ({ ...window, targets: [...window.targets] }));
 }

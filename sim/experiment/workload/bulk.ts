@@ -27,6 +27,7 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
   #started = 0;
   #succeeded = 0;
   #exhausted = false;
+  #isAbandoned = false;
 
   constructor(
     clients: readonly StoreClient[],
@@ -76,11 +77,11 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
   }
 
   /** Stops, and returns the unfinished items. */
-  abandon(): { readonly open: Item[]; readonly unstarted: Item[] } {
-    const unstarted: Item[] = [];
-    for (let next = this.#items.next(); next.done !== true; next = this.#items.next()) unstarted.push(next.value);
-    this.#exhausted = true;
-    return { open: [...this.#open.values()].map(({ item }) => item), unstarted };
+  abandon(): Item[] {
+    const left = [...this.#open.values()].map(({ item }) => item);
+    for (let next = this.#items.next(); next.done !== true; next = this.#items.next()) left.push(next.value);
+    this.#isAbandoned = true;
+    return left;
   }
 
   onTimer(tag: number): void {
@@ -90,7 +91,7 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
 
   /** Fills the window, retries first. */
   #fill(): void {
-    while (this.#inFlight < this.#window) {
+    while (!this.#isAbandoned && this.#inFlight < this.#window) {
       const tag = this.#due.shift();
       const work = tag === undefined ? undefined : this.#open.get(tag);
       if (tag !== undefined && work !== undefined) this.#send(tag, work.item);

@@ -1,4 +1,3 @@
-import { NOT_ASKED } from '../../check/consistency/durability.ts';
 import type { StoreClient } from '../../store/client/client.ts';
 import type { Outcome } from '../../store/client/outcome.ts';
 import type { StoredObject } from '../../traffic/request.ts';
@@ -58,13 +57,6 @@ export function readBack(
       found.push({ key, found: versionOf(outcome), error: outcome.status === 'ok' ? '' : outcome.error }),
   );
   return { run, found };
-}
-
-/** Ends a read-back that takes too long. Keys that were not read count as unanswered. */
-export function abandonReadBack({ run, found }: ReturnType<typeof readBack>): ReadBack[] {
-  const { open, unstarted } = run.abandon();
-  const unread = (error: string) => (key: string) => ({ key, found: undefined, error });
-  return [...found, ...open.map(unread('timeout')), ...unstarted.map(unread(NOT_ASKED))];
 }
 
 function versionOf(outcome: Outcome): ReadBack['found'] {

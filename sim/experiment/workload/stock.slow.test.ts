@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { smallScenario, trialOf, variantOf } from '../../testdata/trials.ts';
+import { runTrial } from '../trial.ts';
+
+it('reads back the keys within reach, though the timeouts of the others use up its time', async () => {
+  const scenario = smallScenario({
+    duration: '1s',
+    cluster: {
+      data: { count: 4 },
+      gateways: { count: 1 },
+      clients: { count: 1 },
+      partitions: 16,
+      zones: ['a'],
+      code: '2+1',
+      settings: {
+        client: { deadlineMs: 20_000, gatewayTimeoutMs: 20_000 },
+        gateway: { attemptTimeoutMs: 20_000 },
+      },
+    },
+    traffic: { rate: 10, keys: { count: 100 }, mix: { get: 1 } },
+    faults: ['data-1', 'data-2'].map((target) => ({ kind: 'crash', mode: 'machine', target, at: 500 })),
+  });
+  const stageMs = new Map<string, number>();
+  const { checks } = await runTrial(trialOf(variantOf(scenario, 'only'), 1), {
+    onStage: (stage, { kernel }) => void stageMs.set(stage, kernel.nowMs),
+  });
+  // Only a second turn takes the read-back beyond its limit of an hour.
+  expect(Number(stageMs.get('read-back')) - Number(stageMs.get('settled'))).toBeGreaterThan(3_600_001);
+  const answers = checks.find(({ id }) => id === 'I8-answers');
+  expect(answers?.verdict).toBe('held');
+});
