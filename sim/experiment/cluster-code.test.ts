@@ -29,6 +29,7 @@ describe('cluster.code', () => {
   it.each([
     [{ 'cluster.code': '8+3' }, 'cluster.code: found 8+3, which needs 11 data nodes; accepted: at most 6'],
     [{ 'cluster.code': '4+' }, /cluster.code: found .4\+.; accepted: a number of copies/],
+    [{ 'cluster.writeQuorum': 2 }, 'cluster.writeQuorum: found 2; accepted with code 4+2: 5 to 6'],
     [{ 'cluster.writeQuorum': 4 }, 'cluster.writeQuorum: found 4; accepted with code 4+2: 5 to 6'],
     [{ 'cluster.rebalancer': 'hot-keys' }, /found hot-keys, .*accepted with code 4\+2: .*placement-target/],
   ])('refuses %j', (set, message) => {

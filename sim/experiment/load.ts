@@ -16,7 +16,7 @@ import { settingsOf, withoutSlowRebalancers } from './scenario-file/algorithm-li
 import { findScenario, placeOf } from './scenario-file/find.ts';
 import { checkNesting, checkSizes } from './scenario-file/limits.ts';
 import { readScenario, withFilesBeside, withLines } from './scenario-file/read.ts';
-import { type Setting, withSetting } from './scenario-file/set-path.ts';
+import { type Setting, valueAt, withSetting } from './scenario-file/set-path.ts';
 import { shapeOf } from './scenario-file/shape.ts';
 import { checkScenario } from './scenario-file/validate.ts';
 import { withSweptVariants } from './swept-variants.ts';
@@ -180,7 +180,7 @@ function parseScenario(place: string, raw: unknown, settings: readonly Setting[]
   // Imported files and variants bring sizes of their own.
   checkSizes(place, raw);
   const parsed = scenarioSchema.safeParse(raw, { reportInput: true });
-  if (parsed.success) return withNamesResolved(parsed.data, place);
+  if (parsed.success) return withNamesResolved(withWrittenQuorum(parsed.data, raw), place);
   const lines = parsed.error.issues.map((issue) => {
     const path = issue.path.join('.');
     // If the command line set the value, blame the option instead of the file.
@@ -192,6 +192,12 @@ function parseScenario(place: string, raw: unknown, settings: readonly Setting[]
     return `${where}: ${path === '' ? 'scenario' : path}: ${issueText(issue)}`;
   });
   throw new UserError([...new Set(lines)].join('\n'));
+}
+
+/** The schema cannot tell a written quorum of 2 from the default, which alone follows the code. */
+function withWrittenQuorum(scenario: Scenario, raw: unknown): Scenario {
+  const writeQuorum = valueAt(raw, 'cluster.writeQuorum');
+  return typeof writeQuorum === 'number' ? { ...scenario, cluster: { ...scenario.cluster, writeQuorum } } : scenario;
 }
 
 function readable(value: unknown): string {

@@ -184,7 +184,7 @@ const clusterSchema = strict({
   code: codeSchema.optional(),
   writeQuorum: wholeFromOne
     .default(DEFAULT_WRITE_QUORUM)
-    .describe('W: replicas on which a write is durable before it is acknowledged; under a code k+m, 2 means k + 1'),
+    .describe('W: replicas on which a write is durable before it is acknowledged; k + 1 by default under a code'),
   partitions: wholeFromOne.default(256).describe('units of placement, a power of two'),
   stored: stored
     .optional()

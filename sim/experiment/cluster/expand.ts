@@ -8,6 +8,7 @@ import { describeTopology } from '../../topology/describe.ts';
 import type { Device } from '../../topology/device.ts';
 import { readTopology, type Topology } from '../../topology/read.ts';
 import { formatSize } from '../../topology/sizes.ts';
+import { DEFAULT_WRITE_QUORUM } from '../cluster-code.ts';
 import { importSchema } from '../cluster-import.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
@@ -88,7 +89,9 @@ function listedSettings({ settings }: Topology, written: object, setPaths: reado
   // A quorum fits only its own redundancy.
   const hasOtherRedundancy = isChosen('replication') || isChosen('code');
   const applies = (field: string) => !isChosen(field) && (field === 'partitions' || !hasOtherRedundancy);
-  return Object.fromEntries(Object.entries(settings).filter(([field]) => applies(field)));
+  // The default quorum stays unwritten, so that it follows the code of a variant.
+  const listed = { ...settings, ...(settings.writeQuorum === DEFAULT_WRITE_QUORUM && { writeQuorum: undefined }) };
+  return Object.fromEntries(Object.entries(listed).filter(([field]) => applies(field)));
 }
 
 /** An override of one field of a disk keeps its other fields. */

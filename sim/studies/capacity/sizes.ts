@@ -1,5 +1,6 @@
 import { groupBy } from '../../collections.ts';
 import { type ClusterNode, layOut } from '../../experiment/cluster/components.ts';
+import { DEFAULT_WRITE_QUORUM } from '../../experiment/cluster-code.ts';
 import type { Scenario } from '../../experiment/scenario.ts';
 import { levelsBetween } from './load-limit.ts';
 
@@ -66,7 +67,9 @@ function byHosts({ cluster, faults }: Scenario, most: number): Sizes {
     settingsFor: (count) => {
       const overrides = Object.fromEntries(overridesFor(count).map((each, i) => [`data-${i + 1}`, each]));
       const replicas = isMirrored ? count : replication;
-      const fields = { import: null, zones, replication: replicas, writeQuorum, data: { ...data, count, overrides } };
+      // The default quorum stays unwritten, so that it follows the code of a variant.
+      const quorum = writeQuorum !== DEFAULT_WRITE_QUORUM && { writeQuorum };
+      const fields = { import: null, zones, replication: replicas, ...quorum, data: { ...data, count, overrides } };
       return [
         ...Object.entries(fields).map(([name, value]) => `cluster.${name}=${JSON.stringify(value)}`),
         `faults=${JSON.stringify(faults)}`,
