@@ -28,7 +28,7 @@ export function shardRebalancers(): string[] {
   return [...rebalancers.keys()].filter((name) => !needsCopies({ name, options: {} }));
 }
 
-function needsCopies({ name, options }: Coded['rebalancer']): boolean {
+export function needsCopies({ name, options }: Coded['rebalancer']): boolean {
   try {
     return createRebalancer(name, options).serve !== undefined;
   } catch (error) {

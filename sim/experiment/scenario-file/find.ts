@@ -1,5 +1,5 @@
 import { readdir, stat } from 'node:fs/promises';
-import { basename, extname, relative, resolve } from 'node:path';
+import { basename, dirname, extname, relative, resolve } from 'node:path';
 import { HOME } from '../../installation.ts';
 import { didYouMean } from '../../names.ts';
 import { UserError } from '../user-error.ts';
@@ -70,6 +70,10 @@ export async function findScenario(root: string, reference: string): Promise<str
   throw new UserError(
     `scenario: found '${reference}'; accepted: a file, or one of ${known.join(', ')}${didYouMean(reference, known)}`,
   );
+}
+
+export function isShipped(file: string): boolean {
+  return CATALOGUE.some((folder) => resolve(HOME, folder) === dirname(file));
 }
 
 /** A path for display: relative to the root if inside it. */

@@ -13,6 +13,7 @@ import { UserError, withErrorPrefix } from '../../experiment/user-error.ts';
 import type { Warning } from '../../experiment/warning.ts';
 import { didYouMean } from '../../names.ts';
 import type { Comparison, RunRecord } from '../../record/schema.ts';
+import { fitToCodes } from './code-fit.ts';
 import { fileSettings, type SessionOptions } from './options.ts';
 import { loadWithTraffic, unpaced } from './traffic.ts';
 
@@ -77,6 +78,12 @@ export async function planSession(
 
 /** The scenario with all that the command line changes in it. */
 export async function loadSession(root: string, reference: string, options: SessionOptions): Promise<LoadedScenario> {
+  const { sets, warnings } = await fitToCodes(root, reference, options);
+  const loaded = await loadAsGiven(root, reference, { ...options, set: [...sets, ...options.set] });
+  return warnings.length === 0 ? loaded : { ...loaded, warnings: [...warnings, ...(loaded.warnings ?? [])] };
+}
+
+async function loadAsGiven(root: string, reference: string, options: SessionOptions): Promise<LoadedScenario> {
   const lists = listNames.flatMap((list) => (options[list] === undefined ? [] : [`${list}=${options[list]}`]));
   // `--set` comes last, since it may refer to variants that a list creates.
   const sets = [...lists, ...fileSettings(options), ...options.set];

@@ -1,0 +1,67 @@
+import { parseCode } from '../../algorithms/codes/code.ts';
+import { type LoadedScenario, loadScenario, resolveVariant } from '../../experiment/load.ts';
+import { listNames } from '../../experiment/scenario-file/algorithm-list.ts';
+import { needsCopies } from '../../experiment/scenario-file/code-mistakes.ts';
+import { findScenario, isShipped } from '../../experiment/scenario-file/find.ts';
+import { valueAt } from '../../experiment/scenario-file/set-path.ts';
+import type { Warning } from '../../experiment/warning.ts';
+import type { SessionOptions } from './options.ts';
+
+interface Fit {
+  /** As `--set` takes them, so that workers and the repeat command run the same. */
+  readonly sets: readonly string[];
+  readonly warnings: readonly Warning[];
+}
+
+const UNCHANGED: Fit = { sets: [], warnings: [] };
+
+/** Adapts a shipped scenario that was written for copies to `--code`. What the user chose stays as it is. */
+export async function fitToCodes(root: string, reference: string, options: SessionOptions): Promise<Fit> {
+  const dataShards = Math.max(1, ...(options.code ?? []).map((name) => parseCode(name)?.dataShards ?? 1));
+  if (dataShards === 1 || !isShipped(await findScenario(root, reference))) return UNCHANGED;
+  const loaded = await loadScenario(root, reference, []);
+  const { cluster, variants } = loaded.scenario;
+  if ([cluster, ...Object.values(variants)].some(({ code }) => code !== undefined)) return UNCHANGED;
+  const fits = [lowerRate(loaded, options, dataShards), fewerVariants(loaded, options)];
+  return { sets: fits.flatMap(({ sets }) => sets), warnings: fits.flatMap(({ warnings }) => warnings) };
+}
+
+function lowerRate(
+  { scenario: { traffic, variants } }: LoadedScenario,
+  options: SessionOptions,
+  dataShards: number,
+): Fit {
+  const paths = [
+    ...options.set,
+    options.sweep ?? '',
+    ...Object.values(variants).flatMap(({ set }) => Object.keys(set)),
+  ];
+  const isChosen =
+    (options.rate ?? options.timeScale ?? options.trace) !== undefined ||
+    paths.some((path) => /^\s*traffic(\.rate|\.timeScale)?\s*(=|$)/.test(path));
+  if (isChosen || 'loads' in traffic || traffic.rate === undefined) return UNCHANGED;
+  const rate = Math.ceil(traffic.rate / dataShards);
+  const message =
+    `the rate is lowered from ${traffic.rate} to ${rate} requests a second, because it is sized for copies ` +
+    `and a get reads ${dataShards} shards; set yours with --rate`;
+  return { sets: [`traffic.rate=${rate}`], warnings: [{ path: 'traffic.rate', message }] };
+}
+
+function fewerVariants(loaded: LoadedScenario, options: SessionOptions): Fit {
+  const { variants, baseline, predictions = [] } = loaded.scenario;
+  const areReplaced = options.code?.length !== 1 || listNames.some((list) => options[list] !== undefined);
+  if (areReplaced || options.set.some((set) => /^(variants|cluster\.rebalancer)/.test(set))) return UNCHANGED;
+  const named = [baseline, ...(options.variants ?? [])];
+  const unfit = Object.keys(variants).filter(
+    (name) => !named.includes(name) && needsCopies(resolveVariant(loaded, name).scenario.cluster.rebalancer),
+  );
+  const kept = Object.keys(variants).filter((name) => !unfit.includes(name));
+  if (unfit.length === 0 || kept.length === 0) return UNCHANGED;
+  const written = Object.fromEntries(kept.map((name) => [name, valueAt(loaded.raw, `variants.${name}`)]));
+  const testable = predictions.filter(({ best, worst }) => (best ?? worst)?.every((name) => kept.includes(name)));
+  const message = `--code leaves out ${unfit.join(', ')}: no rebalancer can spread the reads of a shard`;
+  return {
+    sets: [`variants=${JSON.stringify(written)}`, `predictions=${JSON.stringify(testable)}`],
+    warnings: [{ path: 'variants', message }],
+  };
+}
