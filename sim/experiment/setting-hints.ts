@@ -150,7 +150,7 @@ export type SettingHints = {
     replication?: number;
     /** Reed–Solomon data+parity shards such as '8+3', or a number of copies; overrides replication */
     code?: string | number;
-    /** W: replicas on which a write is durable before it is acknowledged; under a code k+m, 2 means k + 1
+    /** W: replicas on which a write is durable before it is acknowledged; k + 1 by default under a code
      * @default 2 */
     writeQuorum?: number;
     /** units of placement, a power of two @default 256 */
