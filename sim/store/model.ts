@@ -49,6 +49,8 @@ export interface ObjectVersion {
   readonly attributes?: Attributes | undefined;
   /** Only in the answer to a lookup: by block id, the holders that are known to lack the block. */
   readonly lackedBy?: Readonly<Record<string, readonly NodeId[]>>;
+  /** Likewise: a block is left only on replaced nodes, and can be read again if they return. */
+  readonly isStranded?: boolean;
 }
 
 /** What an application keeps with a version, such as its content type. The store does not interpret it. */

@@ -73,7 +73,7 @@ export class GetOperation extends BlockwiseOperation implements MetadataHandler,
     if (version === undefined) this.fail(refusalOf(reply));
     else if (version === 'missing') this.succeed({ kind: 'missing' }, 0);
     // The version is still the newest, and no replica had its blocks.
-    else if (version.generation === this.#version?.generation) this.fail('absent');
+    else if (version.generation === this.#version?.generation) this.fail(version.isStranded ? 'unavailable' : 'absent');
     else this.#read(version);
   }
 

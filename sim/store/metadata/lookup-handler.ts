@@ -6,7 +6,7 @@ import {
   mapBytes,
   type ReadRequest,
 } from '../messages/metadata.ts';
-import type { ObjectVersion } from '../model.ts';
+import type { BlockRef, ObjectVersion } from '../model.ts';
 import type { LogFailure, ReadHandler, ReplicatedLog } from '../raft/replicated-log.ts';
 import type { MetadataSettings } from './config.ts';
 import { PendingRequests } from './pending-requests.ts';
@@ -107,5 +107,11 @@ function withMissingCopies(state: MetadataState, version: ObjectVersion): Object
       lackedBy[id] = [...(lackedBy[id] ?? []), node];
     }
   }
-  return lackedBy === undefined ? version : { ...version, lackedBy };
+  if (lackedBy === undefined) return version;
+  return { ...version, lackedBy, isStranded: version.blocks.some((block) => isStranded(state, block)) };
+}
+
+function isStranded(state: MetadataState, { id, partition: number }: BlockRef): boolean {
+  const partition = state.partition(number);
+  return partition?.lost.has(id) === true && [...partition.former.keys()].some((node) => !partition.lacks(node, id));
 }
