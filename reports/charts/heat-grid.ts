@@ -1,9 +1,10 @@
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { counted, formatMs, formatPercent, shorten } from '../compare/format.ts';
+import { shorten } from '../compare/format.ts';
 import { busyNodes, busyShareOf } from '../compare/hot-key.ts';
 import { naturalOrder } from './names.ts';
 
 const MAX_ROWS = 24;
+const MAX_ROWS_IN_ALL = 144;
 /** Over all variants: each cell brings its keys into the page. */
 const MAX_CELLS = 1_800;
 
@@ -12,7 +13,7 @@ export type HeatGrid = ReturnType<typeof heatGrids>[number];
 /** For each variant, data nodes × windows of time, with the partitions and keys of each cell. All have the same rows. */
 export function heatGrids(records: readonly RunRecord[]) {
   const columns = records.flatMap(({ heat = [] }) => heat).length;
-  const shown = busiest(records, Math.min(MAX_ROWS, Math.floor(MAX_CELLS / columns)));
+  const shown = busiest(records, Math.floor(Math.min(MAX_ROWS, MAX_ROWS_IN_ALL / records.length, MAX_CELLS / columns)));
   return records.map((record) => {
     const { heat = [], variant, nodes } = record;
     const rows = shown.map(([id, name]) => {
@@ -37,18 +38,4 @@ function busiest(records: readonly RunRecord[], count: number) {
   return [...new Map(ranked.map(([, { id, name }]) => [id, name]))]
     .slice(0, count)
     .sort((a, b) => naturalOrder(a[1], b[1]));
-}
-
-/** A cell in up to three lines: the node's load, its busiest partitions, its busiest keys. */
-export function describeCell({ variant, rows, windows }: HeatGrid, row: number, column: number): string {
-  const [node, window] = [rows[row], windows[column]];
-  const cell = node?.cells[column];
-  if (node === undefined || window === undefined || cell === undefined) return '';
-  const place = `${node.name} under ${shorten(variant)}, ${formatMs(window.startMs)} to ${formatMs(window.endMs)}`;
-  const load = cell.busy === null ? 'not running' : `${formatPercent(cell.busy)} busy`;
-  const share = (requests: number) => formatPercent(requests / cell.requests);
-  const partitions = cell.partitions.map(({ partition, requests }) => `${partition} (${share(requests)})`);
-  const keys = cell.keys.map(({ key, partition, requests }) => `${key} (${share(requests)}, partition ${partition})`);
-  const busiest = cell.requests === 0 ? '' : `\nPartitions: ${partitions.join(', ')}\nKeys: ${keys.join(', ')}`;
-  return `${place}: ${load}, ${counted(cell.requests, 'request')}${busiest}`;
 }

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { RunRecord } from '../../sim/record/schema.ts';
-import { describeCell, heatGrids } from '../charts/heat-grid.ts';
+import { describeCell } from '../charts/heat-cell.ts';
+import { heatGrids } from '../charts/heat-grid.ts';
 import { comparing } from '../testdata/comparing.ts';
 import { decide } from './decide.ts';
 import { findHotspot } from './hotspot.ts';

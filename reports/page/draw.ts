@@ -1,3 +1,4 @@
+import { sum } from 'simple-statistics';
 import { logger, None, parse, type Spec, View } from 'vega';
 import { compile, type TopLevelSpec } from 'vega-lite';
 import type { Chart } from '../charts/chart.ts';
@@ -65,6 +66,7 @@ function slim(svg: string, title: string): string {
     .replace(/ d="(M[^"]*)"/g, (_, path: string) => ` d="${relativePath(path)}"`)
     .replace(/ (?:opacity="1"|transform="translate\(0,0\)"|text-anchor="start"|stroke-width="1")/g, '')
     .replace(/<path [^>]*display="none"[^>]*\/>|<text [^>]* opacity="0">[^<]*<\/text>|<g\/>/g, '')
+    .replace(/(<text[^>]*) transform="translate\(([-\d.]+),([-\d.]+)\)"([^>]*>[^<]*<\/text>)/g, '$1 x="$2" y="$3"$4')
     .replace(/ font-family="[^"]*"/g, '')
     .replace(/<path d="M0,0h[\d.]+v[\d.]+h-?[\d.]+Z"\/>/g, '')
     .replace(/(?:<path d="M[^"]*" fill="var\(--h\d\)"\/>){2,}/g, mergeByFill)
@@ -79,7 +81,7 @@ function mergeByFill(cells: string): string {
   return [...paths].map(([fill, path]) => `<path d="${path}" fill="${fill}"/>`).join('');
 }
 
-/** Rewrites a path of straight lines in relative coordinates, which halves its length. */
+/** Rewrites a path of straight lines in relative coordinates, with one step for each level stretch. */
 function relativePath(path: string): string {
   if (!/^(?:[ML]-?[\d.]+,-?[\d.]+|Z)+$/.test(path)) return path;
   let [x, y] = [0, 0];
@@ -95,10 +97,15 @@ function relativePath(path: string): string {
     if (command === 'M') {
       out += `M${toX / 10},${toY / 10}`;
       [startX, startY] = [toX, toY];
-    } else out += `l${step(toX - x)}${toY < y ? '' : ','}${step(toY - y)}`;
+    } else out += line(toX - x, toY - y);
     [x, y] = [toX, toY];
   }
-  return out;
+  return out.replace(/(?:h[\d.]+){2,}|(?:h-[\d.]+){2,}/g, (run) => `h${step(sum(run.split('h').map(tenths)))}`);
+}
+
+function line(dx: number, dy: number): string {
+  if (dy === 0) return `h${step(dx)}`;
+  return dx === 0 ? `v${step(dy)}` : `l${step(dx)}${dy < 0 ? '' : ','}${step(dy)}`;
 }
 
 function tenths(text: string): number {

@@ -1,4 +1,4 @@
-import { describeCell } from '../../charts/heat-grid.ts';
+import { describeCell } from '../../charts/heat-cell.ts';
 import type { PageData } from '../../charts/model.ts';
 
 /** Lets the reader select a cell of the heatmaps that stand side by side. */

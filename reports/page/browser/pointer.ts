@@ -1,4 +1,4 @@
-import { describeCell } from '../../charts/heat-grid.ts';
+import { describeCell } from '../../charts/heat-cell.ts';
 import { heatReadout } from '../../charts/heatmap.ts';
 import type { Application } from './app.ts';
 import type { LiveChart } from './live-chart.ts';
