@@ -6,10 +6,10 @@ import type { Outcome, OutcomeHandler } from '../../store/client/outcome.ts';
 export type BulkStep<Item> = (client: StoreClient, item: Item, handler: OutcomeHandler, tag: number) => void;
 
 /**
- * Works through a list with a bounded number of operations open: fills the store before a run and reads it back after one. An item is
- * retried up to 40 times, since a fault may still be healing; an error that outlasts this is treated as permanent for all items. Each
- * failure halves the number in flight and each success adds one (AIMD), so that a store with short timeouts is not overloaded by the
- * bulk run itself.
+ * Works through a list with a bounded number of operations open: fills the store before a run and reads it back after
+ * one. An item is retried up to `maxTries` times, since a fault may still be healing; an error that outlasts this is
+ * treated as permanent for all items. Each failure halves the number in flight and each success adds one (AIMD), so
+ * that a store with short timeouts is not overloaded by the bulk run itself.
  */
 export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
   readonly #clients: readonly StoreClient[];
@@ -17,6 +17,7 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
   readonly #step: BulkStep<Item>;
   /** The window, including operations that wait for a retry. */
   readonly #maxWindow: number;
+  readonly #maxTries: number;
   readonly #onDone: (item: Item, outcome: Outcome) => void;
   readonly #open = new Map<number, { item: Item; tries: number; succeededThen?: number }>();
   readonly #permanentErrors = new Set<string>();
@@ -35,7 +36,9 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
     window: number,
     step: BulkStep<Item>,
     onDone: (item: Item, outcome: Outcome) => void,
+    maxTries = MAX_TRIES,
   ) {
+    this.#maxTries = maxTries;
     this.#clients = clients;
     this.#items = items[Symbol.iterator]();
     this.#maxWindow = Math.max(1, window);
@@ -61,9 +64,9 @@ export class BulkRun<Item> implements OutcomeHandler, TimerHandler {
     if (outcome.status === 'ok') this.#succeeded += 1;
     else if (!this.#permanentErrors.has(outcome.error)) {
       // While other items still succeed, this one may only have been crowded out by them.
-      if (work.tries === MAX_TRIES && work.succeededThen !== this.#succeeded) work.tries = MAX_TRIES / 2;
-      if (work.tries === MAX_TRIES / 2) work.succeededThen = this.#succeeded;
-      if (work.tries < MAX_TRIES) {
+      if (work.tries === this.#maxTries && work.succeededThen !== this.#succeeded) work.tries = this.#maxTries / 2;
+      if (work.tries === this.#maxTries / 2) work.succeededThen = this.#succeeded;
+      if (work.tries < this.#maxTries) {
         work.tries += 1;
         this.#clientOf(tag).host.timers.after(RETRY_MS, this, tag);
         this.#fill();

@@ -8,6 +8,9 @@ import { BulkRun } from './bulk.ts';
 /** Operations open at once per client. */
 const WINDOW_PER_CLIENT = 16;
 
+/** A put of 16 blocks takes 128 messages. If 2 % are lost and the client never retries, one put in 13 succeeds. */
+const MAX_FILL_TRIES = 200;
+
 /** Puts everything that must be stored before a run, through the clients like any other write. */
 export function fillStore(
   clients: readonly StoreClient[],
@@ -31,6 +34,7 @@ export function fillStore(
           : '';
       throw new UserError(`filling the store: '${key}' could not be stored (${outcome.error})${remedy}`);
     },
+    MAX_FILL_TRIES,
   );
 }
 
