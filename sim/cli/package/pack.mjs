@@ -40,7 +40,7 @@ function remove() {
 async function writeSources() {
   const { metafile } = await build({ ...LIBRARY, entryPoints: [WORKER], write: false, metafile: true });
   const files = [...Object.keys(metafile.inputs), 'tsconfig.json'].sort();
-  const edited = new Set(MUTANTS.flatMap(({ edits }) => edits.map(({ file }) => file)));
+  const edited = new Set(MUTANTS.flatMap(({ edits }) => edits.map(({ file }) => file))).add('sim/mutants/planted.ts');
   const texts = await Promise.all(
     files.map(async (file) => {
       const text = readFileSync(join(HOME, file), 'utf8');
