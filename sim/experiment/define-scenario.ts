@@ -17,7 +17,7 @@ type ImportingScenario = Omit<ScenarioInput, 'cluster'> & {
 export type ScenarioDefinition = ScenarioInput | ImportingScenario;
 
 /**
- * Gives a scenario its types, with which editors complete and explain each setting. The values are validated when it is loaded.
+ * Gives a scenario its types, with which editors complete and explain each setting. The loader checks the values.
  *
  * @example
  * ```ts

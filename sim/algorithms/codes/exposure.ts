@@ -33,6 +33,7 @@ export function crowdedPartitions(map: ClusterMap, level: DomainLevel): number[]
 }
 
 export function describeExposure({ code: { name, width, parityShards }, level }: Exposure): string {
-  const needed = `${Math.ceil(width / parityShards)} ${level}s with at most ${parityShards} of its ${width} shards each`;
+  const fewest = Math.ceil(width / parityShards);
+  const needed = `${fewest} ${level}s with at most ${parityShards} of its ${width} shards each`;
   return `${name} does not survive the loss of a ${level}: a stripe would have to span ${needed}`;
 }

@@ -26,7 +26,7 @@ export function editorTypes(): string {
     const inner = `${indent}  `;
     const fields = Object.entries(schema.properties ?? {}).map(
       ([name, field]) =>
-        `${isSchema(field) ? comment(field, inner) : ''}${inner}${/^\w+$/.test(name) ? name : `"${name}"`}?: ${typeOf(field, inner)};\n`,
+        `${isSchema(field) ? comment(field, inner) : ''}${inner}${keyOf(name)}?: ${typeOf(field, inner)};\n`,
     );
     return fields.length > 0
       ? `{\n${fields.join('')}${indent}}`
@@ -38,6 +38,10 @@ export function editorTypes(): string {
   const types = [`export type SettingHints = ${typeOf({ ...root, properties }, '')};\n`];
   for (const name of used) types.push(`type ${nameOf(name)} = ${typeOf(definitionsOf(root)[name], '')};\n`);
   return [HEAD, ...types].join('\n');
+}
+
+function keyOf(field: string): string {
+  return /^\w+$/.test(field) ? field : `"${field}"`;
 }
 
 function nameOf(definition: string): string {

@@ -24,8 +24,8 @@ import { scenarioSchema } from '../scenario.ts';
 /**
  * The JSON Schema of scenarios in YAML or JSON, for editors; `sim/scenario.schema.json` holds it.
  *
- * The loader checks faults, traffic, imports and algorithms in steps of their own, for the sake of its messages. Here the schemas
- * of these steps are joined into one. Rules between fields stay with the loader.
+ * The loader checks faults, traffic, imports and algorithms in steps of their own, for the sake of its messages.
+ * Here the schemas of these steps are joined into one. Rules between fields stay with the loader.
  */
 export function scenarioJsonSchema(): z.core.JSONSchema.JSONSchema {
   const { cluster, variants, checks } = scenarioSchema.shape;

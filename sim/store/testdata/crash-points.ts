@@ -63,7 +63,8 @@ export function searchCrashPoints<Component, Promised>(subject: CrashSubject<Com
         }
       yield disk;
     } catch (cause) {
-      throw new Error([cause, ...crashes.map((image) => `after a crash left ${describe(image)}`)].join('\n'), { cause });
+      const history = crashes.map((image) => `after a crash left ${describe(image)}`);
+      throw new Error([cause, ...history].join('\n'), { cause });
     }
   }
 
@@ -125,7 +126,8 @@ function hostOn({ id, random }: Host, disk: CrashDisk, incarnation: number) {
   };
   function tick(): void {
     nowMs++;
-    for (const [timer, { dueMs, handler, tag }] of [...timers]) if (dueMs <= nowMs && timers.delete(timer)) handler.onTimer(tag);
+    for (const [timer, { dueMs, handler, tag }] of [...timers])
+      if (dueMs <= nowMs && timers.delete(timer)) handler.onTimer(tag);
   }
   return { host, tick };
 }
