@@ -66,7 +66,7 @@ function describeAdvice(advice: Advice, { policy }: Forecast, log: LoggedBackend
   const matches = `The replay matches the log's ${formatNumber(log.requests)} requests in ${formatMs(log.durationMs)}`;
   if (advice.kind === 'keep') {
     const now = `p50 of ${formatMs(logged.getP50Ms)} or p99 of ${formatMs(logged.getP99Ms)}`;
-    return [`Keep ${policy}: no policy lowers your ${now} by ${formatPercent(TIE_WITHIN)}`, matches];
+    return [`Keep ${policy}: no policy in the table lowers your ${now} by ${formatPercent(TIE_WITHIN)}`, matches];
   }
   const { to } = advice;
   const errors = [logged.errors, to.errors].map((count) => formatNumber(Math.round(count)));

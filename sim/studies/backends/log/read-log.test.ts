@@ -43,6 +43,19 @@ describe("a proxy's log", () => {
 
   const start = '2026-03-14T09:00:01.100Z';
   const get = '"GET /a HTTP/1.1"';
+  it.each<[number, (status: number) => string]>([
+    [499, (status) => `${combined.replace('200', `${status}`)} 0.160 10.0.0.2:80 0.120 ${msec}`],
+    [0, (status) => `[${start}] ${get} ${status} DC 0 0 120 - "-" "curl" "1" "web" "10.0.0.2:80"`],
+    [
+      -1,
+      (status) => `192.0.2.7:1 [14/Mar/2026:09:00:01.095] in w/b 0/0/1/-1/9 ${status} 0 - - CH-- 1/1/1/1/0 0/0 ${get}`,
+    ],
+  ])('counts the clients that gave up, by the status %d', async (status, line) => {
+    expect((await read([line(200), line(404)])).notes).toEqual([]);
+    const { notes } = await read([line(200), line(status), line(status)]);
+    expect(notes).toEqual([expect.stringContaining('Clients gave up on 2 requests')]);
+  });
+
   it.each([
     ['nginx', `${combined} 0.160 10.0.0.2:80 0.001 0.120 ${msec}`],
     [

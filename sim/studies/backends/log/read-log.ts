@@ -1,4 +1,4 @@
-import { formatSome } from '../../../../reports/compare/format.ts';
+import { counted, formatSome } from '../../../../reports/compare/format.ts';
 import { groupBy } from '../../../collections.ts';
 import { UserError } from '../../../experiment/user-error.ts';
 import { msFromStart, zoneOf } from '../../../traffic/log-clock.ts';
@@ -29,6 +29,8 @@ export interface LogOptions extends TraceOptions {
 const MAX_REQUESTS = 500_000;
 /** A WebSocket is logged as one request that lasts as long as its connection. */
 const SWITCHING_PROTOCOLS = 101;
+/** Statuses for a client that left before its answer: of nginx, of ALB, and of Envoy and HAProxy, which log none. */
+const CLIENT_LEFT = new Set([499, 460, 0, -1]);
 
 const HOW_TO_LOG = `accepted: a log of nginx, HAProxy (option httplog), Envoy or ALB. For nginx, add:
   log_format upstreams '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent '
@@ -36,7 +38,7 @@ const HOW_TO_LOG = `accepted: a log of nginx, HAProxy (option httplog), Envoy or
     'ut="$upstream_response_time" pool=$proxy_host msec=$msec';
   access_log /var/log/nginx/access.log upstreams;`;
 
-type Line = Passage & Pick<ProxiedRequest, 'target' | 'host'>;
+type Line = Passage & Pick<ProxiedRequest, 'target' | 'host'> & { readonly status: number };
 
 /** @throws UserError or TrafficError if the log is unreadable, too long, or names no backends */
 export async function readProxyLog(root: string, path: string, options: LogOptions = {}): Promise<ProxyLog> {
@@ -46,12 +48,26 @@ export async function readProxyLog(root: string, path: string, options: LogOptio
     throw new UserError(`${path}: no request has the address of its backend and the time that it took; ${HOW_TO_LOG}`);
   const hasWholeSeconds = lines.every(({ stampMs }) => stampMs % 1_000 === 0);
   const pool = chosenPool(hasWholeSeconds ? spreadOverSeconds(lines) : lines, options.pool);
-  const requests = pool.lines.map(({ stampMs, ageMs, proxy, ...line }) => ({ ...line, atMs: stampMs - ageMs }));
+  const requests = pool.lines.map(({ stampMs, ageMs, proxy, status, ...line }) => ({ ...line, atMs: stampMs - ageMs }));
   requests.sort((a, b) => a.atMs - b.atMs);
   const startMs = requests[0]?.atMs ?? 0;
   for (const request of requests) request.atMs -= startMs;
   const clockMs = startMs + (await zoneOf({ path, root }));
-  return { proxy: first.proxy, requests, clockMs, hasWholeSeconds, notes: [...pool.notes, ...notes] };
+  return {
+    proxy: first.proxy,
+    requests,
+    clockMs,
+    hasWholeSeconds,
+    notes: [...notesOnLeavers(pool.lines), ...pool.notes, ...notes],
+  };
+}
+
+function notesOnLeavers(lines: readonly Line[]): readonly string[] {
+  const { length } = lines.filter(({ status }) => CLIENT_LEFT.has(status));
+  if (length === 0) return [];
+  return [
+    `Clients gave up on ${counted(length, 'request')}. Each counts as answered then, so latencies may be too low`,
+  ];
 }
 
 async function proxiedLines(path: string, options: TraceOptions & ScanOptions) {
@@ -68,7 +84,7 @@ async function proxiedLines(path: string, options: TraceOptions & ScanOptions) {
     const atMs = passage === undefined ? timeMs : arrivalOf(passage);
     if (atMs < fromMs || atMs >= untilMs) return;
     if (passage === undefined || passage.attempts.length === 0) others++;
-    else if (lines.push({ ...passage, target, host }) > MAX_REQUESTS)
+    else if (lines.push({ ...passage, target, host, status }) > MAX_REQUESTS)
       throw new UserError(`${path}: found over ${MAX_REQUESTS} requests; accepted: a part, such as ${tenthOf(lines)}`);
   };
   const { origin } = await scanTrace(path, { ...options, onRequest }, () => {});
