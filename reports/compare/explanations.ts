@@ -47,7 +47,10 @@ function bytesMovedInTraffic({ movedBytes }: RunRecord['ledger']): number {
 /** Policies that were chosen and did nothing, by their own rule: a sentence for each variant and reason. */
 export function switchedOff(records: readonly RunRecord[]): readonly string[] {
   const sentences = records.flatMap(({ variant, switchedOff: found = [] }) =>
-    found.map(({ policy, why }) => `${variant.name}: ${policy} switched itself off: ${why}`),
+    found.map(({ policy, why }) => {
+      const subject = variant.name === policy ? policy : `${variant.name}: ${policy}`;
+      return `${subject} switched itself off: ${why}`;
+    }),
   );
   return [...new Set(sentences)];
 }

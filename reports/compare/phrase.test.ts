@@ -19,6 +19,16 @@ it.each([
   expect(phrase({ ...decide(card), kind }, card)).toBe(sentence);
 });
 
+it.each([
+  [['a', 'b'], 'get p99 21 ms (worst seeds 22 ms)'],
+  [['a', 'c'], 'get p99 21 ms and 22 ms (worst seeds 22 ms and 25 ms)'],
+  [['a', 'b', 'c', 'd'], 'get p99 21 ms to 23 ms (worst seeds 22 ms to 25 ms)'],
+])('gives the figures of all leaders %j', (leaders, figures) => {
+  const { comparison, records } = comparing({ getP99Ms: { a: [20, 22], b: [22, 20], c: [19, 25], d: [22, 24] } });
+  const tied = scorecard(comparison, records);
+  expect(phrase({ ...decide(tied), kind: 'winner', leaders }, tied)).toContain(figures);
+});
+
 const pair = (ours: number, theirs: number) => ({
   ours: { variant: 'fast', value: ours },
   theirs: { variant: 'slow', value: theirs },

@@ -115,12 +115,27 @@ function unfitByName(unfit: Unfit): string[] {
 
 /** `get p99 22 ms (worst seed 23 ms) against 672 ms for random`. */
 function margin({ leaders, against }: Decision, row: ScorecardRow): string {
-  const shown = leaders.flatMap((name) => cellOf(row, name) ?? []).slice(0, FEW);
-  const means = formatList(shown.map((cell) => formatMean(cell, row.unit)));
-  const worst = formatList(shown.map((cell) => formatValue(worstOf(cell, row), row.unit, cell.atLeast)));
+  const cells = leaders.flatMap((name) => cellOf(row, name) ?? []);
+  const means = summarise(
+    cells,
+    ({ mean }) => mean,
+    (cell) => formatMean(cell, row.unit),
+  );
+  const worst = summarise(
+    cells,
+    (cell) => worstOf(cell, row),
+    (cell) => formatValue(worstOf(cell, row), row.unit, cell.atLeast),
+  );
   const loser =
     against === null ? '' : ` against ${formatMean(cellOf(row, against), row.unit)} for ${shorten(against)}`;
-  return `${inSentence(row.label)} ${means} (worst seed${shown.length === 1 ? '' : 's'} ${worst})${loser}`;
+  return `${inSentence(row.label)} ${means} (worst seed${cells.length === 1 ? '' : 's'} ${worst})${loser}`;
+}
+
+/** One value if all read the same, each of a few, and the range of many. */
+function summarise<T>(items: readonly T[], sizeOf: (item: T) => number | null, format: (item: T) => string): string {
+  const rising = items.toSorted((a, b) => (sizeOf(a) ?? 0) - (sizeOf(b) ?? 0)).map(format);
+  if (new Set(rising).size === 1) return rising[0] ?? '';
+  return items.length > FEW ? `${rising[0]} to ${rising.at(-1)}` : formatList(items.map(format));
 }
 
 function range(row: ScorecardRow, variants: readonly string[]): string {

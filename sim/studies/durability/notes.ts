@@ -89,9 +89,9 @@ function logNotes(log: Log): readonly string[] {
             'too high: say by --share how many outages destroy data.',
         ]),
     ...guessWarning(log),
-    `Of ${counted(log.outages, 'outage')} in the log, ${formatNumber(log.destructive)} count as ` +
-      `destroying all data of a ${log.unit} (--each), by their end, duration or cause (--destroys; ` +
-      `${rules}). The others are ignored.`,
+    `Of ${counted(log.outages, 'outage')} in the log, ${formatNumber(log.destructive)} ` +
+      `${log.destructive === 1 ? 'counts' : 'count'} as destroying all data of a ${log.unit} (--each), ` +
+      `by end, duration or cause (--destroys; ${rules}). The others are ignored.`,
     ...(log.share < 1
       ? [`Each of those destroys data only with a chance of ${formatPercent(log.share, 3)} (--share).${assumed}`]
       : []),
