@@ -14,6 +14,8 @@ import type { LongRecord } from './long-run-case.ts';
 
 /** A bound is named if it held for this share of the time. */
 const MIN_BOUND_SHARE = 0.2;
+/** Repair is told apart if other moves make up this share of the bytes. */
+const MIN_MOVES_SHARE = 0.02;
 const MAX_EVENTS = 4;
 const MIN_REST_MS = 60_000;
 /** A disk that is busy for this share of the time never works off its queue. */
@@ -23,7 +25,7 @@ const MIN_EXPLAINED_RISE = 5;
 
 /** What happened, how much moved, and how long that took or why it stopped. */
 export function outcome({ longRun, figures, scenario }: LongRecord): string {
-  const { events, obstacle, leftBytes } = longRun;
+  const { events, obstacle, leftBytes, repairedBytes = 0 } = longRun;
   const read = (name: string) => figures[name]?.value ?? 0;
   const moved = formatBytes(read('bytesMoved'));
   const [repairMs, balanceMs] = [read('timeToFullRedundancyMs'), read('timeToBalanceMs')];
@@ -39,7 +41,10 @@ export function outcome({ longRun, figures, scenario }: LongRecord): string {
     const hasRests = events.length > 1 && longRun.endMs - (events[0]?.atMs ?? 0) > balanceMs + MIN_REST_MS;
     const took = isRepair && formatMs(repairMs) === formatMs(balanceMs) ? '' : ` in ${formatMs(balanceMs)}`;
     const span = hasRests ? ` in all (for up to ${formatMs(balanceMs)} at a time)` : took;
-    parts.push(read('bytesMoved') === 0 ? 'no data moves' : `${moved} move${span}`);
+    // Moves have slots of their own, so all bytes over the bandwidth of repairs would not give the time.
+    const isMixed = repairedBytes > 0 && repairedBytes < (1 - MIN_MOVES_SHARE) * read('bytesMoved');
+    const part = isMixed ? ` (${formatBytes(repairedBytes)} for repair)` : '';
+    parts.push(read('bytesMoved') === 0 ? 'no data moves' : `${moved} move${part}${span}`);
     if (isRepair) parts.push(`redundancy is back after ${hasRests ? 'at most ' : ''}${formatMs(repairMs)}`);
     else if (repairMs > 0 && lost === 0) parts.push('some data stays out of reach on nodes that are down');
   }

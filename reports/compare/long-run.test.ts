@@ -15,6 +15,13 @@ describe('the answer of a long run', () => {
     expect(assumptions(healed.longRun)).toContain('9.6 TB on the disks, as 3 replicas of 50 GB');
   });
 
+  it('tells repair from the moves beside it', () => {
+    expect(healed.longRun.repairedBytes).toBe(healed.figures['bytesMoved']?.value);
+    expect(stuck.longRun.repairedBytes).toBe(0);
+    const mixed = { ...healed, longRun: { ...healed.longRun, repairedBytes: 9e11 } };
+    expect(outcome(mixed)).toContain('1.2 TB move (900 GB for repair) and');
+  });
+
   it('names the limit where it does not fit', () => {
     const { obstacle } = stuck.longRun;
     expect(outcome(stuck)).toBe('With host store4 (2 disks) drained, it does not fit: 2.4 TB moved, 4 TB left');

@@ -50,6 +50,7 @@ export const longRunSchema = z.strictObject({
   }),
   events: z.array(z.strictObject({ atMs: ms, what: z.string().describe("a fault, by the user's names") })),
   endMs: ms.describe('when the last thing happened'),
+  repairedBytes: bytes.optional().describe('the part of bytesMoved that repairs wrote'),
   leftBytes: bytes.describe('work that was never done'),
   obstacle: obstacleSchema.optional().describe('why not; absent if all is done'),
   offTarget: count.describe('replicas that a rebalancer which follows the placement could not bring to their target'),

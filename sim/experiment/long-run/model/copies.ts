@@ -22,6 +22,7 @@ export class Copies {
   /** Those that carry bytes until the time that {@link plan} gave. */
   running: readonly Copy[] = [];
   writtenBytes = 0;
+  repairedBytes = 0;
   repairReadBytes = 0;
   readonly #batchMs: number;
   #ending: { readonly atMs: number; readonly copies: readonly Copy[] } = { atMs: Infinity, copies: [] };
@@ -77,6 +78,8 @@ export class Copies {
     const carried = Math.max(0, Math.min(bytes, copy.leftBytes));
     copy.leftBytes -= bytes;
     this.writtenBytes += carried;
-    if (copy.order.cause === 'repair') this.repairReadBytes += carried * copy.sources.length;
+    if (copy.order.cause !== 'repair') return;
+    this.repairedBytes += carried;
+    this.repairReadBytes += carried * copy.sources.length;
   }
 }

@@ -16,6 +16,7 @@ export function summaryOf(run: LongRun, input: LongRunInput): LongRunRecord {
     assumed: assumptionsOf(run, input),
     events: eventsOf(run),
     endMs: roundTime(endMs),
+    repairedBytes: Math.round(run.copies.repairedBytes),
     ...leftover,
     ...(obstacle && {
       obstacle: 'why' in obstacle ? { ...obstacle, why: namer(start.disks)(obstacle.why) } : obstacle,
