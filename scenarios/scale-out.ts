@@ -4,7 +4,10 @@ export default defineScenario({
   name: 'scale-out',
   question: 'Three nodes join nine. How even is the data afterwards, and how much more moves than must?',
   hypothesis:
-    'Rendezvous hashing and the ring both move about what an even spread gives the new nodes, a quarter of the data, and the copies show in p99 while they run. Both end about as even: with so few partitions a node, chance outweighs the uneven arcs of the ring. Without a rebalancer nothing moves, p99 stays low, and the old nodes stay as full and as busy as they were.',
+    'Rendezvous hashing and the ring both move about what an even spread gives the new nodes, a quarter of the ' +
+    'data, and the copies show in p99 while they run. Both end about as even: with so few partitions a node, chance ' +
+    'outweighs the uneven arcs of the ring. Without a rebalancer nothing moves, p99 stays low, and the old nodes ' +
+    'stay as full and as busy as they were.',
   predictions: [
     { figure: 'ownedPeakToMean', worst: ['no-rebalancer'] },
     { figure: 'getP99Ms', best: ['no-rebalancer'] },

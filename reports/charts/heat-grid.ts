@@ -10,7 +10,7 @@ const MAX_CELLS = 1_800;
 
 export type HeatGrid = ReturnType<typeof heatGrids>[number];
 
-/** For each variant, data nodes × windows of time, with the partitions and keys of each cell. All have the same rows. */
+/** For each variant, data nodes × windows of time, with each cell's partitions and keys. All have the same rows. */
 export function heatGrids(records: readonly RunRecord[]) {
   const columns = records.flatMap(({ heat = [] }) => heat).length;
   const shown = busiest(records, Math.floor(Math.min(MAX_ROWS, MAX_ROWS_IN_ALL / records.length, MAX_CELLS / columns)));

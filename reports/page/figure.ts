@@ -50,9 +50,15 @@ export function heatRamp(): Html {
 }
 
 function heatLegend(): Html {
-  const state = (name: string): Html =>
-    html`<span class="ramp"><svg width="22" height="10" aria-hidden="true"><rect width="22" height="10" fill="url(#state-${name})" stroke="var(--state)"/></svg>${name}</span>`;
-  return html`<div class="legend"><span class="ramp"><span class="heat-low">0</span>${heatRamp()}<span class="heat-high">1</span></span>${state('down')}${state('draining')}${state('paused')}<span class="ramp"><svg width="22" height="10" aria-hidden="true"><rect x="0.75" y="0.75" width="20.5" height="8.5" fill="none" stroke="var(--ink)" stroke-width="1.5"/></svg>hotspot</span></div>
+  const key = (name: string, mark: Html): Html =>
+    html`<span class="ramp"><svg width="22" height="10" aria-hidden="true">${mark}</svg>${name}</span>`;
+  const states = ['down', 'draining', 'paused'].map((name) =>
+    key(name, html`<rect width="22" height="10" fill="url(#state-${name})" stroke="var(--state)"/>`),
+  );
+  const frame = html`<rect x="0.75" y="0.75" width="20.5" height="8.5"
+ fill="none" stroke="var(--ink)" stroke-width="1.5"/>`;
+  const ramp = html`<span class="heat-low">0</span>${heatRamp()}<span class="heat-high">1</span>`;
+  return html`<div class="legend"><span class="ramp">${ramp}</span>${states}${key('hotspot', frame)}</div>
 <p class="readout" aria-live="off"></p><output class="heat-cell"></output>`;
 }
 

@@ -21,7 +21,9 @@ export function opening(
   const { scenario } = record;
   const dataNodes = `${card.dataNodes.length > 1 ? `${card.dataNodes[0]} to ` : ''}${counted(Math.max(...card.dataNodes), 'data node')}`;
   const failed = [...brokenVariants(card).map((sentence) => ({ sentence, witness: '' })), ...malfunctions(card)];
-  const size = `${counted(card.variants.length, 'variant')} × ${card.dropped.length > 0 ? 'up to ' : ''}${counted(card.seeds.length, 'seed')}, ${dataNodes}, ${formatMs(record.longRun?.endMs ?? scenario.durationMs)} of virtual time`;
+  const seeds = `${card.dropped.length > 0 ? 'up to ' : ''}${counted(card.seeds.length, 'seed')}`;
+  const time = formatMs(record.longRun?.endMs ?? scenario.durationMs);
+  const size = `${counted(card.variants.length, 'variant')} × ${seeds}, ${dataNodes}, ${time} of virtual time`;
   return html`<header class="page">
 <p class="eyebrow"><b>${scenario.name}</b> · ${size}</p>
 <h1>${scenario.question}</h1>

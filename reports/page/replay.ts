@@ -8,6 +8,7 @@ export function replay(comparison: Comparison, trials: Trials, record: RunRecord
   const { scenario } = record;
   const { environment } = comparison;
   const events = trials.ran().reduce((sum, run) => sum + run.events, 0);
+  const redundancy = scenario.code?.includes('+') ? `code ${scenario.code}` : `${scenario.replication} replicas`;
   return html`<h2>Configuration and replay</h2>
 <p class="look">Same scenario, variant and seed give the same bytes on any machine; a different fingerprint means that the run diverged.</p>
 <dl class="replay">
@@ -15,7 +16,8 @@ export function replay(comparison: Comparison, trials: Trials, record: RunRecord
 <dt>The run in the charts</dt><dd><pre>${record.command}</pre></dd>
 <dt>Scenario</dt><dd>${scenario.name}, digest <code>${comparison.digest}</code></dd>
 <dt>Traffic</dt><dd>${scenario.traffic}</dd>
-<dt>Cluster of ${shorten(record.variant.name, 20)}</dt><dd>${cluster(record)}; ${scenario.code?.includes('+') ? `code ${scenario.code}` : `${scenario.replication} replicas`}, ${scenario.partitions} partitions</dd>
+<dt>Cluster of ${shorten(record.variant.name, 20)}</dt>
+<dd>${cluster(record)}; ${redundancy}, ${scenario.partitions} partitions</dd>
 <dt>Time</dt><dd>${formatMs(scenario.durationMs)} virtual, of which ${formatMs(scenario.warmupMs)} warm-up; buckets of ${formatMs(record.buckets.widthMs)}</dd>
 <dt>Faults</dt><dd>${record.faults.length === 0 ? 'none' : record.faults.map((fault, i) => html`${i > 0 ? html`<br>` : ''}${shorten(fault.line, 160)} <span class="${fault.effects === 0 ? 'bad' : 'muted'}">(${fault.effects === 0 ? 'touched nothing' : `took effect ${formatNumber(fault.effects, 9)} ×`})</span>`)}</dd>
 <dt>Seeds</dt><dd>${trials.seeds.join(', ')}</dd>

@@ -25,7 +25,8 @@ export async function runLongRunBench(): Promise<string> {
     const days = history.lastChangeMs / 86_400_000;
     lines.push(
       `${event}: ${(copies.writtenBytes / 1e12).toFixed(0)} TB in ${days.toFixed(2)} days`,
-      `  long run ${(ranS - startS).toFixed(0)} s, window ${(processorSeconds() - ranS).toFixed(0)} s of processor time`,
+      `  long run ${(ranS - startS).toFixed(0)} s, ` +
+        `window ${(processorSeconds() - ranS).toFixed(0)} s of processor time`,
       `  ${(process.resourceUsage().maxRSS / 1e6).toFixed(2)} GB at the peak so far`,
     );
   }

@@ -2,9 +2,9 @@ import { clusterCode } from '../experiment/cluster-code.ts';
 import { type Scenario, type ScenarioInput, scenarioSchema } from '../experiment/scenario.ts';
 
 /**
- * How much data faults may destroy. `promise`: W − k replicas, so durability must hold. `no limit`: any number of disks may be
- * wiped, and the checks know which. `nothing`: the trial has permanent faults instead; with both unreachable and destroyed copies,
- * the checks could not recognise a wrong answer.
+ * How much data faults may destroy. `promise`: W − k replicas, so durability must hold. `no limit`: any number of
+ * disks may be wiped, and the checks know which. `nothing`: the trial has permanent faults instead; with both
+ * unreachable and destroyed copies, the checks could not recognise a wrong answer.
  */
 export type Allowance = 'promise' | 'no limit' | 'nothing';
 

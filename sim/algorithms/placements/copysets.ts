@@ -12,7 +12,8 @@ const options = z.strictObject({
     .max(1000)
     .default(10)
     .describe(
-      'Nodes that share data with a node, rounded up to a multiple of replicas − 1; fewer make losses rarer but larger.',
+      'Nodes that share data with a node, rounded up to a multiple of replicas − 1; ' +
+        'fewer make losses rarer but larger.',
     ),
   unequalWeights,
 });

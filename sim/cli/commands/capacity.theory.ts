@@ -22,7 +22,9 @@ async function capacity(...words: string[]) {
   writeFileSync(
     file,
     `{ name: queues, question: q, hypothesis: h, duration: 60s, warmup: 2s, variants: { random: { balancer: random } },
-       cluster: { layout: fixed, partitions: 64, data: { count: 3, disk: { seek: 0 }, cpu: { cores: 1, costs: { block.read: { kind: exponential, meanMs: 20 } } } } },
+       cluster: { layout: fixed, partitions: 64,
+         data: { count: 3, disk: { seek: 0 },
+           cpu: { cores: 1, costs: { block.read: { kind: exponential, meanMs: 20 } } } } },
        traffic: { rate: 30, keys: { count: 100, popularity: { kind: uniform } }, sizes: { kind: fixed, bytes: 100 } } }`,
   );
   const { code, stdout, stderr } = await evenkeel(

@@ -136,7 +136,8 @@ function choicesIn(
   // This is broken JSON: its quotes were single, curly, or removed by the shell.
   if (typeof value === 'string' && /^\s*[[{]/.test(value))
     throw new UserError(
-      `${place}: found ${value}, which is not valid JSON; accepted: names in double quotes, such as '[{"name":"${shipped[0]}","options":{}}]'`,
+      `${place}: found ${value}, which is not valid JSON; ` +
+        `accepted: names in double quotes, such as '[{"name":"${shipped[0]}","options":{}}]'`,
     );
   const accepted = `accepted: ${[...keywords, 'the path of a file such as ./mine.ts', ...shipped].join(', ')}`;
   const choices = itemsIn(value)

@@ -68,7 +68,10 @@ export function capacityStudy(result: CapacityResult, command: string): Study {
     },
     picture: {
       title: `${drawn?.label} over ${sought === 'rate' ? 'load' : 'the number of data nodes'}`,
-      caption: `Each dot is a run on the first seed${capacities.length > MAX_LINES ? `, of the best ${MAX_LINES} variants` : ''}. A line that leaves the picture has passed its knee.`,
+      caption:
+        'Each dot is a run on the first seed' +
+        `${capacities.length > MAX_LINES ? `, of the best ${MAX_LINES} variants` : ''}. ` +
+        'A line that leaves the picture has passed its knee.',
       spec: (widthPx) => curvesOf(result, drawn, widthPx),
     },
     notes: [

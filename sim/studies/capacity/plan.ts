@@ -138,7 +138,8 @@ export async function planCapacity(
   const saturation = { mean: (count * mean * rate) / meanRate, peak: (count * peak * rate) / meanRate };
   if (saturation.mean > MAX_NODES)
     throw new UserError(
-      `--rate: found ${rate}, which takes more than ${Math.floor(saturation.mean)} data nodes; accepted: a rate for up to ${MAX_NODES}`,
+      `--rate: found ${rate}, which takes more than ${Math.floor(saturation.mean)} data nodes; ` +
+        `accepted: a rate for up to ${MAX_NODES}`,
     );
   const sizes = sizesOf(scenario, Math.min(MAX_NODES, RANGE.mostNodes * Math.max(count, saturation.mean)));
   // Each size must be valid for every variant.
