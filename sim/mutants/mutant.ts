@@ -28,6 +28,7 @@ export type FocusName =
   | 'failing-syncs'
   | 'snapshots'
   | 'torn-snapshots'
+  | 'full-and-failing'
   | 'last-copies'
   | 'forgotten-deletes'
   | 'listings'

@@ -31,6 +31,20 @@ export const RAFT_MUTANTS: readonly Mutant[] = [
     focus: 'torn-snapshots',
   },
   {
+    id: 'single-log-ignores-failed-sync',
+    description: 'the log of a single member ignores a failed sync while its disk is full',
+    edits: [
+      {
+        file: 'sim/store/raft/single-node-log.ts',
+        find: "this.#appendFailed && error === 'not-found'",
+        replace: 'this.#appendFailed',
+      },
+    ],
+    expects: [...LOSS, 'I4', 'I6', 'I7'],
+    because: 'later entries of that file are acknowledged and never become durable',
+    focus: 'full-and-failing',
+  },
+  {
     id: 'raft-leads-alone',
     description:
       'a leader needs no quorum: it commits, answers and stays leader while it is cut off, like a primary with asynchronous replicas',

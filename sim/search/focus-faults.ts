@@ -66,6 +66,20 @@ export const FAILING_SYNCS: FaultSource = {
   draw: ({ draws }) => ({ kind: 'sync-failure', target: 'role:data', duration: draws.scaled(100, 4_000) }),
 };
 
+/** Disks are full, and meanwhile their syncs or writes fail too. */
+export const FULL_AND_FAILING: FaultSource = {
+  kind: 'full-disk',
+  draw: ({ draws }) => {
+    const target = draws.pick(['role:metadata', 'role:data']);
+    const fullMs = draws.scaled(200, 1_000);
+    const error = draws.coin() ? { kind: 'sync-failure' } : { kind: 'write-errors', rate: 0.5 };
+    return [
+      { kind: 'full-disk', target, duration: fullMs, freeBytes: draws.pick([0, 500, 20_000]) },
+      { ...error, target, duration: draws.scaled(20, 200), at: draws.whole(0, fullMs) },
+    ];
+  },
+};
+
 /** Members of the metadata group restart, some or all at once. */
 export const RESTARTED_MEMBERS: FaultSource = {
   kind: 'crash',

@@ -7,6 +7,7 @@ import {
   CUT_OFF,
   FAILING_SYNCS,
   FLICKERING_POWER,
+  FULL_AND_FAILING,
   HUNG_LEADER,
   kinds,
   LOST_ALONE,
@@ -168,6 +169,14 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
     about: 'a single copy of everything, on disks whose syncs take long, and fail before the power does',
     faults: [FAILING_SYNCS, POWER_CUT],
     shape: (input) => onSlowDisks(manyKeys(withCluster(quick(input), { replication: 1, writeQuorum: 1 }))),
+  },
+  'full-and-failing': {
+    about: 'syncs and writes fail on disks that are full, between frequent snapshots and power cuts',
+    faults: [FULL_AND_FAILING, FULL_AND_FAILING, POWER_CUT],
+    shape: (input, seed) => {
+      const small = quick(withCluster(input, { metadata: { count: seed % 2 === 0 ? 1 : 3 } }));
+      return withSettings(small, 'metadata', { snapshotBytes: 1_024 });
+    },
   },
   snapshots: {
     about: 'metadata restarts from frequent snapshots while conditional writes are retried',

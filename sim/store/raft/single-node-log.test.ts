@@ -1,6 +1,7 @@
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import type { DiskHandler, DiskResult, Host, TimerHandler, TraceEvent } from '../../host.ts';
+import { FAILED } from '../../simulator/disk-operation.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
 import { World } from '../../simulator/world.ts';
 import { instantNetwork, smallNode } from '../../testdata/simulator.ts';
@@ -176,6 +177,29 @@ describe('the log of one member', () => {
       ),
       { seed: 1, numRuns: 50 },
     );
+  });
+
+  it.each([
+    ['io-error', 1],
+    ['not-found', 0],
+  ] as const)('on a full disk, after a sync that gives %s, aborts %d times', (error, aborts) => {
+    const bench = new Bench('full', 1e6);
+    bench.run(50);
+    bench.proposing = false;
+    bench.run(50);
+    const { disk } = bench.world.node('m-1');
+    disk.foreignBytes = disk.capacityBytes;
+    disk.overlays.add({
+      apply(operation) {
+        if (operation.kind === 'sync') operation.result = FAILED[error];
+      },
+    });
+    const handler = { onApplied: vi.fn(), onProposalFailed: vi.fn() };
+    bench.process?.log.propose('no room', handler, 0);
+    bench.run(5);
+    expect(bench.events.filter((event) => 'cause' in event && event.cause === 'abort')).toHaveLength(aborts);
+    expect(handler.onProposalFailed).toHaveBeenCalledTimes(1 - aborts);
+    expect(handler.onApplied).not.toHaveBeenCalled();
   });
 
   it('acknowledges many proposals with one sync', () => {

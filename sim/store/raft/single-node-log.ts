@@ -1,4 +1,4 @@
-import type { DiskHandler, DiskResult, Host, NodeId } from '../../host.ts';
+import type { DiskError, DiskHandler, DiskResult, Host, NodeId } from '../../host.ts';
 import type { StoreEvent } from '../events.ts';
 import { singleFiles } from './log-files.ts';
 import { FrameWriter, snapshotFrames } from './log-frame.ts';
@@ -126,11 +126,16 @@ export class SingleNodeLog<Command, Result> implements ReplicatedLog<Command, Re
     if (tag === tagRemove) return;
     if (tag === tagSnapshotAppend || tag === tagSnapshotSync) this.#onSnapshotDisk(tag, result);
     else if (tag === tagAppend && !result.ok && result.error === 'no-space') this.#appendFailed = true;
-    else if (!result.ok && !this.#appendFailed) {
+    else if (!result.ok && !this.#wasNeverCreated(result.error)) {
       // After a failed sync the content of the disk is unknown: the only safe way is to start again from it.
       this.#state = 'stopped';
       this.#host.abort(`metadata log: ${this.#file}: ${tag === tagSync ? 'sync' : 'append'} failed: ${result.error}`);
     } else if (tag === tagSync) this.#onSynced();
+  }
+
+  /** A new file does not exist if its first append found no space. */
+  #wasNeverCreated(error: DiskError): boolean {
+    return this.#appendFailed && error === 'not-found';
   }
 
   #write(): void {
