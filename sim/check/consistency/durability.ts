@@ -73,10 +73,8 @@ export class DurabilityCheck extends Check {
   }
 
   get statement(): string {
-    const condition = `fewer than ${this.#fatalName()} of its replicas are destroyed`;
-    return (
-      `Every acknowledged version, or a newer one, is readable while ${condition}; ` + 'a loss beyond that is reported.'
-    );
+    const readable = `readable while fewer than ${this.#fatalName()} of its replicas are destroyed`;
+    return `Every acknowledged version, or a newer one, is ${readable}; a loss beyond that is reported.`;
   }
 
   onDestroyed(node: NodeId): void {
