@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
@@ -113,6 +114,8 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
   ['scenarios', []],
 ];
 
+const NODE_GLOBALS = /\bBuffer\b|\bimport\.meta\b|\bprocess\.(argv|cwd|env|exit|hrtime|memoryUsage|on|std\w+)\b/g;
+
 describe('the architecture', () => {
   it.each(MAY_IMPORT)('%s imports only what it may', (place, others) => {
     const allowed = [place, 'sim/percent.ts', ...others];
@@ -137,6 +140,20 @@ describe('the architecture', () => {
       .flatMap(({ file, local }) =>
         local.filter((target) => imported.test(target)).map((target) => `${file} → ${target}`),
       );
+    expect(strays).toEqual([]);
+  });
+
+  it('plays a trial without Node, so that a browser can', () => {
+    const reached = new Set(['sim/index.ts', 'sim/experiment/play.ts', 'sim/experiment/variant.ts']);
+    const strays: string[] = [];
+    for (const name of reached) {
+      const [source] = under(name);
+      if (source === undefined) throw new Error(`there is no ${name}`);
+      const { text, local, types, outside } = source;
+      const globals = withoutComments(text).match(NODE_GLOBALS) ?? [];
+      for (const used of [...outside.filter(isBuiltin), ...globals]) strays.push(`${name} → ${used}`);
+      for (const target of local) if (!types.includes(target)) reached.add(target);
+    }
     expect(strays).toEqual([]);
   });
 

@@ -7,7 +7,7 @@ import { UserError } from '../experiment/user-error.ts';
 import { byteSize, parseDuration, TIME_UNITS, timeUnit } from '../input/units.ts';
 import { didYouMean } from '../names.ts';
 import type { SessionOptions } from '../studies/compare/options.ts';
-import { traceMoment } from '../traffic/log-clock.ts';
+import { traceMoment } from '../traffic/trace-moment.ts';
 import { openOption } from './output/open-report.ts';
 
 /** Options that every command which runs trials understands. */

@@ -1,5 +1,6 @@
 import { getHeapStatistics } from 'node:v8';
 import type { TrafficPlan } from '../traffic/plan.ts';
+import { keyCounts } from './scenario-file/limits.ts';
 import { UserError } from './user-error.ts';
 
 /** Heap that a key takes in metadata and checks, and that each replica of its first block takes. Both are a little below what was measured. */
@@ -27,9 +28,11 @@ export function checkHeap(
 }
 
 /** The part of that check which needs no traffic, and so no time. @throws UserError */
-export function checkKeyCount(place: string, count: number): void {
+export function checkKeyCounts(place: string, scenario: unknown): void {
   const limitBytes = heapLimitBytes();
-  if (count * KEY_BYTES > limitBytes) throw tooManyKeys(place, count, KEY_BYTES + 3 * REPLICA_BYTES, limitBytes);
+  for (const [path, count] of keyCounts(scenario))
+    if (typeof count === 'number' && count * KEY_BYTES > limitBytes)
+      throw tooManyKeys(`${place}: ${path}`, count, KEY_BYTES + 3 * REPLICA_BYTES, limitBytes);
 }
 
 function tooManyKeys(place: string, count: number, bytesOfKey: number, limitBytes: number): UserError {

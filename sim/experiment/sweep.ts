@@ -10,7 +10,7 @@ import type { Comparison, RunRecord } from '../record/schema.ts';
 import { RECORD_VERSION } from '../record/schema.ts';
 import { dealt } from '../record/shard.ts';
 import { recordFileName } from '../record/write.ts';
-import { hasCustomAlgorithms } from './custom/load-parts.ts';
+import { hasCustomAlgorithms } from './custom/parts.ts';
 import { resolveVariant } from './load.ts';
 import { CachedTrials } from './sweep/cached-trials.ts';
 import { reproductionCommand } from './sweep/command.ts';

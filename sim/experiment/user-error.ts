@@ -1,6 +1,6 @@
 import { AlgorithmError } from '../algorithms/algorithm.ts';
-import { WriteError } from '../files.ts';
-import { RecordError } from '../record/read.ts';
+import type { WriteError } from '../files.ts';
+import type { RecordError } from '../record/read.ts';
 import { TrafficError } from '../traffic/traffic-error.ts';
 
 /**
@@ -27,9 +27,13 @@ export class FieldError extends UserError {
   }
 }
 
+/** These are known by name, because their modules need Node. */
+const FILE_ERRORS: readonly (WriteError | RecordError)['name'][] = ['WriteError', 'RecordError'];
+
 /** Whether the error comes from bad input, not from a defect in evenkeel. */
 export function isUserError(error: unknown): error is Error {
-  return [UserError, WriteError, TrafficError, AlgorithmError, RecordError].some((kind) => error instanceof kind);
+  if (error instanceof Error && FILE_ERRORS.some((name) => name === error.name)) return true;
+  return [UserError, TrafficError, AlgorithmError].some((kind) => error instanceof kind);
 }
 
 /** Runs `work`, and prefixes its user errors with `place`. */

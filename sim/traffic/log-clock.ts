@@ -1,21 +1,13 @@
 import { resolve } from 'node:path';
 import { datesLike } from '../input/dates.ts';
-import { InputError } from '../input/input-error.ts';
-import { parseDuration, quantity } from '../input/units.ts';
 import { readLines } from './readers/lines.ts';
+import { TIME_OF_DAY } from './trace-moment.ts';
 import { TrafficError } from './traffic-error.ts';
 
 const DAY_MS = 86_400_000;
-const TIME_OF_DAY = /^(\d{1,2}):(\d{2})(?::(\d{2}))?$/;
 /** A time of the day with its offset from UTC. */
 const ZONED = /:\d{2}(?:[.,]\d+)?\s*(?:[ap]m\s*)?(?:Z|UTC|GMT|[+-]\d{2}:?(?:\d{2})?)\]?\s*$/i;
 const ZONE_IN_LINE = /\d{1,2}:\d{2}:\d{2}(?:[.,]\d+)? ?([+-])(\d{2}):?(\d{2})\b/;
-
-/** A time within a recorded trace: ms from its first request. A time of its clock stays text until the trace has been read. */
-export const traceMoment = quantity(
-  "a time from the trace's first request, such as '90m', or of its clock, such as '14:05' or '2024-05-13 14:05'",
-  (text) => (text === '0' ? 0 : (parseDuration(text) ?? (isClockTime(text) ? text : undefined))),
-);
 
 /** A file of recorded traffic, and the time that it covers. */
 export interface Recording {
@@ -67,16 +59,5 @@ export async function zoneOf({ path, root = '.' }: Pick<Recording, 'path' | 'roo
     return (sign === '-' ? -1 : 1) * (Number(hours ?? 0) * 60 + Number(minutes ?? 0)) * 60_000;
   } finally {
     await lines.return({ bytes: 0, sha256: '' });
-  }
-}
-
-function isClockTime(text: string): boolean {
-  const [, hour, minute, second = 0] = TIME_OF_DAY.exec(text) ?? [];
-  if (hour !== undefined) return Number(hour) < 24 && Number(minute) < 60 && Number(second) < 60;
-  try {
-    return Number.isFinite(datesLike([text])(text));
-  } catch (error) {
-    if (error instanceof InputError) return false;
-    throw error;
   }
 }

@@ -15,11 +15,11 @@ const MAX_KEY_BYTES = 1_024;
 export function withSalt(plan: LoadPlan, salt = 1): LoadPlan {
   if (salt === 1) return plan;
   const { durationMs, keyCount, closedLoop, replay, notes = [] } = plan;
-  const { lists, keyBytes } = survey(plan.source(surveyStream));
+  const roomBytes = MAX_KEY_BYTES - `${salt - 1}/`.length;
+  const { lists, keyBytes } = survey(plan.source(surveyStream), roomBytes);
   if (lists > 0 && closedLoop !== undefined)
     throw new TrafficError('traffic.salt: found a closed loop with lists; accepted: an open loop, or no lists');
   const prefixes = Array.from({ length: salt }, (_, i) => `${String(i).padStart(String(salt - 1).length, '0')}/`);
-  const roomBytes = MAX_KEY_BYTES - `${salt - 1}/`.length;
   if (keyBytes > roomBytes)
     throw new TrafficError(`traffic.salt: found a key of ${keyBytes} bytes; accepted with this salt: ${roomBytes}`);
   return {
@@ -39,11 +39,12 @@ function salted(key: string, prefixes: readonly string[]): string {
   return [prefixes[seedOf(key) % prefixes.length], key].join('');
 }
 
-function survey(source: TrafficSource) {
+function survey(source: TrafficSource, roomBytes: number) {
   let [lists, keyBytes] = [0, 0];
   for (let request = source.next(); request !== undefined; request = source.next()) {
     if (request.op === 'list') lists++;
-    keyBytes = Math.max(keyBytes, Buffer.byteLength(request.key));
+    // A character takes at most three bytes, and encoding every key would be slow.
+    if (3 * request.key.length > roomBytes) keyBytes = Math.max(keyBytes, new TextEncoder().encode(request.key).length);
   }
   return { lists, keyBytes };
 }

@@ -3,12 +3,12 @@ import { accepted, isObject, numberField, positive, show, strict, text, wholeFro
 import { byteSize, duration, positiveDuration, timeUnit } from '../input/units.ts';
 import { arrivalKinds } from './arrivals.ts';
 import { type closedLoopSchema, withClosedLoop } from './closed-loop.ts';
-import { traceMoment } from './log-clock.ts';
 import { shapedMixSchema } from './mix.ts';
 import { phaseKinds } from './phases.ts';
 import { popularityKinds } from './popularity.ts';
 import type { TraceFormat } from './readers/format.ts';
 import { sizeKinds } from './sizes.ts';
+import { traceMoment } from './trace-moment.ts';
 import { type WorkloadName, withWorkload } from './workloads.ts';
 
 const maxKeys = 1 << 30;

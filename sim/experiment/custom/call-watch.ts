@@ -1,4 +1,4 @@
-import { inspect } from 'node:util';
+import { isObject } from '../../input/fields.ts';
 import { messageOf } from '../user-error.ts';
 import { PartFailure, type PartKind } from './part-failure.ts';
 
@@ -68,7 +68,22 @@ export function leaveAllCalls(): void {
 
 /** Formats a returned value on one short line. */
 export function shown(value: unknown): string {
-  return inspect(value, { depth: 0, breakLength: Infinity, maxArrayLength: 3, maxStringLength: 60 });
+  if (typeof value !== 'object' || value === null) return outline(value);
+  const isList = Array.isArray(value);
+  const items = Object.entries(value).map(([key, inner]) => `${isList ? '' : `${key}: `}${outline(inner)}`);
+  const more = items.length > MAX_ITEMS ? [`${items.length - MAX_ITEMS} more`] : [];
+  const inside = items.length === 0 ? '' : ` ${[...items.slice(0, MAX_ITEMS), ...more].join(', ')} `;
+  const kind = value.constructor?.name ?? 'Object';
+  return isList ? `[${inside}]` : `${kind === 'Object' ? '' : `${kind} `}{${inside}}`;
+}
+
+const MAX_ITEMS = 4;
+const MAX_CHARACTERS = 60;
+
+function outline(value: unknown): string {
+  if (typeof value === 'string') return `'${JSON.stringify(value.slice(0, MAX_CHARACTERS)).slice(1, -1)}'`;
+  if (typeof value === 'bigint') return `${value}n`;
+  return value instanceof Object || isObject(value) ? `[${value.constructor?.name ?? 'Object'}]` : String(value);
 }
 
 /** Names the allowed alternatives to the system clock and `Math.random`. */

@@ -14,8 +14,9 @@ import { differenceInRerun } from '../sweep/worker.ts';
 import { runTrial } from '../trial.ts';
 import { allowNondeterminism, forbidNondeterminism } from './forbidden.ts';
 import { guardedLogFormat } from './guarded-log-format.ts';
-import { customFiles, withCustomParts } from './load-parts.ts';
+import { withCustomParts } from './load-parts.ts';
 import * as loadWatch from './load-watch.ts';
+import { customFiles } from './parts.ts';
 
 afterEach(() => {
   allowNondeterminism();

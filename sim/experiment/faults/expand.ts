@@ -1,4 +1,4 @@
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { InputError } from '../../input/input-error.ts';
 import { readText } from '../../input/text.ts';
 import { openTraffic } from '../../traffic/open.ts';
@@ -69,7 +69,7 @@ export async function withFailureLogs(raw: unknown, root: string, place: string)
       timeScale,
       repairTime,
       copySpeed: copySpeed(scenario.cluster) || undefined,
-      played: [...(outages?.played ?? []), replayText(log.file, played, stage.endMs)],
+      played: [...(outages?.played ?? []), replayText(basename(log.file), played, stage.endMs)],
     };
     faults.push(...played.outages.map(crashOf));
     warnings.push(

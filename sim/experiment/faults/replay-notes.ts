@@ -1,4 +1,3 @@
-import { basename } from 'node:path';
 import type { Warning } from '../warning.ts';
 import type { Replay } from './replay.ts';
 import type { FailureLog } from './schema.ts';
@@ -28,7 +27,7 @@ export function replayText(file: string, { outages, loggedMs, timeScale, standIn
   const lastMs = Math.max(firstMs, ...times.filter(Number.isFinite));
   const isCut = loggedMs > CUT * timeScale * (lastMs - firstMs);
   const names = Array.from(standIns, ([logged, target]) => (logged === target ? logged : `${logged} is ${target}`));
-  return `${basename(file)}: ${formatSpan(loggedMs)} of outages in ${formatSpan(lastMs - firstMs)}${isCut ? ', without quiet time' : ''}; ${listed(names)}`;
+  return `${file}: ${formatSpan(loggedMs)} of outages in ${formatSpan(lastMs - firstMs)}${isCut ? ', without quiet time' : ''}; ${listed(names)}`;
 }
 
 /**

@@ -3,7 +3,6 @@ import { show } from '../../input/fields.ts';
 import { parseByteSize, parseDuration } from '../../input/units.ts';
 import { MAX_CORES, MAX_QUEUE_DEPTH } from '../../simulator/spec.ts';
 import { MAX_OBJECT_BYTES } from '../../store/client/validate.ts';
-import { checkKeyCount } from '../heap-limit.ts';
 import { UserError } from '../user-error.ts';
 
 /** Limits on the sizes in a scenario. They are checked as it is written, before anything of that size is built. */
@@ -56,8 +55,11 @@ export function checkSizes(place: string, raw: unknown): void {
     const bytes = typeof value === 'string' ? parseByteSize(value) : value;
     if (typeof bytes === 'number' && bytes > MAX_OBJECT_BYTES) refuse(path, value, `${MAX_OBJECT_BYTES} bytes`);
   }
-  for (const [path, count] of valuesAt(raw, inEachLoad('keys.count')))
-    if (typeof count === 'number') checkKeyCount(`${place}: ${path}`, count);
+}
+
+/** The number of keys of each load, with its path. Their limit is the heap's. */
+export function keyCounts(raw: unknown): ReturnType<typeof valuesAt> {
+  return valuesAt(raw, inEachLoad('keys.count'));
 }
 
 /** @throws UserError if a value is nested too deeply, or holds itself. A key such as `a.b` counts as two levels. */

@@ -1,5 +1,5 @@
 import type { Mutant } from '../../mutants/mutant.ts';
-import { customParts } from '../custom/load-parts.ts';
+import { customParts } from '../custom/parts.ts';
 import type { ClusterSpec, TrialScenario } from '../scenario.ts';
 
 /** All that shapes the results of a variant: cluster, traffic, faults, times, custom parts, a planted defect. Not prose, seeds, SLOs or budgets. */

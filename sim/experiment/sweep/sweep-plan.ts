@@ -1,7 +1,7 @@
 import type { Comparison, Resemblance, RunRecord } from '../../record/schema.ts';
 import type { Shard } from '../../record/shard.ts';
 import { createPulse } from '../custom/call-watch.ts';
-import { customParts } from '../custom/load-parts.ts';
+import { customParts } from '../custom/parts.ts';
 import { type LoadedScenario, resolveVariant } from '../load.ts';
 import type { Warning } from '../warning.ts';
 import { reproductionCommand } from './command.ts';

@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs';
 import { resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { trafficFiles } from '../../traffic/open.ts';
-import { customFiles } from '../custom/load-parts.ts';
+import { customFiles } from '../custom/parts.ts';
 import { type LoadedScenario, resolveVariant } from '../load.ts';
 import { codeDigest, externalInputOf, programOf } from './program.ts';
 import { hasNonJsonValues, resolvedDigest } from './resolved-digest.ts';

@@ -1,7 +1,7 @@
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { StoredObject } from '../../traffic/request.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { hasCustomLayer } from '../custom/load-parts.ts';
+import { hasCustomLayer } from '../custom/parts.ts';
 import type { TrialScenario } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 import { fillInBulk, type LoadedObject } from './bulk-fill.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import bytes from 'bytes';
 import { type ClusterNode, layOut } from '../../experiment/cluster/components.ts';
-import { customParts } from '../../experiment/custom/load-parts.ts';
+import { customParts } from '../../experiment/custom/parts.ts';
 import { bytesPerNode } from '../../experiment/faults/scaled-repair.ts';
 import type { ResolvedVariant } from '../../experiment/load.ts';
 import type { ClusterSpec } from '../../experiment/scenario.ts';

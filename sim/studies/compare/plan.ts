@@ -1,7 +1,7 @@
 import { LOOKS } from '../../../reports/compare/certainty.ts';
 import { nextRound } from '../../../reports/compare/race.ts';
 import { scorecard } from '../../../reports/compare/scorecard.ts';
-import { hasCustomAlgorithms } from '../../experiment/custom/load-parts.ts';
+import { hasCustomAlgorithms } from '../../experiment/custom/parts.ts';
 import { lint } from '../../experiment/lint/lint.ts';
 import { type LoadedScenario, loadScenario, resolveVariant } from '../../experiment/load.ts';
 import { DEFAULT_SEEDS } from '../../experiment/scenario.ts';

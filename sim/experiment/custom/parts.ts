@@ -1,0 +1,74 @@
+import { type Custom, completed } from '../../algorithms/algorithm.ts';
+import type { BalancerDefinition } from '../../algorithms/balancers/balancer.ts';
+import type { PlacementDefinition } from '../../algorithms/placements/placement.ts';
+import type { RebalancerDefinition } from '../../algorithms/rebalancers/rebalancer.ts';
+import { isObject } from '../../input/fields.ts';
+import type { CustomLayer } from '../custom-parts.ts';
+import { families, type TrialScenario } from '../scenario.ts';
+import { guardedBalancer } from './guarded-balancer.ts';
+import { guardedLayer } from './guarded-layer.ts';
+import { guardedPlacement } from './guarded-placement.ts';
+import { guardedRebalancer } from './guarded-rebalancer.ts';
+import type { PartKind } from './part-failure.ts';
+
+/** Custom parts as a trial runs them. load-parts.ts reads them from files. */
+
+/** A custom part of a loaded scenario. */
+export interface PartOrigin {
+  readonly kind: PartKind;
+  readonly name: string;
+  /** The entry file: the one that the scenario names, or the scenario itself. */
+  readonly file: string;
+  /** Its name, with path and digest of its file. */
+  readonly label: string;
+}
+
+/** A definition with its guards and its origin. */
+export function partOf(definition: object, origin: PartOrigin): object {
+  return { ...guarded(origin.kind, definition), origin, toJSON: () => origin.label };
+}
+
+/** Shipped parts run without guards, which cost each call some time: their test suites hold them to the same contract. */
+function guarded(kind: PartKind, definition: object): object {
+  switch (kind) {
+    case 'balancer':
+      return guardedBalancer(completed(definition as Custom<BalancerDefinition<unknown>>));
+    case 'placement':
+      return guardedPlacement(completed(definition as Custom<PlacementDefinition<unknown>>));
+    case 'rebalancer':
+      return guardedRebalancer(completed(definition as Custom<RebalancerDefinition<unknown>>));
+    case 'layer':
+      return guardedLayer(definition as CustomLayer);
+    default:
+      // CustomMeasures guards figures and checks.
+      return definition;
+  }
+}
+
+/** Whether balancer, placement or rebalancer is a custom one. */
+export function hasCustomAlgorithms({ cluster }: TrialScenario): boolean {
+  return families.some((family) => typeof cluster[family].name !== 'string');
+}
+
+/** All custom code that a scenario runs. */
+export function customParts({ cluster, figures = [], checks, traffic }: TrialScenario): readonly PartOrigin[] {
+  const layers = [cluster.settings.gateway['middleware']].flat();
+  const choices = [...families.map((family) => cluster[family]), ...layers, ...figures, ...(checks.custom ?? [])];
+  const loads = 'loads' in traffic ? Object.values(traffic.loads) : [traffic];
+  return [
+    ...choices.map((choice) => isObject(choice) && 'name' in choice && choice['name']),
+    ...loads.map((load) => 'format' in load && load.format),
+  ].flatMap((part) => (isLoaded(part) ? [part.origin] : []));
+}
+
+function isLoaded(part: unknown): part is { readonly origin: PartOrigin } {
+  return isObject(part) && 'origin' in part;
+}
+
+export function customFiles(scenario: TrialScenario): readonly string[] {
+  return customParts(scenario).map(({ file }) => file);
+}
+
+export function hasCustomLayer(scenario: TrialScenario): boolean {
+  return customParts(scenario).some(({ kind }) => kind === 'layer');
+}

@@ -1,0 +1,333 @@
+import { PLANTED } from '../mutants/planted.ts';
+import type { RunRecord } from '../record/schema.ts';
+import { FaultInjector } from '../simulator/faults/injector.ts';
+import { Kernel } from '../simulator/kernel/kernel.ts';
+import type { TrafficPlan } from '../traffic/plan.ts';
+import { planTraffic, type Recordings } from '../traffic/plan-traffic.ts';
+import { Cluster } from './cluster/cluster.ts';
+import { HottestNodes, strikesHottest } from './cluster/hottest.ts';
+import { keyLayoutOf } from './cluster/key-ranges.ts';
+import { LiveRoles } from './cluster/live-roles.ts';
+import { withSeededLayout } from './cluster/seeded-layout.ts';
+import { PartFailure } from './custom/part-failure.ts';
+import { hasCustomLayer } from './custom/parts.ts';
+import { faultSpecs } from './faults/faults.ts';
+import { faultRegistry } from './faults/operations.ts';
+import { scaledToOutages } from './faults/scaled-repair.ts';
+import type { ResolvedVariant } from './load.ts';
+import { LongRun } from './long-run/long-run.ts';
+import { longRunInput, playLongTrial } from './long-run/long-trial.ts';
+import { withStandIn } from './long-run/stand-in.ts';
+import { replicaBytesOf } from './long-run/start/start.ts';
+import { convergenceMs } from './observation/convergence-time.ts';
+import { withDeterminism } from './observation/determinism-check.ts';
+import { Observation } from './observation/observation.ts';
+import type { TrialStage, TrialWatcher } from './observation/watcher.ts';
+import { isLongRun, playedSpan } from './real-size.ts';
+import type { Trial } from './trial-input.ts';
+import { UserError } from './user-error.ts';
+import { Causality } from './workload/causality.ts';
+import { TrafficDriver } from './workload/driver.ts';
+import { fill } from './workload/fill.ts';
+import { RequestSampler } from './workload/request-sampler.ts';
+import { type ReadBack, readBack } from './workload/stock.ts';
+import { tracedHost } from './workload/traced-host.ts';
+
+/** Plays trials. Nothing that this file imports needs Node, so a browser can play them too. */
+
+/** Virtual time that a cluster may take to come up, and to store what must be there before traffic begins. */
+const START_LIMIT_MS = 60_000;
+/** Pause between the filling and time 0, in which stragglers end. */
+const SETTLE_MS = 3_000;
+/** Time 0 is a round time of the kernel. It does not depend on `duration`, so a longer run begins as a shorter one. */
+const ORIGIN_GRID_MS = 200;
+const FILL_LIMIT_MS = 3_600_000;
+/** If no answers come, reading on would only cost time. What is not read by then counts as unanswered. */
+const READ_BACK_LIMIT_MS = 3_600_000;
+
+/** How long requests may linger after the traffic has ended, unless the clients' deadline is longer. */
+const LINGER_MS = 15_000;
+
+/**
+ * Runs a trial in virtual time and returns its record.
+ *
+ * It starts all processes, fills the store, and plays traffic and faults from time 0. Then it waits until the
+ * cluster is whole again, or its time for that is over, and reads back everything that was acknowledged.
+ *
+ * @throws UserError or TrafficError if something in the scenario can't be run.
+ */
+export async function runTrialOn(recordings: Recordings, given: Trial, watcher?: TrialWatcher): Promise<RunRecord> {
+  const { name, defect } = given.variant;
+  if ((defect?.id ?? '') !== PLANTED)
+    throw new UserError(
+      `variant ${name}: its defect is not in this copy of the store; run it with evenkeel run or compare`,
+    );
+  const trial = { ...given, hottest: await hottestOfScout(recordings, given) };
+  const plan = await trafficOn(recordings, trial.variant, trial.seed);
+  const record = playTrial(trial, plan, watcher);
+  return withExpected(
+    trial.variant.scenario.checks.determinism ? withDeterminism(record, trial, plan, playTrial) : record,
+  );
+}
+
+/** By scout and seed. The variants that a thread runs share one run of their scout. */
+const scouted = new WeakMap<ResolvedVariant, Map<number, HottestNodes['chosen']>>();
+
+/** The nodes that `hottest` stood for in a variant's scout: at the same times if it has them, or else in order. */
+async function hottestOfScout(
+  recordings: Recordings,
+  { root, seed, variant: { scout, scenario } }: Trial,
+): Promise<HottestNodes['chosen']> {
+  if (scout === undefined) return [];
+  const [ours, theirs] = [timesOfHottest(scenario), timesOfHottest(scout.scenario)];
+  const chosen = await playScout(recordings, { root, seed, variant: scout, command: '' });
+  const isPart = ours.length < theirs.length && ours.every((atMs) => theirs.includes(atMs));
+  return isPart ? ours.map((atMs) => chosen[theirs.indexOf(atMs)]) : chosen;
+}
+
+function timesOfHottest({ faults }: ResolvedVariant['scenario']): number[] {
+  return faultSpecs(faults.filter(strikesHottest))
+    .map(({ atMs }) => atMs)
+    .sort((a, b) => a - b);
+}
+
+/** Plays a scout only until its last fault on `hottest`. */
+async function playScout(recordings: Recordings, trial: Trial): Promise<HottestNodes['chosen']> {
+  const { variant: scout, seed } = trial;
+  const known = scouted.get(scout)?.get(seed);
+  if (known !== undefined) return known;
+  const plan = await trafficOn(recordings, scout, seed);
+  const lastMs = Math.max(...timesOfHottest(scout.scenario));
+  const run = isLongRun(scout.scenario) ? new LongRun(longRunInput(trial, plan)) : new TrialRun(trial, plan, {});
+  try {
+    run.playUntil(lastMs);
+  } catch (error) {
+    // Broken custom code fails only its own variant. The report says so if the others then strike different nodes.
+    if (!(error instanceof PartFailure)) throw error;
+  }
+  scouted.set(scout, (scouted.get(scout) ?? new Map()).set(seed, run.hottest.chosen));
+  return run.hottest.chosen;
+}
+
+/** Marks the violations that the variant expects. A store that never recovers violates all liveness checks. */
+function withExpected(record: RunRecord): RunRecord {
+  const { violates = [], runState } = record.variant.expected ?? {};
+  const staysDown = runState === 'metastable' && record.runState === runState;
+  const checks = record.checks.map((check) =>
+    check.verdict === 'violated' && (violates.includes(check.id) || (staysDown && check.kind === 'liveness'))
+      ? { ...check, expected: true as const }
+      : check,
+  );
+  return { ...record, checks };
+}
+
+/** The part of {@link runTrialOn} that is virtual time only, on traffic that {@link trafficOn} has opened. */
+export function playTrial(trial: Trial, plan: TrafficPlan, watcher: TrialWatcher = {}): RunRecord {
+  const { scenario } = trial.variant;
+  if (isLongRun(scenario)) return playLongTrial(trial, plan, watcher);
+  return withStandIn(new TrialRun(trial, plan, watcher).run(), scenario);
+}
+
+/** Builds the cluster and starts it, so that settings and targets that it refuses show. */
+export function checkStart(trial: Trial, plan: TrafficPlan): void {
+  const { variant } = trial;
+  if (isLongRun(variant.scenario)) replicaBytesOf(variant.scenario.cluster);
+  const run = new TrialRun(trial, plan, {});
+  // Only workers run a custom layer: they can be ended if it hangs.
+  if (!hasCustomLayer(variant.scenario)) run.boot();
+}
+
+/**
+ * Opens the traffic of a variant for one seed.
+ *
+ * @throws TrafficError if a file can't be read, or the traffic would be empty; UserError if none of it would be measured.
+ */
+export async function trafficOn(
+  recordings: Recordings,
+  { scenario }: ResolvedVariant,
+  seed: number,
+): Promise<TrafficPlan> {
+  const { duration, warmup } = playedSpan(scenario);
+  const { byLoad, count } = scenario.cluster.clients;
+  const dealtProcesses = byLoad ? count : undefined;
+  const plan = await planTraffic(scenario.traffic, recordings, { seed, durationMs: duration, dealtProcesses });
+  if (plan.durationMs > warmup) return plan;
+  throw new UserError(
+    `traffic: over after ${Number((plan.durationMs / 1_000).toPrecision(3))} s, before the warm-up is, ${warmup / 1_000} s, so that nothing would be measured (${plan.describe()}); accepted: traffic that lasts longer: a lower timeScale, more loops, a longer duration`,
+  );
+}
+
+/** The fill reports its progress once for so many keys. */
+const PROGRESS_KEYS = 100;
+
+class TrialRun {
+  readonly hottest: HottestNodes;
+  readonly #trial: Trial;
+  readonly #plan: TrafficPlan;
+  readonly #kernel: Kernel;
+  readonly #cluster: Cluster;
+  readonly #observation: Observation;
+  readonly #sampler: RequestSampler | undefined;
+  readonly #faults: FaultInjector;
+  readonly #watcher: TrialWatcher;
+
+  constructor({ variant, ...given }: Trial, plan: TrafficPlan, watcher: TrialWatcher) {
+    const scenario = scaledToOutages(variant.scenario, plan.keySpace);
+    const trial = { ...given, variant: { ...variant, scenario } };
+    this.#trial = trial;
+    this.#plan = plan;
+    this.#watcher = watcher;
+    this.#kernel = new Kernel(String(trial.seed));
+    const keyLayout = keyLayoutOf(scenario.cluster, plan);
+    this.hottest = new HottestNodes(trial.hottest);
+    const roles = new LiveRoles(keyLayout, (id) => this.#cluster.world.node(id).state === 'up', this.hottest);
+    const causality = new Causality(this.#kernel);
+    const { followRequests } = scenario;
+    if (followRequests !== undefined)
+      this.#sampler = new RequestSampler(causality, plan.expectedRequests / followRequests);
+    this.#cluster = new Cluster(
+      this.#kernel,
+      withSeededLayout(scenario, trial.seed),
+      (node, event) => {
+        roles.onEvent(node, event);
+        this.#observation.onEvent(node, event);
+        watcher.onEvent?.(node, event, this.#kernel.nowMs);
+      },
+      keyLayout,
+      (host) => (followRequests === undefined ? host : tracedHost(host, causality)),
+    );
+    this.#observation = new Observation(trial, this.#kernel, this.#cluster, plan);
+    const registry = faultRegistry(() => this.#cluster);
+    this.#faults = explained(
+      () => new FaultInjector(this.#cluster.world, registry, faultSpecs(scenario.faults, registry), { dynamic: roles }),
+    );
+  }
+
+  /** Starts all processes: configuration that a component refuses shows here. */
+  boot(): void {
+    this.#cluster.start();
+  }
+
+  playUntil(untilMs: number): void {
+    this.#kernel.run(this.#begin().originMs + untilMs);
+  }
+
+  /** Fills the store, and starts traffic and faults at time 0. */
+  #begin() {
+    const { scenario } = this.#trial.variant;
+    const kernel = this.#kernel;
+    this.#pass('built');
+    this.boot();
+    const releaseRebalancer = this.#cluster.holdRebalancer();
+    this.#await(() => this.#cluster.ready, START_LIMIT_MS, 'the cluster did not come up');
+    const runUntil = (isDone: () => boolean) => this.#await(isDone, FILL_LIMIT_MS, 'the store could not be filled');
+    const keys = { keySpace: this.#keySpaceWithProgress(), keyCount: this.#plan.keyCount };
+    fill(this.#cluster, scenario, keys, runUntil, (object) => this.#observation.preload(object));
+
+    const originMs = Math.ceil((kernel.nowMs + SETTLE_MS) / ORIGIN_GRID_MS) * ORIGIN_GRID_MS;
+    kernel.run(originMs);
+    releaseRebalancer();
+    this.#pass('filled');
+    this.#observation.begin(originMs, this.#faults);
+    const driver = new TrafficDriver(
+      kernel,
+      this.#cluster.clients,
+      this.#observation.keys.watched(this.#plan.loads((purpose) => kernel.stream(purpose))),
+      originMs,
+      (load, ended) => this.#observation.onLoadOperation(load, ended),
+      this.#sampler,
+    );
+    driver.start();
+    this.#faults.arm(originMs);
+    return { originMs, driver };
+  }
+
+  run(): RunRecord {
+    const { scenario } = this.#trial.variant;
+    const kernel = this.#kernel;
+    const { originMs, driver } = this.#begin();
+    for (let percent = 0; percent < 100; percent++) {
+      this.#watcher.onProgress?.('playing the traffic', percent / 100);
+      kernel.run(originMs + scenario.duration * ((percent + 1) / 100));
+    }
+    this.#observation.end();
+    this.#pass('ended');
+
+    this.#watcher.onProgress?.('waiting for the cluster to settle');
+    const lingerMs = Math.max(LINGER_MS, this.#cluster.clients[0]?.config.deadlineMs ?? 0);
+    kernel.runUntil(() => driver.answered >= driver.sent, kernel.nowMs + lingerMs);
+    const quietMs = originMs + this.#lastFaultEndMs();
+    const isSettled = () => kernel.nowMs >= quietMs && this.#observation.whole;
+    kernel.runUntil(isSettled, kernel.nowMs + convergenceMs(scenario));
+    if (this.#observation.mayRegainLostData) kernel.run(kernel.nowMs + scenario.convergeWithin);
+    kernel.run(kernel.nowMs + scenario.checks.rest);
+    this.#watcher.onProgress?.('checking the data');
+    this.#observation.close();
+    this.#pass('settled');
+    const read = this.#readBack(this.#observation.acknowledged());
+    this.#pass('read-back', read);
+    return this.#observation.record({
+      faults: this.#faults,
+      sent: driver.sent,
+      answered: driver.answered,
+      openWrites: driver.openWrites,
+      openByLoad: driver.openByLoad,
+      readBack: read,
+      fingerprint: kernel.fingerprint(),
+      requests: this.#sampler?.finish(originMs, scenario.duration),
+    });
+  }
+
+  /** If keys that are out of reach use up the time, the unread keys within reach get a turn of their own. */
+  #readBack(keys: Iterable<string>): ReadBack[] {
+    const kernel = this.#kernel;
+    const { run, found } = readBack(this.#cluster.livingClients, keys);
+    run.start();
+    kernel.runUntil(() => run.done, kernel.nowMs + READ_BACK_LIMIT_MS);
+    const unread = run.abandon();
+    const reachable = this.#observation.withinReach(unread, this.#faults);
+    const again = new Set(reachable.length < unread.length ? reachable : []);
+    const unanswered = unread
+      .filter((key) => !again.has(key))
+      .map((key) => ({ key, found: undefined, error: 'timeout' }));
+    return [...found, ...unanswered, ...(again.size > 0 ? this.#readBack(again) : [])];
+  }
+
+  *#keySpaceWithProgress(): TrafficPlan['keySpace'] {
+    const { keySpace, keyCount } = this.#plan;
+    let taken = 0;
+    for (const object of keySpace) {
+      if (taken % PROGRESS_KEYS === 0) this.#watcher.onProgress?.('filling the store', taken / keyCount);
+      taken += 1;
+      yield object;
+    }
+  }
+
+  /** The end of the last temporary fault, which may outlast the traffic. */
+  #lastFaultEndMs(): number {
+    return this.#faults.planned().reduce((last, { endMs }) => Math.max(last, endMs ?? 0), 0);
+  }
+
+  #pass(stage: TrialStage, readBack: readonly ReadBack[] = []): void {
+    const state = { kernel: this.#kernel, cluster: this.#cluster, readBack };
+    this.#watcher.onStage?.(stage, state);
+    this.#watcher.onStation?.(stage, state);
+  }
+
+  #await(condition: () => boolean, limitMs: number, failure: string): void {
+    const { kernel } = this.#cluster.world;
+    if (!kernel.runUntil(condition, kernel.nowMs + limitMs)) {
+      throw new UserError(
+        `${this.#trial.variant.scenario.name}/${this.#trial.variant.name}: ${failure} within ${limitMs / 1_000} s of virtual time`,
+      );
+    }
+  }
+}
+
+function explained<T>(build: () => T): T {
+  try {
+    return build();
+  } catch (error) {
+    throw new UserError(error instanceof Error ? error.message : String(error));
+  }
+}

@@ -1,0 +1,131 @@
+import { isObject } from '../input/fields.ts';
+import { issueText } from '../input/readable-issues.ts';
+import { MUTANTS } from '../mutants/mutants.ts';
+import { didYouMean } from '../names.ts';
+import { CODE_FIGURES } from '../record/code-figures.ts';
+import { withNamesResolved } from './cluster/fault-targets.ts';
+import { strikesHottest } from './cluster/hottest.ts';
+import { clusterCode } from './cluster-code.ts';
+import { customParts } from './custom/parts.ts';
+import type { LoadedScenario, ResolvedVariant } from './load.ts';
+import { families, type Scenario, scenarioSchema } from './scenario.ts';
+import { checkSizes } from './scenario-file/limits.ts';
+import { type Setting, valueAt, withSetting } from './scenario-file/set-path.ts';
+import { checkScenario } from './scenario-file/validate.ts';
+import { UserError } from './user-error.ts';
+
+/** From a scenario whose files have been read to what one trial runs. It needs no Node. */
+
+export function parseVariant(
+  loaded: LoadedScenario,
+  name: string,
+  overrides: readonly Setting[] = [],
+): Omit<ResolvedVariant, 'digest'> {
+  const variant = loaded.scenario.variants[name];
+  if (variant === undefined) {
+    const known = Object.keys(loaded.scenario.variants);
+    throw new UserError(
+      `--variants: found '${name}'; accepted in ${loaded.scenario.name}: ${known.join(', ')}${didYouMean(name, known)}`,
+    );
+  }
+  const settings: Setting[] = [
+    ...[...families, 'code' as const].flatMap((field) => {
+      const choice = variant[field];
+      return choice === undefined ? [] : [{ path: `cluster.${field}`, value: choice }];
+    }),
+    ...Object.entries(variant.set).map(([path, value]) => ({ path, value })),
+    ...overrides,
+  ];
+  const place = `${loaded.file}: variants.${name}`;
+  // The other variants were validated at load time. Validating them again for each variant would be quadratic.
+  const alone = [...settings, { path: 'variants', value: { [name]: {} } }, { path: 'baseline', value: undefined }];
+  const raw = applySettings(loaded.raw, alone);
+  const whole = parseScenario(place, raw, settings);
+  // The default is sized for copies, and a repair under a code reads k times as much.
+  if (isObject(raw) && raw['convergeWithin'] === undefined)
+    whole.convergeWithin *= clusterCode(whole.cluster).dataShards;
+  checkScenario(place, whole);
+  if (needsCodeFigures(loaded.scenario)) whole.cluster.code ??= String(whole.cluster.replication);
+  const { variants, sweep, baseline, seeds, gate, ...scenario } = whole;
+  const defect = MUTANTS.find(({ id }) => id === variant.defect);
+  return {
+    name,
+    scenario,
+    settings: Object.fromEntries(settings.map(({ path, value }) => [path, readable(value)])),
+    ...(defect === undefined ? {} : { defect }),
+    ...(variant.expect === undefined ? {} : { expect: variant.expect }),
+  };
+}
+
+/** Copies get the figures of codes too, if they are compared with a code or judged by such a figure. */
+function needsCodeFigures({ variants, answeredBy = [], predictions = [], slo, gate }: Scenario): boolean {
+  const all = Object.values(variants);
+  const limited = [slo, gate, ...all.map(({ expect }) => expect?.figures ?? {})].flatMap(Object.keys);
+  return (
+    all.some(({ code, set }) => code !== undefined || 'cluster.code' in set) ||
+    [...answeredBy, ...predictions.map(({ figure }) => figure), ...limited].some((name) => name in CODE_FIGURES)
+  );
+}
+
+/** A variant with its scout, if it needs one. `variantOf` must give the same object whenever it gets the same name. */
+export function withScout(
+  loaded: LoadedScenario,
+  name: string,
+  variantOf: (name: string) => ResolvedVariant,
+): ResolvedVariant {
+  const variant = variantOf(name);
+  const scout = variant.scenario.faults.some(strikesHottest) ? scoutOf(loaded, variantOf) : undefined;
+  return scout === undefined || scout === variant ? variant : { ...variant, scout };
+}
+
+/**
+ * The baseline, unless another variant has more faults on `hottest`, or less code under test: an edit of that code
+ * must not change what the others suffer.
+ */
+function scoutOf(loaded: LoadedScenario, variantOf: (name: string) => ResolvedVariant): ResolvedVariant | undefined {
+  const { baseline, variants } = loaded.scenario;
+  const names = [baseline ?? [], loaded.writtenOrder ?? [], Object.keys(variants)].flat();
+  const strikes = ({ scenario }: ResolvedVariant) => scenario.faults.filter(strikesHottest).length;
+  const underTest = ({ scenario, defect }: ResolvedVariant) => customParts(scenario).length + (defect ? 1 : 0);
+  return names
+    .flatMap((name) => (name in variants ? variantOf(name) : []))
+    .sort((a, b) => strikes(b) - strikes(a) || underTest(a) - underTest(b))[0];
+}
+
+export function applySettings(raw: unknown, settings: readonly Setting[]): unknown {
+  return settings.reduce(withSetting, raw);
+}
+
+export function parseScenario(place: string, raw: unknown, settings: readonly Setting[]): Scenario {
+  // Imported files and variants bring sizes of their own.
+  checkSizes(place, raw);
+  const parsed = scenarioSchema.safeParse(raw, { reportInput: true });
+  if (parsed.success) return withNamesResolved(withWrittenQuorum(parsed.data, raw), place);
+  const lines = parsed.error.issues.map((issue) => {
+    const path = issue.path.join('.');
+    // If the command line set the value, blame the option instead of the file.
+    const setting = settings.find(
+      (candidate) =>
+        path === candidate.path || candidate.path.startsWith(`${path}.`) || path.startsWith(`${candidate.path}.`),
+    );
+    const where = setting === undefined || setting.path === path ? place : `${place}: set ${setting.path}`;
+    return `${where}: ${path === '' ? 'scenario' : path}: ${issueText(issue)}`;
+  });
+  throw new UserError([...new Set(lines)].join('\n'));
+}
+
+/** The schema cannot tell a written quorum of 2 from the default, which alone follows the code. */
+function withWrittenQuorum(scenario: Scenario, raw: unknown): Scenario {
+  const writeQuorum = valueAt(raw, 'cluster.writeQuorum');
+  return typeof writeQuorum === 'number' ? { ...scenario, cluster: { ...scenario.cluster, writeQuorum } } : scenario;
+}
+
+function readable(value: unknown): string {
+  if (typeof value !== 'object' || value === null || !('name' in value))
+    return typeof value === 'string' ? value : JSON.stringify(value);
+  const { name: choice, options } = value as { name: unknown; options?: object };
+  const name = typeof choice === 'string' ? choice : JSON.parse(JSON.stringify(choice));
+  return options === undefined || Object.keys(options).length === 0
+    ? String(name)
+    : `${String(name)} ${JSON.stringify(options)}`;
+}
