@@ -33,6 +33,7 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
   ['sim/collections.ts', []],
   ['sim/files.ts', []],
   ['sim/installation.ts', []],
+  ['sim/math.ts', []],
   ['sim/names.ts', []],
   ['sim/percent.ts', []],
   ['sim/input', ['sim/names.ts']],
@@ -118,7 +119,7 @@ const NODE_GLOBALS = /\bBuffer\b|\bimport\.meta\b|\bprocess\.(argv|cwd|env|exit|
 
 describe('the architecture', () => {
   it.each(MAY_IMPORT)('%s imports only what it may', (place, others) => {
-    const allowed = [place, 'sim/percent.ts', ...others];
+    const allowed = [place, 'sim/math.ts', 'sim/percent.ts', ...others];
     const strays = product
       .filter(({ file }) => within(file, place))
       .flatMap(({ file, local }) =>
@@ -228,6 +229,17 @@ describe('determinism', () => {
     ['orders that depend on the locale', /localeCompare|toLocale/],
   ])('keeps everything in virtual time free of %s', (_what, pattern) => {
     expect(virtual.filter(({ text }) => pattern.test(withoutComments(text))).map(({ file }) => file)).toEqual([]);
+  });
+
+  it('takes exp, ln and their kin from math.ts, since the built-in ones differ between engines', () => {
+    const builtIn = /\bMath\.(a?(sin|cos|tan)h?|atan2|cbrt|exp|expm1|hypot|log|log1p|log2|log10|pow)\b/;
+    // Pixels and the number of digits to print do not hang on a last bit.
+    const drawing = under('reports/charts', 'reports/page');
+    const digits = /Math\.(floor|ceil)\(Math\.log10/g;
+    const strays = product
+      .filter((source) => !drawing.includes(source))
+      .filter(({ text }) => builtIn.test(withoutComments(text).replace(digits, '')));
+    expect(strays.map(({ file }) => file)).toEqual([]);
   });
 
   it('keeps everything in virtual time free of private accessors, which V8 calls through its runtime', () => {

@@ -17,6 +17,7 @@ export type { Scenario, ScenarioInput } from './experiment/scenario.ts';
 export type { Config } from './experiment/scenario-file/config.ts';
 export { at, clients, dataNodes, gateways, metadataNodes, some } from './experiment/time-line.ts';
 export type { NodeId, RandomStream } from './host.ts';
+export { atan, cbrt, cos, exp, expm1, ln, log1p, log2, pow, sin } from './math.ts';
 export type { RunRecord } from './record/schema.ts';
 export type { StoreEvent } from './store/events.ts';
 export type { LayerContext, Middleware, Next } from './store/gateway/middleware.ts';

@@ -1,3 +1,4 @@
+import { ln } from '../../sim/math.ts';
 import type { LiveComparison, LiveFigure } from '../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatValue, inSentence, NO_SAMPLE } from './format.ts';
 import { type Estimate, meanWithInterval, pairedDifference } from './paired.ts';
@@ -155,7 +156,7 @@ function orderOf(trials: LiveComparison['trials'], variants: readonly string[]):
   const total = (name: string, world: 'simulated' | 'withoutDrift' | 'live', values = found) =>
     values.reduce((sum, each) => (each.variant === name ? sum + each[world] : sum), 0);
   const isSetByDrift = (one: string, other: string) => {
-    const lead = (world: 'simulated' | 'withoutDrift') => Math.log(total(one, world) / total(other, world));
+    const lead = (world: 'simulated' | 'withoutDrift') => ln(total(one, world) / total(other, world));
     return Math.abs(lead('simulated') - lead('withoutDrift')) > Math.abs(lead('withoutDrift'));
   };
   const ranked = (world: 'simulated' | 'live', values = found) =>

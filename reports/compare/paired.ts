@@ -1,4 +1,5 @@
 import { meanOf } from '../../sim/collections.ts';
+import { expm1, ln } from '../../sim/math.ts';
 import { studentTails, t975 } from '../statistics/student.ts';
 
 /** Equal differences count as certain from this many on: below it, the sign test (two-sided, 2 · 2⁻ⁿ) doesn't reach 5 %. */
@@ -59,8 +60,8 @@ export function pairedDifference(
   const baseMean = pairs.reduce((sum, [before]) => sum + before, 0) / pairs.length;
   const headMean = pairs.reduce((sum, [, after]) => sum + after, 0) / pairs.length;
   const positive = pairs.every(([before, after]) => before > 0 && after > 0);
-  const logRatios = pairs.map(([before, after]) => Math.log(after / before));
-  const ratio = positive ? spanning(Math.log(headMean / baseMean), logRatios) : null;
+  const logRatios = pairs.map(([before, after]) => ln(after / before));
+  const ratio = positive ? spanning(ln(headMean / baseMean), logRatios) : null;
   return {
     pairs: pairs.length,
     baseMean,
@@ -68,8 +69,8 @@ export function pairedDifference(
     absolute: meanWithInterval(differences),
     relative: ratio && {
       value: headMean / baseMean - 1,
-      low: ratio.low === null ? null : Math.expm1(ratio.low),
-      high: ratio.high === null ? null : Math.expm1(ratio.high),
+      low: ratio.low === null ? null : expm1(ratio.low),
+      high: ratio.high === null ? null : expm1(ratio.high),
     },
     lower: differences.filter((d) => d < 0).length,
     higher: differences.filter((d) => d > 0).length,

@@ -1,4 +1,5 @@
 import { meanOf } from '../../sim/collections.ts';
+import { log2 } from '../../sim/math.ts';
 import { formatLimits, formatSeeds } from '../compare/format.ts';
 import { meanWithInterval } from '../compare/paired.ts';
 import { signedRank, signedRankUp } from '../statistics/rank-tests.ts';
@@ -104,7 +105,7 @@ export function levelOf(count: number): number {
 
 /** Fewest seeds with which a paired test can ever reach a level: all differences lean one way with chance 2⁻ⁿ. */
 export function fewestSeeds(level: number): number {
-  return Math.ceil(-Math.log2(level));
+  return Math.ceil(-log2(level));
 }
 
 /** Why a paired test can't judge with so few seeds; undefined if it can. */

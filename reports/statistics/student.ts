@@ -1,3 +1,5 @@
+import { atan, cos, sin } from '../../sim/math.ts';
+
 /**
  * Two-sided 95 % quantiles of Student's t, degrees of freedom 1 to 30 (Fisher & Yates, Statistical Tables, table III).
  * A table and not an inversion: the report only ever states 95 % intervals, and figures of this size are easy to check.
@@ -26,8 +28,8 @@ export function t975(degrees: number): number {
  * Functions, 26.7.3 and 26.7.4, exact for whole degrees of freedom).
  */
 export function studentTails(t: number, degrees: number): number {
-  const angle = Math.atan(Math.abs(t) / Math.sqrt(degrees));
-  const cosine = Math.cos(angle);
+  const angle = atan(Math.abs(t) / Math.sqrt(degrees));
+  const cosine = cos(angle);
   const isOdd = degrees % 2 === 1;
   let term = isOdd ? cosine : 1;
   let sum = degrees === 1 ? 0 : term;
@@ -35,6 +37,6 @@ export function studentTails(t: number, degrees: number): number {
     term *= ((k - 1) / k) * cosine * cosine;
     sum += term;
   }
-  const within = isOdd ? (2 / Math.PI) * (angle + Math.sin(angle) * sum) : Math.sin(angle) * sum;
+  const within = isOdd ? (2 / Math.PI) * (angle + sin(angle) * sum) : sin(angle) * sum;
   return Math.max(0, 1 - within);
 }

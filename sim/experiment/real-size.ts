@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { log2 } from '../math.ts';
 import { MAX_PARTITIONS } from '../store/metadata/config.ts';
 import type { ClusterSpec, FaultInput, TrialScenario } from './scenario.ts';
 
@@ -80,7 +81,7 @@ export function playedSpan(scenario: TrialScenario): Pick<TrialScenario, 'durati
 }
 
 export function partitionsFor(disks: number, replication: number, replicasPerDisk = REPLICAS_PER_DISK): number {
-  return 1 << Math.round(Math.log2(Math.min(MAX_PARTITIONS, Math.max(1, (disks * replicasPerDisk) / replication))));
+  return 1 << Math.round(log2(Math.min(MAX_PARTITIONS, Math.max(1, (disks * replicasPerDisk) / replication))));
 }
 
 function targetsOf({ target }: FaultInput): readonly string[] {

@@ -1,3 +1,4 @@
+import { exp, ln } from '../math.ts';
 import { SeededStream } from '../simulator/kernel/random-stream.ts';
 
 /** Random choices for one purpose. Each purpose has its own stream, so a new draw changes no draw elsewhere. */
@@ -20,8 +21,8 @@ export class Draws {
 
   /** A whole number spread evenly over orders of magnitude, both ends included: small ones are as likely as large ones. */
   scaled(least: number, most: number): number {
-    const at = Math.log(least) + this.#stream.next() * (Math.log(most) - Math.log(least));
-    return Math.min(most, Math.max(least, Math.round(Math.exp(at))));
+    const at = ln(least) + this.#stream.next() * (ln(most) - ln(least));
+    return Math.min(most, Math.max(least, Math.round(exp(at))));
   }
 
   pick<const C extends readonly [unknown, ...unknown[]]>(choices: C): C[number] {

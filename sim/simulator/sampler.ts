@@ -1,4 +1,5 @@
 import type { RandomStream } from '../host.ts';
+import { exp, ln } from '../math.ts';
 import { type CpuSpec, type Distribution, quantilePoints, type ServiceTime } from './spec.ts';
 
 /** Compared by number on the hot path. */
@@ -57,7 +58,7 @@ export class Sampler {
     this.#points = distribution.kind === 'quantiles' ? quantilePoints(distribution.ms) : [];
     this.#sigma = distribution.kind === 'lognormal' ? distribution.sigma : 0;
     // The mean of a log-normal is exp(μ + σ²/2).
-    this.#mu = Math.log(this.#meanMs) - (this.#sigma * this.#sigma) / 2;
+    this.#mu = ln(this.#meanMs) - (this.#sigma * this.#sigma) / 2;
   }
 
   /** Draws one duration, in ms. */
@@ -68,7 +69,7 @@ export class Sampler {
       case 1:
         return stream.exponential(this.#meanMs);
       case 2:
-        return Math.exp(this.#mu + this.#sigma * stream.normal());
+        return exp(this.#mu + this.#sigma * stream.normal());
       default:
         return quantileAt(this.#points, stream.next());
     }

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import type { RandomStream } from '../host.ts';
 import { numberField, strict } from '../input/fields.ts';
 import { positiveDuration } from '../input/units.ts';
+import { exp } from '../math.ts';
 import { closedLoopSchema } from './closed-loop.ts';
 import { kindsFor } from './kinds.ts';
 
@@ -78,7 +79,7 @@ export const arrivalKinds = kindsFor<number, Arrivals>()(
     schema: onOffSchema,
     build({ on, off, shape }, perMs) {
       const pareto = (mean: number) => (stream: RandomStream) =>
-        ((mean * (shape - 1)) / shape) * Math.exp(stream.exponential(1 / shape));
+        ((mean * (shape - 1)) / shape) * exp(stream.exponential(1 / shape));
       return modulated(
         'on and off',
         { rate: 0, lasts: pareto(off * perMs) },

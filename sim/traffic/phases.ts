@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { fraction, notNegative, strict, wholeFromOne } from '../input/fields.ts';
 import { duration, positiveDuration } from '../input/units.ts';
+import { cos } from '../math.ts';
 import { kindsFor } from './kinds.ts';
 import { TrafficError } from './traffic-error.ts';
 
@@ -167,7 +168,7 @@ export const phaseKinds = kindsFor<PhaseContext, PhaseEffect>()(
         );
       const factor = Array.from({ length: days * DAY_PIECES + 1 }, (_, i) => {
         const atMs = (i * period) / DAY_PIECES;
-        return { atMs, factor: 1 + swing * Math.cos((2 * Math.PI * (atMs - peak)) / period) };
+        return { atMs, factor: 1 + swing * cos((2 * Math.PI * (atMs - peak)) / period) };
       });
       return { factor };
     },

@@ -2,6 +2,7 @@ import bytes from 'bytes';
 import { z } from 'zod';
 import { fraction, notNegative, numberField, positive, strict } from '../input/fields.ts';
 import { byteSize } from '../input/units.ts';
+import { cos, exp, ln } from '../math.ts';
 import { mix32, mixPair, toUnit } from './hash.ts';
 import { kindsFor } from './kinds.ts';
 
@@ -53,9 +54,9 @@ function lognormal(spec: z.output<typeof lognormalSchema>): SizeModel {
   return {
     sizeBytes(hash) {
       // Box–Muller; the second draw is a hash of the first.
-      const radius = Math.sqrt(-2 * Math.log(toUnit(hash)));
-      const normal = radius * Math.cos(2 * Math.PI * toUnit(mix32(hash ^ 0x5bd1e995)));
-      return Math.round(Math.min(maxBytes, Math.max(minBytes, medianBytes * Math.exp(sigma * normal))));
+      const radius = Math.sqrt(-2 * ln(toUnit(hash)));
+      const normal = radius * cos(2 * Math.PI * toUnit(mix32(hash ^ 0x5bd1e995)));
+      return Math.round(Math.min(maxBytes, Math.max(minBytes, medianBytes * exp(sigma * normal))));
     },
     describe: () => `median ${bytes.format(medianBytes)}, sigma ${sigma}`,
   };
@@ -63,7 +64,7 @@ function lognormal(spec: z.output<typeof lognormalSchema>): SizeModel {
 
 function pareto({ minBytes, maxBytes, shape }: z.output<typeof paretoSchema>): SizeModel {
   return {
-    sizeBytes: (hash) => Math.round(Math.min(maxBytes, minBytes * Math.exp(-Math.log(toUnit(hash)) / shape))),
+    sizeBytes: (hash) => Math.round(Math.min(maxBytes, minBytes * exp(-ln(toUnit(hash)) / shape))),
     describe: () => `from ${bytes.format(minBytes)}, Pareto ${shape}`,
   };
 }

@@ -1,4 +1,5 @@
 import type { RandomStream } from '../host.ts';
+import { cos, ln } from '../math.ts';
 import { mixPair, seedOf, toUnit } from './hash.ts';
 
 /** For a look at the traffic before the trial has its streams. */
@@ -9,7 +10,7 @@ export function surveyStream(purpose: string): RandomStream {
   return {
     next,
     below: (bound) => Math.floor(next() * bound),
-    exponential: (mean) => -mean * Math.log(next()),
-    normal: () => Math.sqrt(-2 * Math.log(next())) * Math.cos(2 * Math.PI * next()),
+    exponential: (mean) => -mean * ln(next()),
+    normal: () => Math.sqrt(-2 * ln(next())) * cos(2 * Math.PI * next()),
   };
 }

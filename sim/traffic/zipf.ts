@@ -1,4 +1,5 @@
 import type { RandomStream } from '../host.ts';
+import { exp, expm1, ln, log1p } from '../math.ts';
 import type { Popularity } from './popularity.ts';
 
 /**
@@ -39,20 +40,20 @@ export class ZipfPopularity implements Popularity {
 
   /** x^-s */
   #density(x: number): number {
-    return Math.exp(-this.#exponent * Math.log(x));
+    return exp(-this.#exponent * ln(x));
   }
 
   /** The integral of x^-s from 1 to x: (x^(1-s) - 1) / (1 - s), and its limit log x at s = 1. */
   #integral(x: number): number {
-    const log = Math.log(x);
+    const log = ln(x);
     const power = (1 - this.#exponent) * log;
-    return power === 0 ? log : (log * Math.expm1(power)) / power;
+    return power === 0 ? log : (log * expm1(power)) / power;
   }
 
   /** The x at which the integral has this value. */
   #inverse(area: number): number {
     // The lower bound catches rounding just below the end of the support when s > 1.
     const power = Math.max(-1, area * (1 - this.#exponent));
-    return power === 0 ? Math.exp(area) : Math.exp((area * Math.log1p(power)) / power);
+    return power === 0 ? exp(area) : exp((area * log1p(power)) / power);
   }
 }

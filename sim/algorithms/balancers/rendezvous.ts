@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { ln } from '../../math.ts';
 import { Word64 } from '../hashes/word64.ts';
 import { rendezvousScore } from '../placements/rendezvous.ts';
 import type { Backend, Balancer, BalancerDefinition, PickRequest } from './balancer.ts';
@@ -45,7 +46,7 @@ class Rendezvous implements Balancer {
       let low = score.low >>> 0;
       if (isWeighted) {
         // 52 random bits in the middle of their interval: never 0 nor 1.
-        high = backend.weight / -Math.log((high * 0x100000 + (low >>> 12) + 0.5) / 0x10000000000000);
+        high = backend.weight / -ln((high * 0x100000 + (low >>> 12) + 0.5) / 0x10000000000000);
         low = 0;
       }
       if (high < bestHigh || (high === bestHigh && low <= bestLow)) continue;

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { exp, ln } from '../../math.ts';
 import type { Balancer, BalancerContext, BalancerDefinition } from './balancer.ts';
 import { Deadlines } from './shared/deadlines.ts';
 import { drawUniformly, haveOneWeight } from './shared/eligible.ts';
@@ -30,7 +31,7 @@ function create(
 ): Balancer {
   const deadlines = new Deadlines(random, ({ weight, inFlight }) => {
     if (bias === 1) return weight / (inFlight + 1);
-    return bias === 0 ? weight : weight / Math.exp(bias * Math.log(inFlight + 1));
+    return bias === 0 ? weight : weight / exp(bias * ln(inFlight + 1));
   });
   let isUniform = true;
   return {

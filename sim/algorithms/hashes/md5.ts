@@ -1,3 +1,5 @@
+import { sin } from '../../math.ts';
+
 /**
  * MD5, for ketama's points: not for security.
  *
@@ -5,7 +7,7 @@
  */
 
 /** Constant of each of the 64 steps: the first 32 bits of |sin(step + 1)|. */
-const constants = Int32Array.from({ length: 64 }, (_, step) => Math.floor(Math.abs(Math.sin(step + 1)) * 0x100000000));
+const constants = Int32Array.from({ length: 64 }, (_, step) => Math.floor(Math.abs(sin(step + 1)) * 0x100000000));
 
 /** Left rotation of each step: four of a round, repeatedly. */
 const rotations = Int32Array.from(

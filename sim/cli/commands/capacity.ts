@@ -4,6 +4,7 @@ import { StagedFolder } from '../../experiment/sweep/staged-folder.ts';
 import { withTrialRunner } from '../../experiment/sweep/trial-runner.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { parseDuration } from '../../input/units.ts';
+import { expm1, log1p } from '../../math.ts';
 import { type CapacityResult, capacityFigures, capacityStudy } from '../../studies/capacity/answer.ts';
 import type { Objective } from '../../studies/capacity/objectives.ts';
 import { planCapacity } from '../../studies/capacity/plan.ts';
@@ -80,7 +81,7 @@ const PER_MONTH: Readonly<Record<string, number>> = {
 /** `5 %/month` is 0.05, and `80%/year` about the same. */
 export function monthlyGrowth(text: string): number {
   const [, percent = '', period = ''] = /^([\d.,]+) *% *(?:\/|per |a ) *(\w+)$/.exec(text.trim().toLowerCase()) ?? [];
-  const share = Math.expm1(Math.log1p(Number(percent.replace(',', '.')) / 100) * (PER_MONTH[period] ?? Number.NaN));
+  const share = expm1(log1p(Number(percent.replace(',', '.')) / 100) * (PER_MONTH[period] ?? Number.NaN));
   if (share > 0) return share;
   throw new UserError(
     `--growth: found '${text}'; accepted: a percentage above 0 per ${Object.keys(PER_MONTH).join(', ')}, such as 5%/month`,

@@ -48,7 +48,7 @@ export const myBalancer: CustomBalancer = {
 };
 `;
 
-const PLACEMENT = `import { type CustomPlacement, hashFraction, placementByScore } from 'evenkeel';
+const PLACEMENT = `import { type CustomPlacement, hashFraction, ln, placementByScore } from 'evenkeel';
 
 export const myPlacement: CustomPlacement = {
   name: 'my-placement',
@@ -58,7 +58,7 @@ export const myPlacement: CustomPlacement = {
   weakness: 'With few partitions, chance leaves some nodes fuller than others.',
   // placementByScore keeps the replicas in distinct zones, racks and hosts.
   create: (nodes) =>
-    placementByScore(nodes, (node, partition) => -node.weight / Math.log(hashFraction(\`\${partition}/\${node.id}\`))),
+    placementByScore(nodes, (node, partition) => -node.weight / ln(hashFraction(\`\${partition}/\${node.id}\`))),
 };
 `;
 

@@ -19,14 +19,37 @@ const EXPORTS = [INDEX, CONFORMANCE, COMPARE];
 
 const LIBRARY = { absWorkingDir: HOME, bundle: true, packages: 'external', platform: 'node', format: 'esm' };
 
+const MATH = 'sim/math.ts';
+const BUILT_MATH = join(PACKAGED_PROGRAM, 'math.mjs');
+
+/** Imports the one built copy of the math module, from the program's folder by this relative path. */
+const mathFrom = (folder) => ({
+  name: 'built-math',
+  setup: (each) => each.onResolve({ filter: /\.\/math\.ts$/ }, () => ({ path: `${folder}/math.mjs`, external: true })),
+});
+
 async function add() {
+  // Bundled, because stdlib would make users install some 170 packages.
+  const bundling = { ...LIBRARY, packages: 'bundle', legalComments: 'none', minify: true, metafile: true };
+  const math = await build({ ...bundling, entryPoints: [MATH], outfile: BUILT_MATH });
   // npm installs the dependencies anyway, so bundling them would ship them twice.
-  await buildProgram(HOME, PACKAGED_PROGRAM, { entries: [`${CONFORMANCE}.ts`], packages: 'external', minify: true });
-  writeLicences(await keepPageScripts(PACKAGED_PROGRAM));
+  await buildProgram(HOME, PACKAGED_PROGRAM, {
+    entries: [`${CONFORMANCE}.ts`],
+    packages: 'external',
+    minify: true,
+    plugins: [mathFrom('.')],
+  });
+  writeLicences([...Object.keys(math.metafile.inputs), ...(await keepPageScripts(PACKAGED_PROGRAM))]);
   await writeSources();
   writeDeclarations();
   // These would shadow the sources, so they come last.
-  await build({ ...LIBRARY, entryPoints: [`${INDEX}.ts`], outdir: 'sim', minify: true });
+  await build({
+    ...LIBRARY,
+    entryPoints: [`${INDEX}.ts`],
+    outdir: 'sim',
+    minify: true,
+    plugins: [mathFrom('../.built')],
+  });
   writeFileSync(join(HOME, `${CONFORMANCE}.js`), "export * from '../.built/sim-conformance.mjs';\n");
   writeFileSync(join(HOME, `${COMPARE}.js`), "export * from '../../.built/sim-cli-api.mjs';\n");
 }
@@ -43,7 +66,7 @@ async function writeSources() {
   const edited = new Set(MUTANTS.flatMap(({ edits }) => edits.map(({ file }) => file))).add('sim/mutants/planted.ts');
   const texts = await Promise.all(
     files.map(async (file) => {
-      const text = readFileSync(join(HOME, file), 'utf8');
+      const text = readFileSync(file === MATH ? BUILT_MATH : join(HOME, file), 'utf8');
       if (edited.has(file) || !file.endsWith('.ts')) return [file, text];
       return [file, (await transform(text, { loader: 'ts', format: 'esm', target: 'node20', minify: true })).code];
     }),
@@ -86,7 +109,9 @@ function writeLicences(bundled) {
     const { name, license, author } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
     const file = readdirSync(folder).find((each) => /^licen[cs]e/i.test(each));
     const text = file ? readFileSync(join(folder, file), 'utf8') : `${license} licence, ${author?.name ?? author}\n`;
-    namesByText.set(text, [...(namesByText.get(text) ?? []), name]);
+    // stdlib's packages append notices of their own to one long licence.
+    for (const part of text.split(/(?=^DEPENDENCIES & ATTRIBUTION)/m).map((each) => `${each.trimEnd()}\n`))
+      namesByText.set(part, [...(namesByText.get(part) ?? []), name]);
   }
   const sections = [...namesByText].map(([text, names]) => `== ${names.join(', ')}\n\n${text}`);
   writeFileSync(join(PACKAGED_PROGRAM, 'THIRD-PARTY-LICENCES.txt'), sections.join('\n'));

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { log2 } from '../../math.ts';
 import type { FaultSpec } from '../../simulator/faults/fault.ts';
 import { MAX_PARTITIONS } from '../../store/metadata/config.ts';
 import { faultSpecs } from '../faults/faults.ts';
@@ -88,7 +89,7 @@ export const fewPartitions: Rule = (_scenario, variants, written) => {
     .sort((a, b) => a.replicas - b.replicas);
   if (sparse === undefined || sparse.replicas >= (isChosen ? FEW_CHOSEN_REPLICAS : FEW_REPLICAS)) return [];
   const { partitions, data, replicas } = sparse;
-  const enough = partitions << Math.ceil(Math.log2(ENOUGH_REPLICAS / replicas));
+  const enough = partitions << Math.ceil(log2(ENOUGH_REPLICAS / replicas));
   const message = `${data.count + data.standby} data nodes share ${partitions} partitions, ${Number(replicas.toPrecision(2))} replicas a node: the load is uneven under any balancer; use --set cluster.partitions=${Math.min(enough, MAX_PARTITIONS)}`;
   return [{ path: 'cluster.partitions', message }];
 };

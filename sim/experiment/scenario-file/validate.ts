@@ -12,6 +12,7 @@ import { balancers } from '../../algorithms/balancers/registry.ts';
 import { placements } from '../../algorithms/placements/registry.ts';
 import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import { checkIds } from '../../check/check-set.ts';
+import { log2 } from '../../math.ts';
 import { MUTANTS } from '../../mutants/mutants.ts';
 import { didYouMean } from '../../names.ts';
 import { figureNames } from '../../record/loads.ts';
@@ -59,7 +60,7 @@ function clusterMistakes({ cluster, ...rest }: Scenario): string[] {
         `To take one out, add the fault ${JSON.stringify({ kind: 'disable', target: dropped, at: 0 })}`,
     ];
   const mistakes = redundancyMistakes(cluster);
-  if (!Number.isInteger(Math.log2(partitions)) || partitions > MAX_PARTITIONS)
+  if (!Number.isInteger(log2(partitions)) || partitions > MAX_PARTITIONS)
     mistakes.push(`cluster.partitions: found ${partitions}; accepted: a power of two up to ${MAX_PARTITIONS}`);
   if (new Set(zones).size !== zones.length)
     mistakes.push(`cluster.zones: found a name twice in ${zones.join(', ')}; accepted: distinct names`);

@@ -1,5 +1,6 @@
 import { extent, linearRegression, linearRegressionLine, sum } from 'simple-statistics';
 import type { MachineFile } from '../../experiment/scenario-file/machine-file.ts';
+import { exp, ln } from '../../math.ts';
 import { type MachineUse, stealFactor } from './machine-use.ts';
 import type { Batch } from './protocol.ts';
 import { type ReferenceRun, referenceMsIn } from './reference-task.ts';
@@ -54,14 +55,14 @@ export function paceOf(runs: readonly ReferenceRun[], { originMs, fromMs, toMs, 
  * line through all runs separates that effect from the drift of each one.
  */
 export function usualReference(runs: readonly Timed[]): Reference {
-  const points = runs.map(({ use, referenceMs }) => [use.own, Math.log(referenceMs)]);
+  const points = runs.map(({ use, referenceMs }) => [use.own, ln(referenceMs)]);
   const line = linearRegressionLine(linearRegression(points));
   const loads = extent(runs.map(({ use }) => use.own));
-  const referenceMs = Number(Math.exp(line(loads[0])).toPrecision(3));
+  const referenceMs = Number(exp(line(loads[0])).toPrecision(3));
   const rounded = (value: number) => Number(value.toFixed(2));
   const referenceByLoad = loads.map((own) => ({
     busyCores: rounded(own),
-    factor: rounded(Math.exp(line(own)) / referenceMs),
+    factor: rounded(exp(line(own)) / referenceMs),
   }));
   return { referenceMs, referenceByLoad };
 }

@@ -1,4 +1,5 @@
 import { sum } from 'simple-statistics';
+import { exp, ln } from '../../math.ts';
 import type { Corrections } from './machine-model.ts';
 
 /** The figures of a run that the fit matches. Latencies are in ms: the medians of get and put, and the tail of get. Without puts, `put` is NaN. */
@@ -65,7 +66,7 @@ export async function fitCorrections(
   for (const signs of DESIGN)
     around.push(await pointAt(correctionsOf((name, i) => usual(name) * (signs[i] === '+' ? SPREAD : 1 / SPREAD))));
   const slopes = new Map(
-    NAMES.map((name) => [name, meanErrors(around, ({ corrections }) => 1 / Math.log(corrections[name] / usual(name)))]),
+    NAMES.map((name) => [name, meanErrors(around, ({ corrections }) => 1 / ln(corrections[name] / usual(name)))]),
   );
   let best: Point = { corrections: correctionsOf(usual), errors: meanErrors(around, () => 1) };
   let reach = FIRST_REACH;
@@ -90,8 +91,8 @@ function meanErrors(points: readonly Point[], weightOf: (point: Point) => number
 }
 
 function errorsOf(simulated: FiguresByRun, live: FiguresByRun, corrections: Corrections): number[] {
-  const ofFigures = TARGETS.map(([run, of, weight]) => weight * Math.log(simulated[run][of] / live[run][of]));
-  return [...ofFigures, ...NAMES.map((name) => PRIOR_WEIGHT * Math.log(corrections[name] / usual(name)))];
+  const ofFigures = TARGETS.map(([run, of, weight]) => weight * ln(simulated[run][of] / live[run][of]));
+  return [...ofFigures, ...NAMES.map((name) => PRIOR_WEIGHT * ln(corrections[name] / usual(name)))];
 }
 
 /** The least error if the slopes held, by coordinate descent. No correction changes by more than the factor `reach`. */
@@ -106,14 +107,14 @@ function stepFrom(
   for (let sweep = 0; sweep < SWEEPS; sweep++)
     for (const [name, slope] of slopes) {
       const [least, , mostIfDisturbed, most] = RANGES[name];
-      const wanted = corrections[name] * Math.exp(-dot(slope, errors) / dot(slope, slope));
+      const wanted = corrections[name] * exp(-dot(slope, errors) / dot(slope, slope));
       const from = point.corrections[name];
       const bounded = Math.min(
         isDisturbed ? mostIfDisturbed : most,
         from * reach,
         Math.max(least, from / reach, wanted),
       );
-      errors = plus(errors, Math.log(bounded / corrections[name]), slope);
+      errors = plus(errors, ln(bounded / corrections[name]), slope);
       corrections[name] = bounded;
     }
   return corrections;

@@ -1,4 +1,5 @@
 import { sum, sumNthPowerDeviations } from 'simple-statistics';
+import { ln } from '../../math.ts';
 import { factorAfter, type Warmth } from '../../simulator/warm-caches.ts';
 import type { Sample } from './protocol.ts';
 
@@ -10,7 +11,7 @@ export function warmthOf(messages: readonly Sample[]): Warmth {
   const small = messages.filter(({ ms, sizeBytes }) => ms > 0 && sizeBytes === 0);
   const kinds = [...new Set(small.map(({ kind }) => kind))].map((name) => small.filter(({ kind }) => kind === name));
   const scatterOf = (warmth: Warmth) => {
-    const cold = ({ ms, sleptMs = 0 }: Sample) => Math.log(ms / factorAfter(sleptMs, warmth));
+    const cold = ({ ms, sleptMs = 0 }: Sample) => ln(ms / factorAfter(sleptMs, warmth));
     return sum(kinds.map((samples) => sumNthPowerDeviations(samples.map(cold), 2)));
   };
   return BATCHED.flatMap((batched) => COOLING_MS.map((coolingMs) => ({ batched, coolingMs })))

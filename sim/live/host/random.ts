@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import seedrandom from 'seedrandom';
 import type { Random, RandomStream } from '../../host.ts';
+import { cos, ln } from '../../math.ts';
 
 /** Random streams by purpose, from one seed: a given one, or one that the operating system draws. */
 export class LiveRandom implements Random {
@@ -37,12 +38,12 @@ class LiveStream implements RandomStream {
   }
 
   exponential(mean: number): number {
-    return -mean * Math.log(1 - this.#generator.double());
+    return -mean * ln(1 - this.#generator.double());
   }
 
   /** Box and Muller's method, one of the pair. */
   normal(): number {
-    const radius = Math.sqrt(-2 * Math.log(1 - this.#generator.double()));
-    return radius * Math.cos(2 * Math.PI * this.#generator.double());
+    const radius = Math.sqrt(-2 * ln(1 - this.#generator.double()));
+    return radius * cos(2 * Math.PI * this.#generator.double());
   }
 }

@@ -7,6 +7,7 @@ import { UserError } from '../../experiment/user-error.ts';
 import { accepted, numberField, positive, strict, text, wholeFromOne } from '../../input/fields.ts';
 import { issueText } from '../../input/readable-issues.ts';
 import { byteSize } from '../../input/units.ts';
+import { log2 } from '../../math.ts';
 import { isLoopback } from '../host/transport.ts';
 import { type ClusterConfig, componentFor, type NodeConfig, withRole } from './config.ts';
 
@@ -187,7 +188,7 @@ function* mistakes(config: ClusterConfig & Pick<ClusterFile, 'rebalancer'>): Gen
     yield `replication: found ${replication}; accepted: at most the data nodes without drain, ${staying}`;
   if (config.code === undefined && writeQuorum > replication)
     yield `writeQuorum: found ${writeQuorum}; accepted: at most replication, ${replication}`;
-  if (!Number.isInteger(Math.log2(partitions)) || partitions > 65_536)
+  if (!Number.isInteger(log2(partitions)) || partitions > 65_536)
     yield `partitions: found ${partitions}; accepted: a power of two up to 65536`;
   const remote = nodes.find(({ address }) => !isLoopback(address));
   for (const { field, role } of GROUPS) {

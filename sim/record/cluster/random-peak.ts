@@ -1,4 +1,5 @@
 import { errorFunction } from 'simple-statistics';
+import { cbrt, exp, ln } from '../../math.ts';
 
 /** Points of the integral per weight: enough for 0.5 %. */
 const STEPS = 240;
@@ -31,7 +32,7 @@ function evenWeights(mean: number, nodes: number): number {
   const least = Math.max(0, Math.floor(mean - 6 * Math.sqrt(mean)));
   let greatest = least;
   for (let count = least; ; count += stride) {
-    const tail = 1 - Math.exp(nodes * Math.log(poissonAtMost(count + (stride - 1) / 2, mean)));
+    const tail = 1 - exp(nodes * ln(poissonAtMost(count + (stride - 1) / 2, mean)));
     greatest += tail * stride;
     if (tail < 1e-6) return greatest / mean;
   }
@@ -48,9 +49,9 @@ function unevenWeights(mean: number, groups: readonly (readonly [weight: number,
     const relative = least + (i + 0.5) * step;
     let logAtMost = 0;
     for (const [weight, nodes] of groups) {
-      logAtMost += nodes * Math.log(poissonAtMost(Math.floor(relative * weight), mean * weight));
+      logAtMost += nodes * ln(poissonAtMost(Math.floor(relative * weight), mean * weight));
     }
-    greatest += (1 - Math.exp(logAtMost)) * step;
+    greatest += (1 - exp(logAtMost)) * step;
   }
   return greatest / mean;
 }
@@ -61,7 +62,7 @@ function unevenWeights(mean: number, groups: readonly (readonly [weight: number,
  */
 function poissonAtMost(count: number, mean: number): number {
   if (mean < 8) {
-    let term = Math.exp(-mean);
+    let term = exp(-mean);
     let sum = term;
     for (let k = 1; k <= count; k++) {
       term *= mean / k;
@@ -70,6 +71,6 @@ function poissonAtMost(count: number, mean: number): number {
     return Math.min(1, sum);
   }
   const nth = 1 / (9 * (count + 1));
-  const deviations = (Math.cbrt(mean / (count + 1)) - (1 - nth)) / Math.sqrt(nth);
+  const deviations = (cbrt(mean / (count + 1)) - (1 - nth)) / Math.sqrt(nth);
   return (1 - errorFunction(deviations / Math.SQRT2)) / 2;
 }

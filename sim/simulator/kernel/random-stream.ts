@@ -1,4 +1,5 @@
 import seedrandom from 'seedrandom';
+import { exp, ln } from '../../math.ts';
 import type { Digest } from './digest.ts';
 import type { DrawLog } from './draw-log.ts';
 import { EXPONENTIAL_TABLES, NORMAL_TABLES } from './ziggurat.ts';
@@ -141,11 +142,11 @@ export class SeededStream implements RandomStream {
     let position = firstPosition;
     for (;;) {
       // The exponential has no memory: beyond the start of the tail it is the same distribution again.
-      if (layer === 0) return tail - Math.log(this.open());
+      if (layer === 0) return tail - ln(this.open());
       const x = (position + 0.5) * (width[layer] ?? 0);
       const low = density[layer] ?? 0;
       const high = density[layer - 1] ?? 0;
-      if (low + this.open() * (high - low) < Math.exp(-x)) return x;
+      if (low + this.open() * (high - low) < exp(-x)) return x;
       const word = this.draw();
       layer = word & 255;
       position = word >>> 8;
@@ -162,7 +163,7 @@ export class SeededStream implements RandomStream {
       const x = (position + 0.5) * (width[layer] ?? 0);
       const low = density[layer] ?? 0;
       const high = density[layer - 1] ?? 0;
-      if (low + this.open() * (high - low) < Math.exp(-0.5 * x * x)) return x;
+      if (low + this.open() * (high - low) < exp(-0.5 * x * x)) return x;
       const word = this.draw();
       layer = word & 255;
       position = word >>> 9;
@@ -173,8 +174,8 @@ export class SeededStream implements RandomStream {
   /** How far beyond `tail` (Marsaglia, 1964). */
   private normalTail(tail: number): number {
     for (;;) {
-      const x = -Math.log(this.open()) / tail;
-      const y = -Math.log(this.open());
+      const x = -ln(this.open()) / tail;
+      const y = -ln(this.open());
       if (y + y >= x * x) return x;
     }
   }

@@ -1,3 +1,5 @@
+import { exp, ln } from '../../math.ts';
+
 /**
  * Tables of the ziggurat method (Marsaglia and Tsang, 2000) with 256 layers of equal area for the
  * exponential and the normal density. A 24-bit or 23-bit integer `j` in layer `i` stands for
@@ -55,10 +57,10 @@ const EXPONENTIAL_TAIL = 7.69711747013105;
 /** For the density e^-x. */
 export const EXPONENTIAL_TABLES: ZigguratTables = tables(
   EXPONENTIAL_TAIL,
-  (EXPONENTIAL_TAIL + 1) * Math.exp(-EXPONENTIAL_TAIL),
+  (EXPONENTIAL_TAIL + 1) * exp(-EXPONENTIAL_TAIL),
   EXPONENTIAL_BITS,
-  (x) => Math.exp(-x),
-  (y) => -Math.log(y),
+  (x) => exp(-x),
+  (y) => -ln(y),
 );
 
 /** For the (unnormalised) density e^(-x²/2), right half. Tail and area as published by Marsaglia and Tsang. */
@@ -66,6 +68,6 @@ export const NORMAL_TABLES: ZigguratTables = tables(
   3.654152885361009,
   0.00492867323399,
   NORMAL_BITS,
-  (x) => Math.exp(-0.5 * x * x),
-  (y) => Math.sqrt(-2 * Math.log(y)),
+  (x) => exp(-0.5 * x * x),
+  (y) => Math.sqrt(-2 * ln(y)),
 );

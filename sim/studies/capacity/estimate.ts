@@ -1,4 +1,5 @@
 import { meanWithInterval } from '../../../reports/compare/paired.ts';
+import { ln, log1p } from '../../math.ts';
 import type { Figure } from '../../record/schema.ts';
 
 /** From the limits that single seeds had to each variant's capacity, and whether more seeds are needed. */
@@ -101,7 +102,7 @@ export function isPrecise([leader]: readonly Capacity[], sought: Sought): boolea
 
 /** Months until a load that grows by a share each month reaches a capacity; 0 if it has already. */
 export function monthsUntil(capacity: number, { fromRate, perMonth }: Growth): number {
-  return Math.max(0, Math.log(capacity / fromRate) / Math.log1p(perMonth));
+  return Math.max(0, ln(capacity / fromRate) / log1p(perMonth));
 }
 
 export interface Growth {

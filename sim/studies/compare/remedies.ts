@@ -1,6 +1,7 @@
 import { machineOf } from '../../experiment/cluster/machines.ts';
 import type { ClusterSpec } from '../../experiment/scenario.ts';
 import { quoted } from '../../experiment/sweep/command.ts';
+import { exp, ln } from '../../math.ts';
 import type { Resemblance } from '../../record/schema.ts';
 import { meanOf, withMean } from '../../simulator/sampler.ts';
 import { type ComparedTime, MAX_LATENCY_RATIO, misfit } from './resemblance-times.ts';
@@ -31,7 +32,7 @@ interface Tried {
 const MIB = 1024 * 1024;
 
 /** Times match if the worst is off by at most 1.4 ×: half of {@link MAX_LATENCY_RATIO} on a log scale. */
-const MATCH = Math.log(MAX_LATENCY_RATIO) / 2;
+const MATCH = ln(MAX_LATENCY_RATIO) / 2;
 
 const MAX_TRIES = 4;
 
@@ -39,7 +40,7 @@ const MAX_TRIES = 4;
 const STEPS = 200;
 
 /** Errors within 10 % count as equal. */
-const SAME = Math.log(1.1);
+const SAME = ln(1.1);
 
 /**
  * Finds single settings that bring the simulated times to the logged ones: the best, and those that the log cannot distinguish from
@@ -127,7 +128,7 @@ function bestOnLine({ least, most }: MachineSetting, times: readonly ComparedTim
     const between = (ms: number, i: number) => Math.max(0.01, ms + share * ((other.simulatedMs[i] ?? ms) - ms));
     return { value, simulatedMs: one.simulatedMs.map(between) };
   };
-  const steps = Array.from({ length: STEPS + 1 }, (_, i) => at(least * Math.exp((i / STEPS) * Math.log(most / least))));
+  const steps = Array.from({ length: STEPS + 1 }, (_, i) => at(least * exp((i / STEPS) * ln(most / least))));
   return steps.reduce((best, each) =>
     misfit(times, each.simulatedMs) < misfit(times, best.simulatedMs) ? each : best,
   );

@@ -1,3 +1,4 @@
+import { ln } from '../../math.ts';
 import { Histogram } from '../../record/histogram.ts';
 import { roundValue } from '../../record/round.ts';
 import type { LoggedTimes, OperationRecord, Resemblance } from '../../record/schema.ts';
@@ -54,7 +55,7 @@ export function isApart(times: readonly ComparedTime[]): boolean {
 
 /** The largest error among the times, on a log scale. */
 export function misfit(times: readonly ComparedTime[], simulatedMs: readonly number[]): number {
-  const off = times.map(({ loggedMs, highMs }, i) => Math.log((simulatedMs[i] ?? 0) / (loggedMs || highMs)));
+  const off = times.map(({ loggedMs, highMs }, i) => ln((simulatedMs[i] ?? 0) / (loggedMs || highMs)));
   return Math.max(...off.map(Math.abs));
 }
 

@@ -1,6 +1,7 @@
 import { failsMore } from '../../../reports/compare/margins.ts';
 import type { Family } from '../../experiment/scenario.ts';
 import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
+import { ln } from '../../math.ts';
 import type { Figure } from '../../record/schema.ts';
 import { Draws } from '../../search/draws.ts';
 import { parts, type Reducer, shrink } from '../../search/shrink.ts';
@@ -124,7 +125,7 @@ function gapOf(play: Play, side: 0 | 1): Gap {
     const { value, atLeast, unit, better } = winner.figure;
     const isFit = winner.violated.length === 0 && !failsMore(winner.availability, loser.availability);
     if (!isFit || atLeast || value === null || loser.figure.value === null) return -Infinity;
-    const gap = Math.log((loser.figure.value + NEGLIGIBLE[unit]) / (value + NEGLIGIBLE[unit]));
+    const gap = ln((loser.figure.value + NEGLIGIBLE[unit]) / (value + NEGLIGIBLE[unit]));
     return better === 'lower' ? gap : -gap;
   };
 }

@@ -1,4 +1,5 @@
 import { mean, rootMeanSquare, sampleVariance, sumSimple } from 'simple-statistics';
+import { exp } from '../../math.ts';
 import { SeededStream } from '../../simulator/kernel/random-stream.ts';
 import { type Cause, causesOf } from './causes.ts';
 import type { Model } from './model.ts';
@@ -94,7 +95,7 @@ export function estimateLoss(model: Model, wanted: number, seed: number): Estima
   const probability = Math.min(1, totalRisk);
   const error = Math.sqrt(sumSimple(strata.map(({ variance }) => variance)));
   // The interval is symmetric in the logarithm, since the samples are skewed to the right.
-  const factor = Math.exp((Z_95 * error) / probability + UNSEEN / count);
+  const factor = exp((Z_95 * error) / probability + UNSEEN / count);
   return {
     probability,
     low: probability / factor,

@@ -3,6 +3,7 @@ import { groupBy } from '../../collections.ts';
 import type { Failure } from '../../experiment/faults/failure.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { parseDuration } from '../../input/units.ts';
+import { log2 } from '../../math.ts';
 import { independent } from './hazards.ts';
 import { DAY_MS, type Hazard, YEAR_MS } from './model.ts';
 import { binomialChance, poissonInterval } from './statistics.ts';
@@ -188,7 +189,7 @@ export function logHazards(
  * Sizes 2 to 7, 8 to 31 and so on. Each class is a hazard, so that large bursts do not take the samples of small ones.
  */
 function classesOf(bursts: LogFit['bursts']): readonly LogFit['bursts'][] {
-  return [...groupBy(bursts, ({ size }) => Math.floor(Math.log2(2 * size) / 2)).values()];
+  return [...groupBy(bursts, ({ size }) => Math.floor(log2(2 * size) / 2)).values()];
 }
 
 /**

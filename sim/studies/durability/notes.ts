@@ -7,6 +7,7 @@ import {
   formatPercent,
   shorten,
 } from '../../../reports/compare/format.ts';
+import { exp } from '../../math.ts';
 import type { DurabilityResult, Row } from './durability.ts';
 import { DAY_MS } from './model.ts';
 
@@ -61,7 +62,7 @@ function ageNote({ source, shape, hazard }: NonNullable<Assumptions['survival']>
     : '';
   return (
     `Each node is one drive on the survival curve of ${source} (--survival, --model): Weibull with shape ` +
-    `${formatNumber(shape)}, and ${formatPercent(Math.exp(-hazard.middle), 3)} left after five years. The annual ` +
+    `${formatNumber(shape)}, and ${formatPercent(exp(-hazard.middle), 3)} left after five years. The annual ` +
     `failure rate is ${formatList([...rates])} (--age).${beyond}`
   );
 }

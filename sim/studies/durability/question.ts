@@ -2,6 +2,7 @@ import { type Code, codeOf } from '../../algorithms/codes/code.ts';
 import { readFailures } from '../../experiment/faults/expand.ts';
 import type { Failure } from '../../experiment/faults/failure.ts';
 import { UserError } from '../../experiment/user-error.ts';
+import { log2 } from '../../math.ts';
 import { type Design, type Hardware, importedHardware, placementsIn, type Repair, uniformHardware } from './designs.ts';
 import { type DomainOutage, DRIVE_FAILURES_A_YEAR, PUBLISHED_OUTAGES } from './hazards.ts';
 import { fitLog, type LogFit, type LogOptions } from './log-fit.ts';
@@ -127,8 +128,7 @@ function designsOf(hardwares: readonly Hardware[], count: number, options: Durab
   const repairs = repairsOf(options);
   const [[hardware], [code], [placement], [repair]] = [hardwares, codes, placements, repairs];
   if (!hardware || !code || !placement || !repair) throw new RangeError('a list of options is empty');
-  const partitions =
-    options.partitions ?? Math.min(MAX_PARTITIONS, 1 << Math.round(Math.log2(PARTITIONS_A_NODE * count)));
+  const partitions = options.partitions ?? Math.min(MAX_PARTITIONS, 1 << Math.round(log2(PARTITIONS_A_NODE * count)));
   const ages = options.age ?? (options.survival === undefined ? [] : [2, 0, 4]);
   const base: Design = { hardware, partitions, code, placement, repair, ageYears: ages[0] ?? null };
   const usual = given ? [] : USUAL_CODES.filter(({ width }) => width <= countDomains(hardware.nodes, 'host'));

@@ -1,5 +1,6 @@
 import { gammaln, sumSimple } from 'simple-statistics';
 import type { RandomStream } from '../../host.ts';
+import { exp, ln, log1p } from '../../math.ts';
 
 const TAIL = 0.025;
 const HALVINGS = 50;
@@ -27,9 +28,7 @@ function meanAt(count: number, chance: number): number {
   let [low, high] = [0, 2 * count + 10];
   for (let step = 0; step < HALVINGS; step++) {
     const mean = (low + high) / 2;
-    const atMost = sumSimple(
-      logFactorials.map((logFactorial, k) => Math.exp(k * Math.log(mean) - mean - logFactorial)),
-    );
+    const atMost = sumSimple(logFactorials.map((logFactorial, k) => exp(k * ln(mean) - mean - logFactorial)));
     if (atMost > chance) low = mean;
     else high = mean;
   }
@@ -51,5 +50,5 @@ export function binomialChance(k: number, n: number, chance: number): number {
   if (k > n) return 0;
   if (chance === 1) return k === n ? 1 : 0;
   const ways = gammaln(n + 1) - gammaln(k + 1) - gammaln(n - k + 1);
-  return Math.exp(ways + k * Math.log(chance) + (n - k) * Math.log1p(-chance));
+  return exp(ways + k * ln(chance) + (n - k) * log1p(-chance));
 }

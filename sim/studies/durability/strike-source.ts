@@ -1,6 +1,7 @@
 import { sumSimple } from 'simple-statistics';
 import { groupBy } from '../../collections.ts';
 import type { RandomStream } from '../../host.ts';
+import { log1p } from '../../math.ts';
 import { domainsOf, type Hazard, type Model, type Severity, type Strike } from './model.ts';
 import { weightedDraw } from './statistics.ts';
 
@@ -42,7 +43,7 @@ export class StrikeSource {
     const severity = weightedDraw(this.hazard.severities, (each) => rateFor(each, destroyed.size), random);
     if ('share' in severity) {
       // The gaps between destroyed units are geometric, so survivors cost no draw.
-      const meanGap = -1 / Math.log1p(-severity.share);
+      const meanGap = -1 / log1p(-severity.share);
       const gap = () => Math.floor(meanGap * random.exponential(1));
       for (let at = gap(); at < units.length; at += 1 + gap()) destroyed.add(units[at] ?? []);
     } else {

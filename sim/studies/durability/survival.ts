@@ -5,6 +5,7 @@ import { atLine, InputError, inField } from '../../input/input-error.ts';
 import { numbersLike } from '../../input/numbers.ts';
 import { tableOf } from '../../input/table.ts';
 import { readText } from '../../input/text.ts';
+import { exp, ln } from '../../math.ts';
 import { didYouMean } from '../../names.ts';
 
 /** A Weibull survival curve of drives. */
@@ -31,7 +32,7 @@ const COLUMNS = ['model', 'drive_days', 'failed', 'years_97pct', 'surv_5yr_lower
 
 /** The mean failure rate of a drive in the year that begins at this age. */
 export function failuresAtAge({ shape, hazard }: Survival, years: number, bound?: 'low' | 'high'): number {
-  const share = (age: number) => Math.exp(shape * Math.log(age / TABLE_YEARS));
+  const share = (age: number) => exp(shape * ln(age / TABLE_YEARS));
   return hazard[bound ?? 'middle'] * (share(years + 1) - share(years));
 }
 
@@ -51,7 +52,7 @@ export function fitSurvival(text: string, model?: string): Survival {
   const chosen = model === undefined ? all.filter(hasCurve) : [named(all, model)];
   const days = sumSimple(chosen.map((drive) => drive.days));
   const hazardAt = (end: 'lower' | 'survival' | 'upper') =>
-    sumSimple(chosen.map((drive) => -Math.log(drive[end]) * drive.days)) / days;
+    sumSimple(chosen.map((drive) => -ln(drive[end]) * drive.days)) / days;
   return {
     source: chosen.length > 1 ? `${chosen.length} drive models` : `${chosen[0]?.name}`,
     shape,
@@ -122,8 +123,8 @@ function shapeOf(all: readonly Drive[]): number {
   const points = all
     .filter((drive) => hasCurve(drive) && drive.failed >= FAILURES_FOR_SHAPE && drive.years97 >= 1)
     .map(({ years97, lower }) => ({
-      x: Math.log(years97 / TABLE_YEARS),
-      y: Math.log(Math.log(0.97) / Math.log(lower)),
+      x: ln(years97 / TABLE_YEARS),
+      y: ln(ln(0.97) / ln(lower)),
     }));
   const shape = sumSimple(points.map(({ x, y }) => x * y)) / sumSimple(points.map(({ x }) => x * x));
   if (shape > 0) return shape;

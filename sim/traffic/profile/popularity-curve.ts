@@ -1,3 +1,4 @@
+import { expm1, ln } from '../../math.ts';
 import { firstWhere } from '../trace/sorted-order.ts';
 import type { PopularityCurve } from './schema.ts';
 
@@ -56,9 +57,8 @@ function fillSegment(
   count: number,
   sum: number,
 ): void {
-  const steepness = Math.log(fromCount / count) / Math.log(rank / Math.max(1, fromRank));
-  const above = (r: number) =>
-    fromCount === count || fromRank === 0 ? 0 : count * Math.expm1(steepness * Math.log(rank / r));
+  const steepness = ln(fromCount / count) / ln(rank / Math.max(1, fromRank));
+  const above = (r: number) => (fromCount === count || fromRank === 0 ? 0 : count * expm1(steepness * ln(rank / r)));
   let raw = 0;
   for (let r = fromRank + 1; r <= rank; r++) raw += above(r);
   const excess = sum - count * (rank - fromRank);

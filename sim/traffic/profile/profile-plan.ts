@@ -1,4 +1,5 @@
 import type { RandomStream } from '../../host.ts';
+import { exp, log1p } from '../../math.ts';
 import { mixPair, toUnit } from '../hash.ts';
 import { folderOf, KeySpace } from '../keys.ts';
 import type { LoadPlan } from '../load-plan.ts';
@@ -163,8 +164,8 @@ export class ProfilePlan implements LoadPlan {
 
 /** Log-normal factors with mean 1 and the given variance, brought to a mean of exactly 1. */
 function burstFactors(stream: RandomStream, count: number, variance: number): number[] {
-  const sigma = Math.sqrt(Math.log1p(variance));
-  const factors = Array.from({ length: count }, () => Math.exp(sigma * stream.normal()));
+  const sigma = Math.sqrt(log1p(variance));
+  const factors = Array.from({ length: count }, () => exp(sigma * stream.normal()));
   const mean = factors.reduce((sum, factor) => sum + factor, 0) / count;
   return factors.map((factor) => factor / mean);
 }

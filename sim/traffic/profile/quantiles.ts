@@ -1,4 +1,5 @@
 import { LRUCache } from 'lru-cache';
+import { expm1, log1p } from '../../math.ts';
 
 /** The probabilities at which a distribution is kept: dense at both ends, where caches and tails are decided. */
 export const probabilities: readonly number[] = [
@@ -47,8 +48,8 @@ function tableOf(quantiles: readonly number[]): Float64Array {
   const table = new Float64Array(steps + 1).fill(quantiles[0] ?? 0);
   if (quantiles.length < 2) return table;
   // One more than the value, so that 0 has a logarithm.
-  const logs = quantiles.map(Math.log1p);
-  return table.map((_, step) => Math.expm1(interpolate(logs, step / steps)));
+  const logs = quantiles.map(log1p);
+  return table.map((_, step) => expm1(interpolate(logs, step / steps)));
 }
 
 function interpolate(values: readonly number[], p: number): number {

@@ -1,3 +1,4 @@
+import { exp, ln } from '../../math.ts';
 import { tallyKeys, tallyOperations, tallyTimes } from './tally.ts';
 import type { Trace } from './trace.ts';
 
@@ -56,13 +57,13 @@ const STEPS = 18;
  */
 export function zipfExponent(counts: Uint32Array): number | undefined {
   if (counts.length < 2) return undefined;
-  const logs = Float64Array.from(counts, (_, index) => Math.log(index + 1));
+  const logs = Float64Array.from(counts, (_, index) => ln(index + 1));
   const wanted = meanLog(logs, (_, index) => counts[index] ?? 0);
   let low = 0;
   let high = LARGEST;
   for (let step = 0; step < STEPS; step++) {
     const middle = (low + high) / 2;
-    if (meanLog(logs, (log) => Math.exp(-middle * log)) > wanted) low = middle;
+    if (meanLog(logs, (log) => exp(-middle * log)) > wanted) low = middle;
     else high = middle;
   }
   return high === LARGEST / (1 << STEPS) ? 0 : (low + high) / 2;

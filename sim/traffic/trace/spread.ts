@@ -1,3 +1,4 @@
+import { ln } from '../../math.ts';
 import { mixPair, toUnit } from '../hash.ts';
 
 /**
@@ -27,7 +28,7 @@ export function spreadTicks(
     }
     const widthMs = Math.min(gridMs, (timeMs[until] ?? nextMs) - tickMs);
     // Distances of exponential draws, scaled to the tick's width, are those of sorted uniform ones.
-    const draw = (group: number) => -Math.log(toUnit(mixPair(earlier + from, group)));
+    const draw = (group: number) => -ln(toUnit(mixPair(earlier + from, group)));
     let total = 0;
     for (let group = 0; group <= groups; group++) total += draw(group);
     let sum = 0;

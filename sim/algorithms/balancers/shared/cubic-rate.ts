@@ -1,3 +1,5 @@
+import { cbrt } from '../../../math.ts';
+
 /** Rates are per interval of this many ms. */
 const INTERVAL_MS = 20;
 /** Requests that may be sent at once after a pause. */
@@ -69,7 +71,7 @@ export class CubicRate {
       this.#fellMs = nowMs;
     } else if (rate < this.#receiveRate) {
       this.#grewMs = nowMs;
-      const sinceFlat = nowMs - this.#fellMs - Math.cbrt((this.#fallRate * BETA) / GAMMA);
+      const sinceFlat = nowMs - this.#fellMs - cbrt((this.#fallRate * BETA) / GAMMA);
       const grown = GAMMA * sinceFlat * sinceFlat * sinceFlat + this.#fallRate;
       this.#sendRate = Math.min(grown, rate + MAX_GROWTH);
     }

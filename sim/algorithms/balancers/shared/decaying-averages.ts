@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { NodeId } from '../../../host.ts';
+import { exp } from '../../../math.ts';
 import type { Backend } from '../balancer.ts';
 import { carryOver, Table } from './table.ts';
 
@@ -59,7 +60,7 @@ export class DecayingAverages {
   /** Like {@link observe}, but without storing the result. */
   faded(index: number, sample: number, nowMs: number): number {
     const elapsedMs = Math.max(0, nowMs - (this.#touchedMs[index] ?? 0));
-    const kept = Math.exp(-elapsedMs / this.#windowMs);
+    const kept = exp(-elapsedMs / this.#windowMs);
     return sample * (1 - kept) + this.at(index) * kept;
   }
 }

@@ -1,5 +1,6 @@
 import seedrandom from 'seedrandom';
 import type { RandomStream } from '../../../host.ts';
+import { cos, ln } from '../../../math.ts';
 
 /** A stream for tests and benchmarks of algorithms alone; in a run the host gives the streams. */
 export function seededStream(seed: number): RandomStream {
@@ -7,7 +8,7 @@ export function seededStream(seed: number): RandomStream {
   return {
     next,
     below: (bound) => Math.floor(next() * bound),
-    exponential: (mean) => -mean * Math.log(1 - next()),
-    normal: () => Math.sqrt(-2 * Math.log(1 - next())) * Math.cos(2 * Math.PI * next()),
+    exponential: (mean) => -mean * ln(1 - next()),
+    normal: () => Math.sqrt(-2 * ln(1 - next())) * cos(2 * Math.PI * next()),
   };
 }

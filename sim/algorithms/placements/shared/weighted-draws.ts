@@ -1,3 +1,4 @@
+import { ln } from '../../../math.ts';
 import { murmur3, murmur3Word, nextHashOfAtLeast } from '../../hashes/hash.ts';
 import type { PlacementNode } from '../placement.ts';
 import { FewCheapest, type NodeCosts } from './few-cheapest.ts';
@@ -46,7 +47,7 @@ export class WeightedDraws implements Candidates, NodeCosts {
   }
 
   costOf(node: number): number {
-    return -Math.log(this.#drawOf(node)) / (this.#weights[node] ?? 0);
+    return -ln(this.#drawOf(node)) / (this.#weights[node] ?? 0);
   }
 
   tieOf(): number {

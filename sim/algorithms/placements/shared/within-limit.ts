@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../host.ts';
+import { ln } from '../../../math.ts';
 import { type DomainLimit, exceedsLimit, shareDomain } from '../../codes/domain-limit.ts';
 import { murmur3 } from '../../hashes/hash.ts';
 import type { PlacementNode } from '../placement.ts';
@@ -38,7 +39,7 @@ function draw(
 ): PlacementNode | undefined {
   let best: { readonly node: PlacementNode; readonly cost: number } | undefined;
   for (const node of nodes.values()) {
-    const cost = -Math.log((murmur3(node.id, partition) + 1) / HASHES) / node.weight;
+    const cost = -ln((murmur3(node.id, partition) + 1) / HASHES) / node.weight;
     if ((best === undefined || cost < best.cost) && isAllowed(node)) best = { node, cost };
   }
   return best?.node;

@@ -1,4 +1,5 @@
 import type { TimerHandler } from '../../../host.ts';
+import { exp, ln } from '../../../math.ts';
 import type { PooledBackend, Standing } from './backend-pool.ts';
 import type { SlowStartConfig } from './config.ts';
 import type { BackendPolicy, PolicyContext } from './policy.ts';
@@ -74,6 +75,6 @@ export class SlowStart implements BackendPolicy, TimerHandler {
 /** Share of its weight that a backend has `elapsedMs` after its start: 1 from the end of the window on. */
 export function rampOf(elapsedMs: number, { windowMs, aggression, minWeightShare }: SlowStartConfig): number {
   if (elapsedMs >= windowMs) return 1;
-  const share = elapsedMs <= 0 ? 0 : Math.exp(Math.log(elapsedMs / windowMs) / aggression);
+  const share = elapsedMs <= 0 ? 0 : exp(ln(elapsedMs / windowMs) / aggression);
   return Math.max(minWeightShare, share);
 }

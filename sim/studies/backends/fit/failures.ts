@@ -1,4 +1,5 @@
 import { median, sum } from 'simple-statistics';
+import { ln } from '../../../math.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import { isWithin, type Period } from '../log/period.ts';
 import type { ProxiedRequest } from '../log/proxied-request.ts';
@@ -68,7 +69,7 @@ export function failuresOf(visits: readonly Visit[], pauses: readonly Pause[], e
     const failed = run.filter((visit) => !isAnswered(visit));
     const isLeftOut = () => failed.some(({ atMs, tookMs }) => pauses.some((pause) => isWithin(pause, atMs + tookMs)));
     const expected = usualShare * run.length;
-    const surprise = failed.length * Math.log(failed.length / expected) - failed.length + expected;
+    const surprise = failed.length * ln(failed.length / expected) - failed.length + expected;
     const isBeyondChance = failed.length >= MIN_FAILURES && surprise > MIN_SURPRISE;
     return isBeyondChance || isLeftOut() ? [outageOf(run, visits[last + 1]?.atMs, endMs)] : [];
   });

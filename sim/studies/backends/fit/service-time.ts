@@ -1,4 +1,5 @@
 import { mean, min, quantile } from 'simple-statistics';
+import { ln } from '../../../math.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import type { Period } from '../log/period.ts';
 import { changePoints } from './change-points.ts';
@@ -33,7 +34,7 @@ export function serviceTimeOf(services: readonly Service[], endMs: number): Serv
   const times = services.map(({ serviceMs }) => Math.max(floorMs, serviceMs));
   // A spell at the end of the log lasts until its queue has drained.
   const drainedMs = services.reduce((last, { startMs, serviceMs }) => Math.max(last, startMs + serviceMs), endMs);
-  const cuts = changePoints(times.map((ms) => Math.log(1 + ms)));
+  const cuts = changePoints(times.map((ms) => ln(1 + ms)));
   const edges = cuts.map((at) => mean(services.slice(at - 1, at + 1).map(({ startMs }) => startMs)));
   const levels = [0, ...cuts].map((from, i) => {
     const ms = times.slice(from, cuts[i]);

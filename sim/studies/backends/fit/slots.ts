@@ -1,4 +1,5 @@
 import { chunk, mean, median, mode, quantile } from 'simple-statistics';
+import { ln } from '../../../math.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import type { Visit } from './visits.ts';
 
@@ -91,6 +92,6 @@ function scatterOf(visits: readonly Visit[], slots: number): number {
   );
   return groups.reduce((scatter, times) => {
     const middle = median(times);
-    return scatter + times.length * Math.log(1 + mean(times.map((ms) => Math.abs(ms - middle))));
+    return scatter + times.length * ln(1 + mean(times.map((ms) => Math.abs(ms - middle))));
   }, 0);
 }

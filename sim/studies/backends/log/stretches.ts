@@ -1,4 +1,5 @@
 import { max, median, quantile, sum } from 'simple-statistics';
+import { log2 } from '../../../math.ts';
 import { Column } from '../../../traffic/trace/column.ts';
 import { firstWhere } from '../../../traffic/trace/sorted-order.ts';
 import type { Period } from './period.ts';
@@ -40,7 +41,7 @@ function scoresOf(requests: Iterable<Surveyed>, starts: readonly number[], slowM
     const block = blocks[firstWhere(0, starts.length, (i) => (starts[i] ?? 0) > atMs) - 1];
     if (block === undefined) continue;
     const least = ending === 'failed' ? ERROR_SCORE : ending === 'retried' ? RETRY_SCORE : 0;
-    block.score += Math.max(least, Math.min(ERROR_SCORE, Math.log2(tookMs / slowMs)));
+    block.score += Math.max(least, Math.min(ERROR_SCORE, log2(tookMs / slowMs)));
     if (ending !== 'failed')
       block.refusals.set(member, (block.refusals.get(member) ?? 0) + Number(ending === 'refused'));
   }

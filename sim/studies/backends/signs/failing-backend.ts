@@ -1,3 +1,4 @@
+import { ln } from '../../../math.ts';
 import type { Sign } from '../../../record/schema.ts';
 import { changePoints } from '../fit/change-points.ts';
 import type { Visit } from '../fit/visits.ts';
@@ -55,5 +56,5 @@ function failingRuns(visits: readonly Visit[], others: readonly Visit[], fails: 
 }
 
 function entropyOf(share: number): number {
-  return -(share * Math.log(share) + (1 - share) * Math.log(1 - share)) || 0;
+  return -(share * ln(share) + (1 - share) * ln(1 - share)) || 0;
 }
