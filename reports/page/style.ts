@@ -4,12 +4,16 @@ import { join } from 'node:path';
 import { HOME } from '../../sim/installation.ts';
 import { type Html, html, raw } from './html.ts';
 
+const SHEETS = ['style.css', 'motion/motion.css'];
+
 /**
  * The style sheet of all pages. `style.css` defines the dark colours for a chosen theme; they are repeated here for
  * systems that prefer dark and run no scripts. Print keeps the light ones.
  */
 export async function pageStyle(): Promise<string> {
-  const style = await readFile(join(HOME, 'reports/page/style.css'), 'utf8');
+  const style = (await Promise.all(SHEETS.map((sheet) => readFile(join(HOME, 'reports/page', sheet), 'utf8')))).join(
+    '',
+  );
   const dark = /:root\[data-theme="dark"\] \{([^}]*)\}/.exec(style)?.[1]?.trim() ?? '';
   return `${style.replace(':root[data-theme="dark"] {', '@media screen { :root[data-theme="dark"] {').replace(dark, `${dark} }`)}
 @media screen and (prefers-color-scheme: dark) { :root:not([data-theme]) { ${dark} } }

@@ -171,6 +171,7 @@ export class Observation implements KernelObserver {
           ...node,
           ...speedOf({ standby, ...node }),
           name: this.#trial.variant.scenario.cluster.data.overrides[node.id]?.name,
+          host: this.#trial.variant.scenario.cluster.data.overrides[node.id]?.host,
           ...(standby && { fromMs: Number.POSITIVE_INFINITY }),
         })),
         script: faults,

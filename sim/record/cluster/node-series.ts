@@ -85,11 +85,12 @@ export class NodeSeries {
   }
 
   toRecord(): NodeRecord {
-    const { id, name, role, zone, rack, weight } = this.#node.info;
+    const { id, name, role, zone, rack, host = id, weight } = this.#node.info;
     const { requests, bytes, busyShare } = this.total(0);
     const total = { requests, bytes: roundValue(bytes), busyShare: roundValue(busyShare) };
     const { loadWeight } = this.#node;
     const weights = { weight, ...(loadWeight !== weight && { loadWeight: roundValue(loadWeight) }) };
-    return { id, ...(name === undefined ? {} : { name }), role, zone, rack, ...weights, total, series: this.#series };
+    const place = { zone, rack, ...(host === id ? {} : { host }) };
+    return { id, ...(name === undefined ? {} : { name }), role, ...place, ...weights, total, series: this.#series };
   }
 }

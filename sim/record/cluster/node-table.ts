@@ -8,6 +8,7 @@ export interface NodeInfo {
   readonly role: NodeRecord['role'];
   readonly zone: string;
   readonly rack: string;
+  readonly host?: string | undefined;
   readonly weight: number;
   /** Its fair share of the requests; `weight` by default. */
   readonly loadWeight?: number;

@@ -10,6 +10,7 @@ export const nodeSchema = z.strictObject({
   role: z.enum(['client', 'gateway', 'metadata', 'data']),
   zone: z.string(),
   rack: z.string(),
+  host: z.string().optional().describe('absent if the node is a machine of its own, and in older records'),
   weight: z.number(),
   loadWeight: z.number().optional().describe('its fair share of the requests, if that is not `weight`'),
   total: z

@@ -1,0 +1,127 @@
+import { isQuestion, type NodeRecord, type RunRecord } from '../../../sim/record/schema.ts';
+import { stateSpans } from '../../charts/heat-rows.ts';
+import { type Bins, binsFor, filled, keepMax, keepMean, keepSum, rounded } from '../../charts/thin.ts';
+import { shorten } from '../../compare/format.ts';
+import { describeCause, formatKey } from '../../compare/hotspot-words.ts';
+import { tilesOf } from './tiles.ts';
+
+const MAX_FRAMES = 100;
+const MIN_FRAMES = 25;
+/** What all films of a page may hold together. */
+const MAX_IN_PAGE = { nodeFrames: 36_000, moves: 6_000, decisions: 1_800, nodesWithKeys: 144 };
+/** Gateways and metadata nodes are drawn if a fault strikes one, or one gets this busy. */
+const MIN_NOTABLE_BUSY = 0.8;
+
+/** One run as the picture of the cluster needs it: plain JSON, with one value a frame. Nodes are indexes of `nodes`. */
+export type Film = ReturnType<typeof filmOf>;
+
+/**
+ * @param films - How many films share a page. Time and lists are thinned to fit.
+ * @param op - The operation whose latency is shown, if the run has any of it.
+ */
+export function filmOf(record: RunRecord, { films = 2, op = 'get' } = {}) {
+  const { scenario, buckets, ledger, longRun } = record;
+  const most = (what: keyof typeof MAX_IN_PAGE) => Math.floor(MAX_IN_PAGE[what] / films);
+  const nodes = notableNodes(record);
+  const bins = binsFor(buckets.count, Math.max(MIN_FRAMES, Math.min(MAX_FRAMES, most('nodeFrames') / nodes.length)));
+  const indexes = new Map(nodes.map(({ id }, i) => [id, i]));
+  const indexOf = (id: string) => indexes.get(id) ?? -1;
+  const spanOf = ({ startMs, endMs }: { startMs: number; endMs: number | null }) => ({
+    startMs: Math.round(startMs),
+    endMs: Math.round(endMs ?? scenario.durationMs),
+  });
+  const moves = ledger.entries.slice(0, most('moves'));
+  // The decisions of a long run are on another clock than its window.
+  const decisions = longRun === undefined ? record.decisions.entries.slice(0, most('decisions')) : [];
+  const arrived = Object.values(ledger.movedBytes).map((bytes) => filled(keepMean(bytes, bins)));
+  return {
+    variant: record.variant.name,
+    seed: record.seed,
+    command: record.command,
+    /** The moment of a long run that the whole film shows. */
+    windowAtMs: longRun?.windowAtMs ?? null,
+    durationMs: scenario.durationMs,
+    warmupMs: scenario.warmupMs,
+    frames: bins.count,
+    frameMs: bins.merged * buckets.widthMs,
+    clients: clientsOf(record, op, bins),
+    nodes: nodes.map(({ id, name = id, role, series }) => ({
+      id,
+      name,
+      isData: role === 'data',
+      busyPercent: filled(keepMean(series.utilisation, bins)).map((share) => Math.round(100 * share)),
+      queue: filled(keepMean(series.queueMean, bins)).map(Math.round),
+      storedBytes: moves.length === 0 ? [] : rounded(filled(keepMean(series.storedBytes, bins)), 2),
+    })),
+    ...tilesOf(nodes),
+    states: stateSpans(nodes, bins),
+    faults: record.faults
+      .filter((fault) => !isQuestion(fault))
+      .map((fault) => ({
+        ...spanOf(fault),
+        kind: `${fault.kind.replaceAll('-', ' ')}${fault.refused === undefined ? '' : ' refused'}`,
+        line: shorten(fault.line, 160),
+        nodes: fault.targets.map(indexOf).filter((node) => node >= 0),
+      })),
+    hotspots: record.hotspots
+      .filter(({ subject }) => subject === 'node')
+      .map((spot) => ({ ...spanOf(spot), node: indexOf(spot.id), cause: spot.cause ? describeCause(spot.cause) : '' })),
+    moves: moves.map((move) => ({ ...spanOf(move), from: indexOf(move.from), to: indexOf(move.to) })),
+    /** Later moves are missing; null if none is. */
+    movesUntilMs: ledger.entries.length + ledger.omitted > moves.length ? (moves.at(-1)?.startMs ?? 0) : null,
+    movedBytesPerS: Array.from({ length: bins.count }, (_, frame) =>
+      Math.round((1_000 * arrived.reduce((sum, bytes) => sum + (bytes[frame] ?? 0), 0)) / buckets.widthMs),
+    ),
+    decisions: decisions.map(({ atMs, by, subject, chose, why }) => ({
+      atMs: Math.round(atMs),
+      nodes: `${subject} ${chose}`.split(/,? /).flatMap((word) => indexes.get(word) ?? []),
+      text: shorten(`${by}, ${subject}: ${chose}; ${why}`, 200),
+    })),
+    /** Later decisions are missing; null if none is. */
+    decisionsUntilMs:
+      record.decisions.entries.length + record.decisions.omitted > decisions.length
+        ? (decisions.at(-1)?.atMs ?? 0)
+        : null,
+    keys: keysOf(record, most('nodesWithKeys')),
+  };
+}
+
+function notableNodes({ nodes, faults }: RunRecord): NodeRecord[] {
+  const struck = new Set(faults.flatMap(({ targets }) => targets));
+  const isNotable = ({ id, series }: NodeRecord) =>
+    struck.has(id) || series.utilisation.some((share) => share >= MIN_NOTABLE_BUSY);
+  const roles = new Set(nodes.filter(isNotable).map(({ role }) => role));
+  return nodes.filter(({ role }) => role === 'data' || (role !== 'client' && roles.has(role)));
+}
+
+function clientsOf({ operations, scenario }: RunRecord, wanted: string, bins: Bins) {
+  const all = operations.find(({ op }) => op === 'all');
+  const { op = 'all', series } = operations.find((each) => each.op === wanted && each.requests > 0) ?? all ?? {};
+  const { failed = [], unknown = [] } = all?.series ?? {};
+  const lost = failed.map((count, i) => count + (unknown[i] ?? 0));
+  return {
+    op,
+    p99Ms: rounded(keepMax(series?.p99Ms ?? [], bins)),
+    /** Of all operations, with those whose outcome is unknown. */
+    failed: keepSum(lost, bins),
+    objectiveMs: scenario.slo.find(({ figure }) => figure === `${op}P99Ms`)?.max ?? null,
+  };
+}
+
+/** For each window of the record, the busiest keys of the hot nodes and of the busiest others. */
+function keysOf({ heat = [], hotspots }: RunRecord, most: number) {
+  const hot = new Set(hotspots.map(({ id }) => id));
+  return heat.map(({ startMs, endMs, nodes }) => ({
+    startMs,
+    endMs,
+    isWhole: nodes.length <= most,
+    nodes: nodes
+      .toSorted((a, b) => Number(hot.has(b.id)) - Number(hot.has(a.id)) || b.requests - a.requests)
+      .slice(0, most)
+      .map(({ id, requests, keys }) => ({
+        id,
+        requests,
+        keys: keys.map(({ key, requests }) => [formatKey(key), requests] as const),
+      })),
+  }));
+}

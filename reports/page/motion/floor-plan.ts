@@ -1,0 +1,59 @@
+import type { Block } from './tiles.ts';
+
+/** The height that leaves room for the rest of the first screen. */
+const HEIGHT_PX = 306;
+const LABEL_PX = 22;
+const GAP_PX = 7;
+const BLOCK_GAP_PX = 18;
+const TILE_PX = { minHeight: 24, maxHeight: 96, aspect: 1.6 };
+
+export interface Box {
+  readonly x: number;
+  readonly y: number;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Places blocks and their tiles: of all grids, the one with the largest well-shaped tiles. */
+export function floorPlan(blocks: readonly Block[], widthPx: number) {
+  const largest = Math.max(1, ...blocks.map(({ tiles }) => tiles.length));
+  const grids = upTo(blocks.length).flatMap((across) =>
+    upTo(largest).map((columns) => gridOf(blocks, widthPx, across, columns)),
+  );
+  const [grid = gridOf(blocks, widthPx, 1, 1)] = grids.sort((a, b) => b.score - a.score);
+  const { across, columns, blockPx, width, height, rows } = grid;
+  const topOf = (shelf: number) =>
+    rows.slice(0, shelf).reduce((y, count) => y + LABEL_PX + count * (height + GAP_PX), 0);
+  const placed = blocks.map(({ name, tiles }, b) => {
+    const [left, top] = [(b % across) * (blockPx + BLOCK_GAP_PX), topOf(Math.floor(b / across))];
+    const boxOf = (i: number): Box => ({
+      x: left + (i % columns) * (width + GAP_PX),
+      y: top + LABEL_PX + Math.floor(i / columns) * (height + GAP_PX),
+      width,
+      height,
+    });
+    return { name, x: left, y: top, width: blockPx, tiles: tiles.map((tile, i) => ({ ...tile, box: boxOf(i) })) };
+  });
+  return { blocks: placed, heightPx: topOf(rows.length) };
+}
+
+/** @param across - Blocks side by side on a shelf. */
+function gridOf(blocks: readonly Block[], widthPx: number, across: number, columns: number) {
+  const blockPx = Math.floor((widthPx + BLOCK_GAP_PX) / across - BLOCK_GAP_PX);
+  const width = Math.floor((blockPx + GAP_PX) / columns - GAP_PX);
+  const rows = upTo(Math.ceil(blocks.length / across)).map((shelf) =>
+    Math.max(
+      ...blocks.slice((shelf - 1) * across, shelf * across).map(({ tiles }) => Math.ceil(tiles.length / columns)),
+    ),
+  );
+  const allRows = rows.reduce((sum, count) => sum + count, 0);
+  const room = Math.min(TILE_PX.maxHeight, Math.floor((HEIGHT_PX - rows.length * LABEL_PX) / allRows - GAP_PX));
+  const filledShare = blocks.flatMap(({ tiles }) => tiles).length / (allRows * across * columns);
+  // Shelves of one block read most easily, and full rows look tidiest.
+  const score = Math.min(width / TILE_PX.aspect, room) * (across === 1 ? 1.1 : 1) * (1 + filledShare);
+  return { across, columns, blockPx, width, height: Math.max(TILE_PX.minHeight, room), rows, score };
+}
+
+function upTo(count: number): number[] {
+  return Array.from({ length: count }, (_, i) => i + 1);
+}

@@ -1,0 +1,63 @@
+import { meanOf } from '../../../sim/collections.ts';
+import type { Film } from './film.ts';
+import { frameAt } from './scene.ts';
+
+const MEASURES = {
+  latency: ({ clients }, frame) => clients.p99Ms[frame] ?? null,
+  failures: ({ clients }, frame) => clients.failed[frame] ?? 0,
+  moves: ({ movedBytesPerS }, frame) => movedBytesPerS[frame] ?? 0,
+  load: ({ nodes }, frame) => {
+    const busy = nodes.filter(({ isData }) => isData).map(({ busyPercent }) => busyPercent[frame] ?? 0);
+    return Math.max(0, ...busy) - (meanOf(busy) ?? 0);
+  },
+} satisfies Record<string, (film: Film, frame: number) => number | null>;
+
+/** What the picture can show of a figure. */
+export type Measure = keyof typeof MEASURES;
+
+/** The frames on each side that count too, so that one stray request does not choose the moment. */
+const NEIGHBOURS = 2;
+
+export function measureOf(figure: string): Measure {
+  if (/moved|balance|redundancy|repair|replicated|stored|mapped/i.test(figure)) return 'moves';
+  if (/availab|goodput|fail|lost/i.test(figure)) return 'failures';
+  return /peakToMean|cov$|jain|gini|busy|hotspot/i.test(figure) ? 'load' : 'latency';
+}
+
+/**
+ * The moment after warm-up at which the run with more of the measure is furthest above the other; of one run, its
+ * peak. If the measure shows nothing, latency stands in.
+ */
+export function tellingMoment([film, other]: readonly Film[], measure: Measure = 'latency'): number {
+  if (film === undefined) return 0;
+  const endMs = Math.min(film.durationMs, other?.durationMs ?? Number.POSITIVE_INFINITY);
+  const times = Array.from({ length: film.frames }, (_, frame) => (frame + 0.5) * film.frameMs).filter(
+    (atMs) => atMs >= film.warmupMs && atMs < endMs,
+  );
+  const gaps = times.map((atMs) => {
+    const [ours, theirs] = [film, other].map((each) => (each ? MEASURES[measure](each, frameAt(each, atMs)) : 0));
+    return ours == null || theirs == null ? 0 : ours - theirs;
+  });
+  if (gaps.every((gap) => gap === 0)) {
+    if (other !== undefined) return tellingMoment([film], measure);
+    if (measure !== 'latency') return tellingMoment([film]);
+  }
+  const sign = Math.sign(meanOf(gaps) ?? 0) || 1;
+  const scores = gaps.map((gap, i) => {
+    const around = meanOf(gaps.slice(Math.max(0, i - NEIGHBOURS), i + NEIGHBOURS + 1)) ?? 0;
+    return Math.min(sign * gap, sign * around);
+  });
+  return times[scores.indexOf(Math.max(...scores))] ?? 0;
+}
+
+/** When faults begin and end, nodes become hot, and the first move begins. */
+export function eventTimes(films: readonly Film[]): number[] {
+  return films
+    .flatMap(({ faults, hotspots, moves, durationMs }) =>
+      [
+        ...faults.flatMap(({ startMs, endMs }) => [startMs, endMs]),
+        ...[...hotspots, ...moves.slice(0, 1)].map(({ startMs }) => startMs),
+      ].filter((atMs) => atMs < durationMs),
+    )
+    .sort((a, b) => a - b);
+}

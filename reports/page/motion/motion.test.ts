@@ -1,0 +1,120 @@
+import { describe, expect, it } from 'vitest';
+import type { RunRecord } from '../../../sim/record/schema.ts';
+import { type SyntheticOptions, syntheticComparison } from '../../testdata/synthetic.ts';
+import { type Film, filmOf } from './film.ts';
+import { floorPlan } from './floor-plan.ts';
+import { measureOf, tellingMoment } from './moments.ts';
+import { nodeCard } from './node-card.ts';
+import { sceneAt } from './scene.ts';
+import { stage } from './stage.ts';
+
+function recorded(options: SyntheticOptions = {}): RunRecord {
+  const [record] = syntheticComparison({ variants: ['p2c'], seeds: 1, buckets: 60, ...options }).records;
+  if (record === undefined) throw new Error('no record');
+  return record;
+}
+
+const record = recorded();
+const film = filmOf(record);
+const drawn = (atMs: number, ...films: Film[]) =>
+  stage(
+    films.map((each) => ({ film: each, role: '' })),
+    atMs,
+  ).text;
+
+describe('the picture of the cluster', () => {
+  it('shows loads, queues, faults and moves as the record has them', () => {
+    const { nodes, moves, p99Ms } = sceneAt(film, 72_500);
+    expect(nodes.map(({ id, busyPercent, queue }) => [id, busyPercent, queue])).toEqual(
+      record.nodes
+        .filter(({ role }) => role === 'data')
+        .map(({ id, series }) => [
+          id,
+          Math.round(100 * (series.utilisation[14] ?? 0)),
+          Math.round(series.queueMean[14] ?? 0),
+        ]),
+    );
+    expect(p99Ms).toBe(record.operations.find(({ op }) => op === 'get')?.series.p99Ms[14]);
+    const open = record.ledger.entries.filter(({ startMs, endMs }) => startMs < 75_000 && (endMs ?? 0) > 70_000);
+    expect(open.length).toBeGreaterThan(0);
+    expect(moves.map(({ to }) => nodes[to]?.id)).toEqual(open.map(({ to }) => to));
+    expect(drawn(72_500, film)).toContain('data-3: down, crash');
+    expect(drawn(2_500, film)).not.toContain(': down');
+  });
+
+  it.each([
+    [12, 'node', 12],
+    [96, 'host', 24],
+    [480, 'rack', 15],
+  ])('draws %i nodes by %s, each once and within the first screen', (dataNodes, tileOf, count) => {
+    const large = recorded({ dataNodes, buckets: 2, calm: true });
+    const nodes = large.nodes
+      .filter(({ role }) => role === 'data')
+      .map((node, i) => ({ ...node, zone: `z${(i >> 5) % 3}`, rack: `r${Math.floor(i / 96)}`, host: `h${i >> 2}` }));
+    const grouped = filmOf({ ...large, nodes });
+    const { blocks, heightPx } = floorPlan(grouped.blocks, 400);
+    const tiles = blocks.flatMap((block) => block.tiles);
+    expect([grouped.tileOf, tiles.length]).toEqual([tileOf, count]);
+    expect(tiles.flatMap((tile) => tile.nodes).sort((a, b) => a - b)).toEqual([...nodes.keys()]);
+    expect(Math.max(...tiles.map(({ box }) => box.x + box.width))).toBeLessThanOrEqual(400);
+    expect(heightPx).toBeLessThan(320);
+  });
+
+  it('draws gateways only if something happens to one', () => {
+    const faults = record.faults.map((fault) => ({ ...fault, targets: ['gateway-1'] }));
+    expect(drawn(0, film)).not.toContain('gateway-1');
+    expect(drawn(0, filmOf({ ...record, faults }))).toContain('gateway-1: ');
+  });
+
+  it('says where a run has ended, or its list of moves', () => {
+    expect(drawn(200_000, film, filmOf(recorded({ durationMs: 60_000 })))).toContain('This run ended at 60 s');
+    const ledger = { ...record.ledger, entries: record.ledger.entries.slice(0, 1), omitted: 9 };
+    const cut = filmOf({ ...record, ledger });
+    expect(drawn(tellingMoment([cut], 'moves'), cut)).toContain('not all drawn');
+  });
+
+  it('draws a run without requests or keys', () => {
+    const bare = filmOf({ ...record, operations: [], heat: undefined });
+    expect(drawn(tellingMoment([bare]), bare) + nodeCard(bare, 0, 0)?.text).not.toMatch(/NaN|undefined|Infinity/);
+  });
+});
+
+describe('the moment at which it rests', () => {
+  const withP99 = (peaks: Record<number, number>): Film => ({
+    ...film,
+    warmupMs: 20_000,
+    clients: { ...film.clients, p99Ms: film.clients.p99Ms.map((_, frame) => peaks[frame] ?? 10) },
+  });
+
+  it('is the lasting gap: not the warm-up, a stray peak, or what both suffer', () => {
+    const slow = withP99({ 1: 9_000, 10: 900, 20: 5_000, 38: 400, 39: 400, 40: 500, 41: 400, 42: 400 });
+    const fast = withP99({ 20: 5_000 });
+    expect([tellingMoment([slow, fast]), tellingMoment([fast, slow])]).toEqual([202_500, 202_500]);
+    expect(tellingMoment([fast, fast])).toBe(102_500);
+  });
+
+  it('follows the figure that decides', () => {
+    const figures = ['putP99Ms', 'availability', 'timeToFullRedundancyMs', 'busyPeakToMean'];
+    expect(figures.map(measureOf)).toEqual(['latency', 'failures', 'moves', 'load']);
+  });
+});
+
+it('gives a node its own decisions, and the command that stops at the moment', () => {
+  const about = (subject: string, atMs: number) => ({
+    atMs,
+    by: 'health',
+    subject,
+    chose: 'gray',
+    why: 'slow',
+    rejected: [],
+  });
+  const entries = [about('data-1', 1_000), about('data-10', 2_000), about('data-1', 90_000)];
+  const decided = filmOf({ ...record, decisions: { entries, omitted: 0 } });
+  const card = nodeCard(
+    decided,
+    decided.nodes.findIndex(({ id }) => id === 'data-1'),
+    12_500,
+  )?.text;
+  expect(card).toContain('<li>1 s: health, data-1: gray; slow</li><li>Next, at 90 s');
+  expect(card).toContain(`${record.command} --at 12.5s`);
+});

@@ -1,0 +1,131 @@
+import { meanOf } from '../../../sim/collections.ts';
+import { formatBytes, formatMs, formatNumber, shorten } from '../../compare/format.ts';
+import { type Html, html } from '../html.ts';
+import type { Film } from './film.ts';
+import { type Box, floorPlan } from './floor-plan.ts';
+import {
+  busiestOf,
+  describeState,
+  isRunning,
+  membersOf,
+  type Reel,
+  type Scene,
+  type SceneNode,
+  sceneAt,
+} from './scene.ts';
+
+const CHARACTER_PX = 6.4;
+const DOT_PX = 6;
+const MAX_ARCS = 40;
+/** From here on queues grow fast. */
+const NEARLY_SATURATED_PERCENT = 85;
+
+export interface PanelOptions {
+  readonly atMs: number;
+  readonly widthPx: number;
+  /** The most that a node of either panel ever stores. */
+  readonly maxStoredBytes: number;
+}
+
+/** One variant at one instant: what its clients feel, and its nodes. */
+export function panel({ film, role }: Reel, side: number, options: PanelOptions): Html {
+  const isOver = options.atMs > Math.max(film.durationMs, film.frames * film.frameMs);
+  const scene = sceneAt(film, options.atMs);
+  return html`<div class="panel side-${side}" data-side="${side}">
+<p class="who"><b>${shorten(film.variant, 40)}</b><span>${role}</span></p>
+<p class="felt">${isOver ? `This run ended at ${formatMs(film.durationMs)}.` : felt(film, scene)}</p>
+${!isOver && floor(film, scene, options)}</div>`;
+}
+
+function felt({ movesUntilMs }: Film, { p99Ms, failed, movedBytesPerS, toMs }: Scene): Html {
+  const isPart = movesUntilMs !== null && toMs > movesUntilMs;
+  return html`<span>p99 <b>${p99Ms === null ? '–' : formatMs(p99Ms)}</b></span>
+${failed > 0 && html`<span class="bad">${formatNumber(failed, 9)} failed</span>`}
+${movedBytesPerS > 0 && html`<span>${formatBytes(movedBytesPerS)}/s moving${isPart && ', not all drawn'}</span>`}`;
+}
+
+function floor(film: Film, scene: Scene, { atMs, widthPx, maxStoredBytes }: PanelOptions): Html {
+  const { blocks, heightPx } = floorPlan(film.blocks, widthPx);
+  const tiles = blocks.flatMap((block) => block.tiles);
+  const boxes = new Map(tiles.flatMap(({ nodes, box }) => nodes.map((node) => [node, box])));
+  const arcs = scene.moves.slice(0, MAX_ARCS).map(({ from, to, startMs, endMs }) => {
+    const done = (atMs - startMs) / Math.max(1, endMs - startMs);
+    return arc(boxes.get(from), boxes.get(to), Math.max(0.15, Math.min(0.9, done)));
+  });
+  return html`<svg viewBox="0 0 ${widthPx} ${heightPx}" role="group" aria-label="Nodes under ${shorten(film.variant)}">
+${blocks.map(({ name, x, y, width }) => html`<text class="zone" x="${x}" y="${y + 14}">${fitted(name, width)}</text>`)}
+${tiles.map((each) => tile(each.name, membersOf(each, scene), each.box, maxStoredBytes))}
+<g class="arcs">${arcs}</g></svg>`;
+}
+
+function tile(name: string, members: readonly SceneNode[], box: Box, maxStoredBytes: number): Html | null {
+  const lead = busiestOf(members);
+  if (lead === undefined) return null;
+  const { x, y, width, height } = box;
+  const isHot = members.some((node) => node.hotspot !== undefined && isRunning(node));
+  const fault = members.flatMap(({ faults }) => faults).at(-1)?.kind;
+  const label = [`${shorten(name)}: ${describeState(lead)}`, isHot && 'hotspot', fault].filter(Boolean).join(', ');
+  const storedPx = (width * (meanOf(members.map(({ storedBytes }) => storedBytes)) ?? 0)) / maxStoredBytes;
+  const inset = width < 64 ? 3 : 7;
+  return html`<g class="tile${isHot && ' hot'}${!isRunning(lead) && ` off ${lead.state}`}" data-node="${lead.index}"
+ transform="translate(${x},${y})"><title>${label}</title>
+<rect class="ground" width="${width}" height="${height}" rx="3"/>${levels(members, box)}
+<rect class="edge" width="${width}" height="${height}" rx="3"/>
+${storedPx > 0 && html`<path class="stored" d="M0,${height + 2.5}h${Math.round(storedPx)}"/>`}
+<text x="${inset}" y="${height < 40 ? 14 : 18}">${fitted(name, width - inset)}</text>
+${figures(lead, box, inset)}${fault !== undefined && tag(fault, width)}</g>`;
+}
+
+/** A column for each node, as high as it is busy. */
+function levels(members: readonly SceneNode[], { width, height }: Box): Html[] {
+  const step = width / members.length;
+  const columnPx = step - (members.length > 1 && step > 4 ? 1 : 0);
+  return members.map((node, i) => {
+    const isGap = members.length > 1 && node.state === 'down';
+    const px = isGap ? height : isRunning(node) ? Math.round((height * node.busyPercent) / 100) : 0;
+    const kind = isGap ? 'gap' : node.hotspot ? 'hot' : node.busyPercent >= NEARLY_SATURATED_PERCENT ? 'high' : 'low';
+    return html`<path class="level ${kind}" d="M${(i * step).toFixed(1)},${height}v${-px}h${columnPx.toFixed(1)}v${px}"/>`;
+  });
+}
+
+/** Load and queue in numbers where there is room, and a dot for each request in the queue as far as they fit. */
+function figures(node: SceneNode, { width, height }: Box, inset: number): Html {
+  const hasLine = height >= 48;
+  if (!isRunning(node))
+    return html`${height >= 34 && html`<text x="${inset}" y="${hasLine ? 35 : 29}">${fitted(describeState(node), width)}</text>`}`;
+  const perRow = Math.max(1, Math.floor((width - 2 * inset) / DOT_PX));
+  const maxRows = Math.max(1, Math.floor((height - (hasLine ? 43 : 22)) / DOT_PX));
+  const rows = Array.from({ length: Math.min(maxRows, Math.ceil(node.queue / perRow)) }, (_, row) => {
+    const dots = Math.min(perRow, node.queue - row * perRow);
+    return `M${inset + 2},${height - 6 - row * DOT_PX}h${(dots - 1) * DOT_PX + 1}`;
+  });
+  const hasCount = hasLine && node.queue > perRow && width >= 84;
+  return html`${hasLine && html`<text class="busy" x="${inset}" y="35">${node.busyPercent}\u202f%</text>`}
+${hasCount && html`<text class="count" x="${width - inset}" y="35">${node.queue}</text>`}
+${rows.length > 0 && html`<path class="queue" d="${rows.join('')}"/>`}`;
+}
+
+function tag(text: string, tilePx: number): Html {
+  const shown = fitted(text, tilePx);
+  const width = Math.round(shown.length * 5.6 + 10);
+  return html`<g class="tag" transform="translate(${tilePx - width},-9)"><rect width="${width}" height="14" rx="7"/>
+<text x="${width / 2}" y="10.5">${shown}</text></g>`;
+}
+
+/** A curve from sender to receiver, with an arrowhead as far along it as the move's time has run. */
+function arc(from: Box | undefined, to: Box | undefined, done: number): Html | null {
+  if (from === undefined || to === undefined || from === to) return null;
+  const portOf = ({ x, y, width, height }: Box) => ({ x: x + 0.75 * width, y: y + 0.7 * height });
+  const [a, b] = [portOf(from), portOf(to)];
+  const bend = { x: (a.x + b.x) / 2 + (b.y - a.y) / 6, y: (a.y + b.y) / 2 - (b.x - a.x) / 6 };
+  const between = (p: typeof a, q: typeof a) => ({ x: p.x + done * (q.x - p.x), y: p.y + done * (q.y - p.y) });
+  const [tail, head] = [between(a, bend), between(bend, b)];
+  const degrees = Math.round((Math.atan2(head.y - tail.y, head.x - tail.x) * 180) / Math.PI);
+  const at = ({ x, y }: typeof a) => `${Math.round(x)},${Math.round(y)}`;
+  return html`<path class="arc" d="M${at(a)}Q${at(bend)} ${at(b)}"/>
+<path d="M5,0l-9,4v-8z" transform="translate(${at(between(tail, head))})rotate(${degrees})"/>`;
+}
+
+function fitted(text: string, widthPx: number): string {
+  return shorten(text, Math.max(4, Math.floor(widthPx / CHARACTER_PX)));
+}

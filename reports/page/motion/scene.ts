@@ -1,0 +1,73 @@
+import { shorten } from '../../compare/format.ts';
+import type { Film } from './film.ts';
+import type { Tile } from './tiles.ts';
+
+/** A film, and what its variant is to the answer, such as `baseline`. */
+export interface Reel {
+  readonly film: Film;
+  readonly role: string;
+}
+
+export type Scene = ReturnType<typeof sceneAt>;
+export type SceneNode = Scene['nodes'][number];
+
+export function frameAt({ frames, frameMs }: Film, atMs: number): number {
+  return Math.max(0, Math.min(frames - 1, Math.floor(atMs / frameMs)));
+}
+
+/** The cluster in the frame that holds this instant. */
+export function sceneAt(film: Film, atMs: number) {
+  const frame = frameAt(film, atMs);
+  const [fromMs, toMs] = [frame * film.frameMs, (frame + 1) * film.frameMs];
+  const isNow = ({ startMs, endMs }: { startMs: number; endMs: number }) =>
+    startMs < toMs && (endMs > fromMs || startMs >= fromMs);
+  const [faults, hotspots] = [film.faults.filter(isNow), film.hotspots.filter(isNow)];
+  const states = film.states.filter(({ from, to }) => from <= frame && frame < to);
+  return {
+    fromMs,
+    toMs,
+    faults,
+    moves: film.moves.filter(isNow),
+    movedBytesPerS: film.movedBytesPerS[frame] ?? 0,
+    p99Ms: film.clients.p99Ms[frame] ?? null,
+    failed: film.clients.failed[frame] ?? 0,
+    nodes: film.nodes.map(({ id, name, busyPercent, queue, storedBytes }, index) => ({
+      index,
+      id,
+      name,
+      state: states.find(({ row }) => row === index)?.state ?? 'up',
+      busyPercent: busyPercent[frame] ?? 0,
+      queue: queue[frame] ?? 0,
+      storedBytes: storedBytes[frame] ?? null,
+      faults: faults.filter(({ nodes }) => nodes.includes(index)),
+      hotspot: hotspots.find(({ node }) => node === index),
+    })),
+  };
+}
+
+export function isRunning({ state }: SceneNode): boolean {
+  return !['down', 'absent', 'left'].includes(state);
+}
+
+export function membersOf({ nodes }: Tile, scene: Scene): SceneNode[] {
+  return nodes.flatMap((index) => scene.nodes[index] ?? []);
+}
+
+/** The node that speaks for a tile. */
+export function busiestOf(nodes: readonly SceneNode[]): SceneNode | undefined {
+  return nodes.toSorted(
+    (a, b) => Number(isRunning(b)) - Number(isRunning(a)) || b.busyPercent - a.busyPercent || b.queue - a.queue,
+  )[0];
+}
+
+export function describeState(node: SceneNode): string {
+  if (!isRunning(node)) return node.state === 'absent' ? 'not joined' : node.state;
+  return `${node.state === 'up' ? '' : `${node.state}, `}${node.busyPercent} % busy, queue ${node.queue}`;
+}
+
+/** `crash data-3`, or `crash, 4 nodes`. */
+export function nameFault({ kind, nodes }: Film['faults'][number], film: Film): string {
+  const [first] = nodes;
+  if (first === undefined) return kind;
+  return nodes.length > 1 ? `${kind}, ${nodes.length} nodes` : `${kind} ${shorten(film.nodes[first]?.name ?? '', 24)}`;
+}

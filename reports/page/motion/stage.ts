@@ -1,0 +1,69 @@
+import { formatMs, formatSome } from '../../compare/format.ts';
+import { type Html, html } from '../html.ts';
+import type { Film } from './film.ts';
+import { panel } from './panel.ts';
+import { nameFault, type Reel, sceneAt } from './scene.ts';
+import { timeline } from './timeline.ts';
+
+/** As the style sheet has them. */
+const STATIC_WIDTH_PX = 830;
+const PANEL_GAP_PX = 28;
+const STACKED_BELOW_PX = 560;
+
+/** The cluster in motion, at rest. It reads without scripts; `browser/player.ts` moves it. */
+export function stage(reels: readonly Reel[], atMs: number, widthPx = STATIC_WIDTH_PX): Html {
+  const parts = movingParts(reels, atMs, widthPx);
+  return html`<div class="stage"><div class="clock">
+<button type="button" data-clock="play" aria-pressed="false">Play</button>
+<button type="button" data-clock="before" aria-label="To the event before" title="To the event before">‹</button>
+<button type="button" data-clock="next" aria-label="To the next event" title="To the next event">›</button>
+<p data-part="moment">${parts.moment}</p></div>
+<div class="panels" data-part="panels">${parts.panels}</div>
+<div class="timeline"><div data-part="timeline">${parts.timeline}</div><input type="range" aria-label="Moment"></div>
+<div class="node-card" hidden><div data-part="card"></div><div class="actions"></div></div>
+${key(reels.map(({ film }) => film))}</div>`;
+}
+
+/** What changes with the instant, by the `data-part` of its place. */
+export function movingParts(reels: readonly Reel[], atMs: number, widthPx: number) {
+  const films = reels.map(({ film }) => film);
+  const across = widthPx < STACKED_BELOW_PX ? 1 : reels.length;
+  const options = {
+    atMs,
+    widthPx: Math.floor((widthPx + PANEL_GAP_PX) / across - PANEL_GAP_PX),
+    maxStoredBytes: maxStored(films),
+  };
+  const faults = new Set(films.flatMap((film) => sceneAt(film, atMs).faults.map((fault) => nameFault(fault, film))));
+  return {
+    moment: html`<b>${formatMs(atMs)}</b> of seed ${films[0]?.seed} <span>${formatSome([...faults], 4)}</span>`,
+    panels: html`${reels.map((reel, side) => panel(reel, side, options))}`,
+    timeline: timeline(films, atMs, widthPx),
+  };
+}
+
+function maxStored(films: readonly Film[]): number {
+  return Math.max(1, ...films.flatMap(({ nodes }) => nodes.map(({ storedBytes }) => Math.max(0, ...storedBytes))));
+}
+
+/** Names only the marks that occur. */
+function key(films: readonly Film[]): Html | null {
+  const [first] = films;
+  if (first === undefined) return null;
+  const { clients, frameMs } = first;
+  const hasMoves = films.some(({ moves }) => moves.length > 0);
+  const grouped = films.find(({ tileOf }) => tileOf !== 'node')?.tileOf;
+  const marks = {
+    busy: 'how busy',
+    queue: 'a request, queued or in service',
+    hot: films.some(({ hotspots }) => hotspots.length > 0) && 'hotspot',
+    move: hasMoves && 'data on its way',
+    stored: hasMoves && 'data held',
+    p99: `${clients.op === 'all' ? '' : `${clients.op} `}p99, peak of each ${formatMs(frameMs)}`,
+    objective: clients.objectiveMs !== null && 'objective',
+    failed: films.some((film) => film.clients.failed.some((count) => count > 0)) && 'below the axis: requests fail',
+  };
+  return html`<p class="marks">${Object.entries(marks).map(
+    ([mark, text]) => text && html`<span><i class="mark-${mark}"></i>${text}</span>`,
+  )}${grouped && html`<span>A tile is a ${grouped}: a column for each node, and the figures of the busiest.</span>`}
+<span class="hint">Select a node for its keys, or drag along the curve.</span></p>`;
+}

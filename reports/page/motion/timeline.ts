@@ -1,0 +1,90 @@
+import { formatMs, shorten } from '../../compare/format.ts';
+import { type Html, html } from '../html.ts';
+import type { Film } from './film.ts';
+import { nameFault } from './scene.ts';
+
+const TOP_PX = 18;
+const PLOT_PX = 96;
+const BOTTOM_PX = TOP_PX + PLOT_PX;
+/** Lines are drawn this wide, and stretched to the page. */
+const UNITS = 1_000;
+const MIN_MS = 0.01;
+const CHARACTER_PX = 6.4;
+
+export function endOf(films: readonly Film[]): number {
+  return Math.max(...films.map(({ durationMs }) => durationMs));
+}
+
+/** The clients' p99 of each film on a logarithmic axis, with faults, failures and the shown instant. */
+export function timeline(films: readonly Film[], atMs: number, widthPx: number): Html {
+  const endMs = endOf(films);
+  const x = (ms: number) => `${((100 * Math.min(ms, endMs)) / endMs).toFixed(2)}%`;
+  const { y, ticks } = latencyAxis(films);
+  const objectiveMs = films[0]?.clients.objectiveMs ?? null;
+  const level = (kind: string, ms: number) => html`<line class="${kind}" x2="100%" y1="${y(ms)}" y2="${y(ms)}"/>`;
+  const faults = faultsOf(films, widthPx).map(
+    ({ startMs, endMs: untilMs, label, labelMs }) => html`
+<rect class="band" x="${x(startMs)}" width="${x(Math.min(untilMs, endMs) - startMs)}" y="${TOP_PX}" height="${PLOT_PX}"/>
+<line class="strike" x1="${x(startMs)}" x2="${x(startMs)}" y1="${TOP_PX}" y2="${BOTTOM_PX}"/>
+<text class="fault" x="${x(labelMs)}" y="12">${label}</text>`,
+  );
+  const times = (widthPx < 500 ? [0, 0.5, 1] : [0, 0.25, 0.5, 0.75, 1]).map(
+    (share) => html`<text x="${x(share * endMs)}" y="${BOTTOM_PX + 22}" text-anchor="${share === 1 ? 'end' : 'middle'}"
+>${share === 0 ? 0 : formatMs(share * endMs)}</text>`,
+  );
+  return html`<svg width="100%" height="${BOTTOM_PX + 26}" role="img" aria-label="The p99 of clients over time">
+${faults}${times}${objectiveMs !== null && level('objective', objectiveMs)}
+${ticks.map((ms) => html`${level('grid', ms)}<text x="-7" y="${y(ms) + 4}" text-anchor="end">${formatMs(ms)}</text>`)}
+<svg viewBox="0 0 ${UNITS} ${BOTTOM_PX}" height="${BOTTOM_PX}" preserveAspectRatio="none">
+${films.map((film, side) => lines(film, side, endMs, y))}</svg>
+<line class="now" x1="${x(atMs)}" x2="${x(atMs)}" y1="${TOP_PX}" y2="${BOTTOM_PX}"/>
+<circle class="now" cx="${x(atMs)}" cy="${BOTTOM_PX}" r="5"/></svg>`;
+}
+
+/** Spans at least a factor of 10, so that noise looks like noise. */
+function latencyAxis(films: readonly Film[]) {
+  const logOf = (ms: number) => Math.log10(Math.max(MIN_MS, ms));
+  const values = films.flatMap(({ clients }) => [...clients.p99Ms, clients.objectiveMs].filter((ms) => ms !== null));
+  const logs = values.length === 0 ? [0] : values.map(logOf);
+  const low = Math.min(...logs) - 0.1;
+  const high = Math.max(low + 1, ...logs) + 0.1;
+  const decades = Array.from({ length: Math.ceil(high) - Math.floor(low) }, (_, i) => 10 ** (Math.floor(low) + i));
+  return {
+    y: (ms: number) => Math.round(10 * (BOTTOM_PX - (PLOT_PX * (logOf(ms) - low)) / (high - low))) / 10,
+    ticks: decades
+      .flatMap((ms) => (high - low < 2 ? [ms, 3 * ms] : ms))
+      .filter((ms) => Math.log10(ms) >= low && Math.log10(ms) <= high),
+  };
+}
+
+function lines({ clients: { p99Ms, failed }, frameMs }: Film, side: number, endMs: number, y: (ms: number) => number) {
+  const x = (frame: number) => Math.min(UNITS, Math.round((UNITS * frame * frameMs) / endMs));
+  const latency = p99Ms.map((ms, i) => {
+    if (ms === null) return '';
+    return p99Ms[i - 1] == null ? `M${x(i + 0.5)},${y(ms)}h0` : `L${x(i + 0.5)},${y(ms)}`;
+  });
+  const failures = failed.map((count, i) => (count > 0 ? `M${x(i)},${BOTTOM_PX + 3 + 4 * side}H${x(i + 1)}` : ''));
+  return html`<g class="side-${side}"><path class="p99" d="${latency}"/><path class="failed" d="${failures}"/></g>`;
+}
+
+/** The faults of all films. One that only some have names its variant; a label without room is left out. */
+function faultsOf(films: readonly Film[], widthPx: number) {
+  const endMs = endOf(films);
+  const all = films.flatMap((film, side) =>
+    film.faults.flatMap((fault) => {
+      const isShared = films.every(({ faults }) => faults.some(({ line }) => line === fault.line));
+      const label = `${nameFault(fault, film)}${isShared ? '' : ` (${shorten(film.variant, 20)})`}`;
+      return (isShared && side > 0) || fault.startMs >= endMs ? [] : { ...fault, label: shorten(label, 44) };
+    }),
+  );
+  let freeMs = 0;
+  return all
+    .sort((a, b) => a.startMs - b.startMs)
+    .map((fault) => {
+      const lengthMs = ((fault.label.length + 1) * CHARACTER_PX * endMs) / widthPx;
+      const labelMs = Math.max(0, Math.min(fault.startMs, endMs - lengthMs));
+      if (labelMs < freeMs) return { ...fault, labelMs, label: '' };
+      freeMs = labelMs + lengthMs;
+      return { ...fault, labelMs };
+    });
+}
