@@ -35,7 +35,7 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
   ['sim/installation.ts', []],
   ['sim/math.ts', []],
   ['sim/names.ts', []],
-  ['sim/percent.ts', []],
+  ['sim/units.ts', []],
   ['sim/input', ['sim/names.ts']],
   ['sim/algorithms', ['sim/host.ts', 'sim/names.ts']],
   ['sim/store', ['sim/collections.ts', 'sim/host.ts', 'sim/names.ts', 'sim/algorithms']],
@@ -119,7 +119,7 @@ const NODE_GLOBALS = /\bBuffer\b|\bimport\.meta\b|\bprocess\.(argv|cwd|env|exit|
 
 describe('the architecture', () => {
   it.each(MAY_IMPORT)('%s imports only what it may', (place, others) => {
-    const allowed = [place, 'sim/math.ts', 'sim/percent.ts', ...others];
+    const allowed = [place, 'sim/math.ts', 'sim/units.ts', ...others];
     const strays = product
       .filter(({ file }) => within(file, place))
       .flatMap(({ file, local }) =>

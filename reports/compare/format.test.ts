@@ -22,7 +22,7 @@ describe('format', () => {
       '14 min',
       '4 h',
     ]);
-    expect([0, 999, 1500, 12.34e6].map(formatBytes)).toEqual(['0 B', '999 B', '1.5 kB', '12.3 MB']);
+    expect([0, 999, 1500, 12.34e6].map((bytes) => formatBytes(bytes))).toEqual(['0 B', '999 B', '1.5 kB', '12.3 MB']);
   });
 
   it('never prints NaN', () => {

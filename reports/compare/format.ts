@@ -1,46 +1,9 @@
 import type { Figure } from '../../sim/record/schema.ts';
+import { formatBytes, formatMs, formatNumber, NO_SAMPLE } from '../../sim/units.ts';
 
 type Unit = Figure['unit'];
 
-/** Printed for a figure without a sample; the page never shows NaN. */
-export const NO_SAMPLE = 'no sample';
-
-/** Rounds to `digits` significant digits and prints without exponent or trailing zeros, with thin spaces between thousands. */
-export function formatNumber(value: number, digits = 3): string {
-  if (!Number.isFinite(value)) return NO_SAMPLE;
-  if (value === 0) return '0';
-  const magnitude = Math.floor(Math.log10(Math.abs(value)));
-  const decimals = Math.min(Math.max(digits - 1 - magnitude, 0), 6);
-  const fixed = value
-    .toFixed(decimals)
-    .replace(/(\.\d*?)0+$/, '$1')
-    .replace(/\.$/, '');
-  const [whole = '0', fraction] = fixed.replace('-', '').split('.');
-  const grouped = whole.replace(/\B(?=(\d{3})+$)/g, '\u202f');
-  return `${value < 0 && Number(fixed) !== 0 ? '−' : ''}${grouped}${fraction === undefined ? '' : `.${fraction}`}`;
-}
-
-const BYTES = ['B', 'kB', 'MB', 'GB', 'TB', 'PB'];
-
-/** Bytes in decimal units: `12.3 MB`. */
-export function formatBytes(bytes: number): string {
-  if (!Number.isFinite(bytes)) return NO_SAMPLE;
-  let step = 0;
-  let scaled = bytes;
-  for (; Math.abs(scaled) >= 999.5 && step < BYTES.length - 1; step++) scaled /= 1000;
-  return `${formatNumber(scaled)} ${BYTES[step]}`;
-}
-
-/** A length or a point of virtual time, in the unit a person would say: `340 ms`, `63.2 s`, `14 min`, `3.1 h`. */
-export function formatMs(ms: number): string {
-  if (!Number.isFinite(ms)) return NO_SAMPLE;
-  const size = Math.abs(ms);
-  if (size < 1000) return `${formatNumber(ms)} ms`;
-  if (size < 300_000) return `${formatNumber(ms / 1000)} s`;
-  if (size < 2 * 3_600_000) return `${formatNumber(ms / 60_000)} min`;
-  if (size < 48 * 3_600_000) return `${formatNumber(ms / 3_600_000)} h`;
-  return `${formatNumber(ms / 86_400_000)} days`;
-}
+export { formatBytes, formatMs, formatNumber, NO_SAMPLE };
 
 /** A share of one as a percentage: `41 %`. */
 export function formatPercent(share: number, digits = 2): string {

@@ -2,9 +2,9 @@ import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
 import { type Answer, answerOf, describeInterruption } from './answer.ts';
 import { backendsLead } from './backends/lead.ts';
 import type { Decision } from './decide.ts';
-import { demoLead } from './demo.ts';
 import { hotNodesLead, keyLayoutLead } from './hot-nodes-lead.ts';
 import { hotspotLead } from './hotspot-lead.ts';
+import { borrowedLead } from './load.ts';
 import { longRunLead, standInLead } from './long-run.ts';
 import { provisoLeads } from './proviso-lead.ts';
 import { type Scorecard, scorecard } from './scorecard.ts';
@@ -40,7 +40,7 @@ const LEADS: readonly ((compared: Compared) => Lead | Lead[] | undefined)[] = [
   ({ comparison, card, records }) => backendsLead(comparison, card, records),
   sweepLead,
   longRunLead,
-  demoLead,
+  borrowedLead,
   keyLayoutLead,
   hotNodesLead,
   hotspotLead,

@@ -1,5 +1,6 @@
 import type { NodeId } from '../host.ts';
 import type { CheckResult } from '../record/schema.ts';
+import { seconds } from '../units.ts';
 
 /** An invariant that must hold in every run. */
 export abstract class Check {
@@ -100,8 +101,3 @@ export const MAX_CLOCK_DRIFT = 1.1;
 
 /** Tolerance for comparing times, which are differences of floats. */
 export const SAME_INSTANT_MS = 1e-6;
-
-/** A length of time in a sentence: "12.345 s". */
-export function seconds(ms: number): string {
-  return `${Math.round(ms) / 1000} s`;
-}

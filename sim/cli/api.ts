@@ -1,6 +1,7 @@
 import { join, resolve } from 'node:path';
 import type { ScenarioInput } from '../experiment/scenario.ts';
 import { readConfig } from '../experiment/scenario-file/config.ts';
+import { overrides } from '../experiment/scenario-file/override.ts';
 import { firstSeeds } from '../experiment/sweep/sweep-plan.ts';
 import { UserError } from '../experiment/user-error.ts';
 import { writeWhole } from '../files.ts';
@@ -62,7 +63,7 @@ export async function compare(scenario: string | ScenarioInput, options: Compare
   const run = {
     out,
     cache,
-    set: Object.entries(set).map(([path, value]) => `${path}=${JSON.stringify(value)}`),
+    set: overrides('--set', set),
     ...(seeds === undefined ? {} : { seeds: typeof seeds === 'number' ? checkedSeeds(seeds) : seeds }),
     ...(variants === undefined ? {} : { variants }),
     ...(jobs === undefined ? {} : { jobs }),

@@ -3,6 +3,7 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { parseOverride } from '../experiment/scenario-file/override.ts';
 import { readComparison } from '../record/comparison-file.ts';
 import { recordSchema } from '../record/schema.ts';
 import { planSession } from '../studies/compare/plan.ts';
@@ -378,7 +379,7 @@ describe('a run', () => {
 
   it('warns if only one seed runs, whatever the scenario says', async () => {
     const warned = async (set: string, ...seeds: number[]) => {
-      const options = { set: [set], seeds, out: '', cache: false } as const;
+      const options = { set: [set].map(parseOverride), seeds, out: '', cache: false } as const;
       const { warnings } = await planSession(process.cwd(), SCENARIO, options);
       return warnings.some(({ path }) => path === 'seeds');
     };

@@ -35,7 +35,7 @@ describe('--failures and --cluster', { timeout: 120_000 }, () => {
     const files = ['--failures', outages, '--cluster', cluster];
     const { code, stderr } = await evenkeel('run', SCENARIO, '--variants', 'choices', ...files, '--out', folder);
     expect(stderr).toContain(
-      'two-variants: outages.csv: 17 days of outages in 1.1 s, without quiet time; ceph-02 is data-3, ceph-01 is host:ceph-01',
+      'two-variants: outages.csv: 16.8 days of outages in 1.1 s, without quiet time; ceph-02 is data-3, ceph-01 is host:ceph-01',
     );
     expect(code).toBe(0);
     const { records } = await readComparison(join(folder, 'two-variants'));

@@ -49,7 +49,10 @@ describe('the options of a run', () => {
   });
 
   it('collect settings in order, and names by commas, each once', () => {
-    expect(parse('--set', 'a=1', '--set', 'b=2').set).toEqual(['a=1', 'b=2']);
+    expect(parse('--set', 'a=1', '--set', 'b=2').set).toEqual([
+      { path: 'a', value: 1, origin: '--set' },
+      { path: 'b', value: 2, origin: '--set' },
+    ]);
     expect(parse('--variants', 'x, y,x,').variants).toEqual(['x', 'y']);
     expect(() => parse('--variants', ' , ')).toThrow(/found ' , '; accepted: names, by commas/);
   });

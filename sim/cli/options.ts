@@ -2,12 +2,14 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { z } from 'zod';
 import { ACCEPTED_CODES, parseCode } from '../algorithms/codes/code.ts';
 import { listNames } from '../experiment/scenario-file/algorithm-list.ts';
+import { type Override, parseOverride } from '../experiment/scenario-file/override.ts';
 import { firstSeeds } from '../experiment/sweep/sweep-plan.ts';
 import { UserError } from '../experiment/user-error.ts';
-import { byteSize, parseDuration, TIME_UNITS, timeUnit } from '../input/units.ts';
+import { byteSize, TIME_UNITS, timeUnit } from '../input/units.ts';
 import { didYouMean } from '../names.ts';
 import type { SessionOptions } from '../studies/compare/options.ts';
 import { traceMoment } from '../traffic/trace-moment.ts';
+import { parseDuration } from '../units.ts';
 import { openOption } from './output/open-report.ts';
 
 /** Options that every command which runs trials understands. */
@@ -38,7 +40,7 @@ export function withScenarioOptions(command: Command): Command {
     .option('--variants <names>', 'only these variants, comma-separated', parseNames)
     .addOption(
       new Option('--set <path=value>', 'override any path of the scenario; may be repeated')
-        .argParser((text, earlier: readonly string[]) => [...earlier, text])
+        .argParser((text, earlier: readonly Override[]) => [...earlier, parseOverride(text)])
         .default([], 'none'),
     )
     .option(

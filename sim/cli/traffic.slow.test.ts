@@ -3,6 +3,8 @@ import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { parseOverride } from '../experiment/scenario-file/override.ts';
+import { settingText } from '../experiment/scenario-file/set-path.ts';
 import { planSession } from '../studies/compare/plan.ts';
 import { evenkeel } from '../testdata/command-line.ts';
 import { ROOT } from '../testdata/trials.ts';
@@ -57,11 +59,16 @@ describe('a log in place of the traffic', () => {
   it('takes settings of traces too', async () => {
     const trace = join(folder, 'broken.log');
     await expect(planTrace({ trace })).rejects.toThrow(/broken\.log, line 31/);
-    const { loaded } = await planTrace({ trace, set: ['traffic.maxBadLines=1', 'traffic.timeScale=2'] });
+    const { loaded } = await planTrace({
+      trace,
+      set: ['traffic.maxBadLines=1', 'traffic.timeScale=2'].map(parseOverride),
+    });
     expect(loaded.scenario.traffic).toMatchObject({ trace, maxBadLines: 1, timeScale: 2 });
     const read = { format: 'common-log', maxBadLines: 2, unknownSize: 7 };
     expect((await planTrace({ trace, ...read })).loaded.scenario.traffic).toMatchObject({ trace, ...read });
-    await expect(planTrace({ set: ['traffic.maxBadLine=1'] })).rejects.toThrow(/did you mean 'maxBadLines'/);
+    await expect(planTrace({ set: ['traffic.maxBadLine=1'].map(parseOverride) })).rejects.toThrow(
+      /did you mean 'maxBadLines'/,
+    );
   });
 
   it('of a few lines is played repeatedly, with a warning', async () => {
@@ -84,7 +91,7 @@ describe('a log in place of the traffic', () => {
     const file = join('two-variants', 'choices-seed-1.json');
     const bytes = await readFile(join(folder, 'run', file), 'utf8');
     const { loaded } = await planTrace({ variants: ['choices'] });
-    const [set = '', ...more] = loaded.sets;
+    const [set = '', ...more] = loaded.overrides.map(settingText);
     expect([JSON.parse(bytes).command, more]).toEqual([expect.stringContaining(`--set '${set}'`), []]);
     await evenkeel('run', SCENARIO, '--set', set, '--variants', 'choices', '--quiet', '--out', join(folder, 'again'));
     expect(await readFile(join(folder, 'again', file), 'utf8')).toBe(bytes);

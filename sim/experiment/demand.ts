@@ -5,6 +5,7 @@ import type { ServiceTime } from '../simulator/spec.ts';
 import { gatewayConfigSchema } from '../store/gateway/config.ts';
 import type { TrafficPlan } from '../traffic/plan.ts';
 import type { Operation, StoredObject } from '../traffic/request.ts';
+import { SECOND_MS } from '../units.ts';
 import { type Machine, machineOf } from './cluster/machines.ts';
 import { clusterCode } from './cluster-code.ts';
 import type { ClusterSpec, TrialScenario } from './scenario.ts';
@@ -17,7 +18,6 @@ export const BUSY = { least: 0.2, aim: 0.4, most: 0.7, second: 0.9 };
 
 /** Sample size; a larger one barely changes the result. */
 const MAX_REQUESTS = 50_000;
-const SECOND_MS = 1_000;
 
 /** A lower bound of the load on data nodes: perfectly balanced, without retries or repairs. */
 export interface Demand {

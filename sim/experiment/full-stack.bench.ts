@@ -293,7 +293,7 @@ function variantOf(
     variants: { 'power-of-two': {} },
   };
   const scenario = scenarioSchema.parse(input);
-  return resolveVariant({ file: 'full-stack.bench.ts', scenario, raw: input, sets: [] }, 'power-of-two');
+  return resolveVariant({ file: 'full-stack.bench.ts', scenario, raw: input, overrides: [] }, 'power-of-two');
 }
 
 function cpuSeconds(): number {

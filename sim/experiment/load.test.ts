@@ -5,11 +5,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ROOT } from '../testdata/trials.ts';
 import { loadScenario, resolveVariant } from './load.ts';
 import { scenarioNames } from './scenario-file/find.ts';
+import { parseOverride } from './scenario-file/override.ts';
 import { checkTrial } from './trial.ts';
 
 const REFERENCE = 'sim/testdata/two-variants.ts';
 
-const load = (...sets: string[]) => loadScenario(ROOT, REFERENCE, sets);
+const load = (...sets: string[]) => loadScenario(ROOT, REFERENCE, sets.map(parseOverride));
 const message = (work: Promise<unknown>) =>
   work.then(
     () => 'none',
@@ -67,7 +68,7 @@ describe('loadScenario', () => {
       await writeFile(join(place, 'outages.csv'), `node,start,end\n${node},0,1000\n`);
     }
     const found = async (root: string, ...sets: string[]) => {
-      const { scenario: loaded } = await loadScenario(root, join(inner, 'mine.json'), sets);
+      const { scenario: loaded } = await loadScenario(root, join(inner, 'mine.json'), sets.map(parseOverride));
       const trace = 'trace' in loaded.traffic ? loaded.traffic.trace : '';
       return [loaded.cluster.data.weight, trace, loaded.outages?.played.join()];
     };

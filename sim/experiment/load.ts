@@ -11,6 +11,7 @@ import type { Expectation, Scenario, TrialScenario } from './scenario.ts';
 import { settingsOf, withoutSlowRebalancers } from './scenario-file/algorithm-list.ts';
 import { findScenario, isShipped, placeOf } from './scenario-file/find.ts';
 import { checkNesting, checkSizes } from './scenario-file/limits.ts';
+import type { Override } from './scenario-file/override.ts';
 import { readScenario, withFilesBeside, withLines } from './scenario-file/read.ts';
 import { type Setting, valueAt } from './scenario-file/set-path.ts';
 import { shapeOf } from './scenario-file/shape.ts';
@@ -25,8 +26,8 @@ export interface LoadedScenario {
   readonly file: string;
   readonly scenario: Scenario;
   readonly raw: unknown;
-  /** `--set` texts, as they were given. */
-  readonly sets: readonly string[];
+  /** As they were given: a list of algorithms or a machine file is one override. */
+  readonly overrides: readonly Override[];
   /** The variants in the order of a YAML or JSON file; an object puts names that are numbers first. */
   readonly writtenOrder?: readonly string[] | undefined;
   /** With a `sweep`: the variants that it made, and which value each has. */
@@ -61,15 +62,15 @@ export interface ResolvedVariant {
 export async function loadScenario(
   root: string,
   reference: string,
-  sets: readonly string[],
+  overrides: readonly Override[],
   shownAs?: string,
 ): Promise<LoadedScenario> {
   const found = await findScenario(root, reference);
   const file = shownAs ?? placeOf(root, found);
-  const settings = settingsOf(sets, root);
+  const settings = settingsOf(overrides, root);
   const read = await readScenario(found, file);
   const written = shownAs === undefined ? read : { file, raw: read.raw };
-  const load = (settings: readonly Setting[]) =>
+  const load = (settings: readonly Override[]) =>
     withLines(written, settings, async (): Promise<LoadedScenario> => {
       for (const part of [written.raw, ...settings.map(({ path, value }) => ({ [path]: value }))])
         checkNesting(file, part);
@@ -86,22 +87,22 @@ export async function loadScenario(
       );
       const custom = await withCustomParts(cluster.raw, found, root, file);
       const outages = await withFailureLogs(custom, root, file);
-      const { raw, warnings } = withoutSlowRebalancers(outages.raw, sets);
+      const { raw, warnings } = withoutSlowRebalancers(outages.raw, overrides);
       const scenario = parseScenario(file, raw, settings);
       checkScenario(file, scenario);
-      for (const variant of Object.keys(scenario.variants)) variantOf({ file, scenario, raw, sets }, variant);
+      for (const variant of Object.keys(scenario.variants)) variantOf({ file, scenario, raw, overrides }, variant);
       return {
         file,
         scenario,
         raw,
-        sets,
+        overrides,
         warnings: [...cluster.warnings, ...outages.warnings, ...warnings],
         clusterReading: cluster.reading,
         writtenOrder: settings.some(({ path }) => path === 'variants') ? undefined : written.text?.keysOf('variants'),
       };
     });
   return withSweptVariants(await load(settings), {
-    load: ({ path, value }) => load([...settings, ...settingsOf([`${path}=${JSON.stringify(value)}`], root)]),
+    load: (setting) => load([...settings, ...settingsOf([{ ...setting, origin: '--sweep' }], root)]),
     resolve: variantOf,
   });
 }

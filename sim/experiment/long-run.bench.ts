@@ -15,7 +15,10 @@ export async function runLongRunBench(): Promise<string> {
   const lines: string[] = [];
   for (const [event, fault] of Object.entries(EVENTS)) {
     const raw = scenarioWith(fault);
-    const variant = resolveVariant({ file: 'bench', raw, scenario: scenarioSchema.parse(raw), sets: [] }, 'default');
+    const variant = resolveVariant(
+      { file: 'bench', raw, scenario: scenarioSchema.parse(raw), overrides: [] },
+      'default',
+    );
     const trial = { root: '.', variant, seed: 1, command: '' };
     const plan = await trafficOf(trial.root, variant, trial.seed);
     const startS = processorSeconds();

@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest';
 import { loadScenario } from './load.ts';
 import { asksAboutMoves, importedBytes, isLongRun } from './real-size.ts';
+import { parseOverride } from './scenario-file/override.ts';
 
 const IMPORT = 'cluster.import=scenarios/examples/small-24/osd-df-tree.json.gz';
 
 it.each(['hot-spot', 'hot-key-doubles'])('keeps %s short on an import, with its bytes as a stand-in', async (name) => {
-  const { scenario } = await loadScenario(process.cwd(), name, [IMPORT]);
+  const { scenario } = await loadScenario(process.cwd(), name, [IMPORT].map(parseOverride));
   expect(importedBytes(scenario.cluster)).toBeGreaterThan(0);
   expect(isLongRun(scenario)).toBe(false);
   expect(asksAboutMoves(scenario)).toBe(true);

@@ -13,7 +13,7 @@ import {
   wholeFromOne,
   wholeFromZero,
 } from '../input/fields.ts';
-import { byteSize, duration, parseByteSize, quantity } from '../input/units.ts';
+import { byteSize, duration, quantity } from '../input/units.ts';
 import { DEFAULT_SLOW_MS, RUN_STATES } from '../record/schema.ts';
 import {
   cpuSpecSchema,
@@ -24,6 +24,7 @@ import {
   serviceTimeSchema,
 } from '../simulator/spec.ts';
 import { trafficSchema } from '../traffic/schema.ts';
+import { parseByteSize } from '../units.ts';
 import { codeSchema, DEFAULT_WRITE_QUORUM, withCodeApplied } from './cluster-code.ts';
 import type { CustomCheck, CustomFigure } from './custom-parts.ts';
 import { gatePolicySchema } from './gate-policy.ts';

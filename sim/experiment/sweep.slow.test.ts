@@ -6,6 +6,7 @@ import { readComparison } from '../record/comparison-file.ts';
 import type { StoreEvent } from '../store/events.ts';
 import { ROOT, trialOf } from '../testdata/trials.ts';
 import { loadScenario, resolveVariant } from './load.ts';
+import { parseOverride } from './scenario-file/override.ts';
 import type { SweepPlan } from './sweep/sweep-plan.ts';
 import { type SweepProgress, type SweepResult, sweep } from './sweep.ts';
 import { runTrial } from './trial.ts';
@@ -40,7 +41,7 @@ async function sweepTwo({
   cache,
   nextRound,
 }: Wish): Promise<SweepResult> {
-  const loaded = await loadScenario(ROOT, REFERENCE, sets);
+  const loaded = await loadScenario(ROOT, REFERENCE, sets.map(parseOverride));
   return sweep(
     {
       root: ROOT,

@@ -178,7 +178,7 @@ async function comparisonOf(plan: SweepPlan, trials: readonly TrialReport[]): Pr
     command: reproductionCommand(
       'compare',
       plan.reference,
-      plan.loaded.sets,
+      plan.loaded.overrides,
       plan.variants,
       plan.nextRound ? 'auto' : plan.seeds,
       plan.variants.map((name) => resolveVariant(plan.loaded, name).scout?.name).find(Boolean),

@@ -5,6 +5,7 @@ import { afterAll, expect, it } from 'vitest';
 import { loadSession, planSession } from '../studies/compare/plan.ts';
 import { evenkeel } from '../testdata/command-line.ts';
 import { resolveVariant } from './load.ts';
+import { parseSweep } from './scenario-file/set-path.ts';
 import { trafficOf } from './trial.ts';
 
 const out = mkdtempSync(join(tmpdir(), 'evenkeel-swept-'));
@@ -18,7 +19,7 @@ function scenario(variants: string): string {
 }
 
 async function clusters(variants: string, sweep: string) {
-  const loaded = await loadSession(out, scenario(variants), { sweep, set: [], out, cache: false });
+  const loaded = await loadSession(out, scenario(variants), { sweep: parseSweep(sweep), set: [], out, cache: false });
   return Object.keys(loaded.scenario.variants).map((name) => [name, resolveVariant(loaded, name).scenario.cluster]);
 }
 
@@ -50,7 +51,7 @@ it('plays a log at each rate', async () => {
   const trace = join(out, 'access.log');
   const line = (second: number) => `- - - [01/Jul/1995:00:00:${second} -0400] "GET /${second} HTTP/1.0" 200 6245\n`;
   writeFileSync(trace, Array.from({ length: 50 }, (_, i) => line(10 + i)).join(''));
-  const options = { trace, sweep: 'traffic.rate=20,200', set: [], out, cache: false as const };
+  const options = { trace, sweep: parseSweep('traffic.rate=20,200'), set: [], out, cache: false as const };
   const loaded = await loadSession(out, scenario('a: {}'), options);
   for (const rate of [20, 200]) {
     const { expectedRequests } = await trafficOf(out, resolveVariant(loaded, `rate=${rate}`), 1);

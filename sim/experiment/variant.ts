@@ -10,6 +10,7 @@ import { customParts } from './custom/parts.ts';
 import type { LoadedScenario, ResolvedVariant } from './load.ts';
 import { families, type Scenario, scenarioSchema } from './scenario.ts';
 import { checkSizes } from './scenario-file/limits.ts';
+import { isAt, type Override } from './scenario-file/override.ts';
 import { type Setting, valueAt, withSetting } from './scenario-file/set-path.ts';
 import { checkScenario } from './scenario-file/validate.ts';
 import { UserError } from './user-error.ts';
@@ -96,22 +97,24 @@ export function applySettings(raw: unknown, settings: readonly Setting[]): unkno
   return settings.reduce(withSetting, raw);
 }
 
-export function parseScenario(place: string, raw: unknown, settings: readonly Setting[]): Scenario {
+export function parseScenario(place: string, raw: unknown, settings: readonly (Setting | Override)[]): Scenario {
   // Imported files and variants bring sizes of their own.
   checkSizes(place, raw);
   const parsed = scenarioSchema.safeParse(raw, { reportInput: true });
   if (parsed.success) return withNamesResolved(withWrittenQuorum(parsed.data, raw), place);
   const lines = parsed.error.issues.map((issue) => {
     const path = issue.path.join('.');
-    // If the command line set the value, blame the option instead of the file.
-    const setting = settings.find(
-      (candidate) =>
-        path === candidate.path || candidate.path.startsWith(`${path}.`) || path.startsWith(`${candidate.path}.`),
-    );
-    const where = setting === undefined || setting.path === path ? place : `${place}: set ${setting.path}`;
-    return `${where}: ${path === '' ? 'scenario' : path}: ${issueText(issue)}`;
+    const setting = settings.findLast((each) => isAt(each, path) || isAt({ path }, each.path));
+    return `${[place, ...blameOf(setting, path)].join(': ')}: ${path === '' ? 'scenario' : path}: ${issueText(issue)}`;
   });
   throw new UserError([...new Set(lines)].join('\n'));
+}
+
+/** Names the option or the setting that brought a wrong value, unless the path says it already. */
+function blameOf(setting: Setting | Override | undefined, path: string): readonly string[] {
+  if (setting === undefined) return [];
+  if ('origin' in setting && !['--set', 'study'].includes(setting.origin)) return [setting.origin];
+  return setting.path === path ? [] : [`set ${setting.path}`];
 }
 
 /** The schema cannot tell a written quorum of 2 from the default, which alone follows the code. */

@@ -1,7 +1,7 @@
+import { DAY_MS } from '../units.ts';
 import { daysSinceEpoch, dayOf as isoDay } from './calendar.ts';
 import { InputError } from './input-error.ts';
 
-const DAY_MS = 86_400_000;
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 
 /** The forms of a date. In dotted dates the day always comes first. */

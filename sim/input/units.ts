@@ -1,27 +1,7 @@
-import bytes from 'bytes';
-import ms from 'ms';
 import { z } from 'zod';
+import { parseByteSize, parseDuration } from '../units.ts';
 import { accepted } from './fields.ts';
 import type { TimeUnit } from './moments.ts';
-
-export const durationText = /^\d+(\.\d+)? ?(ms|s|sec|m|min|h|hr|d)$/;
-// Without flags, which JSON Schema lacks.
-export const byteSizeText = /^(\d+(?:\.\d+)?) ?(?:[bB]ytes|BYTES|[bB]|([kmgtpKMGTP])(?:[iI]?[bB])?)$/;
-
-function isDurationText(value: string): value is ms.StringValue {
-  return durationText.test(value);
-}
-
-/** Milliseconds of `60s`, `1.5m`, `250ms`, `2h`, `1d`; undefined for any other text. */
-export function parseDuration(value: string): number | undefined {
-  return isDurationText(value) ? ms(value) : undefined;
-}
-
-/** Bytes of `512b`, `64kb`, `64 KiB`, `64K`, `1.5mb`, `2gb`, `1tb` (1 kb is 1,024 bytes, as 1 KiB); undefined for any other text. */
-export function parseByteSize(value: string): number | undefined {
-  const [, count, prefix = ''] = byteSizeText.exec(value) ?? [];
-  return count === undefined ? undefined : (bytes.parse(`${count}${prefix}b`) ?? undefined);
-}
 
 /** A number from 0, or a text that `parse` knows. */
 export function quantity<Parsed extends number | string>(what: string, parse: (value: string) => Parsed | undefined) {

@@ -69,5 +69,5 @@ export function resolveTrial({ input, mode }: FuzzTrial): ResolvedVariant {
   const scenario: Scenario = scenarioSchema.parse(input);
   const file = `${scenario.name}.ts`;
   checkScenario(file, scenario);
-  return resolveVariant({ file, scenario, raw: input, sets: [] }, mode);
+  return resolveVariant({ file, scenario, raw: input, overrides: [] }, mode);
 }

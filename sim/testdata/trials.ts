@@ -7,7 +7,7 @@ export const ROOT = process.cwd();
 
 /** A variant of a scenario that stands in a test. */
 export function variantOf(raw: ScenarioInput, name: string): ResolvedVariant {
-  return resolveVariant({ file: 'a test', scenario: scenarioSchema.parse(raw), raw, sets: [] }, name);
+  return resolveVariant({ file: 'a test', scenario: scenarioSchema.parse(raw), raw, overrides: [] }, name);
 }
 
 export function trialOf(variant: ResolvedVariant, seed: number): Trial {

@@ -1,7 +1,7 @@
 import { sum } from 'simple-statistics';
+import { formatBytes } from '../units.ts';
 import type { Device } from './device.ts';
 import type { Topology } from './read.ts';
-import { formatSize } from './sizes.ts';
 
 const MAX_ZONE_NAMES = 5;
 
@@ -23,7 +23,7 @@ export function describeTopology({ format, devices }: Topology): string {
   ];
   const total = (field: 'usedBytes' | 'capacityBytes') => {
     const known = devices.flatMap((device) => device[field] ?? []);
-    return known.length === 0 ? 'not given' : formatSize(sum(known));
+    return known.length === 0 ? 'not given' : formatBytes(sum(known));
   };
   return `read as ${format}: ${parts.join(', ')}; capacity ${total('capacityBytes')}, used ${total('usedBytes')}`;
 }

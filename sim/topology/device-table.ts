@@ -1,8 +1,9 @@
 import { atLine, InputError, inField } from '../input/input-error.ts';
 import { numbersLike } from '../input/numbers.ts';
 import { type Row, type Table, tableOf } from '../input/table.ts';
+import { bytesPer, splitSize } from '../units.ts';
 import { deviceOn, type Listing, TIB } from './device.ts';
-import { bytesPer, MIN_UNITLESS_BYTES, splitSize } from './sizes.ts';
+import { MIN_UNITLESS_BYTES } from './sizes.ts';
 
 const UNITS = ['bytes', 'kb', 'kib', 'mb', 'mib', 'gb', 'gib', 'tb', 'tib', 'pb', 'pib'];
 

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path';
 import { datesLike } from '../input/dates.ts';
+import { DAY_MS } from '../units.ts';
 import { readLines } from './readers/lines.ts';
 import { TIME_OF_DAY } from './trace-moment.ts';
 import { TrafficError } from './traffic-error.ts';
 
-const DAY_MS = 86_400_000;
 /** A time of the day with its offset from UTC. */
 const ZONED = /:\d{2}(?:[.,]\d+)?\s*(?:[ap]m\s*)?(?:Z|UTC|GMT|[+-]\d{2}:?(?:\d{2})?)\]?\s*$/i;
 const ZONE_IN_LINE = /\d{1,2}:\d{2}:\d{2}(?:[.,]\d+)? ?([+-])(\d{2}):?(\d{2})\b/;

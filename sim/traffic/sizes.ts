@@ -1,8 +1,8 @@
-import bytes from 'bytes';
 import { z } from 'zod';
 import { fraction, notNegative, numberField, positive, strict } from '../input/fields.ts';
 import { byteSize } from '../input/units.ts';
 import { cos, exp, ln } from '../math.ts';
+import { formatBytes } from '../units.ts';
 import { mix32, mixPair, toUnit } from './hash.ts';
 import { kindsFor } from './kinds.ts';
 
@@ -58,14 +58,14 @@ function lognormal(spec: z.output<typeof lognormalSchema>): SizeModel {
       const normal = radius * cos(2 * Math.PI * toUnit(mix32(hash ^ 0x5bd1e995)));
       return Math.round(Math.min(maxBytes, Math.max(minBytes, medianBytes * exp(sigma * normal))));
     },
-    describe: () => `median ${bytes.format(medianBytes)}, sigma ${sigma}`,
+    describe: () => `median ${formatBytes(medianBytes, 1024)}, sigma ${sigma}`,
   };
 }
 
 function pareto({ minBytes, maxBytes, shape }: z.output<typeof paretoSchema>): SizeModel {
   return {
     sizeBytes: (hash) => Math.round(Math.min(maxBytes, minBytes * exp(-ln(toUnit(hash)) / shape))),
-    describe: () => `from ${bytes.format(minBytes)}, Pareto ${shape}`,
+    describe: () => `from ${formatBytes(minBytes, 1024)}, Pareto ${shape}`,
   };
 }
 
@@ -75,7 +75,7 @@ function bimodal({ smallBytes, largeBytes, largeShare, sigma }: z.output<typeof 
   return {
     sizeBytes: (hash, rank) => (toUnit(mix32(hash ^ 0x2545f491)) < largeShare ? large : small).sizeBytes(hash, rank),
     describe: () =>
-      `${bytes.format(smallBytes)}, or ${bytes.format(largeBytes)} of ${Number((largeShare * 100).toPrecision(3))} %`,
+      `${formatBytes(smallBytes, 1024)}, or ${formatBytes(largeBytes, 1024)} of ${Number((largeShare * 100).toPrecision(3))} %`,
   };
 }
 
@@ -124,7 +124,10 @@ function correlated({ correlation, sizes: spec }: z.output<typeof correlatedSche
 export const sizeKinds = kindsFor<number, SizeModel>()(
   {
     schema: fixedSchema,
-    build: ({ bytes: size }) => ({ sizeBytes: () => Math.round(size), describe: () => `${bytes.format(size)} each` }),
+    build: ({ bytes: size }) => ({
+      sizeBytes: () => Math.round(size),
+      describe: () => `${formatBytes(size, 1024)} each`,
+    }),
   },
   ...variable,
   { schema: correlatedSchema, build: correlated },

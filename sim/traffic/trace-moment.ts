@@ -1,6 +1,7 @@
 import { datesLike } from '../input/dates.ts';
 import { InputError } from '../input/input-error.ts';
-import { parseDuration, quantity } from '../input/units.ts';
+import { quantity } from '../input/units.ts';
+import { parseDuration } from '../units.ts';
 
 export const TIME_OF_DAY = /^(\d{1,2}):(\d{2})(?::(\d{2}))?$/;
 

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../host.ts';
 import type { FaultRecord } from '../../record/schema.ts';
-import { Check, seconds } from '../check.ts';
+import { seconds } from '../../units.ts';
+import { Check } from '../check.ts';
 
 /** Maximum number of elections; they are judged at the end, when all faults are known. */
 const MAX_ELECTIONS = 1_024;

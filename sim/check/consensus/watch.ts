@@ -1,6 +1,7 @@
 import type { NodeId } from '../../host.ts';
 import type { FaultRecord } from '../../record/schema.ts';
-import { Check, seconds } from '../check.ts';
+import { seconds } from '../../units.ts';
+import { Check } from '../check.ts';
 
 /** Epochs whose time is remembered. */
 const REMEMBERED = 4_096;

@@ -1,6 +1,7 @@
 import type { ReplicaTruth } from '../../record/cluster/replica-truth.ts';
 import type { FaultRecord } from '../../record/schema.ts';
-import { Check, seconds } from '../check.ts';
+import { seconds } from '../../units.ts';
+import { Check } from '../check.ts';
 import type { Reachability } from '../reachability.ts';
 
 /** I8, replicas: after the faults the store restores full redundancy in time. */

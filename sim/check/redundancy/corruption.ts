@@ -1,6 +1,7 @@
 import type { NodeId } from '../../host.ts';
 import type { FaultRecord } from '../../record/schema.ts';
-import { Check, seconds } from '../check.ts';
+import { seconds } from '../../units.ts';
+import { Check } from '../check.ts';
 
 /** Maximum number of corruptions that are tracked at a time. */
 const MAX_OPEN = 10_000;

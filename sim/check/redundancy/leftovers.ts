@@ -1,5 +1,6 @@
 import type { NodeId } from '../../host.ts';
-import { Check, seconds } from '../check.ts';
+import { seconds } from '../../units.ts';
+import { Check } from '../check.ts';
 
 /** Open work of the metadata leader. */
 export interface OpenWork {

@@ -7,11 +7,11 @@ import { formatMs } from '../../../reports/compare/format.ts';
 import type { MachineFile } from '../../experiment/scenario-file/machine-file.ts';
 import { quoted } from '../../experiment/sweep/command.ts';
 import { writeWhole } from '../../files.ts';
-import { parseDuration } from '../../input/units.ts';
 import { commandLine } from '../../installation.ts';
 import { CALIBRATION, type CalibrationPlan, calibrate, machineText } from '../../live/fidelity/calibrate.ts';
 import { type LiveSetup, WARM_UP_MS, withDataFolder } from '../../live/fidelity/live-trial.ts';
 import { meanOf } from '../../simulator/sampler.ts';
+import { parseDuration } from '../../units.ts';
 import { interruptible } from '../interrupt.ts';
 import { claimFile } from '../output/result-files.ts';
 

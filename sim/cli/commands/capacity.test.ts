@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { resolveVariant } from '../../experiment/load.ts';
 import { isLongRun } from '../../experiment/real-size.ts';
+import { overrides, parseOverride } from '../../experiment/scenario-file/override.ts';
 import { capacityOf, monthsUntil, type Probe } from '../../studies/capacity/estimate.ts';
 import { peakRateOf, planCapacity } from '../../studies/capacity/plan.ts';
 import { evenkeel } from '../../testdata/command-line.ts';
@@ -43,12 +44,12 @@ it('keeps a limit between its two rates if a time never ended', () => {
 
 it('names the data nodes of each variant', async () => {
   const variants = ['random', 'round-robin'];
-  const set = ['variants.random.set={"cluster.data.count":18}'];
+  const set = ['variants.random.set={"cluster.data.count":18}'].map(parseOverride);
   const { given } = await planCapacity(process.cwd(), 'web-day', { variants, set, cache: false, out: '' });
   expect(variants.map(given)).toEqual([18, 12]);
 });
 
-const SHORT = { variants: ['random'], set: ['duration=8s'], cache: false, out: '' } as const;
+const SHORT = { variants: ['random'], set: ['duration=8s'].map(parseOverride), cache: false, out: '' } as const;
 
 it('searches over the mean rate, and finds the peak that goes with it', async () => {
   const traffic = {
@@ -57,7 +58,7 @@ it('searches over the mean rate, and finds the peak that goes with it', async ()
     arrivals: { kind: 'constant' },
     phases: [{ kind: 'step', at: '6s', rate: 250 }],
   };
-  const set = [...SHORT.set, `traffic=${JSON.stringify(traffic)}`];
+  const set = [...SHORT.set, ...overrides('--set', { traffic })];
   const plan = await planCapacity(process.cwd(), 'web-day', { ...SHORT, set });
   expect(plan).toMatchObject({ currentRate: expect.closeTo(100), condition: 'without faults' });
   expect(await peakRateOf(process.cwd(), resolveVariant(await plan.scenarioAt(200), 'random'), 2)).toBeCloseTo(500, -1);
@@ -65,7 +66,7 @@ it('searches over the mean rate, and finds the peak that goes with it', async ()
 
 it.each([
   [false, []],
-  [true, ['cluster.stored=imported']],
+  [true, [parseOverride('cluster.stored=imported')]],
 ])('runs long on an import: %s with %j', async (expected, set) => {
   const cluster = 'scenarios/examples/small-24/osd-df-tree.json.gz';
   const plan = await planCapacity(process.cwd(), 'rack-loss', { cluster, set, cache: false, out: '' });

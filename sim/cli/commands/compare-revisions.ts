@@ -47,7 +47,7 @@ export async function compareRevisions(
       there,
       revisions: { variant, base: tree.commit, parting: divergence ? { seed: diverged.seed, ...divergence } : null },
       command: (some) =>
-        `${reproductionCommand('compare', reference, loaded.sets, [variant], some)} --against ${tree.commit}`,
+        `${reproductionCommand('compare', reference, loaded.overrides, [variant], some)} --against ${tree.commit}`,
     });
     const staged = await StagedFolder.claim(resolve(root, options.out), `${loaded.scenario.name}-revisions`);
     for (const record of records) await writeRecord(staged.path, record);

@@ -2,6 +2,7 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import { judge } from '../../../reports/compare/lead.ts';
 import { comparisonMarkdown } from '../../../reports/export/markdown.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
+import { parseSweep, type Sweep } from '../../experiment/scenario-file/set-path.ts';
 import { asksForBackends, type BackendsOptions, planBackends } from '../../studies/backends/plan.ts';
 import { planSession } from '../../studies/compare/plan.ts';
 import type { SessionResult } from '../../studies/compare/run.ts';
@@ -35,9 +36,9 @@ export function compareCommand(): Command {
   return withResultFiles(withRunOptions(command, 'reports/out')).action(compare);
 }
 
-function onlyOnce(text: string, earlier: string | undefined): string {
+function onlyOnce(text: string, earlier: Sweep | undefined): Sweep {
   if (earlier !== undefined) throw new InvalidArgumentError('accepted: one sweep; vary a second setting by variants');
-  return text;
+  return parseSweep(text);
 }
 
 async function compare(reference: string, options: CompareOptions): Promise<void> {

@@ -1,13 +1,14 @@
 import { Command, Option } from 'commander';
 import { ACCEPTED_CODES, type Code, parseCode } from '../../algorithms/codes/code.ts';
 import { UserError } from '../../experiment/user-error.ts';
-import { byteSize, parseDuration } from '../../input/units.ts';
+import { byteSize } from '../../input/units.ts';
 import type { Effort } from '../../studies/durability/durability.ts';
 import type { DomainOutage } from '../../studies/durability/hazards.ts';
 import { DESTROYS } from '../../studies/durability/log-fit.ts';
 import { DAY_MS, LEVELS, YEAR_MS } from '../../studies/durability/model.ts';
 import { type DurabilityOptions, MAX_PARTITIONS } from '../../studies/durability/question.ts';
 import { studyDurability } from '../../studies/durability/study.ts';
+import { parseDuration } from '../../units.ts';
 import { numberBetween, parseCount, parseNames, parseWhole, refuse, wholeBetween } from '../options.ts';
 import { presentStudy, repeatCommand, type StudyOptions, stageLines, withStudyOptions } from '../output/study.ts';
 

@@ -7,6 +7,7 @@ import { bullet, wrapped } from '../../../reports/export/terminal.ts';
 import { resolveVariant } from '../../experiment/load.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { readMachineFile } from '../../experiment/scenario-file/machine-file.ts';
+import { overrides } from '../../experiment/scenario-file/override.ts';
 import { quoted } from '../../experiment/sweep/command.ts';
 import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
 import { UserError, withErrorPrefix } from '../../experiment/user-error.ts';
@@ -76,7 +77,7 @@ async function prepare(reference: string, given: LiveOptions, setup: LiveSetup) 
   if (given.watch) throw new UserError('--watch: found with live; accepted with run and compare');
   if (given.seeds === 'auto') throw new UserError("--seeds: found 'auto' with live; accepted: a number or a list");
   // Real processes hold only the traffic's objects.
-  const set = [...given.set, 'cluster.stored=none'];
+  const set = [...given.set, ...overrides('study', { 'cluster.stored': 'none' })];
   const { loaded, variants } = await planSession(setup.root, reference, { ...given, set }, ROUNDS);
   for (const name of variants)
     await withErrorPrefix(`${loaded.file}, variant ${name}`, () => checkPlayable(resolveVariant(loaded, name), setup));
@@ -88,7 +89,7 @@ async function prepare(reference: string, given: LiveOptions, setup: LiveSetup) 
     ...(given.rounds === undefined ? {} : { seeds: firstSeeds(given.rounds) }),
     machine: given.machine ?? calibrated,
     // Real processes are always filled by puts.
-    set: [...set, 'fill=clients', 'cluster.hosts.single=true'],
+    set: [...set, ...overrides('study', { fill: 'clients', 'cluster.hosts.single': true })],
     cache: given.cache || join(setup.folder, 'cache'),
   };
 }

@@ -2,7 +2,7 @@ import { Command } from 'commander';
 import { ACCEPTED_CODES, parseCode } from '../../algorithms/codes/code.ts';
 import type { Question } from '../../studies/what-if/question.ts';
 import { studyWhatIf } from '../../studies/what-if/study.ts';
-import { bytesPer, splitSize } from '../../topology/sizes.ts';
+import { bytesPer, splitSize } from '../../units.ts';
 import { killable } from '../interrupt.ts';
 import { numberBetween, parseNames, refuse, wholeBetween, withTraceOptions } from '../options.ts';
 import { presentStudy, repeatCommand, type StudyOptions, stageLines, withStudyOptions } from '../output/study.ts';

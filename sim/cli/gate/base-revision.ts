@@ -5,9 +5,11 @@ import { basename, dirname, extname, join, relative, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { type Measurement, measure, measuredTrialSchema } from '../../../reports/gate/measurement.ts';
 import { holdsCode } from '../../experiment/import-module.ts';
-import { plainSets } from '../../experiment/scenario-file/algorithm-list.ts';
+import { plainOverrides } from '../../experiment/scenario-file/algorithm-list.ts';
 import { isModule } from '../../experiment/scenario-file/find.ts';
+import type { Override } from '../../experiment/scenario-file/override.ts';
 import { readScenario } from '../../experiment/scenario-file/read.ts';
+import { settingText } from '../../experiment/scenario-file/set-path.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { isCheckout, nodeArguments } from '../../installation.ts';
 import type { PlannedSession } from '../../studies/compare/plan.ts';
@@ -62,7 +64,7 @@ export async function runBase(
     out,
     '--quiet',
     ...(jobs === undefined ? [] : ['--jobs', String(jobs)]),
-    ...baseSettings(loaded.sets, root, there).flatMap((set) => ['--set', set]),
+    ...baseSettings(loaded.overrides, root, there).flatMap((set) => ['--set', settingText(set)]),
   ];
   try {
     // Keep the base revision's result out of the job summary.
@@ -84,8 +86,8 @@ export function baseArguments(root: string, entry: string): readonly string[] {
 }
 
 /** Algorithms that the command line names are that revision's in a user's project. In the checkout they need not be committed. */
-export function baseSettings(sets: readonly string[], root: string, there: string): readonly string[] {
-  return plainSets(sets, isCheckout(root) ? root : there);
+export function baseSettings(given: readonly Override[], root: string, there: string): readonly Override[] {
+  return plainOverrides(given, isCheckout(root) ? root : there);
 }
 
 function pathWithin(root: string, file: string): string {

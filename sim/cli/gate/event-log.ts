@@ -3,14 +3,15 @@ import { loadScenario, resolveVariant } from '../../experiment/load.ts';
 import { runTrial } from '../../experiment/trial.ts';
 
 /**
- * Plays one trial and writes every event of its nodes to a file: `event-log.ts <scenario> <variant> <seed> <file> [path=value…]`. The gate copies
- * this file into another revision's folder and runs it there, by that revision's code. So it may import nothing that older revisions lack.
+ * Plays one trial and writes every event of its nodes to a file:
+ * `event-log.ts <scenario> <variant> <seed> <file> [overrides as JSON]`. The gate copies this file into another
+ * revision's folder and runs it there, by that revision's code. So it may import nothing that older revisions lack.
  */
 
-const [reference = '', variant = '', seed = '', file = '', ...sets] = process.argv.slice(2);
+const [reference = '', variant = '', seed = '', file = '', overrides = '[]'] = process.argv.slice(2);
 const events: (readonly [atMs: number, node: string, event: unknown])[] = [];
 let originMs = 0;
-const loaded = await loadScenario(process.cwd(), reference, sets);
+const loaded = await loadScenario(process.cwd(), reference, JSON.parse(overrides));
 const trial = { root: process.cwd(), variant: resolveVariant(loaded, variant), seed: Number(seed), command: '' };
 await runTrial(trial, {
   onStation: (station, { kernel }) => {

@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { cp, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +8,8 @@ import { type FirstDivergence, firstDivergenceOf, type LoggedEvent } from '../..
 import type { Divergence, JudgedFigure } from '../../../reports/gate/result.ts';
 import type { Base } from '../../../reports/gate/suite.ts';
 import type { LoadedScenario } from '../../experiment/load.ts';
-import { plainSets } from '../../experiment/scenario-file/algorithm-list.ts';
+import { plainOverrides } from '../../experiment/scenario-file/algorithm-list.ts';
+import { settingText } from '../../experiment/scenario-file/set-path.ts';
 import { isCheckout } from '../../installation.ts';
 import { baseArguments, baseSettings, placeScenario } from './base-revision.ts';
 import type { SuiteTrials } from './suite.ts';
@@ -16,6 +18,8 @@ import type { Worktree } from './worktree.ts';
 const run = promisify(execFile);
 
 const EVENT_LOG = 'sim/cli/gate/event-log.ts';
+/** A revision without this file loads a scenario with `path=value` texts. */
+const OVERRIDES = 'sim/experiment/scenario-file/override.ts';
 
 export interface SharedTrial {
   readonly loaded: LoadedScenario;
@@ -30,19 +34,21 @@ export async function findFirstDivergence(
   trial: SharedTrial,
 ): Promise<FirstDivergence | undefined> {
   if (isCheckout(root)) await cp(join(root, EVENT_LOG), join(there, EVENT_LOG));
-  const { file, sets } = trial.loaded;
+  const { file, overrides } = trial.loaded;
   const play = (scenario: string) => [...baseArguments(root, EVENT_LOG), scenario, trial.variant, String(trial.seed)];
   const baseFile = await placeScenario(root, there, file);
-  const base = await eventsOf(there, play(baseFile), baseSettings(sets, root, there), interrupt);
-  const head = await eventsOf(root, play(file), plainSets(sets, root), interrupt);
+  const settings = baseSettings(overrides, root, there);
+  const takesTexts = isCheckout(root) && !existsSync(join(there, OVERRIDES));
+  const base = await eventsOf(there, play(baseFile), takesTexts ? settings.map(settingText) : settings, interrupt);
+  const head = await eventsOf(root, play(file), plainOverrides(overrides, root), interrupt);
   return firstDivergenceOf(base, head);
 }
 
-async function eventsOf(cwd: string, trial: readonly string[], settings: readonly string[], signal: AbortSignal) {
+async function eventsOf(cwd: string, trial: readonly string[], settings: readonly unknown[], signal: AbortSignal) {
   const folder = await mkdtemp(join(tmpdir(), 'evenkeel-events-'));
   try {
     const out = join(folder, 'events.json');
-    await run(process.execPath, [...trial, out, ...settings], { cwd, signal });
+    await run(process.execPath, [...trial, out, JSON.stringify(settings)], { cwd, signal });
     return JSON.parse(await readFile(out, 'utf8')) as readonly LoggedEvent[];
   } finally {
     await rm(folder, { recursive: true });

@@ -2,11 +2,11 @@ import pc from 'picocolors';
 import { counted } from '../../../reports/compare/format.ts';
 import { compactTable } from '../../../reports/export/terminal.ts';
 import { hostAndPort } from '../../live/host/connection.ts';
-import { binaryBytes } from '../../live/serve/config.ts';
 import { printable } from '../../live/serve/monitoring/access-log.ts';
 import { describeFatalLoss } from '../../live/serve/monitoring/fatal-loss.ts';
 import type { ClusterStatus, NodeState, Problem } from '../../live/serve/monitoring/status.ts';
 import { describeHalt } from '../../live/serve/warnings.ts';
+import { formatBytes } from '../../units.ts';
 
 /** Of each list; `--json` has more. */
 const MAX_LINES = 5;
@@ -56,7 +56,7 @@ function describeProblem(problem: Problem, { replication, code }: ClusterStatus)
     case 'crowded':
       return `${describeFatalLoss(problem)} (${counted(problem.partitions, 'partition')})`;
     case 'file-system-full':
-      return `the file system of ${problem.node} is full: ${binaryBytes(problem.freeBytes)} free`;
+      return `the file system of ${problem.node} is full: ${formatBytes(problem.freeBytes, 1024)} free`;
     case 'none-up':
       return `no ${problem.role} node is up`;
     case 'safe-mode':
@@ -79,10 +79,10 @@ function rowOf(node: NodeState): readonly (string | number)[] {
     usedBytes === null || capacityBytes === null
       ? ['', '']
       : [
-          `${binaryBytes(usedBytes)} of ${binaryBytes(capacityBytes)}`,
+          `${formatBytes(usedBytes, 1024)} of ${formatBytes(capacityBytes, 1024)}`,
           `${(100 * fillOf(usedBytes, capacityBytes, fileSystem?.freeBytes)).toFixed(1)} %`,
         ];
-  const free = fileSystem === null ? '' : binaryBytes(fileSystem.freeBytes);
+  const free = fileSystem === null ? '' : formatBytes(fileSystem.freeBytes, 1024);
   return [name, addressOf(node), printable(zone), states.join(', '), ...disk, free, partitions ?? ''];
 }
 

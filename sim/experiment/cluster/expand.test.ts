@@ -6,6 +6,7 @@ import { ROOT, smallScenario } from '../../testdata/trials.ts';
 import { DF_TREE } from '../../topology/testdata/df-tree.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 import { defineScenario } from '../scenario.ts';
+import { parseOverride } from '../scenario-file/override.ts';
 import { checkTrial } from '../trial.ts';
 
 const MIB = 1_048_576;
@@ -52,7 +53,7 @@ describe('cluster.import', () => {
     const inner = join(folder, 'inner');
     await mkdir(inner);
     await writeFile(join(inner, 'other.json'), DF_TREE);
-    const { scenario } = await loadScenario(inner, file, ['cluster.import=other.json']);
+    const { scenario } = await loadScenario(inner, file, ['cluster.import=other.json'].map(parseOverride));
     expect(scenario.cluster.data.count).toBe(3);
   });
 
@@ -72,7 +73,7 @@ describe('cluster.import', () => {
     const data = { count: 6, standby: 1 };
     await writeFile(file, JSON.stringify({ ...smallScenario(), cluster: { partitions: 32, data }, faults }));
     const importing = 'cluster.import=df.json';
-    const loaded = await loadScenario(ROOT, file, [importing]);
+    const loaded = await loadScenario(ROOT, file, [importing].map(parseOverride));
     expect(loaded.scenario.faults.map(({ target }) => target)).toEqual([
       'data-3',
       { random: 1, of: ['data-3', 'data-2'] },
@@ -83,7 +84,7 @@ describe('cluster.import', () => {
     ]);
     await checkTrial(ROOT, resolveVariant(loaded, 'only'));
     // A target that is set together with the import refers to the imported cluster.
-    const own = await loadScenario(ROOT, file, [importing, 'faults.0.target=data-5']);
+    const own = await loadScenario(ROOT, file, [importing, 'faults.0.target=data-5'].map(parseOverride));
     await expect(checkTrial(ROOT, resolveVariant(own, 'only'))).rejects.toThrow('target "data-5" matches no node');
   });
 

@@ -7,7 +7,7 @@ import { readText } from '../../input/text.ts';
 import { describeTopology } from '../../topology/describe.ts';
 import type { Device } from '../../topology/device.ts';
 import { readTopology, type Topology } from '../../topology/read.ts';
-import { formatSize } from '../../topology/sizes.ts';
+import { formatBytes } from '../../units.ts';
 import { DEFAULT_WRITE_QUORUM } from '../cluster-code.ts';
 import { importSchema } from '../cluster-import.ts';
 import { scenarioSchema } from '../scenario.ts';
@@ -145,7 +145,7 @@ function listingWarnings({ devices, warnings }: Topology, assumedBytes: number |
     ({ usedBytes, capacityBytes }) => usedBytes !== undefined && capacityBytes === undefined,
   );
   if (assumedBytes === undefined || !isFillGuessed) return listed;
-  const message = `the file gives no capacities, so fill assumes disks of ${formatSize(assumedBytes)}; set yours`;
+  const message = `the file gives no capacities, so fill assumes disks of ${formatBytes(assumedBytes)}; set yours`;
   return [...listed, { path: 'cluster.import.capacity', message }];
 }
 

@@ -129,7 +129,7 @@ describe('failure-log among the faults of a scenario', () => {
       expect.stringMatching(/^faults\.0\.repairTime: repairs run at their real speed.* after 65 s, which is 650 days/),
     ]);
     expect((await played(DAYS, { timeScale: 864_000, repairTime: '1h' })).warnings).toEqual([
-      expect.stringMatching(/^faults\.0\.timeScale: disks can't copy .* in 4\.2 ms: .* can be scaled up to \d+$/),
+      expect.stringMatching(/^faults\.0\.timeScale: disks can't copy .* in 4\.17 ms: .* can be scaled up to \d+$/),
     ]);
     const many = Array.from({ length: 8 }, (_, i) => `n${i},${i * 100},${i * 100 + 50},\n`).join('');
     expect((await played(many, {})).warnings).toEqual([

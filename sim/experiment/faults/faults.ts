@@ -1,7 +1,7 @@
 import { show } from '../../input/fields.ts';
-import { parseDuration } from '../../input/units.ts';
 import type { FaultSpec } from '../../simulator/faults/fault.ts';
 import { faultSchema } from '../../simulator/faults/registry.ts';
+import { parseDuration } from '../../units.ts';
 import type { FaultInput } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 import { faultRegistry } from './operations.ts';

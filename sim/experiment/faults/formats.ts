@@ -3,6 +3,7 @@ import { hasJson, readAsTable } from '../../input/embedded-json.ts';
 import { atLine, InputError, inField } from '../../input/input-error.ts';
 import { timesLike } from '../../input/moments.ts';
 import { type Row, tableOf } from '../../input/table.ts';
+import { msPer, TIME_WORDS } from '../../units.ts';
 import type { Failure, FailureReader } from './failure.ts';
 import { checkStarts, goesDownAndUp, isDown, isUp, outagesOf, withoutRepeats } from './state-changes.ts';
 
@@ -26,12 +27,6 @@ export function formatOf(text: string): keyof typeof FAILURE_FORMATS {
   return /^\d+,\d+,[012],[^,]*,[\d.]*,[\d.]*\s*$/.test(line) ? 'google-machine-events' : 'csv';
 }
 
-/** Units of a duration, in ms. */
-const UNITS: Readonly<Record<string, number>> = {
-  ...{ ms: 1, s: 1_000, sec: 1_000, seconds: 1_000, m: 60_000, min: 60_000, minute: 60_000, minutes: 60_000 },
-  ...{ h: 3_600_000, hour: 3_600_000, hours: 3_600_000, d: 86_400_000, day: 86_400_000, days: 86_400_000 },
-};
-
 const titles = (...lists: readonly string[]) => lists.flatMap((list) => list.split(', '));
 
 /** Accepted titles of each column. */
@@ -49,7 +44,7 @@ const COLUMNS = {
   event: titles('event, event type, state, status, action, type'),
   duration: ['duration', 'downtime', 'outage'].flatMap((name) => [
     name,
-    ...Object.keys(UNITS).map((unit) => `${name} ${unit}`),
+    ...TIME_WORDS.map((unit) => `${name} ${unit}`),
   ]),
   cause: titles('cause, reason, root cause, description, desc, summary, comment, note'),
 };
@@ -102,7 +97,7 @@ function durationMs(text: string, title = ''): number {
   const [titled = ''] = /[a-z]+(?=\W*$)/i.exec(title) ?? [];
   let total = 0;
   const left = parts.replace(/([\d.]+)\s*([a-z]*)/gi, (_all, value: string, unit: string) => {
-    total += Number(value) * (UNITS[(unit || titled).toLowerCase()] ?? Number.NaN);
+    total += Number(value) * msPer(unit || titled);
     return '';
   });
   if (left.trim() === '' && total >= 0) return total;

@@ -1,3 +1,4 @@
+import { formatMs } from '../../units.ts';
 import type { Warning } from '../warning.ts';
 import type { Replay } from './replay.ts';
 import type { FailureLog } from './schema.ts';
@@ -6,20 +7,6 @@ import type { FailureLog } from './schema.ts';
 const CUT = 1.1;
 const MAX_NAMES = 6;
 
-/** Time units, longest first, each with the count from which it is used. */
-const UNITS = [
-  ['days', 86_400_000, 3],
-  ['h', 3_600_000, 2],
-  ['min', 60_000, 2],
-  ['s', 1_000, 0.1],
-] as const;
-
-/** A span of time in a few digits: `31 days`, `1.9 h`, `0.15 s`. */
-export function formatSpan(spanMs: number): string {
-  const [unit, ms] = UNITS.find(([, each, least]) => spanMs >= least * each) ?? ['ms', 1];
-  return `${Number((spanMs / ms).toPrecision(2))} ${unit}`;
-}
-
 /** `outages.csv: 31 days of outages in 32 s, without quiet time; ceph-07 is data-1, ceph-11 is data-2` */
 export function replayText(file: string, { outages, loggedMs, timeScale, standIns }: Replay, endMs: number): string {
   const firstMs = outages[0]?.startMs ?? 0;
@@ -27,7 +14,7 @@ export function replayText(file: string, { outages, loggedMs, timeScale, standIn
   const lastMs = Math.max(firstMs, ...times.filter(Number.isFinite));
   const isCut = loggedMs > CUT * timeScale * (lastMs - firstMs);
   const names = Array.from(standIns, ([logged, target]) => (logged === target ? logged : `${logged} is ${target}`));
-  return `${file}: ${formatSpan(loggedMs)} of outages in ${formatSpan(lastMs - firstMs)}${isCut ? ', without quiet time' : ''}; ${listed(names)}`;
+  return `${file}: ${formatMs(loggedMs)} of outages in ${formatMs(lastMs - firstMs)}${isCut ? ', without quiet time' : ''}; ${listed(names)}`;
 }
 
 /**
@@ -60,12 +47,12 @@ export function replayWarnings(
   if (repairTime !== undefined && wanted !== 'fit' && timeScale > repairTime / copyMs)
     warnings.push({
       path: `${path}.timeScale`,
-      message: `disks can't copy what a machine held in ${formatSpan(repairTime / timeScale)}: redundancy stays reduced for longer than in your cluster; repairs can be scaled up to ${Number((repairTime / copyMs).toPrecision(2))}`,
+      message: `disks can't copy what a machine held in ${formatMs(repairTime / timeScale)}: redundancy stays reduced for longer than in your cluster; repairs can be scaled up to ${Number((repairTime / copyMs).toPrecision(2))}`,
     });
   if (timeScale > 1 && repairTime === undefined)
     warnings.push({
       path: `${path}.repairTime`,
-      message: `repairs run at their real speed, and the log ${timeScale} × faster: a machine is replaced after ${formatSpan(replacedMs)}, which is ${formatSpan(replacedMs * timeScale)} of the log; state how long your cluster takes to copy what a lost machine held, so that repairs are scaled too`,
+      message: `repairs run at their real speed, and the log ${timeScale} × faster: a machine is replaced after ${formatMs(replacedMs)}, which is ${formatMs(replacedMs * timeScale)} of the log; state how long your cluster takes to copy what a lost machine held, so that repairs are scaled too`,
     });
   return warnings;
 }

@@ -69,7 +69,7 @@ describe('a store scaled to a failure log', { timeout: TIMEOUT_MS }, () => {
       'a.csv: 5 s of outages',
     ]);
     expect(outageNotes(scenario({ timeScale: 3_600 })).join()).toMatch(
-      /^One second stands for 60 min of the failure log: .* replaced after 65 s \(65 h of the log\), and repairs run at their real speed/,
+      /^One second stands for 60 min of the failure log: .* replaced after 65 s \(2\.71 days of the log\), and repairs run at their real speed/,
     );
   });
 });

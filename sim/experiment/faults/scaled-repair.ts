@@ -1,9 +1,9 @@
 import type { MetadataSettings } from '../../store/metadata/config.ts';
 import type { StoredObject } from '../../traffic/request.ts';
+import { formatMs } from '../../units.ts';
 import { metadataSettings } from '../cluster/settings.ts';
 import { clusterCode } from '../cluster-code.ts';
 import type { ClusterSpec, TrialScenario } from '../scenario.ts';
-import { formatSpan } from './replay-notes.ts';
 
 /** The shortest interval of heartbeats, in ms. Any faster, and they would be most of a run's work. */
 const MIN_HEARTBEAT_MS = 20;
@@ -66,7 +66,7 @@ export function outageNotes({ outages, cluster }: TrialScenario): readonly strin
   const { timeScale, repairTime, played } = outages;
   const settings = metadataSettings(cluster);
   if (timeScale === 1 || settings === undefined) return played;
-  const both = (ms: number) => `${formatSpan(ms)} (${formatSpan(ms * timeScale)} of the log)`;
+  const both = (ms: number) => `${formatMs(ms)} (${formatMs(ms * timeScale)} of the log)`;
   const replaced = `a machine that stays down is replaced after ${both(settings.downAfterMs + settings.replaceAfterMs)}`;
   const copied =
     repairTime === undefined
@@ -76,7 +76,7 @@ export function outageNotes({ outages, cluster }: TrialScenario): readonly strin
         : `and what it held copied in ${both(repairTime / timeScale)}, or as fast as disks can`;
   return [
     ...played,
-    `One second stands for ${formatSpan(1_000 * timeScale)} of the failure log: ${replaced}, ${copied}. Requests are not sped up: their latencies and availability are those around failures, not those of the whole log.`,
+    `One second stands for ${formatMs(1_000 * timeScale)} of the failure log: ${replaced}, ${copied}. Requests are not sped up: their latencies and availability are those around failures, not those of the whole log.`,
   ];
 }
 

@@ -19,7 +19,7 @@ type Case = [string, Partial<ScenarioInput>];
 
 async function warningsOf(changes: Case[1]): Promise<string[]> {
   const raw = smallScenario(changes);
-  const { warnings } = await lint(ROOT, { file: 'a test', scenario: scenarioSchema.parse(raw), raw, sets: [] }, [
+  const { warnings } = await lint(ROOT, { file: 'a test', scenario: scenarioSchema.parse(raw), raw, overrides: [] }, [
     'only',
   ]);
   return warnings.filter(({ path }) => /^(cluster|traffic.trace)/.test(path)).map(({ message }) => message);

@@ -1,8 +1,8 @@
 import { holdMs } from '../../algorithms/rebalancers/shared/layout.ts';
-import { percent } from '../../percent.ts';
 import type { FaultSpec } from '../../simulator/faults/fault.ts';
 import { clientConfigSchema } from '../../store/client/config.ts';
 import { loadsByPath } from '../../traffic/schema.ts';
+import { percent } from '../../units.ts';
 import { rangeLengthOf } from '../cluster/key-ranges.ts';
 import { metadataSettings } from '../cluster/settings.ts';
 import { faultSpecs } from '../faults/faults.ts';

@@ -13,7 +13,7 @@ const compared = { random: { balancer: 'random' }, choices: { balancer: 'power-o
 /** The warnings for a valid comparison of two balancers with these changes. */
 async function warningsOf(changes: Partial<ScenarioInput>): Promise<readonly string[]> {
   const raw = smallScenario({ variants: compared, ...changes });
-  const loaded: LoadedScenario = { file: 'a test', scenario: scenarioSchema.parse(raw), raw, sets: [] };
+  const loaded: LoadedScenario = { file: 'a test', scenario: scenarioSchema.parse(raw), raw, overrides: [] };
   const { warnings } = await lint(ROOT, loaded, Object.keys(loaded.scenario.variants));
   return warnings.map(({ path, message }) => `${path}: ${message}`);
 }

@@ -1,4 +1,4 @@
-import { percent } from '../../percent.ts';
+import { percent } from '../../units.ts';
 import { BUSY } from '../demand.ts';
 import type { Warning } from '../warning.ts';
 import { fillMethod, hasClientCache } from '../workload/fill.ts';

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { log2 } from '../../math.ts';
 import type { FaultSpec } from '../../simulator/faults/fault.ts';
 import { MAX_PARTITIONS } from '../../store/metadata/config.ts';
+import { SECOND_MS } from '../../units.ts';
 import { faultSpecs } from '../faults/faults.ts';
 import type { Rule } from './lint.ts';
 
@@ -18,8 +19,6 @@ export const faultInWarmup: Rule = ({ faults, warmup }) =>
       : 'strikes within the warm-up: no figure shows the state before it';
     return [{ path: `faults.${position}.at`, message: `${kind} ${what}; let it strike after ${warmup} ms` }];
   });
-
-const SECOND_MS = 1_000;
 
 /** A duration under a second, given as a plain number, was probably meant in seconds. */
 export const subSecondDuration: Rule = ({ duration }, _variants, written) => {

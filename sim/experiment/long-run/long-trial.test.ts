@@ -62,7 +62,7 @@ describe('a trial on an import with used bytes', () => {
       faults: [{ kind: 'failure-log', file: `${examples}/outages.csv` }],
     });
     expect(variant.scenario.faults).toHaveLength(5);
-    expect(variant.scenario.outages?.played[0]).toContain('28 days of outages in 28 days;');
+    expect(variant.scenario.outages?.played[0]).toContain('28.2 days of outages in 28.2 days;');
   });
 
   it('gives a ready question about 100 replicas a disk, unless the command line says otherwise', async () => {

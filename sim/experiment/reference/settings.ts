@@ -1,4 +1,4 @@
-import bytes from 'bytes';
+import { settingWord } from '../../units.ts';
 import { machineOf } from '../cluster/machines.ts';
 import { scenarioJsonSchema } from './json-schema.ts';
 import { alternativesOf, definitionOf, definitionsOf, isSchema, type Schema } from './schema-parts.ts';
@@ -170,10 +170,8 @@ function typesOf(schema: Schema, path: string): readonly string[] {
 
 /** As a scenario would write it. */
 function inWords(value: unknown, unit = ''): string {
-  if (typeof value === 'number' && value > 0 && unit.startsWith('time'))
-    return value % 1_000 === 0 ? `${value / 1_000}s` : `${value}ms`;
-  if (typeof value === 'number' && unit === 'size' && bytes.parse(bytes.format(value) ?? '') === value)
-    return String(bytes.format(value)).toLowerCase();
+  const kind = (['time', 'size'] as const).find((each) => unit.startsWith(each));
+  if (typeof value === 'number' && kind !== undefined) return settingWord(value, kind);
   if (Array.isArray(value)) return value.map((each) => inWords(each)).join(', ');
   if (!isSchema(value)) return String(value ?? '');
   return Object.entries(value)

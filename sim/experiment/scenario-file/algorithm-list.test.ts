@@ -8,6 +8,7 @@ import { ROOT } from '../../testdata/trials.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 import { reproductionCommand } from '../sweep/command.ts';
 import { settingsOf } from './algorithm-list.ts';
+import { parseOverride } from './override.ts';
 
 const REFERENCE = 'sim/testdata/two-variants.ts';
 
@@ -18,7 +19,7 @@ beforeAll(async () => {
 });
 afterAll(() => rm(home, { recursive: true, force: true }));
 
-const variantsOf = (set: string) => Object.keys(Object(settingsOf([set], home)[0]?.value));
+const variantsOf = (set: string) => Object.keys(Object(settingsOf([set].map(parseOverride), home)[0]?.value));
 
 describe('a list of algorithms', () => {
   it('makes a variant of each, custom ones first', () => {
@@ -26,18 +27,19 @@ describe('a list of algorithms', () => {
   });
 
   it('finds files relative to the working directory, which does not affect their names', async () => {
-    expect(settingsOf(['balancers=./mine.ts'], home)[0]).toEqual({
+    expect(settingsOf(['balancers=./mine.ts'].map(parseOverride), home)[0]).toEqual({
+      origin: '--set',
       path: 'variants',
       value: { mine: { balancer: { name: join(home, 'mine.ts') } } },
     });
     await writeFile(join(home, 'scenario.json'), JSON.stringify((await loadScenario(ROOT, REFERENCE, [])).raw));
-    const loaded = await loadScenario(home, './scenario.json', ['balancers=./mine.ts']);
+    const loaded = await loadScenario(home, './scenario.json', ['balancers=./mine.ts'].map(parseOverride));
     expect(loaded.scenario.baseline).toBe('mine');
     expect(resolveVariant(loaded, 'mine').settings['cluster.balancer']).toMatch(/^mine-own \(mine\.ts, sha256 /);
   });
 
   it('drops the predictions about the original variants', async () => {
-    const { scenario } = await loadScenario(ROOT, 'web-day', ['balancers=prequal,c3']);
+    const { scenario } = await loadScenario(ROOT, 'web-day', ['balancers=prequal,c3'].map(parseOverride));
     expect([scenario.baseline, scenario.predictions]).toEqual(['prequal', []]);
   });
 
@@ -68,16 +70,19 @@ describe('a list of algorithms', () => {
     ['balancers=./', /^--balancers: found '\.\/'; accepted: an existing file, relative to /],
     ['balancers=all,./random.ts', /^--balancers: found two that are called 'random'; accepted: a file of another name/],
   ])('refuses %s', (set, message) => {
-    expect(() => settingsOf([set], home)).toThrow(message);
+    expect(() => settingsOf([set].map(parseOverride), home)).toThrow(message);
   });
 
   it('refuses a choice with anything but a name and options', async () => {
     const misspelt = 'balancers=[{"name":"power-of-d","option":{"d":3}}]';
-    await expect(loadScenario(ROOT, REFERENCE, [misspelt])).rejects.toThrow(/power-of-d\.balancer: .*option/);
+    await expect(loadScenario(ROOT, REFERENCE, [misspelt].map(parseOverride))).rejects.toThrow(
+      /power-of-d\.balancer: .*option/,
+    );
   });
 
   it('is narrowed to one variant in the command that repeats a trial', () => {
-    const command = (set: string, ...variants: string[]) => reproductionCommand('run', 'web-day', [set], variants, [3]);
+    const command = (set: string, ...variants: string[]) =>
+      reproductionCommand('run', 'web-day', [parseOverride(set)], variants, [3]);
     const alone = 'npm run evenkeel -- run web-day --seeds 3, --balancers=prequal';
     expect(command('balancers=all,./mine.ts', 'prequal')).toBe(alone);
     expect(command('balancers=c3,prequal', 'prequal')).toBe(alone);
@@ -93,7 +98,7 @@ it.each([
   ['all,optimal', 8_192, true],
 ])('--rebalancers %s with %i partitions includes optimal: %s', async (list, partitions, isIncluded) => {
   const sets = [`rebalancers=${list}`, 'cluster.data.count=100', `cluster.partitions=${partitions}`];
-  const { scenario, warnings } = await loadScenario(ROOT, REFERENCE, sets);
+  const { scenario, warnings } = await loadScenario(ROOT, REFERENCE, sets.map(parseOverride));
   expect(['optimal' in scenario.variants, 'goals' in scenario.variants]).toEqual([isIncluded, true]);
   expect(warnings).toMatchObject(isIncluded ? [] : [{ message: expect.stringContaining('leaves out optimal') }]);
 });

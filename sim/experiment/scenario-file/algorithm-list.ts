@@ -10,7 +10,8 @@ import { type Family, scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 import type { Rewritten } from '../warning.ts';
 import { machineSettings, readMachineFile } from './machine-file.ts';
-import { parseSetting, type Setting } from './set-path.ts';
+import type { Override } from './override.ts';
+import { parseValue, type Setting } from './set-path.ts';
 
 /**
  * `balancers=all,./my-balancer.ts`: a setting that puts one variant for each algorithm of a list in place of the scenario's. The list holds what a
@@ -35,24 +36,20 @@ interface Choice {
 }
 
 /**
- * The settings of `--set` texts, with a variant for each algorithm of a list. Custom algorithms come first, and the first of all
+ * The overrides with a variant for each algorithm of a list. Custom algorithms come first, and the first of all
  * is the baseline. `machine=FILE` gives the settings in that file.
  *
  * @param root - Where paths in a list start.
  * @throws UserError for an unknown name, a missing file, or two choices that would have the same name.
  */
-export function settingsOf(sets: readonly string[], root: string): readonly Setting[] {
-  return sets.map(parseSetting).flatMap((setting) => expanded(setting, root));
+export function settingsOf(given: readonly Override[], root: string): readonly Override[] {
+  return given.flatMap((override) => expanded(override, root).map((setting) => ({ ...override, ...setting })));
 }
 
-/** Expands the settings into plain `--set` texts, which work in other revisions and folders. */
-export function plainSets(sets: readonly string[], root: string): readonly string[] {
-  return settingsOf(sets, root)
-    .filter((setting) => setting !== NO_PREDICTIONS)
-    .map(({ path, value }) => `${path}=${JSON.stringify(value)}`);
+/** The overrides in a form that works in other revisions and folders. The oldest know no predictions. */
+export function plainOverrides(given: readonly Override[], root: string): readonly Override[] {
+  return settingsOf(given, root).filter(({ path }) => path !== 'predictions');
 }
-
-const NO_PREDICTIONS: Setting = { path: 'predictions', value: [] };
 
 function expanded(setting: Setting, root: string): readonly Setting[] {
   if (setting.path === 'machine') return machineSettings(readMachineFile(root, String(setting.value)));
@@ -65,7 +62,7 @@ function expanded(setting: Setting, root: string): readonly Setting[] {
     { path: 'variants', value: Object.fromEntries(variants) },
     { path: 'baseline', value: variants[0]?.[0] },
     // Predictions refer to the replaced variants.
-    NO_PREDICTIONS,
+    { path: 'predictions', value: [] },
   ];
 }
 
@@ -75,7 +72,7 @@ function expanded(setting: Setting, root: string): readonly Setting[] {
  * @throws UserError for an unknown name or a missing file.
  */
 export function oneAlgorithm(family: Family, word: string, root: string): Choice & { readonly variant: string } {
-  const setting = parseSetting(`${family}s=${word}`);
+  const setting = { path: `${family}s`, value: parseValue(word) };
   const [first, ...more] = choicesIn(setting, lists.get(setting.path)?.shipped ?? [], family, []);
   if (first === undefined || more.length > 0)
     throw new UserError(`${family}: found '${word}'; accepted: one algorithm`);
@@ -94,20 +91,19 @@ function located(choice: Choice, root: string, place: string): Choice {
  * The list with these variants only, so that the command of a trial does not depend on the other variants; undefined for any
  * other setting, or if the list has none of them, as under a sweep.
  */
-export function narrowedTo(variants: readonly string[], set: string): string | undefined {
-  const setting = parseSetting(set);
+export function narrowedTo(variants: readonly string[], setting: Setting): Setting | undefined {
   const list = lists.get(setting.path);
   if (list === undefined) return undefined;
   const choices = choicesIn(setting, list.shipped);
   const kept = variants.flatMap((variant) => choices.get(variant) ?? []);
   if (kept.length === 0) return undefined;
   const isPlain = kept.every(({ options }) => options === undefined);
-  return `${setting.path}=${isPlain ? kept.map(({ name }) => name).join(',') : JSON.stringify(kept)}`;
+  return { ...setting, value: isPlain ? kept.map(({ name }) => name).join(',') : kept };
 }
 
 /** Drops the variants that only `rebalancers=all` asks for, if they plan too slowly for the scenario's cluster. */
-export function withoutSlowRebalancers(raw: unknown, sets: readonly string[]): Rewritten {
-  const list = sets.map(parseSetting).findLast(({ path }) => lists.has(path));
+export function withoutSlowRebalancers(raw: unknown, given: readonly Setting[]): Rewritten {
+  const list = given.findLast(({ path }) => lists.has(path));
   const named =
     list?.path === 'rebalancers' ? itemsIn(list.value).map((item) => (isChoice(item) ? item.name : item)) : [];
   const cluster = named.includes(ALL) ? scenarioSchema.safeParse(raw).data?.cluster : undefined;

@@ -5,9 +5,10 @@ import { expect, it, onTestFinished } from 'vitest';
 import { HOME } from '../../installation.ts';
 import { openTraffic } from '../../traffic/open.ts';
 import { loadScenario } from '../load.ts';
+import { parseOverride } from './override.ts';
 
 async function open(...sets: string[]) {
-  const { traffic, duration } = (await loadScenario(HOME, 'node-loss', sets)).scenario;
+  const { traffic, duration } = (await loadScenario(HOME, 'node-loss', sets.map(parseOverride))).scenario;
   return openTraffic(traffic, { durationMs: duration });
 }
 

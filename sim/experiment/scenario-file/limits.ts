@@ -1,8 +1,8 @@
 import { isDefinition } from '../../algorithms/algorithm.ts';
 import { show } from '../../input/fields.ts';
-import { parseByteSize, parseDuration } from '../../input/units.ts';
 import { MAX_CORES, MAX_QUEUE_DEPTH } from '../../simulator/spec.ts';
 import { MAX_OBJECT_BYTES } from '../../store/client/validate.ts';
+import { parseByteSize, parseDuration } from '../../units.ts';
 import { UserError } from '../user-error.ts';
 
 /** Limits on the sizes in a scenario. They are checked as it is written, before anything of that size is built. */

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { machineOf } from '../cluster/machines.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
+import { parseOverride } from './override.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'evenkeel-machine-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -18,7 +19,10 @@ writeFileSync(
 
 async function load(text: string | Buffer, ...sets: string[]) {
   writeFileSync(join(root, 'm.yaml'), text);
-  return resolveVariant(await loadScenario(root, './small.json', ['machine=m.yaml', ...sets]), 'plain');
+  return resolveVariant(
+    await loadScenario(root, './small.json', ['machine=m.yaml', ...sets].map(parseOverride)),
+    'plain',
+  );
 }
 
 describe('a machine file', () => {

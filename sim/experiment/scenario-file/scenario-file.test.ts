@@ -6,6 +6,7 @@ import { stringify } from 'yaml';
 import twoVariants from '../../testdata/two-variants.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 import { findScenario, scenarioNames } from './find.ts';
+import { parseOverride } from './override.ts';
 
 const YAML = `name: slow-node
 question: Does it show?
@@ -40,7 +41,7 @@ afterAll(() => rm(root, { recursive: true, force: true }));
 
 async function load(text: string, name: string, ...sets: string[]) {
   await writeFile(join(root, name), text);
-  return loadScenario(root, name, sets);
+  return loadScenario(root, name, sets.map(parseOverride));
 }
 
 it('a scenario may be saved as UTF-16, with its extension in capitals', async () => {

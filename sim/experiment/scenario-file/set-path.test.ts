@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseSetting, withSetting } from './set-path.ts';
+import { parseSetting, settingText, withSetting } from './set-path.ts';
 
 describe('parseSetting', () => {
   it.each([
@@ -26,7 +26,7 @@ describe('parseSetting', () => {
   it('round-trips any JSON value', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 2 }), (value) => {
-        expect(JSON.stringify(parseSetting(`a.b=${JSON.stringify(value)}`).value)).toBe(JSON.stringify(value));
+        expect(JSON.stringify(parseSetting(settingText({ path: 'a.b', value })).value)).toBe(JSON.stringify(value));
       }),
       { seed: 1, numRuns: 100 },
     );

@@ -21,12 +21,22 @@ export function parseSetting(text: string): Setting {
   return { path, value: parseValue(text.slice(equals + 1)) };
 }
 
+/** The text that {@link parseSetting} reads as this setting. */
+export function settingText({ path, value }: Setting): string {
+  return `${path}=${typeof value === 'string' && parseValue(value) === value ? value : JSON.stringify(value)}`;
+}
+
+export interface Sweep {
+  readonly path: string;
+  readonly values: readonly unknown[];
+}
+
 /**
  * Reads `--sweep cluster.partitions=16,64`.
  *
  * @throws UserError without a path, or with an empty value.
  */
-export function parseSweep(text: string): { path: string; values: readonly unknown[] } {
+export function parseSweep(text: string): Sweep {
   const [, path, list = ''] = /^\s*([^=]*[^=\s])\s*=(.*)$/s.exec(text) ?? [];
   const json = parseValue(`[${list}]`);
   const items: unknown[] = Array.isArray(json) ? json : list.split(',').map((item) => parseValue(item.trim()));
@@ -40,7 +50,8 @@ export function valueAt(root: unknown, path: string): unknown {
   return path.split('.').reduce<unknown>((node, step) => Reflect.get(Object(node), step), root);
 }
 
-function parseValue(text: string): unknown {
+/** JSON where the text parses as JSON, else the text. */
+export function parseValue(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -1,5 +1,7 @@
 import { commandLine } from '../../installation.ts';
 import { narrowedTo } from '../scenario-file/algorithm-list.ts';
+import { isAt } from '../scenario-file/override.ts';
+import { type Setting, settingText } from '../scenario-file/set-path.ts';
 
 /**
  * The command line that runs the same trials again, as the README writes commands.
@@ -9,7 +11,7 @@ import { narrowedTo } from '../scenario-file/algorithm-list.ts';
 export function reproductionCommand(
   command: 'run' | 'compare',
   reference: string,
-  sets: readonly string[],
+  overrides: readonly Setting[],
   variants: readonly string[],
   seeds: readonly number[] | 'auto',
   scout?: string,
@@ -18,11 +20,11 @@ export function reproductionCommand(
   // A list names the variants already, unless more of them are set beside it.
   const isListed =
     listed === variants &&
-    sets.some((set) => narrowedTo(variants, set)) &&
-    !sets.some((set) => set.startsWith('variants'));
-  const settings = sets.map((set) => {
+    overrides.some((set) => narrowedTo(variants, set)) &&
+    !overrides.some((set) => isAt(set, 'variants'));
+  const settings = overrides.map((set) => {
     const list = narrowedTo(listed, set);
-    return list === undefined ? `--set ${quoted(set)}` : quoted(`--${list}`);
+    return list === undefined ? `--set ${quoted(settingText(set))}` : quoted(`--${settingText(list)}`);
   });
   const chosen = isListed ? [] : ['--variants', quoted(variants.join(','))];
   const words = [...chosen, '--seeds', seeds === 'auto' ? seeds : seedList(seeds), ...settings];

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ROOT } from '../../testdata/trials.ts';
 import { loadScenario } from '../load.ts';
+import { parseOverride } from '../scenario-file/override.ts';
 import { sweep } from '../sweep.ts';
 import { mergeShards } from './merge-shards.ts';
 
@@ -18,7 +19,7 @@ const shards = Array.from({ length: SHARDS }, (_, i) => `shard-${i + 1}`);
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'evenkeel-shards-'));
-  const loaded = await loadScenario(ROOT, REFERENCE, ['duration=1s']);
+  const loaded = await loadScenario(ROOT, REFERENCE, ['duration=1s'].map(parseOverride));
   const subject = { root: ROOT, reference: REFERENCE, loaded, variants: ['chance', 'choices'], seeds: [1, 2], jobs: 1 };
   const run = (out: string, more: object) =>
     sweep(
@@ -56,7 +57,11 @@ describe('merged shards', { timeout: TIMEOUT_MS }, () => {
   });
 
   it('are no result where none of them measured a request', async () => {
-    const loaded = await loadScenario(ROOT, REFERENCE, ['duration=1s', 'warmup=999', 'traffic.rate=1']);
+    const loaded = await loadScenario(
+      ROOT,
+      REFERENCE,
+      ['duration=1s', 'warmup=999', 'traffic.rate=1'].map(parseOverride),
+    );
     const plan = { root: ROOT, reference: REFERENCE, loaded, variants: ['chance'], seeds: [1], jobs: 1 };
     const silent = { onStart: () => {}, onTrial: () => {} };
     const shard = { number: 1, of: 1 };

@@ -73,7 +73,7 @@ export function plannedTrials({ reference, loaded, variants, seeds }: SweepSubje
       command: reproductionCommand(
         'run',
         reference,
-        loaded.sets,
+        loaded.overrides,
         [variant],
         [seed],
         resolveVariant(loaded, variant).scout?.name,
@@ -102,7 +102,7 @@ export function taskOf(
     ...place,
     root,
     reference: loaded.file,
-    sets: loaded.sets,
+    overrides: loaded.overrides,
     runsCustomCode: customParts(variant.scenario).length > 0,
     ...(variant.defect === undefined ? {} : { defect: variant.defect }),
     resolved: resolvedDigest(variant),

@@ -9,6 +9,7 @@ import { customParts, type PartOrigin } from '../custom/parts.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 import type { TrialWatcher } from '../observation/watcher.ts';
 import type { TrialScenario } from '../scenario.ts';
+import type { Override } from '../scenario-file/override.ts';
 import { runTrial } from '../trial.ts';
 import { isUserError, UserError } from '../user-error.ts';
 import { resolvedDigest } from './resolved-digest.ts';
@@ -21,7 +22,7 @@ export interface TrialTask {
   readonly sweep: number;
   readonly root: string;
   readonly reference: string;
-  readonly sets: readonly string[];
+  readonly overrides: readonly Override[];
   readonly variant: string;
   readonly seed: number;
   /** Folder of the comparison that the record goes to. */
@@ -71,7 +72,7 @@ let served: { readonly sweep: number; readonly scenario: ReturnType<typeof loadS
 
 async function run(task: TrialTask): Promise<TrialReport | TrialFailure> {
   if (served?.sweep !== task.sweep)
-    served = { sweep: task.sweep, scenario: loadScenario(task.root, task.reference, task.sets) };
+    served = { sweep: task.sweep, scenario: loadScenario(task.root, task.reference, task.overrides) };
   const loaded = await served.scenario;
   const variant = resolveVariant(loaded, task.variant);
   if (resolvedDigest(variant) !== task.resolved)

@@ -251,7 +251,7 @@ function variantOn(
     warmup: leadInMs,
     duration: leadInMs + durationMs,
   });
-  return resolveVariant({ file: SCENARIO.name, raw, scenario: scenarioSchema.parse(raw), sets: [] }, 'plain');
+  return resolveVariant({ file: SCENARIO.name, raw, scenario: scenarioSchema.parse(raw), overrides: [] }, 'plain');
 }
 
 function figuresOf(record: LiveRecord): Figures {

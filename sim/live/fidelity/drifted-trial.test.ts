@@ -36,7 +36,7 @@ it('the processors are as slow in each stretch as the reference task was', async
     // Only to cut the record into phases.
     faults: [{ kind: 'slow-disk', target: 'data-1', factor: 2, at: '1s', duration: '1s' }],
   };
-  const variant = resolveVariant({ file: raw.name, raw, scenario: scenarioSchema.parse(raw), sets: [] }, 'plain');
+  const variant = resolveVariant({ file: raw.name, raw, scenario: scenarioSchema.parse(raw), overrides: [] }, 'plain');
   const use = { own: 1, stolen: 0 };
   const stretches = [1, 3, 2].map((referenceMs, i) => ({ fromMs: 1_000 * i, referenceMs, use }));
   const trial = { root: HOME, variant, seed: 1, command: '' };

@@ -7,7 +7,7 @@ import { rehearsalCluster } from './rehearsal.ts';
 async function scenarioOf(root: string, { scenario }: ClusterPlan): Promise<TrialScenario> {
   if (!('reference' in scenario)) return scenario;
   const { loadScenario, resolveVariant } = await import('../../experiment/load.ts');
-  return resolveVariant(await loadScenario(root, scenario.reference, scenario.sets), scenario.variant).scenario;
+  return resolveVariant(await loadScenario(root, scenario.reference, scenario.overrides), scenario.variant).scenario;
 }
 
 runChild<Start, Report, Command>(({ root }, parent) => {

@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { layOut } from '../../experiment/cluster/components.ts';
 import { loadScenario, resolveVariant } from '../../experiment/load.ts';
+import { parseOverride } from '../../experiment/scenario-file/override.ts';
 import { HOME } from '../../installation.ts';
 import { readComparison } from '../../record/comparison-file.ts';
 import type { LiveComparison } from '../../record/schema.ts';
@@ -82,7 +83,10 @@ describe('a short scenario in both worlds', () => {
 
 it('a node that a rehearsal crashes comes back in its own process, and serves again', async () => {
   const sets = ['data.count', 'clients.count', 'replication', 'writeQuorum'].map((field) => `cluster.${field}=1`);
-  const { scenario } = resolveVariant(await loadScenario(HOME, QUICK, [...sets, 'faults=[]']), 'round-robin');
+  const { scenario } = resolveVariant(
+    await loadScenario(HOME, QUICK, [...sets, 'faults=[]'].map(parseOverride)),
+    'round-robin',
+  );
   const nodes = layOut(scenario.cluster);
   const ports = new Map((await freePorts(nodes.length)).map((port, i) => [nodes[i]?.id ?? '', port]));
   const pool = new ProcessPool(HOME, new AbortController().signal);

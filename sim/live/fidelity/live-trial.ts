@@ -3,7 +3,6 @@ import { mkdtemp, statfs } from 'node:fs/promises';
 import { availableParallelism, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import bytes from 'bytes';
 import { type ClusterNode, layOut } from '../../experiment/cluster/components.ts';
 import { customParts } from '../../experiment/custom/parts.ts';
 import { bytesPerNode } from '../../experiment/faults/scaled-repair.ts';
@@ -12,6 +11,7 @@ import type { ClusterSpec } from '../../experiment/scenario.ts';
 import { trafficOf } from '../../experiment/trial.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import type { RunRecord } from '../../record/schema.ts';
+import { formatBytes } from '../../units.ts';
 import { freePorts } from '../serve/free-ports.ts';
 import { type Pace, paceOf } from './drift.ts';
 import { type ClusterLog, LiveCluster } from './live-cluster.ts';
@@ -117,7 +117,7 @@ export async function checkPlayable(variant: ResolvedVariant, { root, folder }: 
   const { bavail, bsize } = await statfs(folder);
   if (2 * storedBytes > bavail * bsize)
     throw new UserError(
-      `traffic: found ${bytes(storedBytes)} to store; accepted: half of the ${bytes(bavail * bsize)} that are free at --data`,
+      `traffic: found ${formatBytes(storedBytes)} to store; accepted: half of the ${formatBytes(bavail * bsize)} that are free at --data`,
     );
 }
 

@@ -1,5 +1,6 @@
 import type { ClusterNode } from '../../experiment/cluster/components.ts';
 import type { TrialScenario } from '../../experiment/scenario.ts';
+import type { Override } from '../../experiment/scenario-file/override.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { MetadataRequest } from '../../store/messages/metadata.ts';
@@ -20,7 +21,7 @@ export function processorMs(): number {
 /** How to load a scenario whose custom code can't be sent. */
 export interface ScenarioSource {
   readonly reference: string;
-  readonly sets: readonly string[];
+  readonly overrides: readonly Override[];
   readonly variant: string;
 }
 

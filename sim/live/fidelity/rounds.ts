@@ -1,6 +1,6 @@
 import { type LoadedScenario, type ResolvedVariant, resolveVariant } from '../../experiment/load.ts';
 import type { MachineFile } from '../../experiment/scenario-file/machine-file.ts';
-import { parseSetting } from '../../experiment/scenario-file/set-path.ts';
+import type { Setting } from '../../experiment/scenario-file/set-path.ts';
 import type { LiveComparison, RunRecord } from '../../record/schema.ts';
 import { driftOf } from './drift.ts';
 import { runDriftedTrial } from './drifted-trial.ts';
@@ -28,7 +28,7 @@ export async function compareLive(simulation: Simulation, setup: LiveSetup): Pro
   const trials: LiveComparison['trials'] = [];
   // After the last round, since collecting the garbage of a simulation would disturb the next.
   for (const each of played) trials.push(await paired(each, machine, setup));
-  const unplayed = new Set(played.flatMap(({ variant }) => simulatedHardware(variant, loaded.sets).slice(0, 1)));
+  const unplayed = new Set(played.flatMap(({ variant }) => simulatedHardware(variant, loaded.overrides).slice(0, 1)));
   const here = describeMachine();
   const { on = here, disturbed = [] } = machine.measured ?? {};
   const neededMs = played.map(({ variant }) => defaultWarmUpMs(variant.scenario.cluster));
@@ -58,7 +58,7 @@ async function playRounds({ reference, loaded, records }: Simulation, setup: Liv
       for (const simulated of turns) {
         const { name } = simulated.variant;
         const variant = resolveVariant(loaded, name);
-        const source = { reference, sets: loaded.sets, variant: name };
+        const source = { reference, overrides: loaded.overrides, variant: name };
         const onProgress = (text: string) => setup.onProgress(`round ${round + 1}/${seeds.length}, ${name}: ${text}`);
         const { batches, ...result } = await runLiveTrial({ variant, simulated, source }, { ...setup, onProgress });
         played.push({ variant, simulated, ...result });
@@ -85,13 +85,13 @@ async function paired(played: Played, { measured }: MachineFile, { root, onProgr
 }
 
 /** Settings that override the speeds in the machine file. Real processes can't follow them. */
-function simulatedHardware({ scenario, settings }: ResolvedVariant, sets: readonly string[]): string[] {
+function simulatedHardware({ scenario, settings }: ResolvedVariant, given: readonly Setting[]): string[] {
   const ofNodes = Object.entries(scenario.cluster.data.overrides).flatMap(([node, { cpu, disk = {} }]) =>
     [...(cpu ? ['cpu'] : []), ...Object.keys(disk).map((field) => `disk.${field}`)].map(
       (path) => `cluster.data.overrides.${node}.${path}`,
     ),
   );
-  const paths = [...ofNodes, ...Object.keys(settings), ...sets.map((set) => parseSetting(set).path)];
+  const paths = [...ofNodes, ...Object.keys(settings), ...given.map(({ path }) => path)];
   return paths.filter((path) =>
     /^cluster\..*\b(cpu|disk|latency\.local|hosts\.(?!single)\w+)\b(?!\.(capacity|used))/.test(path),
   );

@@ -1,5 +1,4 @@
 import { resolve } from 'node:path';
-import bytes from 'bytes';
 import { bootOf, type Component, componentOf } from '../../experiment/cluster/components.ts';
 import type { Role } from '../../experiment/cluster/machines.ts';
 import { clusterCode } from '../../experiment/cluster-code.ts';
@@ -136,9 +135,4 @@ export function checkFixed(stored: ClusterConfig, next: ClusterConfig): void {
 
 export function shown(value: unknown): string {
   return typeof value === 'string' ? value : (JSON.stringify(value) ?? 'the default');
-}
-
-/** In the units in which the cluster file gives capacities. */
-export function binaryBytes(count: number): string {
-  return String(bytes(count, { unitSeparator: ' ' })).replace(/(?<=[KMGTP])B/, 'iB');
 }

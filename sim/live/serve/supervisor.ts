@@ -1,8 +1,9 @@
 import { resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { UserError } from '../../experiment/user-error.ts';
+import { formatBytes } from '../../units.ts';
 import { hostAndPort } from '../host/connection.ts';
-import { binaryBytes, type ClusterConfig, type NodeConfig, withRole } from './config.ts';
+import { type ClusterConfig, type NodeConfig, withRole } from './config.ts';
 import { listenError } from './free-ports.ts';
 import { bindingOf, localNodes, type Machine } from './machine.ts';
 import type { Follow, NodeReport, NodeStart } from './node.ts';
@@ -133,7 +134,7 @@ export class SupervisedNode {
       this.#log(`cannot start: ${report.reason}`);
     } else {
       const { node, start } = this.planned;
-      const capacity = node.role === 'data' ? `, capacity ${binaryBytes(node.capacity)}` : '';
+      const capacity = node.role === 'data' ? `, capacity ${formatBytes(node.capacity, 1024)}` : '';
       this.ready = true;
       this.#log(
         `serves at ${hostAndPort(start.listen)}, pid ${this.#process.pid}, zone ${node.zone}${capacity}, in ${start.folder}`,

@@ -52,6 +52,10 @@ const replaySchema = z.strictObject({
   recordedPerS: z.number().describe('requests per second of that part when it was recorded'),
   requestsPerS: z.number().describe('requests per second that were played'),
   busyShare: z.number().describe('lower bound of the data nodes’ utilisation at that rate'),
+  borrowed: z
+    .array(z.enum(['cluster', 'faults']))
+    .optional()
+    .describe("parts that are a shipped scenario's, not the user's"),
 });
 
 const liveFigureSchema = z.strictObject({

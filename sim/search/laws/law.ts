@@ -33,7 +33,7 @@ export interface Law {
 
 export async function play(root: string, input: ScenarioInput, name: string, seed: number): Promise<Run> {
   const scenario = scenarioSchema.parse(input);
-  const variant = resolveVariant({ file: scenario.name, scenario, raw: input, sets: [] }, name);
+  const variant = resolveVariant({ file: scenario.name, scenario, raw: input, overrides: [] }, name);
   const watcher = new TruthWatcher();
   const record = await runTrial({ root, variant, seed, command: '' }, watcher);
   return { scenario: variant.scenario, record, truth: watcher.truth };

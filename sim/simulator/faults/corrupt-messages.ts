@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { percent } from '../../percent.ts';
+import { percent } from '../../units.ts';
 import { withFlippedBit } from '../flipped-message.ts';
 import { defineFault } from './fault.ts';
 import { linksText, peers, touchMessages } from './touched-messages.ts';

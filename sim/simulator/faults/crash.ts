@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { percent } from '../../percent.ts';
+import { percent } from '../../units.ts';
 import { defineFault } from './fault.ts';
 
 /** Matches no life of a node, so this fault does not restart it. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { RandomStream } from '../../host.ts';
-import { percent } from '../../percent.ts';
+import { percent } from '../../units.ts';
 import { type DiskOperation, type DiskOperationKind, type DiskOverlay, FAILED } from '../disk-operation.ts';
 import { defineFault, type FaultContext } from './fault.ts';
 import { layOver } from './lay-over.ts';

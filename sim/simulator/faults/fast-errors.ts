@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { Message, RandomStream } from '../../host.ts';
-import { percent } from '../../percent.ts';
+import { percent } from '../../units.ts';
 import type { Firewall } from '../node.ts';
 import { defineFault } from './fault.ts';
 import { layOver } from './lay-over.ts';

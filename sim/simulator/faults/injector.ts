@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { NodeId, RandomStream } from '../../host.ts';
 import { readableIssues } from '../../input/readable-issues.ts';
+import { formatExactMs } from '../../units.ts';
 import type { EventHandler } from '../kernel/kernel.ts';
 import type { SimulatedNode } from '../node.ts';
 import type { World } from '../world.ts';
@@ -136,8 +137,8 @@ class ScheduledFault implements EventHandler {
 
   line(): string {
     const { durationMs } = this.#bound.spec;
-    const lasting = durationMs === undefined ? '' : ` for ${readableTime(durationMs)}`;
-    return `${this.#what()} at ${readableTime(this.atMs)}${lasting}`;
+    const lasting = durationMs === undefined ? '' : ` for ${formatExactMs(durationMs)}`;
+    return `${this.#what()} at ${formatExactMs(this.atMs)}${lasting}`;
   }
 
   #what(): string {
@@ -175,13 +176,6 @@ class ScheduledFault implements EventHandler {
       ? selector
       : `${names} (${selector})`;
   }
-}
-
-/** "250 ms", "60 s", "5 min". */
-function readableTime(timeMs: number): string {
-  if (timeMs < 1000 && timeMs > 0) return `${Number(timeMs.toPrecision(4))} ms`;
-  if (timeMs >= 120_000 && timeMs % 60_000 === 0) return `${timeMs / 60_000} min`;
-  return `${Number((timeMs / 1000).toPrecision(7))} s`;
 }
 
 function explain<T>(where: string, check: () => T): T {

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../host.ts';
+import { seconds } from '../../units.ts';
 import type { AdminTraced, BlockTrace, HolderTrace } from '../messages/admin.ts';
 import type { BlockRef } from '../model.ts';
-import { seconds } from './node-status.ts';
 import { isMember } from './state/node-table.ts';
 import type { Partition } from './state/partition.ts';
 import type { MetadataState } from './state/state.ts';
@@ -28,7 +28,7 @@ export function traceKey(
       };
     const { generation, pendingBlocks, sinceMs } = tombstone;
     const words = [
-      `${key} was deleted ${seconds(nowMs - sinceMs)} ago at generation ${generation}`,
+      `${key} was deleted ${seconds(nowMs - sinceMs, 1)} ago at generation ${generation}`,
       `${pendingBlocks} of its blocks are still to be deleted on some holder`,
     ];
     return { key, epoch, state: 'deleted', generation, blocks: [], words };
@@ -82,7 +82,7 @@ function traceHolder(
   const dueMs = partition.missing.get(node)?.get(id);
   if (dueMs === undefined) return { node, role, copy: 'held', why: how };
   if (dueMs > nowMs) return { node, role, copy: 'awaited', why: `${how}; its acknowledgement is pending` };
-  return { node, role, copy: 'lacking', why: `${how}; the block has been missing for ${seconds(nowMs - dueMs)}` };
+  return { node, role, copy: 'lacking', why: `${how}; the block has been missing for ${seconds(nowMs - dueMs, 1)}` };
 }
 
 /** Why the replicas are not those of placement. */
@@ -105,6 +105,6 @@ function differences(state: MetadataState, partition: Partition, placement: read
     );
   }
   if (partition.movedMs !== undefined)
-    words.push(`a replica last moved ${seconds(state.timeMs - partition.movedMs)} ago`);
+    words.push(`a replica last moved ${seconds(state.timeMs - partition.movedMs, 1)} ago`);
   return words;
 }

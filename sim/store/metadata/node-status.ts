@@ -1,3 +1,4 @@
+import { seconds } from '../../units.ts';
 import type { NodeStatus } from '../messages/admin.ts';
 import type { Leader } from './leader/leader.ts';
 import type { NodeAspect, NodeRecord } from './state/node-table.ts';
@@ -26,7 +27,7 @@ function reasonsFor(
   const reasons: string[] = [];
   const add = (what: string, aspect: NodeAspect) => {
     const { why, sinceMs } = because[aspect];
-    const since = `for ${seconds(clock.nowMs() - sinceMs)}`;
+    const since = `for ${seconds(clock.nowMs() - sinceMs, 1)}`;
     reasons.push(why === '' ? `${what} ${since}` : `${what} ${since}: ${why}`);
   };
   if (liveness !== 'up') add(replaced ? `${liveness} and given up` : liveness, 'liveness');
@@ -58,29 +59,25 @@ function livenessNext(leader: Leader, record: NodeRecord): string {
       const downInMs = Math.max(0, settings.downAfterMs - silentMs);
       return safeMode.active
         ? `judged after safe mode: ${safeMode.describe()}`
-        : `down in ${seconds(downInMs)} unless it sends a heartbeat`;
+        : `down in ${seconds(downInMs, 1)} unless it sends a heartbeat`;
     }
     const heldMs = Math.max(detector.heldMs(record, clock.nowMs()), peers.leftMs(id, host.clock.nowMs()));
-    return `up in ${seconds(heldMs)} at the earliest`;
+    return `up in ${seconds(heldMs, 1)} at the earliest`;
   }
   if (record.replaced) return `${owned(leader, record)} of its partitions are still to be rebuilt elsewhere`;
   const held = blockers.get(id);
   if (held !== undefined) return `is not being replaced: ${held}; drain it to rebuild its replicas elsewhere`;
   const dueMs = record.downSinceMs + settings.replaceAfterMs - clock.nowMs();
-  return `its replicas are rebuilt elsewhere in ${seconds(Math.max(0, dueMs))} unless it returns`;
+  return `its replicas are rebuilt elsewhere in ${seconds(Math.max(0, dueMs), 1)} unless it returns`;
 }
 
 function grayNext({ outliers, host }: Leader, { description }: NodeRecord): string {
   const leftMs = outliers.leftMs(description.id, host.clock.nowMs());
-  return `gets data traffic again in ${seconds(leftMs)} at the earliest`;
+  return `gets data traffic again in ${seconds(leftMs, 1)} at the earliest`;
 }
 
 function owned({ state }: Leader, { description }: NodeRecord): number {
   let count = 0;
   for (const { replicas } of state.partitions) if (replicas.includes(description.id)) count += 1;
   return count;
-}
-
-export function seconds(ms: number): string {
-  return `${(ms / 1_000).toFixed(1)} s`;
 }

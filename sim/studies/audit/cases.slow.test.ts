@@ -3,6 +3,7 @@ import { sum } from 'simple-statistics';
 import { expect, it } from 'vitest';
 import { TABLES } from '../../../reports/export/tables.ts';
 import { loadScenario, resolveVariant } from '../../experiment/load.ts';
+import { parseOverride } from '../../experiment/scenario-file/override.ts';
 import { resolvedDigest } from '../../experiment/sweep/resolved-digest.ts';
 import { firstSeeds, plannedTrials } from '../../experiment/sweep/sweep-plan.ts';
 import { canKeepMaximum, type Figure, isViolated, type RunRecord } from '../../record/schema.ts';
@@ -13,7 +14,7 @@ const HOUR_MS = 3_600_000;
 
 async function subjectOf(name: string, settings: object = {}) {
   const sets = Object.entries(settings).map(([path, value]) => `${path}=${JSON.stringify(value)}`);
-  const loaded = await loadScenario(root, `./${name}.yaml`, sets);
+  const loaded = await loadScenario(root, `./${name}.yaml`, sets.map(parseOverride));
   const { variants, seeds } = loaded.scenario;
   return { root, reference: name, loaded, variants: Object.keys(variants), seeds: firstSeeds(Number(seeds)) };
 }

@@ -1,6 +1,8 @@
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { mapValues } from '../../collections.ts';
 import { settingsOf } from '../../experiment/scenario-file/algorithm-list.ts';
+import { overrides } from '../../experiment/scenario-file/override.ts';
+import { parseValue } from '../../experiment/scenario-file/set-path.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { isObject } from '../../input/fields.ts';
 import { didYouMean } from '../../names.ts';
@@ -45,7 +47,8 @@ export function variantsOf(
   const names = list.split(',').map((name) => variantCalled(name.trim()));
   const others = names.filter((name) => !(name in own)).map((name) => PROXIES.nginx.policies[name]?.balancer ?? name);
   const added = [balancers.has(current) ? current : '', isJson ? list : others.join()].flatMap((each) => {
-    const variants = each === '' ? undefined : settingsOf([`balancers=${each}`], root)[0]?.value;
+    const variants =
+      each === '' ? undefined : settingsOf(overrides('--balancers', { balancers: parseValue(each) }), root)[0]?.value;
     return isObject(variants) ? Object.entries(variants).filter(([name]) => !(name in own)) : [];
   });
   const all: Readonly<Record<string, unknown>> = { ...own, ...Object.fromEntries(added) };

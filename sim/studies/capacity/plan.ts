@@ -2,6 +2,7 @@ import { demandOf } from '../../experiment/demand.ts';
 import { type LoadedScenario, type ResolvedVariant, resolveVariant } from '../../experiment/load.ts';
 import { importedBytes } from '../../experiment/real-size.ts';
 import type { Scenario } from '../../experiment/scenario.ts';
+import { isAt, type Override, overrides } from '../../experiment/scenario-file/override.ts';
 import { trafficOf } from '../../experiment/trial.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
@@ -33,6 +34,7 @@ const MAX_NODES = 1_000;
 const MIN_REQUESTS = 500;
 /** After a loss, metadata elects a leader and finds the nodes down within this time. */
 const FAILOVER_MS = 8_000;
+const NO_FAULTS = overrides('study', { faults: [] });
 
 /** @throws UserError on the first mistake, before any trial runs */
 export async function planCapacity(
@@ -40,18 +42,19 @@ export async function planCapacity(
   reference: string,
   { rate, ...asked }: PlanOptions,
 ): Promise<CapacityPlan> {
-  const hasFaults = asked.withFaults === true || asked.failures !== undefined || asked.set.some(isOfFaults);
+  const hasFaults =
+    asked.withFaults === true || asked.failures !== undefined || asked.set.some((set) => isAt(set, 'faults'));
   // Faults that will be left out need not fit a shorter duration.
   const { scenario: written } = await loadSession(root, reference, asked).catch((error: unknown) => {
     if (hasFaults) throw error;
-    return loadSession(root, reference, { ...asked, set: [...asked.set, 'faults=[]'] }).catch(() =>
+    return loadSession(root, reference, { ...asked, set: [...asked.set, ...NO_FAULTS] }).catch(() =>
       Promise.reject(error),
     );
   });
   const { sets, condition, notes } = faultsOf(written, hasFaults, asked.lose);
   // An import alone makes no long run here: its windows would leave out the failover, and most of the traffic.
   if (written.cluster.stored === undefined && importedBytes(written.cluster) > 0) {
-    sets.push('cluster.stored=none');
+    sets.push(...overrides('study', { 'cluster.stored': 'none' }));
     if (hasFaults) notes.push("Only the traffic's objects are moved; --set cluster.stored=imported moves your bytes.");
   }
   const options = { ...asked, set: [...asked.set, ...sets] };
@@ -100,8 +103,8 @@ export async function planCapacity(
       "The cluster's file gives no speeds, so its disks are as fast as the scenario's; see --set cluster.data.disk.seek and --machine.",
     );
   const fixedRates = ratesIn(scenario.traffic, 'traffic').filter(({ path }) => path !== 'traffic.rate');
-  const loadAt = (perS: number, ...more: string[]) => {
-    const scaled = fixedRates.map(({ path, rate }) => `${path}=${(rate * perS) / meanRate}`);
+  const loadAt = (perS: number, ...more: Override[]) => {
+    const scaled = fixedRates.flatMap(({ path, rate }) => overrides('study', { [path]: (rate * perS) / meanRate }));
     return loadSession(root, reference, {
       ...options,
       set: [...options.set, ...scaled, ...more],
@@ -149,7 +152,7 @@ export async function planCapacity(
     ...common,
     ...{ sought: 'nodes', given: () => rate, saturation, levels },
     notes: [...notes, sizes.note],
-    scenarioAt: (level) => loadAt(rate, ...sizes.settingsFor(level)),
+    scenarioAt: (level) => loadAt(rate, ...overrides('study', sizes.settingsFor(level))),
   };
 }
 
@@ -177,19 +180,15 @@ function ratesIn(value: unknown, path: string): readonly { readonly path: string
     : [];
 }
 
-function isOfFaults(path: string): boolean {
-  return /^faults\b/.test(path);
-}
-
 /** The scenario's faults stay only if they are asked for. What `--lose` names is down for the whole run. */
 function faultsOf(
   { faults, variants, cluster, warmup, duration }: Scenario,
   areWanted: boolean,
   lose: string | undefined,
 ) {
-  const haveOwn = Object.values(variants).some(({ set }) => Object.keys(set).some(isOfFaults));
+  const haveOwn = Object.values(variants).some(({ set }) => Object.keys(set).some((path) => isAt({ path }, 'faults')));
   const areKept = haveOwn || (areWanted && faults.length > 0);
-  const sets = areKept ? [] : ['faults=[]'];
+  const sets = areKept ? [] : [...NO_FAULTS];
   const notes =
     areKept || faults.length === 0 ? [] : ["The scenario's faults were left out; --with-faults plays them."];
   const through = areKept ? ["through the scenario's faults"] : [];
@@ -202,15 +201,13 @@ function faultsOf(
   const end = Math.max(duration, 2 * measuredFrom);
   const loss = { kind: 'crash', target: lose, at: 0, duration: end };
   sets.push(
-    `faults=${JSON.stringify([...(areKept ? faults : []), loss])}`,
-    `warmup=${measuredFrom}`,
-    `duration=${end}`,
+    ...overrides('--lose', { faults: [...(areKept ? faults : []), loss], warmup: measuredFrom, duration: end }),
   );
   notes.push(
     `${lose} is down from the start, and the first ${measuredFrom / 1_000} s, in which the cluster fails over, are not measured.`,
   );
   if (cluster.metadata.count === 1) {
-    sets.push('cluster.metadata.count=3');
+    sets.push(...overrides('--lose', { 'cluster.metadata.count': 3 }));
     notes.push('Metadata runs on three nodes instead of one, which the loss could take with it.');
   }
   return { sets, notes, condition: [`with ${lose} lost`, ...through].join(' and ') };

@@ -8,8 +8,8 @@ import { levelsBetween } from './load-limit.ts';
 interface Sizes {
   /** Numbers of data nodes, ascending. */
   readonly counts: readonly number[];
-  /** As `--set` takes them. */
-  settingsFor(count: number): readonly string[];
+  /** By path. */
+  settingsFor(count: number): Readonly<Record<string, unknown>>;
   readonly note: string;
 }
 
@@ -23,7 +23,7 @@ export function sizesOf(scenario: Scenario, most: number): Sizes {
   const racks = cluster.zones.length * cluster.racksPerZone;
   return {
     counts: levelsBetween(Math.max(cluster.replication, racks, ...named.map(([, number]) => Number(number))), most),
-    settingsFor: (count) => [`cluster.data.count=${count}`],
+    settingsFor: (count) => ({ 'cluster.data.count': count }),
     note: `Only the number of data nodes varies. ${UNCHANGED}`,
   };
 }
@@ -70,10 +70,10 @@ function byHosts({ cluster, faults }: Scenario, most: number): Sizes {
       // The default quorum stays unwritten, so that it follows the code of a variant.
       const quorum = writeQuorum !== DEFAULT_WRITE_QUORUM && { writeQuorum };
       const fields = { import: null, zones, replication: replicas, ...quorum, data: { ...data, count, overrides } };
-      return [
-        ...Object.entries(fields).map(([name, value]) => `cluster.${name}=${JSON.stringify(value)}`),
-        `faults=${JSON.stringify(faults)}`,
-      ];
+      return {
+        ...Object.fromEntries(Object.entries(fields).map(([name, value]) => [`cluster.${name}`, value])),
+        faults,
+      };
     },
     note: `The cluster has ${nodes.length} data nodes on ${hosts.length} hosts today. The search ${mayShrink ? 'removes whole hosts or adds copies of them' : 'adds copies of its hosts'}, in proportion over zones and racks. It does not check that your data fits on fewer disks. ${UNCHANGED}`,
   };

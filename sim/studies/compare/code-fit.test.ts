@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { parseOverride } from '../../experiment/scenario-file/override.ts';
 import { HOME } from '../../installation.ts';
 import type { SessionOptions } from './options.ts';
 import { loadSession } from './plan.ts';
@@ -11,7 +12,7 @@ it.each([
   [{ code: ['3', '4+2', '8+3'] }, 19, 1],
   [{ code: ['2'] }, 150, 0],
   [{ rate: 90 }, 90, 0],
-  [{ set: ['traffic.rate=150'] }, 150, 0],
+  [{ set: ['traffic.rate=150'].map(parseOverride) }, 150, 0],
 ])('runs rack-loss with %j at %i requests a second, with %i warnings', async (options, rate, count) => {
   const { scenario, warnings } = await load('rack-loss', options);
   expect(scenario.traffic).toMatchObject({ rate });
@@ -19,7 +20,9 @@ it.each([
 });
 
 it.each(['small-objects', 'sim/testdata/two-variants.ts'])('leaves %s as it was written', async (reference) => {
-  expect((await load(reference, { code: ['2+1'] })).sets).toEqual(['cluster.code="2+1"']);
+  expect((await load(reference, { code: ['2+1'] })).overrides).toEqual([
+    { path: 'cluster.code', value: '2+1', origin: '--code' },
+  ]);
 });
 
 it('leaves out a variant that needs copies, and refuses it if it is asked for', async () => {

@@ -3,13 +3,13 @@ import { type LoadedScenario, loadScenario, resolveVariant } from '../../experim
 import { listNames } from '../../experiment/scenario-file/algorithm-list.ts';
 import { needsCopies } from '../../experiment/scenario-file/code-mistakes.ts';
 import { findScenario, isShipped } from '../../experiment/scenario-file/find.ts';
+import { isAt, type Override, overrides } from '../../experiment/scenario-file/override.ts';
 import { valueAt } from '../../experiment/scenario-file/set-path.ts';
 import type { Warning } from '../../experiment/warning.ts';
 import type { SessionOptions } from './options.ts';
 
 interface Fit {
-  /** As `--set` takes them, so that workers and the repeat command run the same. */
-  readonly sets: readonly string[];
+  readonly sets: readonly Override[];
   readonly warnings: readonly Warning[];
 }
 
@@ -32,25 +32,25 @@ function lowerRate(
   dataShards: number,
 ): Fit {
   const paths = [
-    ...options.set,
-    options.sweep ?? '',
+    ...options.set.map(({ path }) => path),
+    options.sweep?.path ?? '',
     ...Object.values(variants).flatMap(({ set }) => Object.keys(set)),
   ];
   const isChosen =
     (options.rate ?? options.timeScale ?? options.trace) !== undefined ||
-    paths.some((path) => /^\s*traffic(\.rate|\.timeScale)?\s*(=|$)/.test(path));
+    paths.some((path) => ['traffic', 'traffic.rate', 'traffic.timeScale'].includes(path));
   if (isChosen || 'loads' in traffic || traffic.rate === undefined) return UNCHANGED;
   const rate = Math.ceil(traffic.rate / dataShards);
   const message =
     `the rate is lowered from ${traffic.rate} to ${rate} requests a second, because it is sized for copies ` +
     `and a get reads ${dataShards} shards; set yours with --rate`;
-  return { sets: [`traffic.rate=${rate}`], warnings: [{ path: 'traffic.rate', message }] };
+  return { sets: overrides('--code', { 'traffic.rate': rate }), warnings: [{ path: 'traffic.rate', message }] };
 }
 
 function fewerVariants(loaded: LoadedScenario, options: SessionOptions): Fit {
   const { variants, baseline, predictions = [] } = loaded.scenario;
   const areReplaced = options.code?.length !== 1 || listNames.some((list) => options[list] !== undefined);
-  if (areReplaced || options.set.some((set) => /^(variants|cluster\.rebalancer)/.test(set))) return UNCHANGED;
+  if (areReplaced || options.set.some((set) => isAt(set, 'variants', 'cluster.rebalancer'))) return UNCHANGED;
   const named = [baseline, ...(options.variants ?? [])];
   const unfit = Object.keys(variants).filter(
     (name) => !named.includes(name) && needsCopies(resolveVariant(loaded, name).scenario.cluster.rebalancer),
@@ -61,7 +61,7 @@ function fewerVariants(loaded: LoadedScenario, options: SessionOptions): Fit {
   const testable = predictions.filter(({ best, worst }) => (best ?? worst)?.every((name) => kept.includes(name)));
   const message = `--code leaves out ${unfit.join(', ')}: no rebalancer can spread the reads of a shard`;
   return {
-    sets: [`variants=${JSON.stringify(written)}`, `predictions=${JSON.stringify(testable)}`],
+    sets: overrides('--code', { variants: written, predictions: testable }),
     warnings: [{ path: 'variants', message }],
   };
 }

@@ -1,4 +1,6 @@
-import type { listNames } from '../../experiment/scenario-file/algorithm-list.ts';
+import { listNames } from '../../experiment/scenario-file/algorithm-list.ts';
+import { type Override, overrides } from '../../experiment/scenario-file/override.ts';
+import { parseValue, type Sweep } from '../../experiment/scenario-file/set-path.ts';
 import type { TimeUnit } from '../../input/moments.ts';
 import type { Shard } from '../../record/shard.ts';
 
@@ -11,9 +13,8 @@ export interface SessionOptions
   /** The trials must be known beforehand, as for a baseline: `auto` then means the default number of seeds. */
   readonly isFixed?: boolean;
   readonly variants?: readonly string[];
-  readonly set: readonly string[];
-  /** `path=value,value`. */
-  readonly sweep?: string;
+  readonly set: readonly Override[];
+  readonly sweep?: Sweep;
   readonly trace?: string;
   /** The variant that the traced cluster is assumed to run. */
   readonly current?: string;
@@ -48,25 +49,34 @@ interface FileOptions {
   readonly machine?: string;
 }
 
-/** The equivalent `--set` texts. Explicit `--set` options follow them and take precedence. */
-export function fileSettings({ cluster, failures, machine, code = [] }: FileOptions): readonly string[] {
-  const settings: [path: string, value: unknown][] = [];
-  if (machine !== undefined) settings.push(['machine', machine]);
-  if (cluster !== undefined) settings.push(['cluster.import', cluster]);
-  if (code.length === 1) settings.push(['cluster.code', code[0]]);
-  if (code.length > 1)
-    settings.push(
-      ['question', 'Which code does best in this scenario?'],
-      ['hypothesis', 'None: the codes replace the variants of the scenario.'],
-      ['variants', Object.fromEntries(code.map((name) => [`code-${name}`, { code: name }]))],
-      ['baseline', `code-${code[0]}`],
-      ['predictions', []],
-    );
-  if (failures !== undefined)
-    settings.push(
-      ['question', 'Which variant comes through these outages best?'],
-      ['hypothesis', 'None: the outages are not those of the scenario, but of a log.'],
-      ['faults', [{ kind: 'failure-log', file: failures, timeScale: 'fit' }]],
-    );
-  return settings.map(([path, value]) => `${path}=${JSON.stringify(value)}`);
+/** What the options replace, except the traffic. `--set` comes last, since it may refer to what the others create. */
+export function overridesOf(options: SessionOptions): readonly Override[] {
+  const { cluster, failures, machine, code = [], set } = options;
+  const listed = (text: string | undefined) => text && parseValue(text);
+  return [
+    ...listNames.flatMap((list) => overrides(`--${list}`, { [list]: listed(options[list]) })),
+    ...overrides('--machine', { machine }),
+    ...overrides('--cluster', { 'cluster.import': cluster }),
+    ...overrides('--code', code.length > 1 ? comparingCodes(code) : { 'cluster.code': code[0] }),
+    ...overrides('--failures', failures === undefined ? {} : replaying(failures)),
+    ...set,
+  ];
+}
+
+function comparingCodes(codes: readonly string[]) {
+  return {
+    question: 'Which code does best in this scenario?',
+    hypothesis: 'None: the codes replace the variants of the scenario.',
+    variants: Object.fromEntries(codes.map((code) => [`code-${code}`, { code }])),
+    baseline: `code-${codes[0]}`,
+    predictions: [],
+  };
+}
+
+function replaying(file: string) {
+  return {
+    question: 'Which variant comes through these outages best?',
+    hypothesis: 'None: the outages are not those of the scenario, but of a log.',
+    faults: [{ kind: 'failure-log', file, timeScale: 'fit' }],
+  };
 }

@@ -5,8 +5,8 @@ import { hasCustomAlgorithms } from '../../experiment/custom/parts.ts';
 import { lint } from '../../experiment/lint/lint.ts';
 import { type LoadedScenario, loadScenario, resolveVariant } from '../../experiment/load.ts';
 import { DEFAULT_SEEDS } from '../../experiment/scenario.ts';
-import { listNames } from '../../experiment/scenario-file/algorithm-list.ts';
-import { parseSweep } from '../../experiment/scenario-file/set-path.ts';
+import { findScenario, isShipped } from '../../experiment/scenario-file/find.ts';
+import { isAt, overrides } from '../../experiment/scenario-file/override.ts';
 import { firstSeeds, type Round, type SweepPlan } from '../../experiment/sweep/sweep-plan.ts';
 import { checkTrial } from '../../experiment/trial.ts';
 import { UserError, withErrorPrefix } from '../../experiment/user-error.ts';
@@ -14,7 +14,7 @@ import type { Warning } from '../../experiment/warning.ts';
 import { didYouMean } from '../../names.ts';
 import type { Comparison, RunRecord } from '../../record/schema.ts';
 import { fitToCodes } from './code-fit.ts';
-import { fileSettings, type SessionOptions } from './options.ts';
+import { overridesOf, type SessionOptions } from './options.ts';
 import { loadWithTraffic, unpaced } from './traffic.ts';
 
 /** A scenario that was loaded and checked, with the variants and seeds to run. */
@@ -63,15 +63,17 @@ export async function planSession(
     wanted === 'auto' && !loaded.sweep && variants.length > 1 && options.shard === undefined && !options.isFixed;
   const fixed = wanted === 'auto' ? DEFAULT_SEEDS : wanted;
   const seeds = typeof fixed === 'number' ? firstSeeds(isSequential ? LOOKS[0].seeds : fixed) : fixed;
+  const { warnings, replay } = await lint(root, loaded, variants, options.seeds && seeds.length);
+  const borrowed = isShipped(await findScenario(root, reference)) ? unreplacedParts(loaded) : [];
   return {
     reference,
     loaded,
     variants,
     seeds,
     ...(isSequential ? { nextRound: planNextRound } : {}),
-    ...(await lint(root, loaded, variants, options.seeds && seeds.length)),
+    warnings,
     // No single load holds for all values.
-    ...(loaded.sweep?.axis.path.startsWith('traffic') && { replay: undefined }),
+    replay: loaded.sweep && isAt(loaded.sweep.axis, 'traffic') ? undefined : replay && { ...replay, borrowed },
     current: current ?? inUse(loaded, variants),
   };
 }
@@ -84,17 +86,21 @@ export async function loadSession(root: string, reference: string, options: Sess
 }
 
 async function loadAsGiven(root: string, reference: string, options: SessionOptions): Promise<LoadedScenario> {
-  const lists = listNames.flatMap((list) => (options[list] === undefined ? [] : [`${list}=${options[list]}`]));
-  // `--set` comes last, since it may refer to variants that a list creates.
-  const sets = [...lists, ...fileSettings(options), ...options.set];
+  const sets = overridesOf(options);
   if (options.sweep === undefined) return loadWithTraffic(root, reference, sets, options);
-  const { path, values } = parseSweep(options.sweep);
+  const { path, values } = options.sweep;
   // A trace must be repeated often enough for the fastest pace of the sweep.
-  const pace = options.trace && /^traffic\.(rate|timeScale)$/.exec(path)?.[1];
+  const pace = options.trace && ['rate', 'timeScale'].find((field) => path === `traffic.${field}`);
   const fastest = pace ? { [pace]: Math.max(...values.map(Number)) } : {};
   const loaded = await loadWithTraffic(root, reference, sets, { ...options, ...fastest });
-  const swept = [...unpaced(loaded.scenario.traffic, fastest), `sweep=${JSON.stringify({ [path]: values })}`];
-  return loadScenario(root, reference, [...loaded.sets, ...swept]);
+  const swept = [...unpaced(loaded.scenario.traffic, fastest), ...overrides('--sweep', { sweep: { [path]: values } })];
+  return loadScenario(root, reference, [...loaded.overrides, ...swept]);
+}
+
+function unreplacedParts(loaded: LoadedScenario): ('cluster' | 'faults')[] {
+  const hasCluster = loaded.overrides.some((each) => each.path === 'cluster' || isAt(each, 'cluster.import'));
+  const hasFaults = loaded.overrides.some(({ path }) => path === 'faults') || loaded.scenario.faults.length === 0;
+  return [...(hasCluster ? [] : ['cluster' as const]), ...(hasFaults ? [] : ['faults' as const])];
 }
 
 /** Under a sweep, the name of one of the scenario's variants stands for all its values. */

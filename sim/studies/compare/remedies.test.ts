@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioSchema } from '../../experiment/scenario.ts';
-import { parseSetting } from '../../experiment/scenario-file/set-path.ts';
+import { settingText } from '../../experiment/scenario-file/set-path.ts';
 import { loggedTimes } from '../../record/operations.ts';
 import { remediesOf } from './remedies.ts';
 import { compareTimes } from './resemblance-times.ts';
@@ -36,8 +36,8 @@ async function remedies(other: Partial<Machines>, { largestMib = 0.1, ops = ['ge
   const compare = (machines: Machines) => compareTimes(logged, pick(machines));
   const tried: string[] = [];
   const found = await remediesOf(cluster, compare(SIMULATED), async (set) => {
-    tried.push(set);
-    const { path, value } = parseSetting(set);
+    tried.push(settingText(set));
+    const { path, value } = set;
     const field = path.endsWith('seek') ? 'seekMs' : path.includes('latency') ? 'networkMs' : 'mibPerS';
     const given = typeof value === 'string' ? Number.parseFloat(value) : Number(Object(value).meanMs);
     return compare({ ...SIMULATED, [field]: given });

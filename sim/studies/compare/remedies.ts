@@ -1,5 +1,7 @@
 import { machineOf } from '../../experiment/cluster/machines.ts';
 import type { ClusterSpec } from '../../experiment/scenario.ts';
+import type { Override } from '../../experiment/scenario-file/override.ts';
+import { settingText } from '../../experiment/scenario-file/set-path.ts';
 import { quoted } from '../../experiment/sweep/command.ts';
 import { exp, ln } from '../../math.ts';
 import type { Resemblance } from '../../record/schema.ts';
@@ -9,7 +11,7 @@ import { type ComparedTime, MAX_LATENCY_RATIO, misfit } from './resemblance-time
 type Remedy = Resemblance['remedies'][number];
 
 /** Compares the times again, with one more `--set`. */
-export type Attempt = (set: string) => Promise<readonly ComparedTime[]>;
+export type Attempt = (set: Override) => Promise<readonly ComparedTime[]>;
 
 /** A setting on which latency depends linearly while queues are short. */
 interface MachineSetting {
@@ -19,8 +21,8 @@ interface MachineSetting {
   /** The range of current hardware. */
   readonly least: number;
   readonly most: number;
-  /** As `--set` takes it. */
-  write(value: number): string;
+  /** As a scenario writes it. */
+  write(value: number): unknown;
 }
 
 /** The simulated times for one value, in the order of the logged ones. */
@@ -76,7 +78,7 @@ function machineSettings({ data, network, zones, racksPerZone }: ClusterSpec): r
     },
     {
       ...{ path: `cluster.network.latency.${distance}`, now: meanOf(latency), least: 0.02, most: 2 },
-      write: (ms) => JSON.stringify(withMean(latency, readable(ms))),
+      write: (ms) => withMean(latency, readable(ms)),
     },
     {
       ...{
@@ -99,13 +101,14 @@ async function remedyOf(
   times: readonly ComparedTime[],
   attempt: Attempt,
 ): Promise<Remedy | undefined> {
-  const setOf = (value: number) => `${setting.path}=${setting.write(value)}`;
+  const setOf = (value: number): Override => ({ path: setting.path, value: setting.write(value), origin: 'study' });
+  const textOf = (value: number) => settingText(setOf(value));
   const off = ({ simulatedMs }: Tried) => misfit(times, simulatedMs);
   const isSlower = times.every(({ loggedMs, simulatedMs }) => loggedMs > simulatedMs);
   let last: Tried = { value: setting.now, simulatedMs: times.map(({ simulatedMs }) => simulatedMs) };
   let value = isSlower ? Math.min(setting.most, setting.now * 2) : Math.max(setting.least, setting.now / 2);
   let best = last;
-  for (let tries = 0; tries < MAX_TRIES && setOf(value) !== setOf(last.value); tries++) {
+  for (let tries = 0; tries < MAX_TRIES && textOf(value) !== textOf(last.value); tries++) {
     const found = await attempt(setOf(value));
     if (found.length < times.length) break;
     const next = { value, simulatedMs: found.map(({ simulatedMs }) => simulatedMs) };
@@ -117,7 +120,7 @@ async function remedyOf(
     value = wanted.value;
   }
   if (best.value >= setting.most || off(best) > MATCH) return undefined;
-  return { option: `--set ${quoted(setOf(best.value))}`, simulatedMs: [...best.simulatedMs] };
+  return { option: `--set ${quoted(textOf(best.value))}`, simulatedMs: [...best.simulatedMs] };
 }
 
 /** The best value by linear interpolation between two tried values. */

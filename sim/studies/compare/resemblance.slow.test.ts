@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { loadScenario, resolveVariant } from '../../experiment/load.ts';
+import { parseOverride } from '../../experiment/scenario-file/override.ts';
 import { runTrial } from '../../experiment/trial.ts';
 import type { OperationEvent } from '../../record/operations.ts';
 import { ROOT, trialOf } from '../../testdata/trials.ts';
@@ -36,7 +37,7 @@ async function writeLog(name: string, tookMs: (key: string) => number | undefine
   return join(folder, name);
 }
 
-const load = (...sets: readonly string[]) => loadScenario(ROOT, join(folder, 'small.json'), sets);
+const load = (...sets: readonly string[]) => loadScenario(ROOT, join(folder, 'small.json'), sets.map(parseOverride));
 
 /** A log of the simulated cluster itself, with disks of its own. */
 async function logOf(seek: string): Promise<string> {

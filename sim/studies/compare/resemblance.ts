@@ -2,6 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadScenario, resolveVariant } from '../../experiment/load.ts';
+import { isAt, type Override, overrides } from '../../experiment/scenario-file/override.ts';
 import type { SweepPlan } from '../../experiment/sweep/sweep-plan.ts';
 import { sweep } from '../../experiment/sweep.ts';
 import { trafficOf } from '../../experiment/trial.ts';
@@ -66,13 +67,13 @@ async function compareWithLog(
   const enoughMs = Math.min(MAX_MS, Math.max(MIN_MS, (ANSWERS * replay.lengthMs) / gets));
   const duration = Math.floor(Math.min(enoughMs, replay.lengthMs));
   const warmup = Math.min(WARMUP_MS, Math.floor(duration / 10));
-  const sets = atLoggedPace(loaded.sets, { ...traffic, from: replay.fromMs, duration }, warmup);
+  const sets = atLoggedPace(loaded.overrides, { ...traffic, from: replay.fromMs, duration }, warmup);
   const compare = ({ scenario, operations }: RunRecord) => compareTimes(scenario.logged, operations);
   const record = await runOnce(subject, sets, interrupt);
   const { logged } = record.scenario;
   const times = compare(record);
   if (logged === undefined || times.length === 0) return undefined;
-  const attempt = async (set: string) => compare(await runOnce(subject, [...sets, set], interrupt));
+  const attempt = async (set: Override) => compare(await runOnce(subject, [...sets, set], interrupt));
   const requests = record.operations[0]?.requests ?? 0;
   return {
     ...{ variant, command: record.command, playedMs: duration },
@@ -91,18 +92,17 @@ function isOverloaded({ nodes }: RunRecord): boolean {
 
 /** Settings that play the same part of the log at its recorded pace, without faults. */
 function atLoggedPace(
-  sets: readonly string[],
+  sets: readonly Override[],
   { rate, until, timeScale, loops, ...traffic }: TraceSpec,
   warmup: number,
-): readonly string[] {
-  const slowed = Object.entries({ traffic, faults: [], duration: traffic.duration, warmup });
-  const others = sets.filter((set) => slowed.every(([field]) => !new RegExp(`^${field}[.=]`).test(set)));
-  return [...others, ...slowed.map(([field, value]) => `${field}=${JSON.stringify(value)}`)];
+): readonly Override[] {
+  const slowed = { traffic, faults: [], duration: traffic.duration, warmup };
+  return [...sets.filter((set) => !isAt(set, ...Object.keys(slowed))), ...overrides('study', slowed)];
 }
 
 async function runOnce(
   { variant, ...subject }: Subject,
-  sets: readonly string[],
+  sets: readonly Override[],
   interrupt: AbortSignal,
 ): Promise<RunRecord> {
   const loaded = await loadScenario(subject.root, subject.reference, sets);

@@ -1,5 +1,6 @@
 import { deliverableBytes } from '../../experiment/demand.ts';
 import { type LoadedScenario, loadScenario, resolveVariant } from '../../experiment/load.ts';
+import { isAt, type Origin, type Override, overrides } from '../../experiment/scenario-file/override.ts';
 import { fittingPace, pacingOf } from '../../experiment/trace-pace.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { type TraceSpec, type TrafficSpec, traceFields, trafficSchema } from '../../traffic/schema.ts';
@@ -13,47 +14,45 @@ const PACE_OPTIONS = ['--rate', '--time-scale'];
  * Loads a scenario with the traffic that the command line asks for. The pace of `--trace` is chosen here and
  * stored in the settings, so that workers and the repeat command use the same.
  *
- * @param sets - As `--set` takes them.
  * @throws UserError or TrafficError on the first mistake
  */
 export async function loadWithTraffic(
   root: string,
   reference: string,
-  sets: readonly string[],
+  sets: readonly Override[],
   options: SessionOptions,
 ): Promise<LoadedScenario> {
-  // Options are named as the fields of traffic that they set.
-  const overrides = Object.entries(options).filter(([name]) => traceFields.includes(name));
-  const wanted = overrides.map(([name, value]) => setting(`traffic.${name}`, value));
+  const wanted = Object.entries(options)
+    .filter(([field]) => traceFields.includes(field))
+    .flatMap(([field, value]) => overrides(optionFor(field), { [`traffic.${field}`]: value }));
   if (wanted.length === 0) return loadScenario(root, reference, sets);
   if (options.trace === undefined) {
     const { name, traffic } = (await loadScenario(root, reference, sets)).scenario;
-    const flags = overrides.map(([field]) => `--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`);
-    const stray = 'trace' in traffic ? undefined : flags.find((flag) => !PACE_OPTIONS.includes(flag));
+    const stray = 'trace' in traffic ? undefined : wanted.find(({ origin }) => !PACE_OPTIONS.includes(origin));
     if (stray !== undefined)
-      throw new UserError(`${stray}: ${name} plays no recorded trace; accepted: with --trace FILE`);
+      throw new UserError(`${stray.origin}: ${name} plays no recorded trace; accepted: with --trace FILE`);
     return loadScenario(root, reference, [...sets, ...unpaced(traffic, options), ...wanted]);
   }
   const others = sets.filter((set) => !isOfTraffic(set));
   const own = await loadScenario(root, reference, others);
   const chosen = [...sets.filter(isOfTraffic), ...wanted];
   const start = { ...keptOf(own.scenario.traffic, chosen), trace: options.trace };
-  const asked = await loadScenario(root, reference, [...others, setting('traffic', start), ...chosen]);
+  const asked = await loadScenario(root, reference, [...others, ...overrides('study', { traffic: start }), ...chosen]);
   const { traffic, cluster } = asked.scenario;
   if (!('trace' in traffic)) throw new UserError("--trace: found other traffic in --set; accepted: a trace's fields");
   const trace = { ...traffic, largest: traffic.largest ?? deliverableBytes(cluster) };
   const played = { ...trace, ...(await paceOf(root, asked, trace, options, chosen)), rate: undefined };
-  return loadScenario(root, reference, [...others, setting('traffic', withoutDefaults(played))]);
+  return loadScenario(root, reference, [...others, ...overrides('--trace', { traffic: withoutDefaults(played) })]);
 }
 
 /** A pace on the command line replaces the scenario's. */
-export function unpaced(traffic: TrafficSpec, { rate, timeScale }: Partial<SessionOptions>): readonly string[] {
+export function unpaced(traffic: TrafficSpec, { rate, timeScale }: Partial<SessionOptions>): readonly Override[] {
   if (!('trace' in traffic) || (rate ?? timeScale) === undefined) return [];
-  return [setting('traffic', { ...traffic, rate: undefined, timeScale: undefined })];
+  return overrides('study', { traffic: { ...traffic, rate: undefined, timeScale: undefined } });
 }
 
 /** The fields of the scenario's traffic that carry over to a trace. A profile's pace does not. */
-function keptOf(traffic: TrafficSpec, chosen: readonly string[]): object {
+function keptOf(traffic: TrafficSpec, chosen: readonly Override[]): object {
   if ('loads' in traffic) return {};
   const { clients, duration, hottestKeyFactor, salt } = traffic;
   const hasPace = 'trace' in traffic && traffic.timeScale !== 1 && !sets(chosen, 'rate');
@@ -66,7 +65,7 @@ async function paceOf(
   loaded: LoadedScenario,
   trace: TraceSpec,
   { variants = [] }: SessionOptions,
-  chosen: readonly string[],
+  chosen: readonly Override[],
 ): Promise<Pace> {
   const known = Object.keys(loaded.scenario.variants);
   const variant = variants.find((name) => known.includes(name)) ?? known[0] ?? '';
@@ -86,14 +85,15 @@ function withoutDefaults(trace: TraceSpec): object {
   );
 }
 
-function sets(settings: readonly string[], field: string): boolean {
-  return settings.some((each) => each.startsWith(`traffic.${field}=`));
+function sets(chosen: readonly Override[], field: string): boolean {
+  return chosen.some((each) => isAt(each, `traffic.${field}`));
 }
 
-function isOfTraffic(set: string): boolean {
-  return set.startsWith('traffic.');
+function isOfTraffic({ path }: Override): boolean {
+  return path.startsWith('traffic.');
 }
 
-function setting(path: string, value: unknown): string {
-  return `${path}=${JSON.stringify(value)}`;
+/** Options are named as the fields of traffic that they set. */
+function optionFor(field: string): Origin {
+  return `--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }

@@ -11,6 +11,8 @@ import { withImportedCluster } from '../../experiment/cluster/expand.ts';
 import { withCustomParts } from '../../experiment/custom/load-parts.ts';
 import { scenarioSchema } from '../../experiment/scenario.ts';
 import { settingsOf } from '../../experiment/scenario-file/algorithm-list.ts';
+import { overrides } from '../../experiment/scenario-file/override.ts';
+import { parseValue } from '../../experiment/scenario-file/set-path.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import type { Model } from './model.ts';
 
@@ -69,7 +71,7 @@ function hardwareOf(fields: object, warnings: readonly string[]): Hardware {
 
 /** The placements of a list, as `compare --placements` reads it. */
 export function placementsIn(list: string, root: string): readonly PlacementChoice[] {
-  const [variants] = settingsOf([`placements=${list}`], root);
+  const [variants] = settingsOf(overrides('--placements', { placements: parseValue(list) }), root);
   const { data } = z.record(z.string(), z.object({ placement: choiceSchema })).safeParse(variants?.value);
   if (data === undefined) throw new UserError(`--placements: found ${list}; accepted: options as a JSON object`);
   return Object.entries(data).map(([label, { placement }]) => ({ label, ...placement }));

@@ -14,7 +14,7 @@ export function storeTrial(root: string, fields: object): Trial {
   const raw = { name: NAME, question: NAME, hypothesis: NAME, variants: { [NAME]: {} }, ...fields };
   const { data: scenario, error } = scenarioSchema.safeParse(raw, { reportInput: true });
   if (error) throw new UserError(`${NAME}: ${readableIssues(error)[0]?.line}`);
-  return { root, variant: resolveVariant({ file: NAME, scenario, raw, sets: [] }, NAME), seed: 1, command: '' };
+  return { root, variant: resolveVariant({ file: NAME, scenario, raw, overrides: [] }, NAME), seed: 1, command: '' };
 }
 
 export function nodeId(position: number): string {

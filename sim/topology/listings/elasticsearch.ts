@@ -1,8 +1,9 @@
 import { hasJson, jsonIn } from '../../input/embedded-json.ts';
 import { isObject } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
+import { formatBytes } from '../../units.ts';
 import { type Device, deviceOn, type ListingFormat, leftOut } from '../device.ts';
-import { formatSize, MIN_UNITLESS_BYTES, printedBytes } from '../sizes.ts';
+import { MIN_UNITLESS_BYTES, printedBytes } from '../sizes.ts';
 import { eachLine } from './lines.ts';
 
 type Row = Readonly<Record<string, unknown>>;
@@ -48,7 +49,7 @@ function unequalShards(meanBytes: readonly number[]): string[] {
   const [least, most] = [Math.min(...meanBytes), Math.max(...meanBytes)];
   if (most <= MAX_SHARD_RATIO * least) return [];
   return [
-    `the listed shard counts are not used: a node's shards average ${formatSize(least)} to ${formatSize(most)}, ` +
+    `the listed shard counts are not used: a node's shards average ${formatBytes(least)} to ${formatBytes(most)}, ` +
       'but a run makes all equal, so balancing by count evens out bytes here and would not in your cluster',
   ];
 }

@@ -1,6 +1,6 @@
 import { daysSinceEpoch } from '../../input/calendar.ts';
+import { DAY_MS } from '../../units.ts';
 
-const DAY_MS = 86_400_000;
 const MONTHS = 'JanFebMarAprMayJunJulAugSepOctNovDec';
 
 /**

@@ -1,3 +1,4 @@
+import { SECOND_MS } from '../../units.ts';
 import { msFromStart } from '../log-clock.ts';
 import type { TraceSpec } from '../schema.ts';
 import { TrafficError } from '../traffic-error.ts';
@@ -13,7 +14,6 @@ export interface Pace {
   readonly loops: number;
 }
 
-const SECOND_MS = 1_000;
 /** Steps of the binary search for a time scale. */
 const STEPS = 40;
 

@@ -1,3 +1,4 @@
+import { seconds } from '../../units.ts';
 import { TrafficError } from '../traffic-error.ts';
 import { TraceBuilder } from './builder.ts';
 import { freeMemory, memoryLimit } from './memory-limit.ts';
@@ -33,14 +34,10 @@ export async function readTrace(path: string, options: ReadOptions = {}): Promis
   if (builder.missesSizes) await scanTrace(path, options, (record) => builder.addSize(record));
   const trace = builder.build(scanned, options.unknownSizeBytes);
   if (trace.count > 0) return trace;
-  const part = `from ${inSeconds(fromMs)} to ${untilMs === Number.POSITIVE_INFINITY ? 'its end' : inSeconds(untilMs)}`;
+  const part = `from ${seconds(fromMs)} to ${untilMs === Number.POSITIVE_INFINITY ? 'its end' : seconds(untilMs)}`;
   throw new TrafficError(
-    `trace ${path} holds no request ${part}; accepted: a part with requests of its ${inSeconds(builder.wholeMs)}`,
+    `trace ${path} holds no request ${part}; accepted: a part with requests of its ${seconds(builder.wholeMs)}`,
   );
-}
-
-function inSeconds(ms: number): string {
-  return `${ms / 1_000} s`;
 }
 
 function scanInto(builder: TraceBuilder, path: string, options: ReadOptions): Promise<ScannedTrace> {

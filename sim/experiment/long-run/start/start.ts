@@ -6,6 +6,7 @@ import { createPlacement, placements } from '../../../algorithms/placements/regi
 import type { NodeId } from '../../../host.ts';
 import { Kernel } from '../../../simulator/kernel/kernel.ts';
 import type { MetadataSettings } from '../../../store/metadata/config.ts';
+import { formatBytes } from '../../../units.ts';
 import { partitionsFor } from '../../real-size.ts';
 import type { ClusterSpec } from '../../scenario.ts';
 import { UserError } from '../../user-error.ts';
@@ -39,16 +40,16 @@ export function replicaBytesOf(cluster: ClusterSpec): number {
   else if (stored?.endsWith('%')) storedBytes = (Number.parseFloat(stored) / 100) * sum(capacities);
   if (storedBytes > sum(capacities))
     throw new UserError(
-      `cluster.stored: found ${terabytes(storedBytes)}; accepted: at most what the disks hold, ` +
-        `${terabytes(sum(capacities))}; raise cluster.data.disk.capacity or cluster.data.count`,
+      `cluster.stored: found ${formatBytes(storedBytes)}; accepted: at most what the disks hold, ` +
+        `${formatBytes(sum(capacities))}; raise cluster.data.disk.capacity or cluster.data.count`,
     );
   const replicaBytes = Math.ceil(storedBytes / partitions / replication);
   const smallest = disks.reduce((a, b) => (b.spec.capacityBytes < a.spec.capacityBytes ? b : a));
   if (replicaBytes <= smallest.spec.capacityBytes) return replicaBytes;
   const enough = partitionsFor(storedBytes / smallest.spec.capacityBytes, replication);
   throw new UserError(
-    `cluster.partitions: found ${partitions}, so one replica of ${terabytes(replicaBytes)} is larger than ` +
-      `${smallest.name}, ${terabytes(smallest.spec.capacityBytes)}; use --set cluster.partitions=${enough}`,
+    `cluster.partitions: found ${partitions}, so one replica of ${formatBytes(replicaBytes)} is larger than ` +
+      `${smallest.name}, ${formatBytes(smallest.spec.capacityBytes)}; use --set cluster.partitions=${enough}`,
   );
 }
 
@@ -85,7 +86,7 @@ export function startOf(cluster: ClusterSpec, seed: number): Start {
   if (overfull !== undefined)
     throw new UserError(
       `cluster.stored: to keep ${cluster.replication} replicas apart, ${overfull.disk.name} would have to hold ` +
-        `${terabytes(overfull.bytes)} in ${terabytes(overfull.disk.spec.capacityBytes)}; ` +
+        `${formatBytes(overfull.bytes)} in ${formatBytes(overfull.disk.spec.capacityBytes)}; ` +
         'accepted: fewer bytes, fewer replicas, more partitions, or failure domains of more equal size',
     );
   const name = pinned(definition, codeIn(settings), serving, exceptions);
@@ -129,8 +130,4 @@ function cappedQuotas(disks: readonly Disk[], replicaBytes: number, settings: Me
     const room = disk.spec.capacityBytes / replicaBytes;
     return { disk, min: 0, max: Math.max(Math.floor(capacity.nearFull * room), Math.ceil(meanFill * room)) };
   });
-}
-
-function terabytes(bytes: number): string {
-  return `${Number((bytes / 1e12).toPrecision(3))} TB`;
 }

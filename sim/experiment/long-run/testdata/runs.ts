@@ -1,3 +1,4 @@
+import { overrides } from '../../scenario-file/override.ts';
 import { join } from 'node:path';
 import { longRunSchema } from '../../../record/schema.ts';
 import { loadScenario, resolveVariant } from '../../load.ts';
@@ -16,7 +17,7 @@ export const RATE = 32 * 1024 * 1024;
 /** A scenario of this folder or of the catalogue, with settings by path. */
 export async function trialOf(name: string, settings: object = {}, variant?: string, seed = 1): Promise<Trial> {
   const root = import.meta.dirname;
-  const sets = Object.entries(settings).map(([path, value]) => `${path}=${JSON.stringify(value)}`);
+  const sets = overrides('--set', settings);
   const loaded = await loadScenario(root, name.endsWith('.yaml') ? join(root, name) : name, sets);
   const { baseline, variants } = loaded.scenario;
   return { root, variant: resolveVariant(loaded, variant ?? baseline ?? Object.keys(variants)[0]!), seed, command: '' };

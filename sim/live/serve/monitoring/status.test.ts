@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { loadScenario } from '../../../experiment/load.ts';
+import { parseOverride } from '../../../experiment/scenario-file/override.ts';
 import { HOME } from '../../../installation.ts';
 import type { AdminState, NodeStatus } from '../../../store/messages/admin.ts';
 import { configOf, parseClusterFile } from '../cluster-file.ts';
@@ -106,7 +107,8 @@ it('gives a scenario its nodes and redundancy, unless the command line sets anot
   const file = join(folder, 'status.json');
   writeFileSync(file, `> npm's banner\n\n${JSON.stringify(statusOf(survey({ membership: 'left' })), null, 2)}`);
   const clusterWith = async (...sets: string[]) =>
-    (await loadScenario(HOME, 'sim/testdata/two-variants.ts', [`cluster.import=${file}`, ...sets])).scenario.cluster;
+    (await loadScenario(HOME, 'sim/testdata/two-variants.ts', [`cluster.import=${file}`, ...sets].map(parseOverride)))
+      .scenario.cluster;
   expect(await clusterWith()).toMatchObject({
     code: '2+2',
     writeQuorum: 3,

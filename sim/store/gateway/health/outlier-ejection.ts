@@ -1,5 +1,5 @@
 import type { TimerHandler } from '../../../host.ts';
-import { percent } from '../../../percent.ts';
+import { percent } from '../../../units.ts';
 import type { Verdict } from '../traffic-window.ts';
 import { EJECTED, type PooledBackend } from './backend-pool.ts';
 import type { OutlierEjectionConfig } from './config.ts';

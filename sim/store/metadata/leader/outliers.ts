@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../host.ts';
-import { percent } from '../../../percent.ts';
+import { percent } from '../../../units.ts';
 import type { HealthReport, NodeHealth } from '../../messages/metadata.ts';
 import type { MetadataSettings } from '../config.ts';
 import { HoldDown } from './hold-down.ts';
