@@ -62,6 +62,17 @@ export function parseByteSize(text: string, kilo: 1000 | 1024 = 1024): number | 
   return byteSizeText.test(text) ? Math.floor(Number(count) * bytesPer(unit, kilo)) : undefined;
 }
 
+/** Says how a setting reads a size that is written as on a disk's label; undefined for others, such as `16mb`. */
+export function binaryReading(text: string): string | undefined {
+  const size = text.replace(/\/s$/, '');
+  const [count, unit] = splitSize(size);
+  const bytes = parseByteSize(size);
+  if (!bytes || !/^([MG]B|[tpTP][bB])$/.test(unit)) return undefined;
+  const binary = `${count} ${unit.charAt(0).toUpperCase()}iB`;
+  const decimal = `${count}e${3 + 3 * PREFIXES.indexOf(unit.charAt(0).toLowerCase())}`;
+  return `${size} is read as ${binary}, which is ${formatBytes(bytes)}; write ${binary.replace(' ', '')} or ${decimal}`;
+}
+
 /** Printed for a figure without a sample; the page never shows NaN. */
 export const NO_SAMPLE = 'no sample';
 
@@ -105,6 +116,12 @@ export function formatMs(ms: number): string {
 export function formatExactMs(ms: number): string {
   if (ms < SECOND_MS && ms > 0) return `${Number(ms.toPrecision(4))} ms`;
   return ms >= 2 * MINUTE_MS && ms % MINUTE_MS === 0 ? `${ms / MINUTE_MS} min` : seconds(ms);
+}
+
+/** A size that somebody chose, without rounding it: `4 MB`, `16 MiB`, `1 234 567 B`. */
+export function formatExactBytes(bytes: number): string {
+  const texts = [formatBytes(bytes), formatBytes(bytes, 1024)];
+  return texts.find((text) => parseByteSize(text, 1000) === bytes) ?? `${formatNumber(bytes, 16)} B`;
 }
 
 /** The shortest text that a setting reads as exactly this time or size: `90s`, `16mb`; else the plain number. */

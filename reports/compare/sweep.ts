@@ -1,3 +1,4 @@
+import type { Comparison } from '../../sim/record/schema.ts';
 import type { Decision } from './decide.ts';
 import { answeringRow, directedHeadlines, failingMore } from './deciding-figure.ts';
 import { formatSome, formatValue, inSentence, shorten } from './format.ts';
@@ -13,18 +14,20 @@ interface SweepDecision {
   readonly leaders: readonly string[];
 }
 
+type Axis = Comparison['sweep'];
+
 const MAX_COLUMNS = 3;
 const MAX_NAMED = 5;
 
-export function sweepLead({ card }: Compared): Lead | undefined {
+export function sweepLead({ card, comparison: { sweep } }: Compared): Lead | undefined {
   const row = decidingRow(card);
   if (!card.isSweep || row === undefined || card.variants.length === 1) return undefined;
   const decision = decideSweep(row, card);
   const whole = asDecision(decision, row, card);
   return {
     kind: 'sweep',
-    sentences: [...phraseSweep(decision, row, card), ...describeUnfit(card)],
-    table: tableOf(card),
+    sentences: [...phraseSweep(decision, row, card, sweep), ...describeUnfit(card, sweep)],
+    table: tableOf(card, sweep),
     best: whole.best,
     decision: whole,
     facts: decision,
@@ -79,7 +82,7 @@ function asDecision({ kind, figure, leaders }: SweepDecision, { apart }: Scoreca
   return { kind: best.length > 0 ? 'winner' : open, figure, best, leaders, against, claims, caveats: [] };
 }
 
-function phraseSweep({ kind, leaders }: SweepDecision, row: ScorecardRow, card: Scorecard): string[] {
+function phraseSweep({ kind, leaders }: SweepDecision, row: ScorecardRow, card: Scorecard, sweep: Axis): string[] {
   const [first = '', ...close] = leaders;
   if (kind === 'none-fits') return [card.slos.length > 0 ? 'No value meets the objectives' : 'No value did its job'];
   const among = card.fitness.unfit.length > 0 ? ' of those that did their job' : '';
@@ -88,31 +91,35 @@ function phraseSweep({ kind, leaders }: SweepDecision, row: ScorecardRow, card: 
     .slice(0, 2)
     .map((each) => `${inSentence(each.label)} ${meanText(each, first)}`);
   const found = `${within}: ${values.join(', ')}`;
-  if (card.seeds.length === 1) return [`On one seed, ${shorten(first)} is best${found}`];
+  if (card.seeds.length === 1) return [`On one seed, ${sweptName(sweep, first)} is best${found}`];
   if (kind === 'unsure')
-    return [`No clear winner over ${card.seeds.length} seeds; ${shorten(first)} has the best mean${found}`];
-  const tie = `No significant difference in ${inSentence(row.label)} separates it from ${namesOf(close)}`;
+    return [`No clear winner over ${card.seeds.length} seeds; ${sweptName(sweep, first)} has the best mean${found}`];
+  const tie = `No significant difference in ${inSentence(row.label)} separates it from ${namesOf(sweep, close)}`;
   return close.length > 0
-    ? [`${shorten(first)} has the best mean${found}`, tie]
-    : [`${shorten(first)} is best${found}`];
+    ? [`${sweptName(sweep, first)} has the best mean${found}`, tie]
+    : [`${sweptName(sweep, first)} is best${found}`];
 }
 
 /** The table marks missed objectives, and the verdict names them. */
-function describeUnfit({ fitness }: Scorecard): string[] {
+function describeUnfit({ fitness }: Scorecard, sweep: Axis): string[] {
   const others = fitness.unfit.filter((each) => each.missed.length === 0);
   return [...new Set(others.map(({ why }) => why))].map(
-    (why) => `${namesOf(others.filter((each) => each.why === why).map(({ variant }) => variant))} ${why}`,
+    (why) =>
+      `${namesOf(
+        sweep,
+        others.filter((each) => each.why === why).map(({ variant }) => variant),
+      )} ${why}`,
   );
 }
 
-function tableOf(card: Scorecard): NonNullable<Lead['table']> {
+function tableOf(card: Scorecard, sweep: Axis): NonNullable<Lead['table']> {
   const columns = leadingRows(card).slice(0, MAX_COLUMNS);
   return {
     head: ['variant', ...columns.map(({ label }) => label)],
     rows: card.variants.map((variant) => {
       const { missed = [] } = card.fitness.unfit.find((each) => each.variant === variant) ?? {};
       const cell = (row: ScorecardRow) => `${meanText(row, variant)}${missed.includes(row.figure) ? ' ✗' : ''}`;
-      return [shorten(variant), ...columns.map(cell)];
+      return [sweptName(sweep, variant), ...columns.map(cell)];
     }),
   };
 }
@@ -122,7 +129,14 @@ function meanText(row: ScorecardRow, variant: string): string {
   return formatValue(mean, row.unit, atLeast);
 }
 
-function namesOf(variants: readonly string[]): string {
-  const names = variants.map((variant) => shorten(variant));
+function namesOf(sweep: Axis, variants: readonly string[]): string {
+  const names = variants.map((variant) => sweptName(sweep, variant));
   return formatSome(names, MAX_NAMED);
+}
+
+/** A variant's name stays what `--variants` and baselines call it. A bare number in it is followed by its meaning. */
+function sweptName(sweep: Axis, variant: string): string {
+  const at = sweep?.values.findIndex((value) => /\d$/.test(value) && variant.endsWith(`=${value}`)) ?? -1;
+  const label = sweep?.labels?.[at];
+  return shorten(variant) + (label === undefined || label === sweep?.values[at] ? '' : ` (${label})`);
 }

@@ -27,8 +27,9 @@ export async function sweepSection({ sweep }: Comparison, card: Scorecard): Prom
 
 function trendOf(sweep: NonNullable<Comparison['sweep']>, row: ScorecardRow, card: Scorecard): Trend {
   const lines = sweep.lines.filter(({ variants }) => variants.some((variant) => card.variants.includes(variant)));
+  const steps = sweep.labels ?? sweep.values;
   const points = lines.flatMap(({ name: line, variants }) =>
-    sweep.values.flatMap((step, i) => {
+    steps.flatMap((step, i) => {
       const { mean: value = null, interval, atLeast = false } = cellOf(row, variants[i]) ?? {};
       return value === null ? [] : { step, line, value, atLeast, ...interval };
     }),
@@ -36,7 +37,7 @@ function trendOf(sweep: NonNullable<Comparison['sweep']>, row: ScorecardRow, car
   const limits = card.slos.filter(({ figure }) => figure === row.figure).flatMap(({ max, min }) => [max, min]);
   return {
     over: sweep.setting,
-    steps: sweep.values,
+    steps,
     lines: lines.map(({ name }) => name),
     unit: row.unit,
     points,

@@ -19,7 +19,7 @@ faults:
 variants:
   default: {}
 sweep:
-  cluster.settings.metadata.transfers.bytesPerSecond: [4000000, 8000000, 16000000, 32000000, 64000000]
+  cluster.settings.metadata.transfers.bytesPerSecond: [4mb, 8mb, 16mb, 32mb, 64mb]
 slo:
   getP99Ms: { max: 200 }
 answeredBy: [timeToFullRedundancyMs, getP99Ms]

@@ -57,3 +57,10 @@ describe('the options of a run', () => {
     expect(() => parse('--variants', ' , ')).toThrow(/found ' , '; accepted: names, by commas/);
   });
 });
+
+it('takes --seed for one seed, but not beside --seeds', () => {
+  const command = () =>
+    withRunOptions(new Command().exitOverride().configureOutput({ writeErr() {} }), '').action(() => {});
+  expect(command().parse(['--seed', '7'], { from: 'user' }).opts()).toMatchObject({ seeds: [7] });
+  expect(() => command().parse(['--seed', '7', '--seeds', '2'], { from: 'user' })).toThrow('cannot be used with');
+});

@@ -7,6 +7,7 @@ import { firstSeeds } from '../experiment/sweep/sweep-plan.ts';
 import { UserError } from '../experiment/user-error.ts';
 import { byteSize, TIME_UNITS, timeUnit } from '../input/units.ts';
 import { didYouMean } from '../names.ts';
+import { parseObjectives } from '../studies/compare/objectives.ts';
 import type { SessionOptions } from '../studies/compare/options.ts';
 import { traceMoment } from '../traffic/trace-moment.ts';
 import { parseDuration } from '../units.ts';
@@ -34,8 +35,13 @@ export function withScenarioOptions(command: Command): Command {
   return withTraceOptions(withCacheOptions(command))
     .option(
       '--seeds <n|list>',
-      'a number of seeds (10: seeds 1 to 10), a list (1,2,7; a single seed is "7,"), or auto: as many as the answer needs',
+      'a number of seeds (10: seeds 1 to 10), a list (1,2,7), or auto: as many as the answer needs',
       parseSeeds,
+    )
+    .option(
+      '--slo <figure=limit>',
+      "an objective beside the scenario's, such as getP99Ms=50ms; may be repeated",
+      parseObjectives,
     )
     .option('--variants <names>', 'only these variants, comma-separated', parseNames)
     .addOption(
@@ -56,7 +62,7 @@ export function withScenarioOptions(command: Command): Command {
 
 /** Adds {@link RunOptions} to a command. */
 export function withRunOptions(command: Command, out: string): Command {
-  return withScenarioOptions(command)
+  return withSeedOption(withScenarioOptions(command))
     .option(
       '--current <variant>',
       'the variant that your cluster runs; its simulated times are compared with those in the log (default: the baseline)',
@@ -72,6 +78,16 @@ export function withRunOptions(command: Command, out: string): Command {
     .addOption(openOption())
     .option('--json', 'print the result as JSON')
     .option('--quiet', 'print nothing but the result, warnings and errors');
+}
+
+/** Adds `--seed 7`, which sets `seeds` to that one. */
+export function withSeedOption(command: Command): Command {
+  return command
+    .addOption(new Option('--seed <n>', 'only this seed').argParser(parseWhole).conflicts('seeds'))
+    .hook('preAction', () => {
+      const { seed } = command.opts<{ readonly seed?: number }>();
+      if (seed !== undefined) command.setOptionValue('seeds', [seed]);
+    });
 }
 
 /** Adds the options that say how a trace is read. */

@@ -1,7 +1,9 @@
 import type { ImportInput } from './cluster-import.ts';
 import type { ScenarioInput } from './scenario.ts';
 import type { SettingHints } from './setting-hints.ts';
+import type { WithUnits } from './with-units.ts';
 
+type Hinted<T> = T | (T & SettingHints);
 type ClusterInput = ScenarioInput['cluster'];
 
 /** A scenario whose data nodes are those of a real cluster. */
@@ -33,6 +35,9 @@ export type ScenarioDefinition = ScenarioInput | ImportingScenario;
  * });
  * ```
  */
-export function defineScenario(scenario: ScenarioDefinition | (ScenarioDefinition & SettingHints)): ScenarioDefinition {
+export function defineScenario(scenario: Hinted<ScenarioDefinition>): ScenarioDefinition;
+/** The same with texts such as `'1s'` where the definition has numbers. */
+export function defineScenario(scenario: Hinted<WithUnits<ScenarioDefinition>>): WithUnits<ScenarioDefinition>;
+export function defineScenario(scenario: object): object {
   return scenario;
 }

@@ -12,6 +12,7 @@ import { settingsOf, withoutSlowRebalancers } from './scenario-file/algorithm-li
 import { findScenario, isShipped, placeOf } from './scenario-file/find.ts';
 import { checkNesting, checkSizes } from './scenario-file/limits.ts';
 import type { Override } from './scenario-file/override.ts';
+import { binaryWarnings, scenarioWithNumbers } from './scenario-file/quantities.ts';
 import { readScenario, withFilesBeside, withLines } from './scenario-file/read.ts';
 import { type Setting, valueAt } from './scenario-file/set-path.ts';
 import { shapeOf } from './scenario-file/shape.ts';
@@ -79,7 +80,7 @@ export async function loadScenario(
       checkSizes(file, wanted);
       checkKeyCounts(file, wanted);
       const cluster = await withImportedCluster(
-        wanted,
+        scenarioWithNumbers(file, wanted),
         found,
         root,
         file,
@@ -96,7 +97,7 @@ export async function loadScenario(
         scenario,
         raw,
         overrides,
-        warnings: [...cluster.warnings, ...outages.warnings, ...warnings],
+        warnings: [...binaryWarnings(wanted), ...cluster.warnings, ...outages.warnings, ...warnings],
         clusterReading: cluster.reading,
         writtenOrder: settings.some(({ path }) => path === 'variants') ? undefined : written.text?.keysOf('variants'),
       };

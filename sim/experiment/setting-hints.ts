@@ -99,12 +99,12 @@ export type SettingHints = {
       /** like `background`, but only for work that finds an idle core, so it falls as the host fills up */
       wakeUp?: number;
       /** time on these cores for each disk operation */
-      diskWorkMs?: number;
+      diskWorkMs?: number | string;
       /** replaces `diskWorkMs` for appends and syncs */
-      diskWriteWorkMs?: number;
+      diskWriteWorkMs?: number | string;
       /** a process that has more work keeps its core for up to this time; if absent, it waits for one each
        * time */
-      sliceMs?: number;
+      sliceMs?: number | string;
       /** sigma of a lognormal factor with mean 1 on each wait for a core: a scheduler does not serve in
        * order of arrival */
       jitter?: number;
@@ -179,11 +179,11 @@ export type SettingHints = {
     settings?: {
       client?: {
         /** how long an operation may take in all @default 5000 */
-        deadlineMs?: number;
+        deadlineMs?: number | string;
         /** extends the deadline of a get or put by its transfer time at this rate; absent: no extension */
-        minBytesPerS?: number;
+        minBytesPerS?: number | string;
         /** how long one gateway may take @default 2500 */
-        gatewayTimeoutMs?: number;
+        gatewayTimeoutMs?: number | string;
         /** attempts at one step of an operation, the first included @default 3 */
         maxAttempts?: number;
         /** limits retries to gateways and to metadata */
@@ -202,7 +202,7 @@ export type SettingHints = {
           minPerS?: number;
           /** time after which requests and retries expire; the minimum allowance for this time may be spent at
            * once @default 10000 */
-          ttlMs?: number;
+          ttlMs?: number | string;
         } | {
           kind?: "throttling";
           /** tokens at first and at most; each failure takes one @default 10 */
@@ -220,11 +220,11 @@ export type SettingHints = {
           burst?: number;
         };
         /** size of the cache for object versions and small bodies; 0: no cache @default 0 */
-        cacheBytes?: number;
+        cacheBytes?: number | string;
         /** bodies larger than this are not cached @default 262144 */
-        cachedBodyBytes?: number;
+        cachedBodyBytes?: number | string;
         /** default maximum staleness of a get or head; 0: reads see every acknowledged write @default 0 */
-        staleWithinMs?: number;
+        staleWithinMs?: number | string;
         /** which metadata members serve reads @default "leader" */
         metadataReads?: "leader" | "any";
         /** leaves out peers that refused or reset an attempt, until the failure detector knows */
@@ -232,34 +232,34 @@ export type SettingHints = {
           /** failed attempts after which a peer is left out; 0: no peer ever is @default 1 */
           maxFails?: number;
           /** how long it is left out, and how long its failures are remembered @default 10000 */
-          failTimeoutMs?: number;
+          failTimeoutMs?: number | string;
           /** whether a time-out is a failure too, as in nginx: then a slow peer is left out like a dead one
            * @default true */
           countTimeouts?: boolean;
         };
         /** first pause before a retry; doubles each time, drawn with full jitter @default 25 */
-        backoffMs?: number;
+        backoffMs?: number | string;
         /** objects larger than this are cut into blocks @default 8388608 */
-        blockBytes?: number;
+        blockBytes?: number | string;
         /** blocks of one object under way at once @default 4 */
         parallelBlocks?: number;
         /** how long a client keeps to one gateway, unless it fails; by default each block takes the next */
-        connectionMs?: number;
+        connectionMs?: number | string;
         /** polling interval for the map, in case a notification is lost @default 10000 */
-        mapPollMs?: number;
+        mapPollMs?: number | string;
         /** how long one member may take to answer @default 1000 */
-        metadataTimeoutMs?: number;
+        metadataTimeoutMs?: number | string;
         /** first pause before metadata is asked again; doubles each time, drawn with full jitter @default 20 */
-        metadataBackoffMs?: number;
+        metadataBackoffMs?: number | string;
       };
       gateway?: {
         /** how long one data node may take to answer a read @default 1000 */
-        attemptTimeoutMs?: number;
+        attemptTimeoutMs?: number | string;
         /** how long a replica may take to make a block durable @default 3000 */
-        writeTimeoutMs?: number;
+        writeTimeoutMs?: number | string;
         /** silence after which a data node counts as timed out, even if the caller gave up before
          * attemptTimeoutMs or writeTimeoutMs @default 1000 */
-        overdueMs?: number;
+        overdueMs?: number | string;
         /** attempts at a read, the first included; a replica that lacks the block does not count @default 3 */
         maxAttempts?: number;
         /** how reads get past a slow node under an erasure code */
@@ -267,7 +267,7 @@ export type SettingHints = {
           /** shards beyond k that every read asks for; the first k to arrive count @default 0 */
           extra?: number;
           /** wait after which all remaining shards are asked for; attemptTimeoutMs if absent */
-          hedgeAfterMs?: number;
+          hedgeAfterMs?: number | string;
         };
         /** limits retries to data nodes */
         retryBudget?: {
@@ -285,7 +285,7 @@ export type SettingHints = {
           minPerS?: number;
           /** time after which requests and retries expire; the minimum allowance for this time may be spent at
            * once @default 10000 */
-          ttlMs?: number;
+          ttlMs?: number | string;
         } | {
           kind?: "throttling";
           /** tokens at first and at most; each failure takes one @default 10 */
@@ -297,16 +297,16 @@ export type SettingHints = {
          * with full jitter */
         retryBackoff?: {
           /** longest pause before the first retry; the limit grows with each further one @default 0 */
-          baseMs?: number;
+          baseMs?: number | string;
           /** longest pause before any retry @default 100 */
-          maxMs?: number;
+          maxMs?: number | string;
         };
         /** leaves out peers that refused or reset an attempt, until the failure detector knows */
         passiveHealth?: {
           /** failed attempts after which a peer is left out; 0: no peer ever is @default 1 */
           maxFails?: number;
           /** how long it is left out, and how long its failures are remembered @default 10000 */
-          failTimeoutMs?: number;
+          failTimeoutMs?: number | string;
           /** whether a time-out is a failure too, as in nginx: then a slow peer is left out like a dead one
            * @default false */
           countTimeouts?: boolean;
@@ -317,11 +317,11 @@ export type SettingHints = {
         /** stops reading from nodes that fail more often than their peers */
         outlierEjection?: {
           /** how often rates are judged and ejections end @default 10000 */
-          intervalMs?: number;
+          intervalMs?: number | string;
           /** how long a first ejection lasts @default 30000 */
-          baseEjectionMs?: number;
+          baseEjectionMs?: number | string;
           /** maximum duration of an ejection, however often it is repeated @default 300000 */
-          maxEjectionMs?: number;
+          maxEjectionMs?: number | string;
           /** share of the data nodes beyond which no more are ejected @default 0.1 */
           maxEjectedShare?: number;
           /** if set, that share is strict, and true still allows one node (Envoy 1.31); unset allows one more
@@ -357,16 +357,16 @@ export type SettingHints = {
           /** minimum calls before shares are judged; when half-open, at most the number of probes @default 20 */
           minimumCalls?: number;
           /** a call that takes longer is slow @default 60000 */
-          slowMs?: number;
+          slowMs?: number | string;
           /** share of slow calls among the last ones that opens it @default 1 */
           slowShare?: number;
           /** how long a circuit stays open before it is probed @default 5000 */
-          openMs?: number;
+          openMs?: number | string;
           /** calls allowed when half-open; the circuit closes if their failure and slow shares are below the
            * limits, else it reopens @default 3 */
           probes?: number;
           /** how long a half-open circuit waits for its probes before it reopens; 0: no limit @default 0 */
-          halfOpenMs?: number;
+          halfOpenMs?: number | string;
         };
         /** limits on open requests per data node */
         backendLimits?: {
@@ -376,12 +376,12 @@ export type SettingHints = {
           maxRetries?: number;
           /** how long a read waits for room while all its replicas are at their limit, before it is refused; 0:
            * it is refused at once, as in Envoy. HAProxy: timeout queue @default 0 */
-          queueTimeoutMs?: number;
+          queueTimeoutMs?: number | string;
         };
         /** a node that joins or returns gets its weight little by little */
         slowStart?: {
           /** how long a node takes to get its full weight @default 30000 */
-          windowMs?: number;
+          windowMs?: number | string;
           /** 1: linear; more: faster at the beginning @default 1 */
           aggression?: number;
           /** share of its weight that it starts with @default 0.1 */
@@ -393,15 +393,15 @@ export type SettingHints = {
         /** outermost first @default ["deadline","max-in-flight"] */
         middleware?: Array<string | CustomPart>;
         /** what Retry-After says to requests that are shed or that no node can serve @default 100 */
-        retryAfterMs?: number;
+        retryAfterMs?: number | string;
         /** subtracted from the caller’s deadline, so that the answer still arrives in time @default 0 */
-        deadlineMarginMs?: number;
+        deadlineMarginMs?: number | string;
         /** requests in progress beyond which new ones are shed @default 4096 */
         maxInFlight?: number;
         /** requests in progress per client beyond which its new ones are shed @default 256 */
         maxInFlightPerClient?: number;
         /** declared size of a block beyond which it is refused @default 67108864 */
-        maxBodyBytes?: number;
+        maxBodyBytes?: number | string;
         /** a limit that follows the latency */
         adaptiveConcurrency?: {
           /** requests in progress at the start @default 100 */
@@ -428,42 +428,42 @@ export type SettingHints = {
           entries?: number;
         };
         /** polling interval for the map, in case a notification is lost @default 10000 */
-        mapPollMs?: number;
+        mapPollMs?: number | string;
         /** how long one member may take to answer @default 1000 */
-        metadataTimeoutMs?: number;
+        metadataTimeoutMs?: number | string;
         /** first pause before metadata is asked again; doubles each time, drawn with full jitter @default 20 */
-        metadataBackoffMs?: number;
+        metadataBackoffMs?: number | string;
         /** how often the health of data nodes is reported to metadata, while there is traffic @default 1000 */
-        reportEveryMs?: number;
+        reportEveryMs?: number | string;
         /** how often late acknowledgements are sent to metadata; also their minimum delay after the write was
          * answered @default 500 */
-        confirmEveryMs?: number;
+        confirmEveryMs?: number | string;
       };
       dataNode?: {
         /** charged length at which a new segment begins @default 67108864 */
-        segmentBytes?: number;
+        segmentBytes?: number | string;
         /** always-group: acknowledged when synced, many appends sharing one sync; never: when written @default
          * "always-group" */
         fsync?: "always-group" | "never";
         /** a full segment with less live data is rewritten @default 0.5 */
         compactionLiveShare?: number;
         /** how fast segments are rewritten, read and written together @default 67108864 */
-        compactionBytesPerSecond?: number;
+        compactionBytesPerSecond?: number | string;
         /** how long requests may put off one step of a compaction @default 50 */
-        compactionPatienceMs?: number;
+        compactionPatienceMs?: number | string;
         /** whether all blocks are periodically read and verified @default "on" */
         scrub?: "on" | "off";
         /** how fast blocks are verified; as HDFS does by default @default 1048576 */
-        scrubBytesPerSecond?: number;
+        scrubBytesPerSecond?: number | string;
         /** declared bytes of neighbouring blocks that are verified by one read @default 262144 */
-        scrubWindowBytes?: number;
+        scrubWindowBytes?: number | string;
         /** minimum time between the starts of two scrub passes; the first starts at a random point within it
          * @default 60000 */
-        scrubPassMs?: number;
+        scrubPassMs?: number | string;
         /** interval between checkpoints of scrub progress @default 30000 */
-        scrubCheckpointMs?: number;
+        scrubCheckpointMs?: number | string;
         /** how long requests may put off one step of the scrub @default 1000 */
-        scrubPatienceMs?: number;
+        scrubPatienceMs?: number | string;
         /** requests in progress beyond which scrub and compaction are put off @default 4 */
         yieldAboveInFlight?: number;
         /** fullness beyond which new blocks are refused @default 0.95 */
@@ -476,63 +476,63 @@ export type SettingHints = {
         /** share of the disk that only tombstones may use, so that deletes always work @default 0.01 */
         deleteReserve?: number;
         /** how long no block is accepted after the disk itself had no space @default 5000 */
-        noSpaceRetryMs?: number;
+        noSpaceRetryMs?: number | string;
         /** failed operations within failingWindowMs after which a disk counts as failing @default 5 */
         failingErrors?: number;
         /** time within which failingErrors are counted @default 60000 */
-        failingWindowMs?: number;
+        failingWindowMs?: number | string;
         /** a block that stays unreadable for this long is given up and repaired @default 60000 */
-        unreadableMs?: number;
+        unreadableMs?: number | string;
         /** what is refused once the lease has run out; blocks never change, so reads are safe without one
          * @default "writes" */
         leaseGuards?: "writes" | "reads-and-writes";
         /** largest declared size of a block @default 67108864 */
-        maxBlockBytes?: number;
+        maxBlockBytes?: number | string;
         /** requests in progress beyond which new ones are refused @default 1024 */
         maxInFlight?: number;
         /** window of the traffic that is reported to metadata @default 5000 */
-        trafficWindowMs?: number;
+        trafficWindowMs?: number | string;
         /** copies for other nodes in progress at once @default 16 */
         maxCopiesOut?: number;
         /** how much is read at once at start-up and in compaction @default 262144 */
-        scanWindowBytes?: number;
+        scanWindowBytes?: number | string;
         /** blocks in progress at once in one transfer @default 4 */
         transferWindow?: number;
         /** how long a source may take for one block @default 10000 */
-        transferTimeoutMs?: number;
+        transferTimeoutMs?: number | string;
         /** times that all sources are asked for a block before it is given up @default 3 */
         transferRounds?: number;
         /** pause between two rounds @default 200 */
-        transferRetryMs?: number;
+        transferRetryMs?: number | string;
         /** how long a peer is reported as unreachable after a failed copy @default 10000 */
-        unreachableMs?: number;
+        unreachableMs?: number | string;
         /** how often a leaving node asks whether it may stop @default 1000 */
-        leaveEveryMs?: number;
+        leaveEveryMs?: number | string;
         /** how long one metadata member may take to answer @default 1000 */
-        metadataTimeoutMs?: number;
+        metadataTimeoutMs?: number | string;
         /** first pause before metadata is asked again @default 50 */
-        metadataBackoffMs?: number;
+        metadataBackoffMs?: number | string;
         /** timeout after which registration starts again @default 5000 */
-        registerTimeoutMs?: number;
+        registerTimeoutMs?: number | string;
       };
       metadata?: {
         /** time between two heartbeats of a data node @default 1000 */
-        heartbeatMs?: number;
+        heartbeatMs?: number | string;
         /** how long a node may serve after its last acknowledged beat; 3 beats or more @default 4000 */
-        leaseMs?: number;
+        leaseMs?: number | string;
         /** silence after which a node is suspect @default 3000 */
-        suspectAfterMs?: number;
+        suspectAfterMs?: number | string;
         /** T1: silence after which a node is down; not below the lease @default 5000 */
-        downAfterMs?: number;
+        downAfterMs?: number | string;
         /** T2: time down after which replicas are rebuilt elsewhere; twice T1 or more @default 60000 */
-        replaceAfterMs?: number;
+        replaceAfterMs?: number | string;
         /** return, the default: a first replica is first again after an outage; stay: its stand-in remains
          * first */
         primaries?: "return" | "stay";
         /** how long a flapping node stays suspect after it returns; doubles each time @default 5000 */
-        flapHoldMs?: number;
+        flapHoldMs?: number | string;
         /** time without going down after which a node’s flaps are forgotten @default 300000 */
-        flapForgetMs?: number;
+        flapForgetMs?: number | string;
         /** limits on how many nodes metadata takes out of service automatically */
         zoneGuard?: {
           /** largest share of the nodes that may be replaced, or be gray, at once @default 0.34 */
@@ -546,7 +546,7 @@ export type SettingHints = {
           /** share of the nodes that must report to a new leader before it judges any to be down @default 0.8 */
           share?: number;
           /** maximum duration of safe mode @default 30000 */
-          limitMs?: number;
+          limitMs?: number | string;
         };
         /** suspicion by reports of peers */
         suspicion?: {
@@ -554,16 +554,16 @@ export type SettingHints = {
            * @default 2 */
           peers?: number;
           /** how long a report from a peer or gateway stays valid @default 5000 */
-          windowMs?: number;
+          windowMs?: number | string;
           /** minimum time that a reported node stays suspect; doubles each time @default 5000 */
-          holdMs?: number;
+          holdMs?: number | string;
         };
         /** when a node that is alive loses its data traffic for being slow or failing in part */
         gray?: {
           /** a node is an outlier if its median latency is this multiple of the other nodes' @default 4 */
           slowFactor?: number;
           /** a median latency below this is never an outlier @default 20 */
-          slowLeastMs?: number;
+          slowLeastMs?: number | string;
           /** share of failed attempts that is an outlier, where the other nodes have half of it at most @default
            * 0.25 */
           errorShare?: number;
@@ -572,19 +572,19 @@ export type SettingHints = {
           /** windows in a row that a gateway must find a node an outlier @default 3 */
           windows?: number;
           /** how long a node stays gray at least, doubling with each relapse @default 10000 */
-          holdMs?: number;
+          holdMs?: number | string;
         };
         /** how long the last replicas of a write may take before they count as incomplete @default 2000 */
-        stragglerGraceMs?: number;
+        stragglerGraceMs?: number | string;
         /** age at which the blocks of replaced and deleted versions are deleted @default 60000 */
-        garbageGraceMs?: number;
+        garbageGraceMs?: number | string;
         /** age at which a tombstone may be removed, once all its blocks are gone @default 600000 */
-        tombstoneMs?: number;
+        tombstoneMs?: number | string;
         /** how long a new replica is assumed to carry its predecessor’s traffic, whatever its node reports
          * @default 10000 */
-        trafficSettleMs?: number;
+        trafficSettleMs?: number | string;
         /** how long a former owner keeps its copy after a move @default 10000 */
-        dropGraceMs?: number;
+        dropGraceMs?: number | string;
         /** number of revisions for which the result of a write is kept for retries @default 65536 */
         tokenRevisions?: number;
         /** version history, kept so that a paginated listing can continue at the revision of its first page */
@@ -592,29 +592,29 @@ export type SettingHints = {
           /** versions kept after they were replaced or deleted @default 16384 */
           versions?: number;
           /** how long they are kept @default 300000 */
-          ms?: number;
+          ms?: number | string;
         };
         /** blocks that nobody refers to, and nodes that hold other blocks than they should */
         orphans?: {
           /** age at which a block that no object refers to is deleted; above the longest upload @default 120000 */
-          graceMs?: number;
+          graceMs?: number | string;
           /** how long a digest must differ before a node is asked for its inventory @default 10000 */
-          mismatchMs?: number;
+          mismatchMs?: number | string;
           /** time between two inventories of one partition on one node @default 60000 */
-          everyMs?: number;
+          everyMs?: number | string;
           /** inventories under way at once @default 4 */
           perRound?: number;
           /** how long a deleted orphan is remembered by its id @default 3600000 */
-          condemnedMs?: number;
+          condemnedMs?: number | string;
         };
         /** time between two rounds of planning @default 250 */
-        planEveryMs?: number;
+        planEveryMs?: number | string;
         /** how long a rebalancer's plan is kept; by default for one round, and in a long run by its size */
-        replanEveryMs?: number;
+        replanEveryMs?: number | string;
         /** how long membership must be stable before partitions are rebalanced @default 2000 */
-        settleMs?: number;
+        settleMs?: number | string;
         /** minimum time before a rebalanced partition may return to the node that it left @default 60000 */
-        hysteresisMs?: number;
+        hysteresisMs?: number | string;
         transfers?: {
           /** repairs open at once @default 32 */
           repairs?: number;
@@ -623,20 +623,20 @@ export type SettingHints = {
           /** transfers open at once per node, in and out counted together @default 4 */
           perNode?: number;
           /** limit of each transfer @default 33554432 */
-          bytesPerSecond?: number;
+          bytesPerSecond?: number | string;
           /** times that a transfer is tried before it has failed @default 3 */
           attempts?: number;
           /** a transfer without a report for this long is ordered again @default 30000 */
-          silenceMs?: number;
+          silenceMs?: number | string;
           /** pause after a failed transfer, doubling with each @default 10000 */
-          backoffMs?: number;
+          backoffMs?: number | string;
           /** p99 of client gets beyond which transfers are slowed down and no move for the sake of balance
            * begins @default 250 */
-          clientP99LimitMs?: number;
+          clientP99LimitMs?: number | string;
           /** minimum rate of a throttled transfer @default 1048576 */
-          leastBytesPerSecond?: number;
+          leastBytesPerSecond?: number | string;
           /** rate that a throttled transfer gains for each second within the latency limit @default 2097152 */
-          increaseBytesPerSecond?: number;
+          increaseBytesPerSecond?: number | string;
         };
         capacity?: {
           /** fullness that is reported @default 0.85 */
@@ -652,14 +652,14 @@ export type SettingHints = {
         /** clock of the replicated log, of 3 or 5 members */
         raft?: {
           /** length of a tick @default 100 */
-          tickMs?: number;
+          tickMs?: number | string;
           /** ticks without a leader before an election; up to twice as many @default 10 */
           electionTicks?: number;
           /** ticks between a leader's heartbeats @default 1 */
           heartbeatTicks?: number;
         };
         /** minimum log size before a snapshot truncates it @default 8388608 */
-        snapshotBytes?: number;
+        snapshotBytes?: number | string;
       };
     };
     import?: string | {
@@ -707,9 +707,9 @@ export type SettingHints = {
       /** limits, by figure */
       figures?: Record<string, {
         /** highest accepted value, in the figure’s unit */
-        max?: number;
+        max?: number | string;
         /** lowest accepted value, in the figure’s unit */
-        min?: number;
+        min?: number | string;
       }>;
     };
   }>;
@@ -727,9 +727,9 @@ export type SettingHints = {
   /** objectives, by figure */
   slo?: Record<string, {
     /** highest accepted value, in the figure’s unit */
-    max?: number;
+    max?: number | string;
     /** lowest accepted value, in the figure’s unit */
-    min?: number;
+    min?: number | string;
   }>;
   /** how objects are stored before time 0: by puts, or in bulk, past clients and gateways; fastest is
    * bulk unless a custom layer or a client cache needs the puts */
@@ -768,7 +768,7 @@ export type SettingHints = {
     /** how much worse than the baseline the mean over seeds may be, in % of the baseline */
     worsePercent?: number;
     /** the same allowance in the figure's unit; the larger of the two counts @default 0 */
-    worseAbsolute?: number;
+    worseAbsolute?: number | string;
     /** overrides the direction in which the figure is better */
     better?: "lower" | "higher";
   } | {
@@ -776,7 +776,7 @@ export type SettingHints = {
     /** how much worse than the baseline the mean over seeds may be, in % of the baseline */
     worsePercent?: number;
     /** the same allowance in the figure's unit; the larger of the two counts @default 0 */
-    worseAbsolute?: number;
+    worseAbsolute?: number | string;
     /** overrides the direction in which the figure is better */
     better?: "lower" | "higher";
   } | {
@@ -790,9 +790,9 @@ export type SettingHints = {
   } | {
     kind?: "budget";
     /** highest accepted value, in the figure’s unit */
-    max?: number;
+    max?: number | string;
     /** lowest accepted value, in the figure’s unit */
-    min?: number;
+    min?: number | string;
     /** overrides the direction in which the figure is better */
     better?: "lower" | "higher";
   }>;
@@ -811,7 +811,7 @@ type Cpu = {
    * for it */
   batched?: number;
   /** `batched` fades while the process sleeps: after a sleep of this length, half of its saving is left */
-  coolingMs?: number;
+  coolingMs?: number | string;
   /** processor time for each message that is sent; none if absent */
   send?: ServiceTime;
   /** processor time for each timer that fires; none if absent */
@@ -819,7 +819,7 @@ type Cpu = {
   /** the whole process stands still at random times, as for garbage collection */
   stalls?: {
     /** mean time between stalls */
-    everyMs?: number;
+    everyMs?: number | string;
     /** time of one stall */
     length?: Distribution;
     /** only time in which all cores of the node are busy counts, so stalls grow with the load */
@@ -851,15 +851,15 @@ type ByteSize = number | string;
 type Distribution = {
   kind?: "fixed";
   /** mean, in ms */
-  meanMs?: number;
+  meanMs?: number | string;
 } | {
   kind?: "exponential";
   /** mean, in ms */
-  meanMs?: number;
+  meanMs?: number | string;
 } | {
   kind?: "lognormal";
   /** mean, in ms */
-  meanMs?: number;
+  meanMs?: number | string;
   /** standard deviation of the logarithm; 0.5 is mild, 1 has a long tail (p99 about 6 × the mean) */
   sigma?: number;
 } | {
@@ -982,7 +982,7 @@ type Balancer = "random"
   name?: "ewma";
   options?: {
     /** Time in ms after which a sample’s weight has decayed to 1 / e. @default 10000 */
-    decayMs?: number;
+    decayMs?: number | string;
     /** How many distinct backends are looked at for a pick. @default 2 */
     choices?: number;
   };
@@ -991,7 +991,7 @@ type Balancer = "random"
   name?: "peak-ewma";
   options?: {
     /** Time in ms after which a sample’s weight has decayed to 1 / e. @default 10000 */
-    decayMs?: number;
+    decayMs?: number | string;
   };
 }
 | {
@@ -1005,9 +1005,9 @@ type Balancer = "random"
     /** Answers that are kept, at most one a backend. @default 16 */
     poolSize?: number;
     /** Older answers are forgotten. @default 1000 */
-    maxAgeMs?: number;
+    maxAgeMs?: number | string;
     /** Idle time after which probes are sent without a request. @default 500 */
-    maxIdleMs?: number;
+    maxIdleMs?: number | string;
     /** A backend is hot with more requests in flight than this quantile of the latest answers; 0: by
      * requests alone, 1: by latency alone. @default 0.84 */
     hotQuantile?: number;
@@ -1462,7 +1462,7 @@ type Rebalancer = "placement-target"
   options?: {
     /** A partition that moved less than this ago is left alone, unless a draining node owns it. @default
      * 10000 */
-    holdMs?: number;
+    holdMs?: number | string;
   };
 }
 | {
@@ -1477,7 +1477,7 @@ type Rebalancer = "placement-target"
     retries?: number;
     /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
      * 10000 */
-    holdMs?: number;
+    holdMs?: number | string;
   };
 }
 | {
@@ -1486,10 +1486,10 @@ type Rebalancer = "placement-target"
     /** How far a node's utilisation may be from the mean, in percentage points of capacity. @default 10 */
     thresholdPercent?: number;
     /** Most bytes that one node gives or takes in one plan; by default 10 GiB, or the largest replica. */
-    maxBytesPerNode?: number;
+    maxBytesPerNode?: number | string;
     /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
      * 10000 */
-    holdMs?: number;
+    holdMs?: number | string;
   };
 }
 | {
@@ -1500,14 +1500,14 @@ type Rebalancer = "placement-target"
     /** Share of the nodes that give or take data at once; a move takes two. @default 20 */
     maxInvolvedPercent?: number;
     /** Maximum bytes in flight; by default 500 GiB, or the largest replica. */
-    maxBytes?: number;
+    maxBytes?: number | string;
     /** Maximum bytes in flight to one node; by default 26 GiB, or the largest replica. */
-    maxBytesEntering?: number;
+    maxBytesEntering?: number | string;
     /** Maximum bytes in flight from one node; by default 26 GiB, or the largest replica. */
-    maxBytesLeaving?: number;
+    maxBytesLeaving?: number | string;
     /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
      * 10000 */
-    holdMs?: number;
+    holdMs?: number | string;
   };
 }
 | {
@@ -1518,9 +1518,9 @@ type Rebalancer = "placement-target"
     /** Fullness beyond which partitions are moved off a node. @default 0.9 */
     high?: number;
     /** Free bytes that satisfy the low watermark, however large the disk is. @default 214748364800 */
-    lowHeadroomBytes?: number;
+    lowHeadroomBytes?: number | string;
     /** Free bytes that satisfy the high watermark. @default 161061273600 */
-    highHeadroomBytes?: number;
+    highHeadroomBytes?: number | string;
     /** Weight of the number of replicas on a node. @default 0.45 */
     shardFactor?: number;
     /** Weight of the number of replicas of one index on a node; there is one index. @default 0.55 */
@@ -1532,7 +1532,7 @@ type Rebalancer = "placement-target"
     threshold?: number;
     /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
      * 10000 */
-    holdMs?: number;
+    holdMs?: number | string;
   };
 }
 | {
@@ -1563,9 +1563,9 @@ type Rebalancer = "placement-target"
     /** Hard: maximum share of a disk in use. @default 0.8 */
     diskCapacity?: number;
     /** Hard: most bytes written a second for each unit of a node's weight; 0: no limit. @default 0 */
-    maxWrittenBytesPerS?: number;
+    maxWrittenBytesPerS?: number | string;
     /** Hard: most bytes read a second for each unit of a node's weight; 0: no limit. @default 0 */
-    maxReadBytesPerS?: number;
+    maxReadBytesPerS?: number | string;
     /** Hard: most requests a second for each unit of a node's weight; 0: no limit. @default 0 */
     maxRequestsPerS?: number;
     /** Soft: how far the number of replicas on a node may be from the mean, as a factor. @default 1.1 */
@@ -1588,7 +1588,7 @@ type Rebalancer = "placement-target"
     leastPerS?: number;
     /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
      * 10000 */
-    holdMs?: number;
+    holdMs?: number | string;
   };
 }
 | {
@@ -1614,7 +1614,7 @@ type Rebalancer = "placement-target"
     splitFactor?: number;
     /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
      * 10000 */
-    holdMs?: number;
+    holdMs?: number | string;
   };
 }
 | {
@@ -1630,7 +1630,7 @@ type Rebalancer = "placement-target"
     countThreshold?: number;
     /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
      * 10000 */
-    holdMs?: number;
+    holdMs?: number | string;
   };
 }
 | {
@@ -1642,7 +1642,7 @@ type Rebalancer = "placement-target"
     leastPerS?: number;
     /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
      * 10000 */
-    holdMs?: number;
+    holdMs?: number | string;
   };
 }
 | {
@@ -1654,7 +1654,7 @@ type Rebalancer = "placement-target"
     seed?: number;
     /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
      * 10000 */
-    holdMs?: number;
+    holdMs?: number | string;
   };
 }
 | {
@@ -1664,7 +1664,7 @@ type Rebalancer = "placement-target"
     tolerance?: number;
     /** A partition that moved less than this ago is left alone, unless it has to leave its node. @default
      * 10000 */
-    holdMs?: number;
+    holdMs?: number | string;
   };
 }
 | {
@@ -1685,7 +1685,7 @@ type Rebalancer = "placement-target"
     /** Minimum reads per second for a key to count as hot. @default 10 */
     leastPerS?: number;
     /** How long a copy is kept at least once it serves. @default 10000 */
-    keepMs?: number;
+    keepMs?: number | string;
   };
 }
 | CustomPart;
@@ -1853,29 +1853,29 @@ type Load = {
 type ServiceTime = {
   kind?: "fixed";
   /** mean, in ms */
-  meanMs?: number;
+  meanMs?: number | string;
   /** added for each KiB of body and control data; 0 if absent */
-  perKiBMs?: number;
+  perKiBMs?: number | string;
 } | {
   kind?: "exponential";
   /** mean, in ms */
-  meanMs?: number;
+  meanMs?: number | string;
   /** added for each KiB of body and control data; 0 if absent */
-  perKiBMs?: number;
+  perKiBMs?: number | string;
 } | {
   kind?: "lognormal";
   /** mean, in ms */
-  meanMs?: number;
+  meanMs?: number | string;
   /** standard deviation of the logarithm; 0.5 is mild, 1 has a long tail (p99 about 6 × the mean) */
   sigma?: number;
   /** added for each KiB of body and control data; 0 if absent */
-  perKiBMs?: number;
+  perKiBMs?: number | string;
 } | {
   kind?: "quantiles";
   /** by percentile, such as p50 and p99.9; linear between them, constant beyond the first and the last */
   ms?: Record<string, number>;
   /** added for each KiB of body and control data; 0 if absent */
-  perKiBMs?: number;
+  perKiBMs?: number | string;
 };
 
 type Arrivals = {

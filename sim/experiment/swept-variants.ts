@@ -5,6 +5,7 @@ import { rebalancers } from '../algorithms/rebalancers/registry.ts';
 import { groupBy } from '../collections.ts';
 import type { LoadedScenario, ResolvedVariant } from './load.ts';
 import { type Family, families } from './scenario.ts';
+import { quantityText } from './scenario-file/quantities.ts';
 import { type Setting, valueAt } from './scenario-file/set-path.ts';
 import { UserError } from './user-error.ts';
 
@@ -38,7 +39,8 @@ export async function withSweptVariants(base: LoadedScenario, loader: Loader): P
   const [path, given] = swept;
   const refusal = (problem: string) => new UserError(`${base.file}: sweep: ${problem}`);
   const values = given.map((value) => (typeof value === 'string' ? value : JSON.stringify(value)).replaceAll(',', ' '));
-  const repeated = values.find((value, i) => values.indexOf(value) < i);
+  const labels = values.map((text, i) => quantityText({ path, value: given[i] }) ?? text);
+  const repeated = labels.find((label, i) => labels.indexOf(label) < i);
   if (repeated !== undefined) throw refusal(`found ${repeated} twice; accepted: distinct values`);
   if (['name', 'variants', ...families.map((family) => `${family}s`)].includes(path))
     throw refusal(`found '${path}'; accepted: a setting, such as cluster.partitions or cluster.balancer`);
@@ -68,7 +70,7 @@ export async function withSweptVariants(base: LoadedScenario, loader: Loader): P
       baseline: variants.find(({ line }) => line === scenario.baseline)?.resolved.name,
     },
     sweep: {
-      axis: { path, setting, values, lines: named.map(({ name, variants }) => ({ name, variants })) },
+      axis: { path, setting, values, labels, lines: named.map(({ name, variants }) => ({ name, variants })) },
       variants: new Map(variants.map(({ resolved }) => [resolved.name, withoutPredictions(resolved)])),
     },
   };

@@ -2,6 +2,7 @@ import type { z } from 'zod';
 import type { WorldFault } from '../simulator/faults/registry.ts';
 import type { TargetSelector } from '../simulator/faults/targets.ts';
 import type { OperationKind } from './faults/operations.ts';
+import type { WithUnits } from './with-units.ts';
 
 /**
  * A builder for faults: `at('60s').cut(gateways, dataNodes).for('10s')`. Each line gives the plain value that `faults` takes. The
@@ -97,7 +98,11 @@ type Words<K extends Kind> = K['target'] extends 'none'
     ? [target: TargetSelector, other: TargetSelector, ...Settings<Omit<Fields<K>, 'other'>>]
     : [target: TargetSelector, ...Settings<Fields<K>>];
 
-type Settings<Own> = keyof Own extends never ? [] : object extends Own ? [fields?: Own] : [fields: Own];
+type Settings<Own> = keyof Own extends never
+  ? []
+  : object extends Own
+    ? [fields?: WithUnits<Own>]
+    : [fields: WithUnits<Own>];
 
 type CamelCase<Name extends string> = Name extends `${infer Head}-${infer Tail}`
   ? `${Head}${Capitalize<CamelCase<Tail>>}`

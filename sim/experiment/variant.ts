@@ -11,6 +11,7 @@ import type { LoadedScenario, ResolvedVariant } from './load.ts';
 import { families, type Scenario, scenarioSchema } from './scenario.ts';
 import { checkSizes } from './scenario-file/limits.ts';
 import { isAt, type Override } from './scenario-file/override.ts';
+import { scenarioWithNumbers } from './scenario-file/quantities.ts';
 import { type Setting, valueAt, withSetting } from './scenario-file/set-path.ts';
 import { checkScenario } from './scenario-file/validate.ts';
 import { UserError } from './user-error.ts';
@@ -100,7 +101,7 @@ export function applySettings(raw: unknown, settings: readonly Setting[]): unkno
 export function parseScenario(place: string, raw: unknown, settings: readonly (Setting | Override)[]): Scenario {
   // Imported files and variants bring sizes of their own.
   checkSizes(place, raw);
-  const parsed = scenarioSchema.safeParse(raw, { reportInput: true });
+  const parsed = scenarioSchema.safeParse(scenarioWithNumbers(place, raw), { reportInput: true });
   if (parsed.success) return withNamesResolved(withWrittenQuorum(parsed.data, raw), place);
   const lines = parsed.error.issues.map((issue) => {
     const path = issue.path.join('.');

@@ -7,8 +7,9 @@ import { isLongRun } from '../../experiment/real-size.ts';
 import { overrides, parseOverride } from '../../experiment/scenario-file/override.ts';
 import { capacityOf, monthsUntil, type Probe } from '../../studies/capacity/estimate.ts';
 import { peakRateOf, planCapacity } from '../../studies/capacity/plan.ts';
+import { parseObjectives } from '../../studies/compare/objectives.ts';
 import { evenkeel } from '../../testdata/command-line.ts';
-import { monthlyGrowth, parseObjectives } from './capacity.ts';
+import { monthlyGrowth } from './capacity.ts';
 
 /** `capacity.theory.ts` holds whole searches to queueing theory. */
 

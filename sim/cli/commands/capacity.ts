@@ -5,14 +5,12 @@ import { withTrialRunner } from '../../experiment/sweep/trial-runner.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { expm1, log1p } from '../../math.ts';
 import { type CapacityResult, capacityFigures, capacityStudy } from '../../studies/capacity/answer.ts';
-import type { Objective } from '../../studies/capacity/objectives.ts';
 import { planCapacity } from '../../studies/capacity/plan.ts';
 import { type SearchOptions, searchCapacity } from '../../studies/capacity/search.ts';
 import { trialLimits } from '../../studies/compare/run.ts';
-import { parseDuration } from '../../units.ts';
 import { setExitCode } from '../failure.ts';
 import { interruptible } from '../interrupt.ts';
-import { parsePositive, refuse, withScenarioOptions } from '../options.ts';
+import { parsePositive, withScenarioOptions } from '../options.ts';
 import { progressLines } from '../output/progress.ts';
 import { presentStudy, repeatCommand, type StudyOptions, withStudyOptions } from '../output/study.ts';
 
@@ -26,11 +24,6 @@ export function capacityCommand(): Command {
   const command = new Command('capacity')
     .description('find the load that the cluster carries within its objectives, or the data nodes that a load needs')
     .argument('<scenario>', 'a name that `list` shows, or the path of a file')
-    .option(
-      '--slo <figure=limit>',
-      "an objective beside the scenario's, such as getP99Ms=50; may be given again",
-      parseObjectives,
-    )
     .option(
       '--rate <n>',
       'find the number of data nodes needed for this mean rate of requests per second',
@@ -86,22 +79,4 @@ export function monthlyGrowth(text: string): number {
   throw new UserError(
     `--growth: found '${text}'; accepted: a percentage above 0 per ${Object.keys(PER_MONTH).join(', ')}, such as 5%/month`,
   );
-}
-
-/** `--slo getP99Ms=50`, also `<=50ms`, `availability>=99.9%`, and several by commas. */
-export function parseObjectives(text: string, earlier: readonly Objective[] = []): readonly Objective[] {
-  const objectives = text.split(',').map((each): Objective => {
-    const [, figure, sign = '', number = '', unit = ''] =
-      /^\s*([\w.-]+)\s*([<>]=?|=)\s*([\d.]+)\s*(%|ms|s)?\s*$/.exec(each) ?? [];
-    const limit = unit === '' ? Number(number) : unit === '%' ? Number(`${number}e-2`) : parseDuration(number + unit);
-    if (
-      figure === undefined ||
-      limit === undefined ||
-      Number.isNaN(limit) ||
-      (unit !== '' && (unit === '%') === figure.endsWith('Ms'))
-    )
-      refuse(each, 'figure=limit, such as getP99Ms=50 or availability=99.9%');
-    return { figure, limit, ...(sign === '=' ? {} : { bound: sign.startsWith('<') ? 'max' : 'min' }) };
-  });
-  return [...earlier, ...objectives];
 }

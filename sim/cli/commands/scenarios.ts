@@ -10,16 +10,24 @@ import { unlessOtherModule } from '../../experiment/scenario-file/read.ts';
 import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
 import { type PlannedSession, planSession } from '../../studies/compare/plan.ts';
 import type { SessionResult } from '../../studies/compare/run.ts';
-import { jobsOption, parseNames, type RunOptions, requireKnown, wholeBetween, withCacheOptions } from '../options.ts';
+import {
+  jobsOption,
+  parseNames,
+  type RunOptions,
+  requireKnown,
+  wholeBetween,
+  withCacheOptions,
+  withSeedOption,
+} from '../options.ts';
 import { runSession } from '../session.ts';
 
 interface CatalogueOptions extends Pick<RunOptions, 'jobs' | 'cache' | 'out' | 'quiet'> {
   readonly only?: readonly string[];
-  readonly seeds: number;
+  readonly seeds: number | readonly number[];
 }
 
 export function scenariosCommand(): Command {
-  return withCacheOptions(new Command('scenarios'))
+  return withSeedOption(withCacheOptions(new Command('scenarios')))
     .description(
       'run every scenario of the catalogue on a few seeds: question, verdict, whether it came out as expected',
     )
@@ -31,10 +39,10 @@ export function scenariosCommand(): Command {
     .action((options: CatalogueOptions) => runCatalogue(process.cwd(), options));
 }
 
-async function runCatalogue(root: string, { only, seeds: count, ...options }: CatalogueOptions): Promise<void> {
+async function runCatalogue(root: string, { only, seeds, ...options }: CatalogueOptions): Promise<void> {
   const known = await scenarioNames(root);
   requireKnown('--only', only, known);
-  const wanted = { ...options, set: [], seeds: firstSeeds(count) };
+  const wanted = { ...options, set: [], seeds: typeof seeds === 'number' ? firstSeeds(seeds) : seeds };
   // All of them are checked before the first one runs.
   const sessions: PlannedSession[] = [];
   for (const name of only ?? known) {

@@ -8,6 +8,7 @@ import { holdsCode } from '../../experiment/import-module.ts';
 import { plainOverrides } from '../../experiment/scenario-file/algorithm-list.ts';
 import { isModule } from '../../experiment/scenario-file/find.ts';
 import type { Override } from '../../experiment/scenario-file/override.ts';
+import { withNumbers } from '../../experiment/scenario-file/quantities.ts';
 import { readScenario } from '../../experiment/scenario-file/read.ts';
 import { settingText } from '../../experiment/scenario-file/set-path.ts';
 import { UserError } from '../../experiment/user-error.ts';
@@ -87,7 +88,9 @@ export function baseArguments(root: string, entry: string): readonly string[] {
 
 /** Algorithms that the command line names are that revision's in a user's project. In the checkout they need not be committed. */
 export function baseSettings(given: readonly Override[], root: string, there: string): readonly Override[] {
-  return plainOverrides(given, isCheckout(root) ? root : there);
+  if (!isCheckout(root)) return plainOverrides(given, there);
+  // Older revisions take only numbers for most times and sizes.
+  return plainOverrides(given, root).map((each) => ({ ...each, value: withNumbers(each.value, each.path) }));
 }
 
 function pathWithin(root: string, file: string): string {
@@ -129,5 +132,5 @@ async function declaration(file: string): Promise<string> {
   const { raw } = await readScenario(file, file);
   return holdsCode(raw)
     ? `import scenario from './${basename(file)}';\n`
-    : `const scenario = ${JSON.stringify(raw)};\n`;
+    : `const scenario = ${JSON.stringify(withNumbers(raw))};\n`;
 }

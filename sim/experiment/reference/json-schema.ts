@@ -21,6 +21,7 @@ import { MODULE_PATH } from '../custom/load-parts.ts';
 import { faultRegistry } from '../faults/operations.ts';
 import { failureLogSchema } from '../faults/schema.ts';
 import { scenarioSchema } from '../scenario.ts';
+import { plainUnit } from '../scenario-file/quantities.ts';
 
 /**
  * The JSON Schema of scenarios in YAML or JSON, for editors; `sim/scenario.schema.json` holds it.
@@ -93,7 +94,17 @@ export function scenarioJsonSchema(): z.core.JSONSchema.JSONSchema {
       if (zodSchema instanceof z.ZodDefault) jsonSchema.default ??= zodSchema.def.defaultValue;
     },
   });
+  allowUnits(schema);
   return { title: 'evenkeel scenario', ...schema };
+}
+
+/** The loader reads a time or size for every number whose name has a unit, and for the limits of figures. */
+function allowUnits(schema: unknown, name = ''): void {
+  if (typeof schema !== 'object' || schema === null) return;
+  for (const [key, inner] of Object.entries(schema)) allowUnits(inner, key);
+  const hasUnit = (plainUnit(name) ?? plainUnit(`slo.figure.${name}`)) !== undefined;
+  if (hasUnit && 'type' in schema && (schema.type === 'number' || schema.type === 'integer'))
+    Object.assign(schema, { type: [schema.type, 'string'], pattern: '^-?[0-9.]+ ?[^0-9.]+$' });
 }
 
 const modulePath = z.string().regex(MODULE_PATH).describe('the path of a custom file, relative to the scenario');

@@ -19,8 +19,8 @@ describe('the reference of settings', () => {
   });
 
   it.each([
-    ['cluster.settings.gateway.attemptTimeoutMs', 'ms', '1000'],
-    ['cluster.settings.metadata.transfers.bytesPerSecond', 'bytes/s', '33554432'],
+    ['cluster.settings.gateway.attemptTimeoutMs', 'time', '1s'],
+    ['cluster.settings.metadata.transfers.bytesPerSecond', 'size/s', '32mb'],
     ['cluster.network.lossRate', '0 to 1', '0'],
     ['cluster.data.disk.capacity', 'size', '64gb'],
     ['cluster.balancer', 'file, name', 'power-of-two'],

@@ -1,5 +1,6 @@
 import { settingWord } from '../../units.ts';
 import { machineOf } from '../cluster/machines.ts';
+import { plainUnit } from '../scenario-file/quantities.ts';
 import { scenarioJsonSchema } from './json-schema.ts';
 import { alternativesOf, definitionOf, definitionsOf, isSchema, type Schema } from './schema-parts.ts';
 
@@ -38,9 +39,6 @@ const HOMES: Readonly<Record<string, string>> = {
 
 /** Plain numbers carry their unit at the end of their name. */
 const UNITS_OF_NAMES: readonly (readonly [RegExp, string])[] = [
-  [/(Ms|\.ms)$/, 'ms'],
-  [/[bB]ytesPerS(econd)?$/, 'bytes/s'],
-  [/[bB]ytes$/, 'bytes'],
   [/([pP]erS(econd)?|\.rate)$/, '1/s'],
   [/Percent(age)?$/, '%'],
 ];
@@ -159,6 +157,8 @@ function unitOf(layers: readonly Schema[], path: string): string {
 function typesOf(schema: Schema, path: string): readonly string[] {
   const named = UNITS_OF_DEFINITIONS[definitionOf(schema)];
   if (named !== undefined) return [path.endsWith('PerS') ? `${named}/s` : named];
+  const unit = Array.isArray(schema.type) ? plainUnit(path)?.name : undefined;
+  if (unit !== undefined) return [unit === 'share' ? 'as the figure' : unit];
   return [schema.type ?? []].flat().flatMap((type) => {
     if (type !== 'number' && type !== 'integer')
       return { string: 'text', boolean: 'true, false', array: 'list', object: [], null: 'null' }[type];

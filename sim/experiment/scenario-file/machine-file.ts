@@ -8,6 +8,7 @@ import { distributionSchema } from '../../simulator/spec.ts';
 import { inputFiles } from '../import-module.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
+import { withNumbers } from './quantities.ts';
 import { ScenarioText } from './scenario-text.ts';
 import type { Setting } from './set-path.ts';
 
@@ -34,7 +35,7 @@ export type MachineFile = z.output<typeof machineFileSchema>;
 /** @throws UserError naming line, field and what is accepted. */
 export function readMachineFile(root: string, file: string): MachineFile {
   const written = new ScenarioText(textOf(root, file), file);
-  const parsed = machineFileSchema.safeParse(written.raw, { reportInput: true });
+  const parsed = machineFileSchema.safeParse(withNumbers(written.raw), { reportInput: true });
   if (parsed.success) return parsed.data;
   const messages = parsed.error.issues.map((issue) => `${issue.path.join('.') || 'machine'}: ${issueText(issue)}`);
   throw new UserError(messages.map((message) => `${file}${written.placeOf(message)}: ${message}`).join('\n'));

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { parseCode } from '../../algorithms/codes/code.ts';
 import { scenarioSchema } from '../../experiment/scenario.ts';
 import { codeMistakes } from '../../experiment/scenario-file/code-mistakes.ts';
+import { withNumbers } from '../../experiment/scenario-file/quantities.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { accepted, numberField, positive, strict, text, wholeFromOne } from '../../input/fields.ts';
 import { issueText } from '../../input/readable-issues.ts';
@@ -110,7 +111,7 @@ const DEFAULT_CAPACITY = 64 * 1024 * 1024 * 1024;
 /** @throws UserError with one line a mistake */
 export function parseClusterFile(raw: unknown): ClusterFile {
   const { data, error } = fileSchema.safeParse(raw ?? {}, { reportInput: true });
-  if (data !== undefined) return data;
+  if (data !== undefined) return { ...data, settings: settings.parse(withNumbers(data.settings)) };
   throw new UserError(
     error.issues.map((issue) => `${issue.path.join('.') || 'the file'}: ${issueText(issue)}`).join('\n'),
   );

@@ -4,6 +4,7 @@ import type { Role } from '../../experiment/cluster/machines.ts';
 import { clusterCode } from '../../experiment/cluster-code.ts';
 import { withCustomClusterParts } from '../../experiment/custom/load-parts.ts';
 import { scenarioSchema } from '../../experiment/scenario.ts';
+import { withNumbers } from '../../experiment/scenario-file/quantities.ts';
 import { FieldError, UserError } from '../../experiment/user-error.ts';
 import { differences, isAmong } from '../../store/change-settings.ts';
 import { dataNodeConfigSchema } from '../../store/datanode/config.ts';
@@ -96,7 +97,7 @@ export async function componentFor<Wanted extends Role>(
   const laidOut = (each: NodeConfig) => ({ ...each, id: each.name, standby: false });
   try {
     const loaded = await withCustomClusterParts(written, resolve(file), process.cwd());
-    const cluster = scenarioSchema.shape.cluster.parse(loaded);
+    const cluster = scenarioSchema.shape.cluster.parse(withNumbers(loaded));
     const component = componentOf({ ...laidOut(node), role }, nodes.map(laidOut), cluster);
     // Nodes of new zones may join at any time.
     if (component.role === 'metadata') component.config.zones = [];

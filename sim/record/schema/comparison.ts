@@ -94,6 +94,7 @@ const sweepSchema = z.strictObject({
   path: z.string(),
   setting: z.string().describe('the last word of the path'),
   values: z.array(z.string()).describe('in the order given'),
+  labels: z.array(z.string()).optional().describe('the values with their unit'),
   lines: z
     .array(z.strictObject({ name: z.string(), variants: z.array(z.string()).describe('one for each value') }))
     .describe("the scenario's own variants"),

@@ -96,7 +96,7 @@ async function planStretch(
   findings: Findings,
   options: BackendsOptions & { readonly current: string },
 ) {
-  const { set, cache, out, seeds, shard, variants: named, save, current } = options;
+  const { set, slo, cache, out, seeds, shard, variants: named, save, current } = options;
   const fit = fitBackends(log, current, turns);
   const all = variantsOf(root, log.proxy, fit, options);
   // An unknown name stays, to be refused.
@@ -108,7 +108,7 @@ async function planStretch(
   const file = join(out, 'fits', `${digestOf(JSON.stringify(scenario) + arrivals)}.yaml`);
   await writeFit(resolve(root, file), scenario, arrivals);
   const session = await planSession(root, file, {
-    ...{ set, cache, out, ...(seeds && { seeds }), ...(shard && { shard }) },
+    ...{ set, slo, cache, out, ...(seeds && { seeds }), ...(shard && { shard }) },
     ...(named && { variants: [...new Set([current, ...named.map(variantCalled)])].filter(isPlayed) }),
   });
   if (save !== undefined) await writeFit(resolve(root, save), scenario, arrivals);

@@ -2,14 +2,8 @@ import type { Scenario } from '../../experiment/scenario.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { didYouMean } from '../../names.ts';
 import type { RunRecord } from '../../record/schema.ts';
+import type { Objective } from '../compare/objectives.ts';
 import type { Reading } from './estimate.ts';
-
-export interface Objective {
-  readonly figure: string;
-  readonly limit: number;
-  /** By default the side on which the figure gets worse. */
-  readonly bound?: Reading['bound'];
-}
 
 /** Latencies count only answered requests, so without this a cluster that refuses most of its load would meet them. */
 const AVAILABILITY: Objective = { figure: 'availability', limit: 0.999 };

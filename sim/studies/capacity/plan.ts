@@ -40,7 +40,7 @@ const NO_FAULTS = overrides('study', { faults: [] });
 export async function planCapacity(
   root: string,
   reference: string,
-  { rate, ...asked }: PlanOptions,
+  { rate, slo, ...asked }: PlanOptions,
 ): Promise<CapacityPlan> {
   const hasFaults =
     asked.withFaults === true || asked.failures !== undefined || asked.set.some((set) => isAt(set, 'faults'));

@@ -3,9 +3,10 @@ import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
 import type { RunTrials } from '../../experiment/sweep/trial-runner.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { type CheckResult, isViolated, type RunRecord } from '../../record/schema.ts';
+import type { Objective } from '../compare/objectives.ts';
 import { capacityOf, isPrecise, type Probe, ranked, SEED_COUNTS } from './estimate.ts';
 import { type Bracket, findLimit } from './load-limit.ts';
-import { type Objective, objectivesOf, readingsOf } from './objectives.ts';
+import { objectivesOf, readingsOf } from './objectives.ts';
 import { type CapacityPlan, type PlanOptions, peakRateOf } from './plan.ts';
 
 export interface SearchOptions extends PlanOptions {

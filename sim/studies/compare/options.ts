@@ -3,6 +3,7 @@ import { type Override, overrides } from '../../experiment/scenario-file/overrid
 import { parseValue, type Sweep } from '../../experiment/scenario-file/set-path.ts';
 import type { TimeUnit } from '../../input/moments.ts';
 import type { Shard } from '../../record/shard.ts';
+import type { Objective } from './objectives.ts';
 
 /** What to compare and how to run it. Each field is the option of `evenkeel compare` with that name. */
 export interface SessionOptions
@@ -15,6 +16,7 @@ export interface SessionOptions
   readonly variants?: readonly string[];
   readonly set: readonly Override[];
   readonly sweep?: Sweep;
+  readonly slo?: readonly Objective[] | undefined;
   readonly trace?: string;
   /** The variant that the traced cluster is assumed to run. */
   readonly current?: string;

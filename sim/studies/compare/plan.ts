@@ -14,6 +14,7 @@ import type { Warning } from '../../experiment/warning.ts';
 import { didYouMean } from '../../names.ts';
 import type { Comparison, RunRecord } from '../../record/schema.ts';
 import { fitToCodes } from './code-fit.ts';
+import { withObjectives } from './objectives.ts';
 import { overridesOf, type SessionOptions } from './options.ts';
 import { loadWithTraffic, unpaced } from './traffic.ts';
 
@@ -81,7 +82,12 @@ export async function planSession(
 /** The scenario with all that the command line changes in it. */
 export async function loadSession(root: string, reference: string, options: SessionOptions): Promise<LoadedScenario> {
   const { sets, warnings } = await fitToCodes(root, reference, options);
-  const loaded = await loadAsGiven(root, reference, { ...options, set: [...sets, ...options.set] });
+  let loaded = await loadAsGiven(root, reference, { ...options, set: [...sets, ...options.set] });
+  if (options.slo !== undefined)
+    loaded = await loadScenario(root, reference, [
+      ...loaded.overrides,
+      ...withObjectives(loaded.scenario, options.slo),
+    ]);
   return warnings.length === 0 ? loaded : { ...loaded, warnings: [...warnings, ...(loaded.warnings ?? [])] };
 }
 

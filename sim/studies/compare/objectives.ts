@@ -1,0 +1,42 @@
+import type { Scenario } from '../../experiment/scenario.ts';
+import { type Override, overrides } from '../../experiment/scenario-file/override.ts';
+import { withNumbers } from '../../experiment/scenario-file/quantities.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { CODE_FIGURES } from '../../record/code-figures.ts';
+import { FIGURES } from '../../record/figures.ts';
+import { LONG_RUN_FIGURES } from '../../record/long-run-figures.ts';
+
+/** One limit of `--slo`. */
+export interface Objective {
+  readonly figure: string;
+  readonly limit: number;
+  /** By default the side on which the figure gets worse. */
+  readonly bound?: 'max' | 'min';
+}
+
+/** `getP99Ms=50`, also `<=50ms`, `availability>=99.9%`, `bytesMoved=2gb`, and several by commas. */
+export function parseObjectives(text: string, earlier: readonly Objective[] = []): readonly Objective[] {
+  const objectives = text.split(',').map((each): Objective => {
+    const [, figure, sign = '', written = ''] = /^\s*([\w.-]+)\s*([<>]=?|=)\s*([\d.].*?)\s*$/.exec(each) ?? [];
+    const limit = Number(withNumbers(written, `slo.${figure}.max`));
+    if (figure === undefined || !Number.isFinite(limit))
+      throw new UserError(`--slo: found '${each}'; accepted: figure=limit, such as getP99Ms=50 or availability=99.9%`);
+    return { figure, limit, ...(sign === '=' ? {} : { bound: sign.startsWith('<') ? 'max' : 'min' }) };
+  });
+  return [...earlier, ...objectives];
+}
+
+/** The scenario's objectives, with these in place of its own for the same figures. */
+export function withObjectives({ slo, figures = [] }: Scenario, given: readonly Objective[]): readonly Override[] {
+  const further = Object.entries({ ...CODE_FIGURES, ...LONG_RUN_FIGURES }).map(([name, each]) => ({ name, ...each }));
+  const known = [...FIGURES, ...further, ...figures.flatMap(({ name }) => (typeof name === 'string' ? [] : name))];
+  const limits: Record<string, object> = {};
+  for (const { figure, limit, bound } of given) {
+    // A load's own figure has its name in front.
+    const { unit, better } = known.find(({ name }) => figure === name || figure.endsWith(`.${name}`)) ?? {};
+    if (unit === 'fraction' && limit > 1)
+      throw new UserError(`--slo: ${figure}: found ${limit}; accepted: a share such as 0.999 or 99.9%`);
+    limits[figure] = { ...limits[figure], [bound ?? (better === 'higher' ? 'min' : 'max')]: limit };
+  }
+  return overrides('--slo', { slo: { ...slo, ...limits } });
+}

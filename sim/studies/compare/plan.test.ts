@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { overrides } from '../../experiment/scenario-file/override.ts';
+import { HOME } from '../../installation.ts';
+import { parseObjectives } from './objectives.ts';
+import type { SessionOptions } from './options.ts';
+import { loadSession, planSession } from './plan.ts';
+
+const USUAL = { set: [], cache: false, out: '', variants: ['random'] } as const;
+
+it("puts the objectives of --slo on the right side, beside the scenario's", async () => {
+  const load = (text: string) => loadSession(HOME, 'web-day', { ...USUAL, slo: parseObjectives(text) });
+  expect((await load('getP99Ms=1s,goodputPerS=5,bytesMoved>1kb,worstAvailability=90%')).scenario.slo).toEqual({
+    availability: { min: 0.999 },
+    getP99Ms: { max: 1_000 },
+    worstAvailability: { min: 0.9 },
+    goodputPerS: { min: 5 },
+    bytesMoved: { min: 1_024 },
+  });
+  await expect(load('availability=99')).rejects.toThrow('a share');
+  await expect(load('getP99=5')).rejects.toThrow("did you mean 'getP99Ms'");
+});
+
+it.each<[Partial<SessionOptions>, string[]]>([
+  [{}, ['cluster', 'faults']],
+  [{ set: overrides('--set', { question: 'cluster.import=a', faults: [] }) }, ['cluster']],
+])("knows which parts of a shipped scenario are not the user's: %j", async (options, borrowed) => {
+  const trace = 'scenarios/examples/nginx.log.gz';
+  expect((await planSession(HOME, 'web-day', { ...USUAL, trace, ...options })).replay).toMatchObject({ borrowed });
+});
