@@ -11,9 +11,10 @@ const ALONE = { fileParallelism: false, maxConcurrency: 2, testTimeout: 600_000,
 
 /** `npm test` runs `quick`, and `npm run test:NAME` each of the others. */
 const SUITES = {
-  quick: { ...SHARED, include: files('test'), exclude: files('{slow,data}.test') },
+  quick: { ...SHARED, include: files('test'), exclude: files('{slow,data,programs}.test') },
   slow: { ...SHARED, include: files('slow.test') },
   data: { ...SHARED, include: files('data.test') },
+  programs: { ...SHARED, include: files('programs.test'), testTimeout: 180_000 },
   theory: { include: files('theory') },
   pages: { include: files('pages'), testTimeout: 180_000, hookTimeout: 180_000 },
   live: { ...ALONE, include: files('suite'), exclude: [...INSTALLED, ...files('ceph.suite')] },

@@ -97,12 +97,16 @@ export interface AlgorithmFault {
 export class AlgorithmError extends Error {
   override readonly name = 'AlgorithmError';
   readonly fault: AlgorithmFault;
+  /** The message without the algorithm's name. */
+  readonly problem: string;
 
   constructor(fault: AlgorithmFault) {
     const subject = fault.algorithm === undefined ? fault.family : `${fault.family} "${fault.algorithm}"`;
     const path = fault.path === undefined ? '' : `${fault.path}: `;
     const hint = suggestion(fault.didYouMean, ';', '"');
-    super(`${subject}: ${path}found ${inWords(fault.found)}, accepted: ${fault.accepted}${hint}`);
+    const problem = `${path}found ${inWords(fault.found)}, accepted: ${fault.accepted}${hint}`;
+    super(`${subject}: ${problem}`);
+    this.problem = problem;
     this.fault = fault;
   }
 }

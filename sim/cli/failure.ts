@@ -2,6 +2,7 @@ import pc from 'picocolors';
 import { unmetBy } from '../../reports/compare/expectations.ts';
 import { BaselineError } from '../../reports/gate/baseline.ts';
 import type { GateResult } from '../../reports/gate/result.ts';
+import { PartFailure } from '../experiment/custom/part-failure.ts';
 import { isUserError } from '../experiment/user-error.ts';
 import { type CheckResult, isViolated } from '../record/schema.ts';
 import type { SessionTrials } from '../studies/compare/run.ts';
@@ -85,7 +86,7 @@ export function outcomeOf({ comparison, records }: Pick<SessionTrials, 'comparis
  * anything else is a defect of evenkeel and keeps it.
  */
 export function reportFailure(error: unknown): number {
-  if (isUserError(error) || error instanceof BaselineError) {
+  if (isUserError(error) || error instanceof BaselineError || error instanceof PartFailure) {
     process.stderr.write(`${pc.red('error')} ${error.message.replaceAll('\n', `\n${pc.red('error')} `)}\n`);
     return BAD_INPUT;
   }

@@ -9,6 +9,7 @@ import { HottestNodes, strikesHottest } from './cluster/hottest.ts';
 import { keyLayoutOf } from './cluster/key-ranges.ts';
 import { LiveRoles } from './cluster/live-roles.ts';
 import { withSeededLayout } from './cluster/seeded-layout.ts';
+import { withFreshPrograms } from './custom/fresh-programs.ts';
 import { PartFailure } from './custom/part-failure.ts';
 import { hasCustomLayer } from './custom/parts.ts';
 import { faultSpecs } from './faults/faults.ts';
@@ -98,15 +99,19 @@ async function playScout(recordings: Recordings, trial: Trial): Promise<HottestN
   if (known !== undefined) return known;
   const plan = await trafficOn(recordings, scout, seed);
   const lastMs = Math.max(...timesOfHottest(scout.scenario));
-  const run = isLongRun(scout.scenario) ? new LongRun(longRunInput(trial, plan)) : new TrialRun(trial, plan, {});
+  let run: LongRun | TrialRun | undefined;
   try {
-    run.playUntil(lastMs);
+    withFreshPrograms(scout.scenario.cluster, () => {
+      run = isLongRun(scout.scenario) ? new LongRun(longRunInput(trial, plan)) : new TrialRun(trial, plan, {});
+      run.playUntil(lastMs);
+    });
   } catch (error) {
     // Broken custom code fails only its own variant. The report says so if the others then strike different nodes.
     if (!(error instanceof PartFailure)) throw error;
   }
-  scouted.set(scout, (scouted.get(scout) ?? new Map()).set(seed, run.hottest.chosen));
-  return run.hottest.chosen;
+  const chosen = run?.hottest.chosen ?? [];
+  scouted.set(scout, (scouted.get(scout) ?? new Map()).set(seed, chosen));
+  return chosen;
 }
 
 /** Marks the violations that the variant expects. A store that never recovers violates all liveness checks. */
@@ -124,8 +129,11 @@ function withExpected(record: RunRecord): RunRecord {
 /** The part of {@link runTrialOn} that is virtual time only, on traffic that {@link trafficOn} has opened. */
 export function playTrial(trial: Trial, plan: TrafficPlan, watcher: TrialWatcher = {}): RunRecord {
   const { scenario } = trial.variant;
-  if (isLongRun(scenario)) return playLongTrial(trial, plan, watcher);
-  return withStandIn(new TrialRun(trial, plan, watcher).run(), scenario);
+  return withFreshPrograms(scenario.cluster, () =>
+    isLongRun(scenario)
+      ? playLongTrial(trial, plan, watcher)
+      : withStandIn(new TrialRun(trial, plan, watcher).run(), scenario),
+  );
 }
 
 /** Builds the cluster and starts it, so that settings and targets that it refuses show. */

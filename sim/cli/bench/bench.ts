@@ -16,6 +16,7 @@ import {
   writes,
 } from '../../experiment/full-stack.bench.ts';
 import { runLongRunBench } from '../../experiment/long-run.bench.ts';
+import { runProgramBench } from '../../experiment/program.bench.ts';
 import { loadNativeChecksum } from '../../live/serve/native-checksum.ts';
 import { largeGet } from '../../live/serve/serve.bench.ts';
 import { didYouMean } from '../../names.ts';
@@ -95,6 +96,13 @@ const GROUPS: readonly BenchmarkGroup[] = [
     alone: true,
     nodeOptions: NURSERY,
     run: runLongRunBench,
+  },
+  {
+    name: 'programs',
+    about: 'web-day with a Python balancer against its twin',
+    alone: true,
+    nodeOptions: NURSERY,
+    run: runProgramBench,
   },
   { name: 'backends', about: 'compare backends on a day of 2 million requests', alone: true, run: runBackendsBench },
   { name: 'what-if', about: 'processor time of a drain and of a plan on 876 disks', alone: true, run: runWhatIfBench },

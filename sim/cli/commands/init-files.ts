@@ -135,15 +135,6 @@ export const EXAMPLES: Readonly<Record<Family, { name: string; scenario: string;
   },
 };
 
-export function conformanceTest(family: Family): string {
-  const name = `my${family.charAt(0).toUpperCase()}${family.slice(1)}`;
-  return `import { ${family}Conformance } from 'evenkeel/conformance';
-import { ${name} } from './my-${family}.js';
-
-${family}Conformance(${name});
-`;
-}
-
 export const CONFIG = `{
   "suite": "scenarios",
   "baselines": "reports/baseline",

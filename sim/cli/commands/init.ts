@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { chmod, readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import pc from 'picocolors';
 import { type Family, families } from '../../experiment/scenario.ts';
 import { CONFIG_FILES } from '../../experiment/scenario-file/config.ts';
@@ -9,7 +9,8 @@ import { UserError } from '../../experiment/user-error.ts';
 import { writeWhole } from '../../files.ts';
 import { commandLine, HOME, isCheckout } from '../../installation.ts';
 import { git } from '../gate/worktree.ts';
-import { CONFIG, conformanceTest, EXAMPLES, workflow } from './init-files.ts';
+import { algorithmFiles, LANGUAGES, type Language } from './init-algorithm.ts';
+import { CONFIG, EXAMPLES, workflow } from './init-files.ts';
 
 const SCHEMA = 'sim/scenario.schema.json';
 const IGNORED = ['node_modules/', '.evenkeel/', 'reports/out/'];
@@ -20,9 +21,10 @@ export function initCommand(): Command {
     .option('--balancer', 'write a balancer; the default')
     .option('--placement', 'write a placement')
     .option('--rebalancer', 'write a rebalancer')
-    .action(async (options: Partial<Record<Family, true>>) => {
+    .addOption(new Option('--language <name>', 'of the algorithm').choices(LANGUAGES).default('typescript'))
+    .action(async (options: Partial<Record<Family, true>> & { language: Language }) => {
       const chosen = families.filter((family) => options[family]);
-      process.stdout.write(await init(process.cwd(), chosen.length === 0 ? ['balancer'] : chosen));
+      process.stdout.write(await init(process.cwd(), chosen.length === 0 ? ['balancer'] : chosen, options.language));
       const address = await localAddress(process.cwd());
       if (address === undefined) return;
       process.stderr.write(
@@ -33,12 +35,12 @@ export function initCommand(): Command {
 }
 
 /** Returns a summary and the next commands. */
-async function init(root: string, chosen: readonly Family[]): Promise<string> {
+async function init(root: string, chosen: readonly Family[], language: Language): Promise<string> {
   if (isCheckout(root))
     throw new UserError("init: found evenkeel's own checkout; accepted: a project that has evenkeel installed");
   const schema = relative(join(root, 'scenarios'), join(HOME, SCHEMA)).replaceAll('\\', '/');
   const files = {
-    ...Object.fromEntries(chosen.flatMap((family) => exampleFiles(family, schema))),
+    ...Object.fromEntries(chosen.flatMap((family) => exampleFiles(family, language, schema))),
     [CONFIG_FILES.find((file) => existsSync(join(root, file))) ?? 'evenkeel.config.json']: CONFIG,
     '.github/workflows/evenkeel.yml': workflow(await mainBranch(root)),
   };
@@ -46,10 +48,16 @@ async function init(root: string, chosen: readonly Family[]): Promise<string> {
   for (const [file, text] of Object.entries(files)) {
     const exists = existsSync(join(root, file));
     if (!exists) await writeWhole(join(root, file), text);
+    if (!exists && text.startsWith('#!')) await chmod(join(root, file), 0o755);
     done.push(`${exists ? 'kept ' : 'wrote'} ${file}`);
   }
   const ignored = await ignore(join(root, '.gitignore'));
   if (ignored.length > 0) done.push(`added ${ignored.join(', ')} to .gitignore`);
+  for (const family of chosen) {
+    const [file, path] = [`scenarios/${EXAMPLES[family].name}.yaml`, `./${algorithmFiles(family, language).entry}`];
+    if (!(await readFile(join(root, file), 'utf8')).split(/[\s,'"}]/).includes(path))
+      done.push(`${file} does not run ${path} yet: add the variant { ${family}: ${path} }`);
+  }
   return `${done.join('\n')}
 
 Compare your algorithm with known ones, test it, and make its figures the baseline of the gate:
@@ -59,12 +67,13 @@ Compare your algorithm with known ones, test it, and make its figures the baseli
 `;
 }
 
-function exampleFiles(family: Family, schema: string): [file: string, text: string][] {
-  const { name, scenario, algorithm } = EXAMPLES[family];
+function exampleFiles(family: Family, language: Language, schema: string): [file: string, text: string][] {
+  const { name, scenario } = EXAMPLES[family];
+  const { entry, files } = algorithmFiles(family, language);
+  const text = scenario.replace(`my-${family}.ts`, entry);
   return [
-    [`scenarios/${name}.yaml`, `# yaml-language-server: $schema=${schema}\n${scenario}`],
-    [`scenarios/my-${family}.ts`, algorithm],
-    [`scenarios/my-${family}.test.ts`, conformanceTest(family)],
+    [`scenarios/${name}.yaml`, `# yaml-language-server: $schema=${schema}\n${text}`],
+    ...Object.entries(files).map(([file, source]): [string, string] => [`scenarios/${file}`, source]),
   ];
 }
 

@@ -4,6 +4,7 @@ import { cp, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, dirname, extname, join, relative, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { type Measurement, measure, measuredTrialSchema } from '../../../reports/gate/measurement.ts';
+import { isProgramCode } from '../../experiment/custom/program/program-file.ts';
 import { holdsCode } from '../../experiment/import-module.ts';
 import { plainOverrides } from '../../experiment/scenario-file/algorithm-list.ts';
 import { isModule } from '../../experiment/scenario-file/find.ts';
@@ -106,7 +107,8 @@ export async function placeScenario(root: string, there: string, file: string): 
   const folder = join(there, dirname(path));
   await mkdir(folder, { recursive: true });
   // Algorithms beside the scenario stay that revision's: they are what is compared.
-  const filter = (from: string, to: string) => from === join(root, path) || !isModule(from) || !existsSync(to);
+  const filter = (from: string, to: string) =>
+    from === join(root, path) || !(isModule(from) || isProgramCode(from)) || !existsSync(to);
   await cp(dirname(join(root, path)), folder, { recursive: true, filter });
   const plain = `${basename(path, extname(path))}.plain.ts`;
   const text = [

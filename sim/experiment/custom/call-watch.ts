@@ -53,6 +53,11 @@ export function publishPulseTo(shared: Int32Array): void {
   pulse = shared;
 }
 
+/** Keeps the watchdog off a call that has a time limit of its own. */
+export function beatPulse(): void {
+  Atomics.add(pulse, COUNT, 2);
+}
+
 /** Called by forbidden globals. @throws Error if a custom part is running. */
 export function refuseInCall(what: string): void {
   if (callers.length === 0) return;

@@ -21,7 +21,7 @@ const PLACES: readonly (readonly [PartKind, RegExp])[] = [
 
 const MODULE = /\.[cm]?[jt]s$/;
 /** Names of shipped parts have neither dots nor slashes. */
-export const MODULE_PATH = new RegExp(`/|${MODULE.source}`);
+export const MODULE_PATH = /\/|\.\w+$/;
 
 export function isPath(choice: string): boolean {
   return MODULE_PATH.test(choice);
@@ -59,8 +59,8 @@ function partLoader(file: string, root: string, placeOf: (path: readonly string[
     if (typeof value !== 'string' || !isPath(value)) return undefined;
     const beside = resolve(dirname(file), value);
     const found = [beside, resolve(root, value)].find(existsSync) ?? beside;
-    const { definition, source, label } = await importPart(kind, found, value, where);
-    return loaded(definition, { kind, name: definition.name, file: found, label }, source);
+    const { definition, source, label, program } = await importPart(kind, found, value, where);
+    return loaded(definition, { kind, name: definition.name, file: found, label, program }, source);
   };
   const replaced = async (value: unknown, path: readonly string[]): Promise<unknown> => {
     const field = fieldAt(path);

@@ -6,10 +6,14 @@ import { isDefinition } from '../../algorithms/algorithm.ts';
 import { accepted, isObject, notNegative, strict, text, wholeFromOne } from '../../input/fields.ts';
 import { checkSchema, figureSchema } from '../../record/schema/verdicts.ts';
 import { importModule } from '../import-module.ts';
+import { type Family, families } from '../scenario.ts';
 import { messageOf, UserError } from '../user-error.ts';
 import { loadDeterministically } from './forbidden.ts';
 import { refuseEndlessLoad } from './load-watch.ts';
 import type { PartKind } from './part-failure.ts';
+import { definitionOf } from './program/definitions.ts';
+import { Program } from './program/program.ts';
+import { isProgram, readProgram } from './program/program-file.ts';
 
 /** Imports the file of a custom part, and checks the fields of the definition that it exports. */
 
@@ -63,13 +67,26 @@ export function checkDefinition(kind: PartKind, definition: object, where: strin
  */
 export async function importPart(kind: PartKind, file: string, written: string, place: string) {
   const where = `${place}: '${written}'`;
-  const { source, module } = await imported(file, where);
-  const definition = definitionIn(module, kind, where);
-  checkDefinition(kind, definition, where);
+  const family = families.find((each) => each === kind);
+  const { definition, source, program } =
+    family && isProgram(file) ? programPart(family, file, where) : await modulePart(kind, file, where);
   const digest = createHash('sha256').update(source).digest('hex').slice(0, 16);
   // The digest must not depend on the project's location.
   const called = isAbsolute(written) ? basename(written) : written;
-  return { definition, source, label: `${definition.name} (${called}, sha256 ${digest})` };
+  return { definition, source, program, label: `${definition.name} (${called}, sha256 ${digest})` };
+}
+
+function programPart(family: Family, file: string, where: string) {
+  const program = new Program(family, file);
+  const definition: { name: string } = definitionOf(family, program);
+  return { definition, source: readProgram(file, where), program };
+}
+
+async function modulePart(kind: PartKind, file: string, where: string) {
+  const { source, module } = await imported(file, where);
+  const definition = definitionIn(module, kind, where);
+  checkDefinition(kind, definition, where);
+  return { definition, source, program: undefined };
 }
 
 async function imported(file: string, where: string) {

@@ -16,7 +16,7 @@ import { allowNondeterminism, forbidNondeterminism } from './forbidden.ts';
 import { guardedLogFormat } from './guarded-log-format.ts';
 import { withCustomParts } from './load-parts.ts';
 import * as loadWatch from './load-watch.ts';
-import { customFiles } from './parts.ts';
+import { customParts } from './parts.ts';
 
 afterEach(() => {
   allowNondeterminism();
@@ -57,7 +57,9 @@ describe('the examples in the manual', () => {
   it('are known to the cache, and named by the gate when their files change', async () => {
     const [before, after] = [(await examples())('local'), (await examples('\n'))('local')];
     const files = ['local-reads.ts', 'slow-gets.ts', 'few-attempts.ts', 'pipe-log.ts'];
-    expect(customFiles(before.variant.scenario)).toEqual(files.map((file) => join(before.root, file)));
+    expect(customParts(before.variant.scenario).map(({ file }) => file)).toEqual(
+      files.map((file) => join(before.root, file)),
+    );
     const [base, head] = [before, after].map(({ variant }) =>
       leavesOf(JSON.parse(JSON.stringify(shapeOf(variant.scenario, undefined)))),
     );

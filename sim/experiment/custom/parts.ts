@@ -5,6 +5,7 @@ import type { RebalancerDefinition } from '../../algorithms/rebalancers/rebalanc
 import { isObject } from '../../input/fields.ts';
 import type { CustomLayer } from '../custom-parts.ts';
 import { families, type TrialScenario } from '../scenario.ts';
+import type { ProgramHandle } from './fresh-programs.ts';
 import { guardedBalancer } from './guarded-balancer.ts';
 import { guardedLayer } from './guarded-layer.ts';
 import { guardedPlacement } from './guarded-placement.ts';
@@ -21,6 +22,8 @@ export interface PartOrigin {
   readonly file: string;
   /** Its name, with path and digest of its file. */
   readonly label: string;
+  /** Only if the file is an external program. */
+  readonly program?: ProgramHandle | undefined;
 }
 
 /** A definition with its guards and its origin. */
@@ -63,10 +66,6 @@ export function customParts({ cluster, figures = [], checks, traffic }: TrialSce
 
 function isLoaded(part: unknown): part is { readonly origin: PartOrigin } {
   return isObject(part) && 'origin' in part;
-}
-
-export function customFiles(scenario: TrialScenario): readonly string[] {
-  return customParts(scenario).map(({ file }) => file);
 }
 
 export function hasCustomLayer(scenario: TrialScenario): boolean {

@@ -2,6 +2,7 @@ import type { Backend } from '../../algorithms/balancers/balancer.ts';
 import { createBalancer } from '../../algorithms/balancers/registry.ts';
 import { hashKey } from '../../algorithms/hashes/hash.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
+import { withFreshPrograms } from '../custom/fresh-programs.ts';
 import type { ClusterSpec } from '../scenario.ts';
 import type { Rule } from './lint.ts';
 
@@ -23,7 +24,7 @@ export const slowStartWithoutWeight: Rule = (_scenario, variants) =>
 /** Whether the picks stay the same when a node's weight drops to a tenth. */
 function ignoresWeight(balancer: ClusterSpec['balancer']): boolean {
   try {
-    return picks(balancer, 1) === picks(balancer, 0.1);
+    return withFreshPrograms({ balancer }, () => picks(balancer, 1) === picks(balancer, 0.1));
   } catch {
     // The run reports a failing balancer, with its stack.
     return false;

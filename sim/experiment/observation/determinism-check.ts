@@ -8,6 +8,7 @@ import { HottestNodes } from '../cluster/hottest.ts';
 import { keyLayoutOf } from '../cluster/key-ranges.ts';
 import { LiveRoles } from '../cluster/live-roles.ts';
 import { withSeededLayout } from '../cluster/seeded-layout.ts';
+import { withFreshPrograms } from '../custom/fresh-programs.ts';
 import { faultSpecs } from '../faults/faults.ts';
 import { faultRegistry } from '../faults/operations.ts';
 import { scaledToOutages } from '../faults/scaled-repair.ts';
@@ -46,7 +47,9 @@ export function withDeterminism(record: RunRecord, trial: Trial, plan: TrafficPl
   const difference = firstDifference(JSON.stringify(record), JSON.stringify(again));
   compare('record of a second run', difference[0], difference[1]);
   if (record.longRun === undefined) {
-    const alone = unwatchedFingerprint(trial, plan, watched.originMs);
+    const alone = withFreshPrograms(trial.variant.scenario.cluster, () =>
+      unwatchedFingerprint(trial, plan, watched.originMs),
+    );
     compare('fingerprint at the end of traffic, without observers', watched.fingerprint, alone);
   }
   const result = tally.result(`${tally.evaluated} comparisons`);

@@ -15,6 +15,7 @@ import { metadataConfigSchema } from '../../store/metadata/config.ts';
 import { holdDownMs } from '../../store/metadata/leader/hold-down.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { clusterCode } from '../cluster-code.ts';
+import { programIn } from '../custom/fresh-programs.ts';
 import type { TrialScenario } from '../scenario.ts';
 import { convergenceMs } from './convergence-time.ts';
 import { fastestRate, slowestRate } from './true-time.ts';
@@ -63,7 +64,7 @@ export function checkerInput(scenario: TrialScenario, running: Cluster): Checker
     staleWithinMs:
       ofClient.staleWithinMs.parse(settings.client['staleWithinMs'] ?? client.staleWithin) / slowestRate(faults),
     ...metadataLimits(settings.metadata),
-    placementDisruption: placement,
+    placementDisruption: programIn(cluster.placement)?.disruption() ?? placement,
     foundWithinMs: detectionTime(settings.dataNode, running),
     diskOf: (id) => diskOf(running, id),
     sizesBy: (leader) => running.metadataViews.get(leader)?.partitionBytes() ?? [],

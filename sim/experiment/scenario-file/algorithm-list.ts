@@ -6,6 +6,7 @@ import { isTooSlow, rebalancers } from '../../algorithms/rebalancers/registry.ts
 import { isObject } from '../../input/fields.ts';
 import { didYouMean } from '../../names.ts';
 import { isPath } from '../custom/load-parts.ts';
+import { isProgram } from '../custom/program/program-file.ts';
 import { type Family, scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 import type { Rewritten } from '../warning.ts';
@@ -170,5 +171,6 @@ function variantName({ name, options = {} }: Choice): string {
   const settings = Object.entries(options).map(
     ([option, value]) => ` ${option}=${typeof value === 'string' ? value : JSON.stringify(value)}`,
   );
-  return [isPath(name) ? basename(name, extname(name)) : name, ...settings].join('').replaceAll(',', ' ');
+  // A program keeps its ending, so that it can meet its port to TypeScript.
+  return [basename(name, isProgram(name) ? '' : extname(name)), ...settings].join('').replaceAll(',', ' ');
 }

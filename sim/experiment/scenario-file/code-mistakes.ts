@@ -1,6 +1,7 @@
 import { AlgorithmError } from '../../algorithms/algorithm.ts';
 import { createRebalancer, rebalancers } from '../../algorithms/rebalancers/registry.ts';
 import { clusterCode } from '../cluster-code.ts';
+import { programIn } from '../custom/fresh-programs.ts';
 import type { ClusterSpec } from '../scenario.ts';
 
 type Coded = Pick<ClusterSpec, 'code' | 'replication' | 'writeQuorum' | 'rebalancer'>;
@@ -29,6 +30,8 @@ export function shardRebalancers(): string[] {
 }
 
 export function needsCopies({ name, options }: Coded['rebalancer']): boolean {
+  const program = programIn({ name });
+  if (program !== undefined) return program.peek()?.methods?.includes('serve') === true;
   try {
     return createRebalancer(name, options).serve !== undefined;
   } catch (error) {

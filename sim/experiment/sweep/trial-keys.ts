@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs';
 import { resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { trafficFiles } from '../../traffic/open.ts';
-import { customFiles } from '../custom/parts.ts';
+import { customParts } from '../custom/parts.ts';
 import { type LoadedScenario, resolveVariant } from '../load.ts';
 import { codeDigest, externalInputOf, programOf } from './program.ts';
 import { hasNonJsonValues, resolvedDigest } from './resolved-digest.ts';
@@ -37,13 +37,15 @@ export async function keyTrials(
   for (const name of variants) {
     const variant = resolveVariant(loaded, name);
     const played = variant.scout === undefined ? [variant] : [variant, variant.scout];
+    const parts = played.flatMap(({ scenario }) => customParts(scenario));
     // The code of the scenario's file covers what JSON cannot represent.
     const custom = [
-      ...new Set(played.flatMap(({ scenario }) => customFiles(scenario))),
+      ...new Set(parts.flatMap(({ file, program }) => (program ? [] : file))),
       ...(played.some(hasNonJsonValues) ? [resolve(root, loaded.file)] : []),
     ];
     const external = custom.length === 0 ? undefined : await externalInputOf(custom);
-    if (external !== undefined) outside.set(name, external);
+    if (parts.some(({ program }) => program)) outside.set(name, 'an external program');
+    else if (external !== undefined) outside.set(name, external);
     shapes.set(name, [
       program,
       nodeMajor,

@@ -14,11 +14,12 @@ const METHODS = [
 
 /**
  * Recognises a placement or a rebalancer by what its `create` returns, since all definitions look alike.
- * Undefined for a balancer, and for a broken file, whose mistake is reported when the duel loads it.
+ * Undefined for a balancer's module, and for a broken file, whose mistake is reported when the duel loads it.
  */
 export async function familyOfFile(file: string): Promise<Family | undefined> {
   try {
-    const { definition: given } = await importPart('placement', file, file, 'duel');
+    const { definition: given, program } = await importPart('placement', file, file, 'duel');
+    if (program !== undefined) return program.peek()?.family;
     if (!isDefinition<unknown, object>(given)) return undefined;
     const definition = completed(given);
     const options = parseOptions('placement', definition, {});

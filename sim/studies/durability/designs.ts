@@ -8,6 +8,7 @@ import { createPlacement } from '../../algorithms/placements/registry.ts';
 import { withinLimit } from '../../algorithms/placements/shared/within-limit.ts';
 import { layOut } from '../../experiment/cluster/components.ts';
 import { withImportedCluster } from '../../experiment/cluster/expand.ts';
+import { withFreshPrograms } from '../../experiment/custom/fresh-programs.ts';
 import { withCustomParts } from '../../experiment/custom/load-parts.ts';
 import { scenarioSchema } from '../../experiment/scenario.ts';
 import { settingsOf } from '../../experiment/scenario-file/algorithm-list.ts';
@@ -93,13 +94,15 @@ export async function replicaSets(design: Design, root: string): Promise<Model['
   const { nodes } = design.hardware;
   const raw = await withCustomParts({ cluster: clusterOf(design) }, join(root, 'durability'), root, '--placements');
   const { name, options } = withCluster.parse(raw).cluster.placement;
-  const placement = createPlacement(name, options, nodes);
+  const placedSets = withFreshPrograms({ placement: { name } }, () => {
+    const placement = createPlacement(name, options, nodes);
+    return Array.from({ length: design.partitions }, (_, at) => placement.replicas(at, design.code.width).nodes);
+  });
   const positions = new Map(nodes.map(({ id }, position) => [id, position]));
   const byId = new Map(nodes.map((node) => [node.id, node]));
   const limit = domainLimitOf(design.code, nodes);
   const sets = new Map<string, readonly number[]>();
-  for (let partition = 0; partition < design.partitions; partition++) {
-    const placed = placement.replicas(partition, design.code.width).nodes;
+  for (const [partition, placed] of placedSets.entries()) {
     const owners = limit ? withinLimit(limit, byId, partition, placed) : placed;
     const set = owners.map((id) => positions.get(id) ?? 0);
     sets.set(set.sort((a, b) => a - b).join(), set);

@@ -37,7 +37,7 @@ export class Spread {
    * @throws RangeError if `count` is not a whole number from 1 to the number of nodes.
    */
   pick(candidates: Candidates, count: number): ReplicaSet {
-    this.#check(count);
+    checkCount(count, this.#nodes.length);
     // A single replica needs no spreading.
     if (count === 1) return { nodes: [this.#idOf(candidates.next())] };
     this.#domains ??= new TakenDomains(this.#nodes);
@@ -61,20 +61,13 @@ export class Spread {
    * @throws RangeError as `pick`.
    */
   takeInOrder(candidates: Candidates, count: number): ReplicaSet {
-    this.#check(count);
+    checkCount(count, this.#nodes.length);
     const places = Array.from({ length: count }, () => candidates.next());
     const nodes = places.map((place) => this.#idOf(place));
     this.#domains ??= new TakenDomains(this.#nodes);
     const domains = this.#domains;
     const degraded = degradations.findLast((_, level) => level > 0 && domains.areShared(places, level - 1));
     return degraded === undefined ? { nodes } : { nodes, degraded };
-  }
-
-  #check(count: number): void {
-    if (Number.isInteger(count) && count >= 1 && count <= this.#nodes.length) return;
-    throw new RangeError(
-      `count: found ${count}, accepted: a whole number from 1 to the number of nodes, ${this.#nodes.length}`,
-    );
   }
 
   /** Takes the most preferred node in an unused domain of this level, in a zone with that many replicas. */
@@ -92,4 +85,10 @@ export class Spread {
     if (found === undefined) throw new RangeError('candidates: ended before enough replicas were found');
     return found.id;
   }
+}
+
+/** @throws RangeError if so many nodes cannot hold `count` replicas. */
+export function checkCount(count: number, nodes: number): void {
+  if (Number.isInteger(count) && count >= 1 && count <= nodes) return;
+  throw new RangeError(`count: found ${count}, accepted: a whole number from 1 to the number of nodes, ${nodes}`);
 }

@@ -1,0 +1,183 @@
+import { z } from 'zod';
+import { AlgorithmError, parseOptions } from '../../../algorithms/algorithm.ts';
+import type { Backend, Balancer, BalancerContext, BalancerDefinition } from '../../../algorithms/balancers/balancer.ts';
+import type {
+  Placement,
+  PlacementDefinition,
+  PlacementNode,
+  PlacementTable,
+} from '../../../algorithms/placements/placement.ts';
+import { checkEqualWeights, unequalWeights } from '../../../algorithms/placements/shared/equal-weights.ts';
+import { checkCount } from '../../../algorithms/placements/shared/spread.ts';
+import type { Rebalancer, RebalancerDefinition } from '../../../algorithms/rebalancers/rebalancer.ts';
+import type { Family } from '../../scenario.ts';
+import { PartFailure } from '../part-failure.ts';
+import type { Program } from './program.ts';
+import type { Description } from './protocol.ts';
+
+export interface Definitions {
+  readonly balancer: BalancerDefinition<unknown>;
+  readonly placement: PlacementDefinition<unknown>;
+  readonly rebalancer: RebalancerDefinition<unknown>;
+}
+
+/**
+ * A program as the definition that a module would export. Nothing is started before it is used, so that a program which
+ * cannot even start fails only its own variant. Its options are therefore checked in `create`.
+ */
+export function definitionOf<Kind extends Family>(
+  family: Kind,
+  program: Program,
+  name = program.name,
+): Definitions[Kind] {
+  const about = {
+    name,
+    summary: 'An external program.',
+    source: program.name,
+    complexity: 'unknown',
+    weakness: 'unknown',
+    options: z.record(z.string(), z.json()),
+  };
+  const definitions: Definitions = {
+    balancer: { ...about, create: (context, options) => balancerOf(program, context, accepted(program, options)) },
+    placement: {
+      ...about,
+      setsDomains: () => program.describe().setsDomains === true,
+      create(nodes, given, before) {
+        const options = accepted(program, given);
+        if (program.describe().equalWeights)
+          checkEqualWeights(name, nodes, unequalWeights.parse(options['unequalWeights']));
+        return placementOf(program, nodes, options, before);
+      },
+    },
+    rebalancer: { ...about, create: (_context, options) => rebalancerOf(program, accepted(program, options)) },
+  };
+  return definitions[family];
+}
+
+type Options = Record<string, unknown>;
+
+/** An option has the JSON type of its default. Sorted, because the order of a program's map may vary. */
+export function optionSchema({ options = {}, equalWeights }: Description): z.ZodType<Options> {
+  const types: z.ZodType[] = [z.number(), z.string(), z.boolean(), z.array(z.json()), z.record(z.string(), z.json())];
+  const like = (value: unknown) => (types.find((type) => type.safeParse(value).success) ?? z.json()).default(value);
+  const names = Object.keys(options).sort();
+  const shape = Object.fromEntries(names.map((name) => [name, like(options[name])]));
+  return z.strictObject({ ...shape, ...(equalWeights && { unequalWeights }) });
+}
+
+/** The options with their defaults. @throws PartFailure if the program is of another family, or has no such option */
+function accepted(program: Program, options: unknown): Options {
+  const { family, name } = program;
+  const description = program.describe();
+  if (description.family !== family)
+    throw new PartFailure(
+      family,
+      name,
+      `the program describes itself as a ${description.family}; accepted: a ${family}`,
+    );
+  try {
+    return parseOptions(family, { name, options: optionSchema(description) }, options);
+  } catch (error) {
+    throw error instanceof AlgorithmError ? new PartFailure(family, name, error.problem) : error;
+  }
+}
+
+function balancerOf(program: Program, context: BalancerContext, options: Options): Balancer {
+  const { methods = [], wantsSeed = true } = program.describe();
+  const instance = program.nextInstance();
+  let table: readonly Backend[] = [];
+  const named = (field: string, id: string, among: readonly Backend[]) => {
+    const found = among.find((backend) => backend.id === id);
+    if (found !== undefined) return found;
+    const problem = `${field}: found ${JSON.stringify(id)}; accepted: one of ${among.map(({ id }) => id).join(', ')}`;
+    throw program.failure({ kind: 'invalid', problem });
+  };
+  const sendProbes = (ids: readonly string[] = []) => {
+    for (const id of ids) context.probe?.(named('probe', id, table));
+  };
+  const seed = wantsSeed ? context.random.below(0x1_0000_0000) : undefined;
+  program.tell('create', { instance, nowMs: context.nowMs(), options, seed, seat: context.seat });
+  return {
+    update(backends) {
+      table = backends;
+      program.tell('update', { instance, nowMs: context.nowMs(), backends: backends.map(plain) });
+    },
+    pick(eligible, { key, keyHash }) {
+      if (eligible.length === 0) throw new RangeError('eligible: found none, accepted: at least one backend');
+      const { backend, probe } = program.ask('pick', {
+        instance,
+        nowMs: context.nowMs(),
+        key,
+        keyHash,
+        eligible: eligible.map(plain),
+      });
+      sendProbes(probe);
+      return named('backend', backend, eligible);
+    },
+    onDone: (backend, outcome, latencyMs) =>
+      program.tell('onDone', { instance, nowMs: context.nowMs(), backend: plain(backend), outcome, latencyMs }),
+    ...(methods.includes('onFeedback') && {
+      onFeedback: (backend, feedback) =>
+        program.tell('onFeedback', { instance, nowMs: context.nowMs(), backend: plain(backend), feedback }),
+    }),
+    ...(methods.includes('refresh') && {
+      refresh(healthy) {
+        const { pauseMs, probe } = program.ask('refresh', {
+          instance,
+          nowMs: context.nowMs(),
+          healthy: healthy.map(plain),
+        });
+        sendProbes(probe);
+        return pauseMs ?? Infinity;
+      },
+    }),
+  };
+}
+
+/** The gateway's own objects hold more than a balancer may know. */
+function plain({ id, index, zone, weight, inFlight }: Backend): Backend {
+  return { id, index, zone, weight, inFlight };
+}
+
+function placementOf(
+  program: Program,
+  given: readonly PlacementNode[],
+  options: Options,
+  before?: PlacementTable,
+): Placement {
+  const created = {
+    options,
+    nodes: given.map(({ id, weight, zone, rack, host }) => ({ id, weight, zone, rack, host })),
+    before,
+  };
+  return {
+    replicas(partition, count) {
+      checkCount(count, given.length);
+      const { nodes, degraded } = program.holding(created).ask('replicas', { partition, count });
+      return degraded === undefined ? { nodes } : { nodes, degraded };
+    },
+    ...(program.describe().methods?.includes('table') && {
+      table() {
+        const { nodes, rows } = program.holding(created).ask('table', {});
+        return { nodes, rows };
+      },
+    }),
+  };
+}
+
+function rebalancerOf(program: Program, options: Options): Rebalancer {
+  const { methods = [], restsAtTarget = false } = program.describe();
+  const created = { options };
+  return {
+    restsAtTarget,
+    plan: (view) => program.holding(created).ask('plan', { view }).moves,
+    ...(methods.includes('serve') && { serve: (view) => program.holding(created).ask('serve', { view }).changes }),
+    ...(methods.includes('whyNone') && {
+      whyNone(view) {
+        const { rule, nodes = [] } = program.holding(created).ask('whyNone', { view });
+        return rule === undefined ? undefined : { rule, nodes };
+      },
+    }),
+  };
+}

@@ -1,0 +1,166 @@
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import * as fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { beatPulse } from '../call-watch.ts';
+import { ENDED, KEEPER, TICK, TICK_MS } from './keeper.ts';
+
+/** A line of output, or why there is none. */
+export type Reply =
+  | { readonly kind: 'line'; readonly text: string }
+  | { readonly kind: 'ended' | 'late' | 'too-long'; readonly unfinished: string };
+
+export const MAX_LINE_BYTES = 64e6;
+/** Of the error output of one call, only the end is kept. */
+const MAX_ERROR_BYTES = 65_536;
+const RETRY_MS = 0.1;
+const SLEEPER = new Int32Array(new SharedArrayBuffer(4));
+
+/** One process of a program, with which lines are exchanged synchronously. Named pipes make that possible in Node. */
+export class Pipe {
+  readonly #keeper: ChildProcess;
+  readonly #ends: ReturnType<typeof openEnds>['ours'];
+  readonly #buffer = Buffer.allocUnsafe(65_536);
+  /** One character for each byte, since a read may end within a character. */
+  #output = '';
+  #hasLine = false;
+  #hasEnded = false;
+  #waitedMs = 0;
+  #errors = Buffer.alloc(0);
+  #errorPosition = 0;
+
+  constructor(file: string) {
+    const { ours, theirs } = openEnds();
+    const { NODE_OPTIONS = '', ...env } = process.env;
+    this.#ends = ours;
+    this.#keeper = spawn(process.execPath, ['-e', KEEPER, file, NODE_OPTIONS], {
+      cwd: dirname(file),
+      env,
+      stdio: ['pipe', theirs.ending, ours.errors, theirs.input, theirs.output, ours.errors, theirs.marks],
+      // Ctrl-C must not reach the program first, or an interrupt would read as its failure.
+      detached: true,
+    });
+    // A keeper that did not start shows as the end of the output.
+    this.#keeper.on('error', () => {}).unref();
+    for (const end of Object.values(theirs)) fs.closeSync(end);
+  }
+
+  /** Sends lines, and waits for one. */
+  exchange(lines: string, limitMs: number): Reply {
+    this.#waitedMs = 0;
+    let unsent: Buffer = Buffer.from(lines);
+    while (!this.#hasLine) {
+      const unfinished = this.#output;
+      if (this.#hasEnded) return { kind: 'ended', unfinished };
+      if (this.#waitedMs > limitMs) return { kind: 'late', unfinished };
+      if (unfinished.length > MAX_LINE_BYTES) return { kind: 'too-long', unfinished };
+      unsent = this.#write(unsent);
+      this.#read();
+    }
+    const end = this.#output.indexOf('\n');
+    const text = Buffer.from(this.#output.slice(0, end), 'latin1').toString();
+    this.#output = this.#output.slice(end + 1);
+    this.#hasLine = this.#output.includes('\n');
+    return { kind: 'line', text: text.trim() };
+  }
+
+  /** The error output since the last time. */
+  takeErrors(): string {
+    this.#readErrors();
+    if (this.#errors.length === 0) return '';
+    const text = this.#errors.toString();
+    this.#errors = Buffer.alloc(0);
+    return text;
+  }
+
+  /**
+   * Closes the program's input, and kills it after `graceMs`. Returns once it is gone.
+   *
+   * @returns How it ended; empty if it had to be killed.
+   */
+  close(graceMs: number): string {
+    const { input, output, ending, errors } = this.#ends;
+    fs.closeSync(input);
+    this.#waitedMs = 0;
+    while (!this.#hasEnded && this.#waitedMs < graceMs && this.#output.length < MAX_LINE_BYTES) this.#read();
+    this.#keeper.stdin?.destroy();
+    const how = fs.readFileSync(ending, 'utf8');
+    for (const end of [output, ending, errors]) fs.closeSync(end);
+    return how;
+  }
+
+  /** Returns the rest if the program takes nothing for a tick. */
+  #write(bytes: Buffer): Buffer {
+    let sent = 0;
+    for (let stalledMs = 0; sent < bytes.length && stalledMs < TICK_MS / 2; ) {
+      try {
+        sent += fs.writeSync(this.#ends.input, bytes, sent);
+        stalledMs = 0;
+      } catch (error) {
+        const { code } = error as NodeJS.ErrnoException;
+        if (code === 'EPIPE') break;
+        if (code !== 'EAGAIN') throw error;
+        Atomics.wait(SLEEPER, 0, 0, RETRY_MS);
+        stalledMs += RETRY_MS;
+      }
+    }
+    return bytes.subarray(sent);
+  }
+
+  /** Blocks for a tick at most. */
+  #read(): void {
+    let text = this.#buffer.toString('latin1', 0, fs.readSync(this.#ends.output, this.#buffer));
+    if (text === '' || text.includes(ENDED)) this.#hasEnded = true;
+    if (this.#hasEnded || text.includes(TICK)) {
+      text = text.replaceAll(TICK, '').replaceAll(ENDED, '');
+      // Ticks that have piled up count as one: they passed before this call, or while evenkeel was suspended.
+      this.#waitedMs += TICK_MS;
+      beatPulse();
+      this.#readErrors();
+    }
+    this.#output += text;
+    this.#hasLine ||= text.includes('\n');
+  }
+
+  #readErrors(): void {
+    const { errors } = this.#ends;
+    if (fs.readSync(errors, this.#buffer, 0, 1, this.#errorPosition) === 0) return;
+    const from = Math.max(this.#errorPosition, fs.fstatSync(errors).size - MAX_ERROR_BYTES);
+    const count = fs.readSync(errors, this.#buffer, 0, MAX_ERROR_BYTES, from);
+    this.#errors = Buffer.concat([this.#errors, this.#buffer.subarray(0, count)]).subarray(-MAX_ERROR_BYTES);
+    this.#errorPosition = from + count;
+    if (this.#errorPosition < MAX_ERROR_BYTES) return;
+    // A program that prints without end must not fill the disk.
+    fs.ftruncateSync(errors);
+    this.#errorPosition = 0;
+  }
+}
+
+/** The error output is a file, so that the program never waits to write it. No name stays in the file system. */
+function openEnds() {
+  const { O_RDONLY, O_WRONLY, O_RDWR, O_NONBLOCK } = fs.constants;
+  const pipes = ['input', 'output', 'ending'];
+  const folder = fs.mkdtempSync(join(tmpdir(), 'evenkeel-pipes-'));
+  const open = (name: string, flags: number | string) => fs.openSync(join(folder, name), flags);
+  try {
+    execFileSync('mkfifo', pipes, { cwd: folder });
+    // Opening one end would wait for the other.
+    const held = pipes.map((name) => open(name, O_RDWR));
+    const ours = {
+      input: open('input', O_WRONLY | O_NONBLOCK),
+      output: open('output', O_RDONLY),
+      ending: open('ending', O_RDONLY),
+      errors: open('errors', 'a+'),
+    };
+    const theirs = {
+      input: open('input', O_RDONLY),
+      output: open('output', O_WRONLY),
+      marks: open('output', O_WRONLY | O_NONBLOCK),
+      ending: open('ending', O_WRONLY),
+    };
+    for (const end of held) fs.closeSync(end);
+    return { ours, theirs };
+  } finally {
+    fs.rmSync(folder, { recursive: true });
+  }
+}
