@@ -25,7 +25,7 @@ const BUILT_MATH = join(PACKAGED_PROGRAM, 'math.mjs');
 /** Imports the one built copy of the math module, from the program's folder by this relative path. */
 const mathFrom = (folder) => ({
   name: 'built-math',
-  setup: (each) => each.onResolve({ filter: /\.\/math\.ts$/ }, () => ({ path: `${folder}/math.mjs`, external: true })),
+  setup: (each) => each.onResolve({ filter: /\/math\.ts$/ }, () => ({ path: `${folder}/math.mjs`, external: true })),
 });
 
 async function add() {
