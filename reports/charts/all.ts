@@ -1,6 +1,5 @@
 import { benefit } from './benefit.ts';
 import type { Chart } from './chart.ts';
-import { cluster } from './cluster.ts';
 import { differences } from './differences.ts';
 import { durability } from './durability.ts';
 import { heatmap } from './heatmap.ts';
@@ -15,7 +14,8 @@ import { waterfall } from './waterfall.ts';
 /** The charts of each section of the page, in the order in which they are shown. */
 export const CHARTS_BY_SECTION = {
   scorecard: [differences],
-  load: [overview, heatmap, cluster, imbalance],
+  load: [heatmap, imbalance],
+  course: [overview],
   latency: [latencyOverTime, latencyByPercentile, waterfall],
   durability: [durability],
   moves: [moves, benefit, transferMatrix],

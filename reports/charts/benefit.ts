@@ -1,7 +1,7 @@
 import { formatBytes, formatMs, formatNumber, formatValue } from '../compare/format.ts';
 import type { Change } from '../compare/rebalancing.ts';
 import { causeLegend, causesOf } from './causes.ts';
-import { type Chart, type Row, variantSwitch } from './chart.ts';
+import type { Chart, Row } from './chart.ts';
 import {
   bandLabelLayer,
   bandLabels,
@@ -38,7 +38,8 @@ export const benefit: Chart = {
   look: () =>
     'Look at whether p99 rises while data moves, and whether the two lines below fall towards 1, which is even.',
   legend: (page) => [...causeLegend(page), ['dashes', 'base', 'p99 while nothing moves']],
-  switches: variantSwitch,
+  ofOneVariant: true,
+  switches: () => [],
   drawable: (page) => causesOf(page).length > 0,
   table: {
     from: 'lines',

@@ -1,4 +1,5 @@
 import type { TopLevelSpec } from 'vega-lite';
+import { shorten } from '../compare/format.ts';
 import type { Choice, PageData } from './model.ts';
 
 export type Cell = string | number | null;
@@ -22,6 +23,10 @@ export interface Chart {
   readonly windowed?: true;
   /** The sum of the left and right margins. */
   readonly marginPx: number;
+  /** What long names add to the left margin. */
+  extraPx?(page: PageData): number;
+  /** Whether it draws the chosen variant only. */
+  readonly ofOneVariant?: true;
   /** Switches of {@link Choice} that it follows, and what they offer. */
   switches(page: PageData): readonly Switch[];
   /** False if the records hold nothing to draw. An empty chart is never shown. */
@@ -43,15 +48,9 @@ export type LegendEntry = readonly [
 
 /** A row of buttons that sets one member of {@link Choice}. */
 export interface Switch {
-  readonly name: 'variant' | 'heat' | 'role' | 'imbalance' | 'operation';
+  readonly name: 'heat' | 'role' | 'imbalance' | 'operation';
   readonly label: string;
   readonly options: readonly { readonly value: string; readonly label: string }[];
-}
-
-/** The switch between variants; empty where there is only one. */
-export function variantSwitch(page: PageData): Switch[] {
-  const options = page.variants.map(({ name }, i) => ({ value: String(i), label: name }));
-  return options.length < 2 ? [] : [{ name: 'variant', label: 'Variant', options }];
 }
 
 /** The switch between operations; empty where there is only one. */
@@ -62,4 +61,14 @@ export function operationSwitch(page: PageData): Switch[] {
 
 export function entryIf(isShown: boolean, ...entry: LegendEntry): LegendEntry[] {
   return isShown ? [entry] : [];
+}
+
+export function marginOf(chart: Chart, page: PageData): number {
+  return chart.marginPx + (chart.extraPx?.(page) ?? 0);
+}
+
+/** The title, with the variant if the chart draws one of several. */
+export function titleOf(chart: Chart, page: PageData, choice: Choice): string {
+  const name = chart.ofOneVariant && page.variants.length > 1 && page.variants[choice.variant]?.name;
+  return `${chart.title(page, choice)}${name ? ` · ${shorten(name)}` : ''}`;
 }

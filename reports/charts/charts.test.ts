@@ -5,7 +5,6 @@ import { arrangeTrials } from '../compare/trials.ts';
 import { comparing } from '../testdata/comparing.ts';
 import { type SyntheticOptions, syntheticComparison } from '../testdata/synthetic.ts';
 import { CHARTS } from './all.ts';
-import { cluster } from './cluster.ts';
 import { differences } from './differences.ts';
 import { heatmap } from './heatmap.ts';
 import { latencyOverTime } from './latency-over-time.ts';
@@ -84,24 +83,6 @@ describe('charts', () => {
     }
   });
 
-  it('show the cluster as the record has it at an instant', () => {
-    const { comparison, records } = syntheticComparison({ seeds: 1, buckets: 60 });
-    const data = pageData(arrangeTrials(comparison, records), scorecard(comparison, records));
-    const at = 72.5;
-    const choice = { ...defaultChoice(data, 900), variant: 2, at };
-    const { nodes = [], moves: lines = [] } = cluster.data(data, choice);
-    const record = records[2];
-    const bucket = Math.floor((at * 1000) / (record?.buckets.widthMs ?? 1));
-    expect(new Map(nodes.map((node) => [node['node'], node['busy']]))).toEqual(
-      new Map(record?.nodes.map(({ id, series }) => [id, Math.round((series.utilisation[bucket] ?? 0) * 100)])),
-    );
-    const open =
-      record?.ledger.entries.filter(({ startMs, endMs }) => startMs <= 72_500 && (endMs ?? 0) > 72_500) ?? [];
-    expect(new Set(lines.map((line) => line['move'])).size).toBe(open.length);
-    expect(open.length).toBeGreaterThan(0);
-    expect(cluster.look(data, choice)).toContain('data-3 down');
-  });
-
   it('are left out where there is nothing to show', () => {
     const calm = page({ variants: ['p2c'], seeds: 1, calm: true, buckets: 20, dataNodes: 3, durationMs: 2000 });
     expect(CHARTS.filter((chart) => !chart.drawable(calm)).map(({ id }) => id)).toEqual([
@@ -114,10 +95,24 @@ describe('charts', () => {
     ]);
   });
 
-  it('name the variants that stopped early instead of drawing them, and draw no figure in which the others are equal', () => {
+  it('draw equal strips once, and keep every variant in the table', () => {
+    const data = page({ seeds: 1, buckets: 20 });
+    const twins = {
+      ...data,
+      variants: data.variants.flatMap(({ name }) => data.variants.slice(0, 1).map((first) => ({ ...first, name }))),
+    };
+    const captions = (of: PageData, more = {}) =>
+      latencyOverTime
+        .data(of, { ...defaultChoice(of, 900), ...more })
+        ['strips']?.flatMap((row) => row['caption'] ?? []);
+    expect(captions(twins)).toEqual(['ring-hash, baseline  ·  likewise all others']);
+    expect(captions(twins, { isTable: true })).toEqual(captions(data));
+  });
+
+  it('name the variants that stopped early, and draw no figure without a significant difference', () => {
     const { comparison, records } = comparing({
-      getP99Ms: { a: [20, 21, 22, 23], b: [22, 24, 23, 26], far: [90, 95, 99, 91] },
-      putP99Ms: { a: [5, 6, 7, 8], b: [5, 6, 7, 8], far: [5, 6, 7, 8] },
+      getP99Ms: { a: [20, 21, 22, 23], b: [44, 47, 48, 51], far: [90, 95, 99, 91] },
+      putP99Ms: { a: [5, 6, 7, 8], b: [6, 5, 7, 9], far: [5, 6, 7, 8] },
     });
     const raced = { ...comparison, sequential: true as const };
     const ran = records.filter(({ variant, seed }) => variant.name !== 'far' || seed <= 2);

@@ -25,8 +25,7 @@ export const differences: Chart = {
   id: 'differences',
   timed: false,
   marginPx: NAMES_PX + RIGHT_PX + 2,
-  absent:
-    'There is nothing to compare: it needs two variants that differ, on the same two or more seeds, in a figure that the end of the run did not cut short.',
+  absent: 'No headline figure has a significant ratio to the baseline, so none is plotted.',
   title: () => 'Which differences are real?',
   look: (page) =>
     `Each dot is a variant’s figure divided by that of ${shorten(page.variants[page.baseline]?.name ?? 'the baseline')}, with its 95 % interval over ${page.seeds} seeds. Among many comparisons, some intervals miss 1 by chance. Lower bounds (≥) are not drawn.${leftOut(page)}`,

@@ -1,7 +1,8 @@
 import { meanOf } from '../../sim/collections.ts';
 import { formatBytes, formatNumber } from '../compare/format.ts';
-import { type Chart, type Row, variantSwitch } from './chart.ts';
+import type { Chart, Row } from './chart.ts';
 import {
+  AXIS_PX,
   bandLabelLayer,
   bandLabels,
   config,
@@ -19,13 +20,13 @@ import { runsOf } from './thin.ts';
 export const HEAT_STEPS = 9;
 
 const UNITS: Readonly<Record<HeatMetric, string>> = {
-  utilisation: 'busy share of the busier of CPU and disk',
+  utilisation: 'how busy its busiest resource is',
   queue: 'requests waiting or in service, mean',
   requests: 'requests per second',
   bytes: 'wire bytes per second, in and out',
 };
 /** The fill of a node that is not up. */
-export const STATE_FILL: Readonly<Record<string, string>> = {
+const STATE_FILL: Readonly<Record<string, string>> = {
   down: 'url(#state-down)',
   paused: 'url(#state-paused)',
   draining: 'url(#state-draining)',
@@ -38,13 +39,21 @@ export const heatmap: Chart = {
   id: 'heatmap',
   timed: true,
   marginPx: MARGIN_PX,
+  extraPx: (page) => namesPx(page) - AXIS_PX,
+  ofOneVariant: true,
   absent: 'The records hold no loads of nodes.',
   title: (_page, choice) => `Which node is hot, and when? (${choice.heat})`,
   look: (_page, choice) =>
     `Look for a row that stands out from its neighbours for long, and for what the neighbours of a dying node get. Colour: ${UNITS[choice.heat]}.`,
   switches: (page) => [
-    ...variantSwitch(page),
-    { name: 'heat', label: 'Load', options: HEAT_METRICS.map((metric) => ({ value: metric, label: metric })) },
+    {
+      name: 'heat',
+      label: 'Load',
+      options: HEAT_METRICS.filter((metric) => !page.isProxy || metric !== 'bytes').map((metric) => ({
+        value: metric,
+        label: metric,
+      })),
+    },
     ...(page.roles.length > 1
       ? [{ name: 'role' as const, label: 'Nodes', options: page.roles.map((role) => ({ value: role, label: role })) }]
       : []),
@@ -74,7 +83,9 @@ export const heatmap: Chart = {
             axis: {
               ...Y_AXIS,
               grid: false,
-              labelLimit: 68,
+              minExtent: namesPx(page),
+              maxExtent: namesPx(page),
+              labelLimit: namesPx(page) - 6,
               labelOverlap: rowHeight(page) < 10 ? 'greedy' : false,
               labelFontSize: rowHeight(page) < 12 ? 9 : 10.5,
               labelColor: {
@@ -159,6 +170,12 @@ export const heatmap: Chart = {
 
 function cell(page: PageData) {
   return { x: timeX(page, 'from'), x2: { field: 'to' }, y: { ...nominal('node'), sort: null } };
+}
+
+/** Addresses differ at their ends, so they get the room that they need. */
+function namesPx({ variants }: PageData): number {
+  const lengths = variants.flatMap(({ heat }) => heat['data']?.rows.map(({ id }) => id.length) ?? []);
+  return Math.max(AXIS_PX, Math.min(2 * AXIS_PX, 7 * Math.max(...lengths)));
 }
 
 /** Height of a row, px, by the most rows any variant or role has. */

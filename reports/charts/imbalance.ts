@@ -12,13 +12,13 @@ const NAMES: Readonly<
   peakToMean: {
     label: 'peak-to-mean',
     optimum: 1,
-    description: 'requests of the busiest data node over the mean, by fair shares',
+    description: 'requests of the busiest node over the mean, by fair shares',
     figures: ['peakToMean', 'worstPeakToMean'],
   },
   cov: {
     label: 'variation',
     optimum: 0,
-    description: 'coefficient of variation of requests over data nodes',
+    description: 'coefficient of variation of requests over nodes',
     figures: ['cov'],
   },
   jain: {
@@ -52,11 +52,14 @@ export const imbalance: Chart = {
     ...entryIf(metric === 'peakToMean', 'dashes', 'bad', `hotspot factor ${formatNumber(page.hotspotFactor)}`),
     ...objectivesOn(page, NAMES[metric].figures).legend,
   ],
-  switches: () => [
+  switches: (page) => [
     {
       name: 'imbalance',
       label: 'Measure',
-      options: IMBALANCE_METRICS.map((metric) => ({ value: metric, label: NAMES[metric].label })),
+      options: IMBALANCE_METRICS.filter((metric) => !page.isProxy || metric !== 'storedPeakToMean').map((metric) => ({
+        value: metric,
+        label: NAMES[metric].label,
+      })),
     },
   ],
   drawable: (page) => page.variants.some((variant) => variant.imbalance.peakToMean.some((value) => value !== null)),

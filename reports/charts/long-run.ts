@@ -1,6 +1,6 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { type LongRunRecord, NEARLY_FULL } from '../../sim/record/schema.ts';
-import { formatBytes, shorten } from '../compare/format.ts';
+import type { LongRunRecord } from '../../sim/record/schema.ts';
+import { formatBytes } from '../compare/format.ts';
 import { variantColour } from './frame.ts';
 
 export interface DrawnRun {
@@ -11,8 +11,6 @@ export interface DrawnRun {
 }
 
 const MS_IN = { days: 86_400_000, hours: 3_600_000, minutes: 60_000 };
-/** Disks are named on the axis if each has this much room. */
-const MIN_LABEL_PX = 14;
 
 /** One line for each variant over the whole long run, and a rule at each fault. */
 export function courseSpec(
@@ -38,7 +36,7 @@ export function courseSpec(
     legend: runs.length === 1 ? null : { columns: Math.floor(widthPx / 150), title: null },
   };
   return {
-    height: 200,
+    height: 170,
     layer: [
       { data: { values: faults }, mark: { type: 'rule', stroke: 'var(--muted)', strokeDash: [4, 4] }, encoding: { x } },
       {
@@ -52,34 +50,4 @@ export function courseSpec(
 
 export function fullestFirst({ disks }: LongRunRecord): LongRunRecord['disks'] {
   return disks.toSorted((a, b) => (b.after ?? -1) - (a.after ?? -1));
-}
-
-/** Two dots for each disk. */
-export function fillSpec({ run, index }: DrawnRun, widthPx: number): TopLevelSpec {
-  const disks = fullestFirst(run);
-  const isUnique = new Set(disks.map(({ name }) => shorten(name, 20))).size === disks.length;
-  const isNamed = isUnique && disks.length * MIN_LABEL_PX <= widthPx;
-  const values = (['before', 'after'] as const).flatMap((moment) =>
-    disks.flatMap(({ name, [moment]: fill }, i) =>
-      fill === null ? [] : { moment, name: shorten(name, 20), rank: i + 1, fill: 100 * fill },
-    ),
-  );
-  const x = isNamed
-    ? ({ field: 'name', type: 'nominal', sort: { field: 'rank', op: 'min' }, title: null } as const)
-    : ({ field: 'rank', type: 'quantitative', title: 'disks, the fullest first', axis: { tickCount: 6 } } as const);
-  const y = { field: 'fill', type: 'quantitative', title: '% full', scale: { zero: false } } as const;
-  const scale = { domain: ['before', 'after'], range: ['var(--muted)', variantColour(index)] };
-  const limit = { values: [{ fill: 100 * NEARLY_FULL }] };
-  return {
-    width: widthPx,
-    height: 240,
-    layer: [
-      { data: limit, mark: { type: 'rule', stroke: 'var(--bad)', strokeDash: [4, 4] }, encoding: { y } },
-      {
-        data: { values },
-        mark: { type: 'square', opacity: 1, size: isNamed ? 50 : 9 },
-        encoding: { x, y, color: { field: 'moment', scale, legend: { title: null, symbolSize: 60 } } },
-      },
-    ],
-  };
 }

@@ -29,7 +29,6 @@ export type PageData = ReturnType<typeof pageData>;
 export type TimeAxis = ReturnType<typeof timeAxis>;
 export type VariantData = PageData['variants'][number];
 export type HeatRows = VariantData['heat'][string];
-export type ClusterStates = VariantData['cluster'];
 export type FollowedRequest = VariantData['followed'][number];
 export type Band = VariantData['bands'][number];
 
@@ -47,6 +46,8 @@ export interface Choice {
   readonly at: number;
   /** Width of the plotting area, for the placing of labels. */
   readonly widthPx: number;
+  /** A table has the rows of every variant, where a picture draws equal ones once. */
+  readonly isTable?: true;
 }
 
 /** What is shown when the page opens, and in its static pictures. */
@@ -59,15 +60,7 @@ export function defaultChoice(page: PageData, widthPx: number): Choice {
     operation: page.operations.includes('get') ? 'get' : (page.operations[0] ?? 'all'),
     from: 0,
     to: page.time.end,
-    at: worstInstant(page),
+    at: page.restMs / page.time.msPerUnit,
     widthPx,
   };
-}
-
-/** The time of the baseline's highest p99 after warm-up. */
-function worstInstant({ time, variants, baseline }: PageData): number {
-  const p99 = variants[baseline]?.operations['all']?.p99 ?? [];
-  const measured = time.starts.map((start, i) => (start < time.warmup ? -1 : (p99[i] ?? 0)));
-  const worst = measured.indexOf(Math.max(...measured));
-  return (time.starts[worst] ?? 0) + time.width / 2;
 }

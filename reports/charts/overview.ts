@@ -1,4 +1,4 @@
-import { type Chart, entryIf, variantSwitch } from './chart.ts';
+import { type Chart, entryIf } from './chart.ts';
 import {
   bandLabelLayer,
   bandLabels,
@@ -33,7 +33,8 @@ export const overview: Chart = {
       entryIf(figure === 'availability', 'line', 'bad', `along the top: short of ${says}`),
     ),
   ],
-  switches: variantSwitch,
+  ofOneVariant: true,
+  switches: () => [],
   drawable: (page) => page.variants.some((variant) => variant.operations['all'] !== undefined),
   table: { from: 'rate', columns: { t: 'time', answered: 'answered/s', failed: 'failed or unknown/s' } },
   spec: (page) => ({

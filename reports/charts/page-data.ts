@@ -2,9 +2,8 @@ import { mapValues, meanOf, recordOf } from '../../sim/collections.ts';
 import type { RunRecord } from '../../sim/record/schema.ts';
 import { medianSeed, sharedSeeds } from '../compare/median-seed.ts';
 import { rebalancing } from '../compare/rebalancing.ts';
-import { differsFromBaseline, type Scorecard } from '../compare/scorecard.ts';
+import type { Scorecard } from '../compare/scorecard.ts';
 import type { Trials } from '../compare/trials.ts';
-import { clusterStates } from './cluster-states.ts';
 import { eventsOf } from './events.ts';
 import { heatGrids } from './heat-grid.ts';
 import { heatRows } from './heat-rows.ts';
@@ -18,12 +17,10 @@ const MAX_BINS = 300;
 const MAX_POINTS = 2160;
 /** Cells of all heatmaps together: what keeps the file under a megabyte. */
 const MAX_CELLS = 24_000;
-/** Nodes × instants of all pictures of the cluster together. */
-const MAX_INSTANTS = 60_000;
 const MAX_EVENTS = 6_000;
 
 /** Reduces the records of a comparison to what the charts draw. Time series are those of one seed, see {@link medianSeed}. */
-export function pageData(trials: Trials, card: Scorecard) {
+export function pageData(trials: Trials, card: Scorecard, { restMs = 0, isProxy = false } = {}) {
   const seed = medianSeed(trials, card);
   const shown = drawnRecords(trials, seed);
   const [first] = shown;
@@ -44,9 +41,14 @@ export function pageData(trials: Trials, card: Scorecard) {
     /** The seeds that `seed` was chosen from. They are fewer if a variant stopped early. */
     sharedSeeds: sharedSeeds(trials).length,
     time,
+    /** The instant at which the page opens. */
+    restMs,
+    /** Whether the data nodes stand for the backends of a proxy. */
+    isProxy,
     /** An index of `variants`. */
     baseline: trials.variants.indexOf(trials.baseline),
-    operations,
+    // With one kind of operation, `all` would repeat it.
+    operations: operations.length === 2 ? operations.filter((op) => op !== 'all') : operations,
     roles,
     /** Rows and columns of the transfer matrix, the same for all variants. */
     senders: senders.names,
@@ -90,7 +92,6 @@ export function pageData(trials: Trials, card: Scorecard) {
           factor: peakFactor,
         })),
       bands: bands(record, time),
-      cluster: clusterStates(record, Math.floor(MAX_INSTANTS / shown.length), shown.length, time.msPerUnit),
       followed: (record.requests?.entries ?? []).map(({ atMs, ...entry }) => ({
         ...entry,
         at: atMs / time.msPerUnit,
@@ -181,10 +182,10 @@ function short(value: number): number {
   return Number(value.toPrecision(4));
 }
 
-/** Ratios to the baseline, for the headline figures that are not the same under all variants. */
+/** Ratios to the baseline, for the headline figures in which any variant differs from it beyond chance. */
 function differenceRows({ rows }: Scorecard) {
   return rows
-    .filter(({ headline, cells }) => headline !== null && cells.some(differsFromBaseline))
+    .filter(({ headline, cells }) => headline !== null && cells.some(({ judgement }) => judgement !== 'unsure'))
     .flatMap(({ label, cells }) =>
       cells.flatMap(({ variant, difference, judgement }) => {
         const { value = 0, low = null, high = null } = difference?.relative ?? {};

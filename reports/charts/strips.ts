@@ -1,5 +1,6 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { shorten } from '../compare/format.ts';
+import { groupBy } from '../../sim/collections.ts';
+import { formatSome, shorten } from '../compare/format.ts';
 import type { Row } from './chart.ts';
 import {
   bandLabelLayer,
@@ -56,7 +57,7 @@ export function stripsSpec(
   };
 }
 
-/** The data sets of {@link stripsSpec}: these rows, with captions and faults. */
+/** The data sets of {@link stripsSpec}: these rows, with captions and faults. Equal strips are drawn once. */
 export function stripData(
   page: PageData,
   choice: Choice,
@@ -65,13 +66,25 @@ export function stripData(
 ) {
   const { name = '', bands = [] } = page.variants[0] ?? {};
   const length = Math.max(16, Math.floor(choice.widthPx / 6.6));
-  const names = page.variants.map((each) => ({
-    kind: 'name',
-    variant: each.name,
-    caption: shorten(caption(each), length),
-  }));
+  const rowsOf = groupBy(rows, (row) => row['variant']);
+  // `base` is the baseline's line, which only its own strip lacks.
+  const lookOf = (each: VariantData) =>
+    JSON.stringify([caption({ ...each, name: '' }), rowsOf.get(each.name)?.map(({ variant, base, ...row }) => row)]);
+  const equals = groupBy(page.variants, choice.isTable ? (each) => each.name : lookOf);
+  const strips = [...equals.values()].flatMap(([first, ...others]) => {
+    if (first === undefined) return [];
+    const same =
+      equals.size === 1
+        ? 'all others'
+        : formatSome(
+            others.map((each) => each.name),
+            4,
+          );
+    const text = `${caption(first)}${others.length === 0 ? '' : `  ·  likewise ${same}`}`;
+    return [...(rowsOf.get(first.name) ?? []), { kind: 'name', variant: first.name, caption: shorten(text, length) }];
+  });
   const labels = bandLabels(bands, choice).map((row) => ({ ...row, kind: 'label', variant: name }));
-  return { strips: [...rows, ...names, ...labels], bands: bandRows(page, bands) };
+  return { strips: [...strips, ...labels], bands: bandRows(page, bands) };
 }
 
 export function stripName({ variants, baseline }: PageData, variant: VariantData, length: number): string {

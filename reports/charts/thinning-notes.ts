@@ -25,9 +25,6 @@ export function thinningNotes(page: PageData, trials: Trials): string[] {
     if (heat.starts.length < page.time.starts.length)
       notes.push(`The heatmap of ${role} nodes has ${heat.starts.length} bins, each the maximum over its buckets.`);
   }
-  const instants = page.variants[0]?.cluster.busy[0]?.length ?? 0;
-  if (instants < page.time.starts.length)
-    notes.push(`The picture of the cluster has ${instants} instants: loads are the highest between one and the next.`);
   const unseen = page.variants.flatMap(({ name, transfers, rebalancing }) => {
     const missing = rebalancing.movedBytes - transfers.reduce((sum, { bytes }) => sum + bytes, 0);
     return transfers.length > 0 && missing >= 1 ? [`${formatBytes(missing)} of ${name}`] : [];

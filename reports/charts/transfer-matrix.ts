@@ -1,7 +1,7 @@
 import type { Field, PositionDef } from 'vega-lite/types_unstable/channeldef.js';
 import { formatBytes, shorten } from '../compare/format.ts';
 import { causeColour, causeLegend, causesOf } from './causes.ts';
-import { type Chart, type Row, variantSwitch } from './chart.ts';
+import type { Chart, Row } from './chart.ts';
 import { AXIS_PX, config, nominal } from './frame.ts';
 import type { Choice, PageData, Transfer } from './model.ts';
 
@@ -25,7 +25,8 @@ export const transferMatrix: Chart = {
   look: () =>
     'Rows send, columns receive, and a bar’s length is bytes. Look for a node that is filled by few senders, and for nodes that both send and receive.',
   legend: causeLegend,
-  switches: variantSwitch,
+  ofOneVariant: true,
+  switches: () => [],
   drawable: (page) => page.senders.length > 0,
   table: { from: 'bars', columns: { sender: 'from', receiver: 'to', cause: 'cause', bytes: 'bytes' } },
   spec: (page) => {

@@ -1,5 +1,5 @@
 import { formatMs, formatValue, shorten } from '../compare/format.ts';
-import { type Chart, type Row, variantSwitch } from './chart.ts';
+import type { Chart, Row } from './chart.ts';
 import { config, nominal, pixels, quantity } from './frame.ts';
 import type { Choice, FollowedRequest, PageData } from './model.ts';
 
@@ -27,7 +27,8 @@ export const waterfall: Chart = {
     ['area', 'accent', 'step'],
     ['area', 'bad', 'failed'],
   ],
-  switches: variantSwitch,
+  ofOneVariant: true,
+  switches: () => [],
   drawable: (page) => page.variants.some(({ followed }) => followed.length > 0),
   table: {
     from: 'steps',

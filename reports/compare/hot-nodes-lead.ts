@@ -1,4 +1,14 @@
-import { formatBytes, formatMs, formatPercent, formatSome, formatValue, inSentence, shorten } from './format.ts';
+import {
+  counted,
+  formatBytes,
+  formatMs,
+  formatPercent,
+  formatSome,
+  formatValue,
+  inSentence,
+  shorten,
+} from './format.ts';
+import { firstThatFits } from './headline-length.ts';
 import { findHotNodes, type HotNodesFinding } from './hot-nodes.ts';
 import { hotspotLead } from './hotspot-lead.ts';
 import { describeCause, describeOverload, describePattern } from './hotspot-words.ts';
@@ -11,7 +21,11 @@ const MAX_PRICED = 3;
 export function keyLayoutLead({ comparison }: Compared): Lead | undefined {
   const doubts = comparison.warnings.filter(({ path }) => path === 'cluster.keyLayout');
   if (doubts.length === 0) return undefined;
-  return { kind: 'key-layout', sentences: doubts.map(({ message }) => `Caution: ${message.split('; ')[0]}`) };
+  return {
+    kind: 'key-layout',
+    headline: 'Caution: the model of ordered keys does not fit this scenario',
+    sentences: doubts.map(({ message }) => `Caution: ${message.split('; ')[0]}`),
+  };
 }
 
 /** Which nodes hurt and why, or that all do; then which remedy helps at what price, and which does not. */
@@ -29,7 +43,26 @@ export function hotNodesLead(compared: Compared): Lead | undefined {
     ...(hasCure ? cure(remedies) : []),
   ];
   if (sentences.length === 0) return undefined;
-  return { kind: overload === null ? 'hot-nodes' : 'overload', sentences, facts, isAside: remedies === null };
+  return {
+    kind: overload === null ? 'hot-nodes' : 'overload',
+    headline: headlineOf(facts),
+    sentences,
+    facts,
+    isAside: remedies === null,
+  };
+}
+
+function headlineOf({ overload, hot, pattern, remedies, variant }: HotNodesFinding): string {
+  const remedy = remedies?.tried.find(({ effect }) => effect !== 'none');
+  const helps = `${remedy?.effect === 'helps' ? 'helps' : 'may help'}${remedy?.failing.length ? ', but requests fail' : ''}`;
+  const cure = remedy === undefined ? '' : `; ${shorten(remedy.variant)} ${helps}`;
+  const cured = (...findings: string[]) => firstThatFits(...findings.map((found) => found + cure), ...findings);
+  if (overload?.variants.includes(variant))
+    return cured(`The cluster is ${describeOverload(overload)} under ${shorten(variant)}`);
+  if (hot === null) return cured(`No node is hot under ${shorten(variant)}`);
+  const nodes = `${counted(hot.names.length, 'node')} ${hot.names.length === 1 ? 'is' : 'are'} hot`;
+  const ofKeys = { tail: 'sequential writes', key: 'one key', prefix: 'one prefix', range: 'one range of keys' };
+  return cured(`${nodes} from ${pattern === null ? describeCause(hot.cause) : ofKeys[pattern.kind]}`, nodes);
 }
 
 function overloaded({ overload, seed }: HotNodesFinding): string[] {

@@ -1,4 +1,5 @@
 import { formatBytes, formatMs, formatPercent, formatSome, formatValue, shorten } from './format.ts';
+import { firstThatFits } from './headline-length.ts';
 import { findHotspot, type HotspotFinding, type HotspotRun } from './hotspot.ts';
 import { formatKey } from './hotspot-words.ts';
 import type { Compared, Lead } from './lead.ts';
@@ -10,7 +11,18 @@ export function hotspotLead(compared: Compared): Lead | undefined {
   const sentences = facts.isAsked
     ? [where(facts), cost(facts), ...cure(facts)]
     : [`${where(facts)} (${shorten(facts.untreated.variant)}, seed ${facts.seed})`];
-  return { kind: 'hotspot', sentences, facts, isAside: !facts.isAsked };
+  return { kind: 'hotspot', headline: headlineOf(facts), sentences, facts, isAside: !facts.isAsked };
+}
+
+function headlineOf({ hotKey, isSteady, remedy, isRemedySignificant }: HotspotFinding): string {
+  const draws = `draws ${formatPercent(hotKey.share)} of the requests${isSteady ? '' : ' for a time'}`;
+  const helps = `${isRemedySignificant ? 'helps' : 'may help'}${remedy?.failedShare ? ', but requests fail' : ''}`;
+  const cure = remedy === null ? '' : `; ${shorten(remedy.variant)} ${helps}`;
+  return firstThatFits(
+    `The key ${formatKey(hotKey.key)} ${draws}${cure}`,
+    `One key ${draws}${cure}`,
+    `One key ${draws}`,
+  );
 }
 
 function where({ hotKey, isSteady }: HotspotFinding): string {

@@ -19,13 +19,15 @@ export interface Compared {
 /** What one kind of comparison says first, in the terminal, on the page, in Markdown and in `--json`. */
 export interface Lead {
   readonly kind: string;
-  /** Without full stops. The first is the headline. */
+  /** For the page: at most 100 characters, and no surer than the sentences. */
+  readonly headline?: string;
+  /** Without full stops, the most important first. */
   readonly sentences: readonly string[];
   /** Stands on the page below the sentences, and in the terminal in place of the table of variants. */
   readonly table?: { readonly head: readonly string[]; readonly rows: readonly (readonly string[])[] };
   /** The `best` of its decision, for programs. */
   readonly best?: readonly string[];
-  /** Replaces the usual decision, and its headline the usual answer. */
+  /** Replaces the usual decision, and its first sentence the usual answer. */
   readonly decision?: Decision;
   /** Variants whose figures would mislead. */
   readonly withheld?: readonly string[];
@@ -56,7 +58,7 @@ export interface Statement {
   readonly before: readonly string[];
   /** The answer, and what follows it. */
   readonly after: readonly string[];
-  /** Both together. The first is the headline. */
+  /** Both together. */
   readonly sentences: readonly string[];
 }
 
@@ -77,8 +79,8 @@ export function judge({ comparison, records }: Omit<Compared, 'card'>): Compared
 
 export function statementOf(card: Scorecard, leads: readonly Lead[]): Statement {
   const deciding = leads.find(({ decision }) => decision !== undefined);
-  const [headline, ...details] = deciding?.sentences ?? [];
-  const sentence = [...describeInterruption(card), headline].join('. ');
+  const [first, ...details] = deciding?.sentences ?? [];
+  const sentence = [...describeInterruption(card), first].join('. ');
   const answer = deciding?.decision === undefined ? answerOf(card) : { sentence, ...deciding.decision };
   const others = leads.filter((lead) => lead !== deciding);
   const follows = (lead: Lead) => lead.isAside === true || deciding !== undefined;

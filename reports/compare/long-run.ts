@@ -3,6 +3,7 @@ import { answerOf } from './answer.ts';
 import { formatBytes, formatSome, shorten } from './format.ts';
 import type { Compared, Lead } from './lead.ts';
 import { describedRun, type LongRecord, longRecords } from './long-run-case.ts';
+import { longRunHeadline } from './long-run-headline.ts';
 import {
   assumptions,
   availability,
@@ -42,6 +43,7 @@ export function longRunLead({ records, card }: Compared): Lead | undefined {
   const others = [...new Set(stuck.map((other) => shorten(other.variant.name)))];
   return {
     kind: 'long-run',
+    headline: longRunHeadline(record, longRecords(records)),
     sentences: [
       `${outcome(record)}${which.length === 0 ? '' : ` (${which.join(', ')})`}`,
       ...(obstacle === undefined ? speed(longRun) : [whyStuck(obstacle, longRun)]),
@@ -65,5 +67,6 @@ export function standInLead({ records }: Compared): Lead | undefined {
   const sentence =
     `${formatBytes(simulatedBytes)} stood in for your ${formatBytes(realBytes)}, because ${why}: ` +
     'data moved and times to repair or balance are not those of your cluster';
-  return { kind: 'stand-in', sentences: [sentence], isAside, facts: standIn };
+  const headline = `These are not your cluster’s times: ${formatBytes(simulatedBytes)} stood in for its data`;
+  return { kind: 'stand-in', headline, sentences: [sentence], isAside, facts: standIn };
 }

@@ -1,4 +1,5 @@
 import { counted, formatBytes, formatList, formatMs, formatSome, inSentence, shorten } from './format.ts';
+import { firstThatFits } from './headline-length.ts';
 import type { Compared, Lead } from './lead.ts';
 import { leadingRun } from './long-run.ts';
 import { type Proviso, provisosOf } from './provisos.ts';
@@ -15,8 +16,25 @@ export function provisoLeads({ records, card, comparison }: Compared): Lead[] {
   return [true, false].flatMap((isUrgent) => {
     const provisos = all.filter((proviso) => proviso.isUrgent === isUrgent);
     const sentences = provisos.map((proviso) => phrase(proviso, card));
-    return provisos.length === 0 ? [] : { kind: 'provisos', sentences, isAside: !isUrgent, facts: { provisos } };
+    const [first] = provisos;
+    if (first === undefined) return [];
+    return { kind: 'provisos', headline: headlineOf(first, card), sentences, isAside: !isUrgent, facts: { provisos } };
   });
+}
+
+const HEADLINES: Partial<Record<Proviso['kind'], string>> = {
+  stuck: 'Repair or rebalancing never finishes',
+  refused: 'Metadata refused an order of the scenario',
+  'cut-off': 'The times without redundancy leave out a node that is cut off',
+};
+
+function headlineOf({ kind, variants }: Proviso, card: Scorecard): string {
+  const found = HEADLINES[kind] ?? 'An assumption behind these figures fails';
+  if (variants.length === card.variants.length) return found;
+  return firstThatFits(
+    `${found} under ${formatList(variants)}`,
+    `${found} under ${counted(variants.length, 'variant')}`,
+  );
 }
 
 function phrase(proviso: Proviso, card: Scorecard): string {

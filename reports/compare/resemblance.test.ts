@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import type { Resemblance } from '../../sim/record/schema.ts';
-import { opening } from '../page/opening.ts';
+import { opening } from '../page/first-screen/opening.ts';
+import { partsOf } from '../page/parts.ts';
 import { resemblanceSection } from '../page/resemblance.ts';
 import { syntheticComparison } from '../testdata/synthetic.ts';
 import { resemblance } from './resemblance.ts';
-import { scorecard } from './scorecard.ts';
 
 const time = (op: string, quantile: number, loggedMs: number, simulatedMs: number): Resemblance['times'][number] => ({
   ...{ op, quantile, answers: 2_000, loggedMs, lowMs: loggedMs * 0.9, highMs: loggedMs * 1.1, simulatedMs },
@@ -47,11 +47,10 @@ it('says what would bring them together, or that no single setting does', () => 
 
 it('stands on the page with the verdict, and with names as text', () => {
   const { comparison, records } = syntheticComparison({ variants: ['random', 'p2c'], seeds: 1, buckets: 20 });
-  const [record] = records;
-  if (record === undefined) throw new Error('no record');
-  const card = scorecard(comparison, records);
-  expect(opening(card, record, { resemblance: APART }).text).toContain('more than 2 × apart');
-  expect(opening(card, record).text).not.toContain('apart');
+  expect(opening(partsOf({ comparison: { ...comparison, resemblance: APART }, records })).text).toContain(
+    'more than 2 × apart',
+  );
+  expect(opening(partsOf({ comparison, records })).text).not.toContain('apart');
   const section = resemblanceSection({ ...APART, variant: '<img src=x>' })?.text;
   expect(section).toMatch(/&lt;img src=x&gt;[\s\S]*disk\.seek=13ms[\s\S]*13\.2 ms[\s\S]*28\.9 ms/);
   expect(section).not.toContain('<img');

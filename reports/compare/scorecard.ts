@@ -27,6 +27,8 @@ export interface ScorecardCell {
   /** Seeds with a sample, and all seeds that ran. */
   readonly samples: number;
   readonly trials: number;
+  /** The values behind the mean, in the order of the scorecard's seeds. */
+  readonly bySeed: readonly (number | null)[];
   readonly mean: number | null;
   /** What places are given by: the mean, or for a variant that stopped early an estimate of its mean over all seeds. */
   readonly rankedBy: number | null;
@@ -280,6 +282,7 @@ function compareFigure(
       trials: trials.ran(variant).length,
       atLeast: isBound(variant),
       why: trials.ran(variant).find(({ figures }) => figures[key]?.why)?.figures[key]?.why,
+      bySeed: valuesOf(variant),
       mean: meanOf(samples),
       rankedBy: trials.dropped.includes(variant) ? meanOverAllSeeds(valuesOf(variant), complete) : meanOf(samples),
       interval: low === null || high === null ? null : { low, high },

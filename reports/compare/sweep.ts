@@ -2,6 +2,7 @@ import type { Comparison } from '../../sim/record/schema.ts';
 import type { Decision } from './decide.ts';
 import { answeringRow, directedHeadlines, failingMore } from './deciding-figure.ts';
 import { formatSome, formatValue, inSentence, shorten } from './format.ts';
+import { firstThatFits } from './headline-length.ts';
 import type { Compared, Lead } from './lead.ts';
 import { cellOf, ranked, type Scorecard, type ScorecardRow } from './scorecard.ts';
 
@@ -26,6 +27,7 @@ export function sweepLead({ card, comparison: { sweep } }: Compared): Lead | und
   const whole = asDecision(decision, row, card);
   return {
     kind: 'sweep',
+    headline: headlineOf(decision, row, card, sweep),
     sentences: [...phraseSweep(decision, row, card, sweep), ...describeUnfit(card, sweep)],
     table: tableOf(card, sweep),
     best: whole.best,
@@ -85,12 +87,10 @@ function asDecision({ kind, figure, leaders }: SweepDecision, { apart }: Scoreca
 function phraseSweep({ kind, leaders }: SweepDecision, row: ScorecardRow, card: Scorecard, sweep: Axis): string[] {
   const [first = '', ...close] = leaders;
   if (kind === 'none-fits') return [card.slos.length > 0 ? 'No value meets the objectives' : 'No value did its job'];
-  const among = card.fitness.unfit.length > 0 ? ' of those that did their job' : '';
-  const within = card.slos.length > 0 ? ' within the objectives' : among;
   const values = leadingRows(card)
     .slice(0, 2)
     .map((each) => `${inSentence(each.label)} ${meanText(each, first)}`);
-  const found = `${within}: ${values.join(', ')}`;
+  const found = `${amongWhich(card)}: ${values.join(', ')}`;
   if (card.seeds.length === 1) return [`On one seed, ${sweptName(sweep, first)} is best${found}`];
   if (kind === 'unsure')
     return [`No clear winner over ${card.seeds.length} seeds; ${sweptName(sweep, first)} has the best mean${found}`];
@@ -98,6 +98,23 @@ function phraseSweep({ kind, leaders }: SweepDecision, row: ScorecardRow, card: 
   return close.length > 0
     ? [`${sweptName(sweep, first)} has the best mean${found}`, tie]
     : [`${sweptName(sweep, first)} is best${found}`];
+}
+
+function headlineOf(decision: SweepDecision, row: ScorecardRow, card: Scorecard, sweep: Axis): string {
+  const [first, ...close] = decision.leaders;
+  if (first === undefined) return firstThatFits(...phraseSweep(decision, row, card, sweep));
+  const [name, within] = [sweptName(sweep, first), amongWhich(card)];
+  if (card.seeds.length === 1 || decision.kind === 'unsure' || close.length > 0) {
+    const doubt = card.seeds.length === 1 ? 'One seed names no winner' : 'No clear winner';
+    return firstThatFits(`${doubt}; ${name} leads${within}`, doubt);
+  }
+  const best = `${name} is best${within}`;
+  return firstThatFits(`${best}: ${inSentence(row.label)} ${meanText(row, first)}`, best);
+}
+
+function amongWhich({ slos, fitness }: Scorecard): string {
+  if (slos.length > 0) return ' within the objectives';
+  return fitness.unfit.length > 0 ? ' of those that did their job' : '';
 }
 
 /** The table marks missed objectives, and the verdict names them. */

@@ -8,18 +8,17 @@ import { studyTable } from './study.ts';
 export function backendsSection(log: LoggedBackends | undefined): Html | null {
   if (log === undefined) return null;
   const { timeoutMs, retries, failTimeoutMs } = log.rules;
-  const head = ['Backend', 'Simulated as', 'Share of answers', 'Mean service time', 'Slots'];
-  const rows = log.backends.map(({ name, node, serviceMs, slots, hasQueued }, i) => [
+  const head = ['Backend', 'Share of answers', 'Mean service time', 'Slots'];
+  const rows = log.backends.map(({ name, serviceMs, slots, hasQueued }, i) => [
     name,
-    node,
     formatPercent(log.logged.shares[i] ?? 0, 3),
     formatMs(serviceMs),
     hasQueued ? String(slots) : `${slots} (a guess)`,
   ]);
   return html`<h2>What does the log say about your backends?</h2>
 <p class="look">Each backend is fitted as a queue before slots, which serve one request each.
-Below, a slow spell is a slow disk, and every request is a get.
-${log.usual !== undefined && 'Tables and charts from here on are of the worst stretch.'}</p>
+Every request counts as a get.
+${log.usual !== undefined && 'Pictures, and the other views, are of the worst stretch.'}</p>
 ${studyTable({ head, rows })}
 <ul>${eventsOf(log).map(({ sentence }) => html`<li>${sentence}.</li>`)}
 <li>${log.proxy} is replayed with a time-out of ${formatMs(timeoutMs)}.

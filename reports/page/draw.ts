@@ -1,7 +1,7 @@
 import { sum } from 'simple-statistics';
 import { logger, None, parse, type Spec, View } from 'vega';
 import { compile, type TopLevelSpec } from 'vega-lite';
-import type { Chart } from '../charts/chart.ts';
+import { type Chart, marginOf } from '../charts/chart.ts';
 import { config, STATIC_WIDTH_PX, widthSignal } from '../charts/frame.ts';
 import { defaultChoice, type PageData } from '../charts/model.ts';
 
@@ -17,7 +17,7 @@ export interface Drawing {
 
 /** Compiles a chart's Vega-Lite to Vega and draws its static picture. */
 export async function draw(chart: Chart, page: PageData): Promise<Drawing> {
-  const choice = defaultChoice(page, STATIC_WIDTH_PX - chart.marginPx);
+  const choice = defaultChoice(page, STATIC_WIDTH_PX - marginOf(chart, page));
   const { spec } = compile(chart.spec(page), { logger: SILENT });
   hideFromReaders(spec);
   const view = new View(parse(spec), { renderer: 'none' }).signal(widthSignal(spec), choice.widthPx);

@@ -10,6 +10,7 @@ import { type SyntheticOptions, syntheticComparison } from '../testdata/syntheti
 import { writeReport } from './report.ts';
 
 const HOSTILE = '</script><img src=x onerror="globalThis.hacked=1">';
+const SHOW_ALL_VIEWS = "for (const view of document.querySelectorAll('.view')) view.classList.add('shown')";
 const TWO_DAYS_MS = 2 * 86_400_000;
 const twelve = Array.from({ length: 12 }, (_, i) => `variant-${i + 1}`);
 
@@ -53,10 +54,18 @@ describe.skipIf(!HAS_CHROMIUM)(
 
       it.each([
         { width: 360, dark: false },
-        { width: 1200, dark: true },
+        { width: 1400, dark: true },
         { width: 3840, dark: false },
       ])('finds it whole and accessible at $width px (dark: $dark)', async (reader) => {
         const { page, complaints } = await open(browser, path, reader);
+        if (reader.width >= 1400) {
+          const bottomOf = (part: string) =>
+            page.evaluate(`document.querySelector('${part}').getBoundingClientRect().bottom`);
+          for (const part of ['.ranking', '.stage']) expect(await bottomOf(part), part).toBeLessThanOrEqual(900);
+          expect(await bottomOf('footer')).toBeLessThanOrEqual(2_700);
+        }
+        await page.locator('.tile').first().click();
+        await page.evaluate(SHOW_ALL_VIEWS);
         expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(reader.width);
         await page.evaluate(createRequire(import.meta.url)('axe-core').source);
         const { violations }: AxeResults = await page.evaluate("axe.run(document, { resultTypes: ['violations'] })");
@@ -72,6 +81,7 @@ describe.skipIf(!HAS_CHROMIUM)(
         // Black on white, whatever the screen was.
         await page.emulateMedia({ media: 'print' });
         expect(await page.evaluate('getComputedStyle(document.body).backgroundColor')).toBe('rgb(253, 253, 251)');
+        expect(await page.locator('.view:visible').count()).toBe(await page.locator('.view').count());
         expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0).toBeGreaterThan(2);
         await page.context().close();
       });
@@ -95,6 +105,8 @@ describe.skipIf(!HAS_CHROMIUM)(
       );
       const fragment = new URLSearchParams({ events: HOSTILE, variant: HOSTILE }).toString();
       const { page, complaints } = await open(browser, path, { fragment });
+      await page.locator('.tile').first().click();
+      await page.evaluate(SHOW_ALL_VIEWS);
       expect(await page.evaluate('globalThis.hacked')).toBeUndefined();
       expect(await page.locator('img').count()).toBe(0);
       expect(await page.locator('h1').textContent()).toBe(HOSTILE);

@@ -1,4 +1,4 @@
-import type { Switch } from '../charts/chart.ts';
+import { type Switch, titleOf } from '../charts/chart.ts';
 import { STATIC_WIDTH_PX } from '../charts/frame.ts';
 import { HEAT_STEPS } from '../charts/heatmap.ts';
 import { defaultChoice, type PageData } from '../charts/model.ts';
@@ -11,12 +11,12 @@ import { legend } from './legend.ts';
 export function chartFigure({ chart, svg }: Drawing, page: PageData): Html {
   const choice = defaultChoice(page, STATIC_WIDTH_PX);
   return html`<figure id="chart-${chart.id}" data-chart="${chart.id}">
-<h2 class="title">${chart.title(page, choice)}</h2>
+<h2 class="title">${titleOf(chart, page, choice)}</h2>
 <p class="look">${chart.look(page, choice)}</p>
 ${switches(chart.switches(page), page)}
 <div class="legend series">${legend(chart.legend?.(page, choice))}</div>
 <div class="plot${chart.timed ? ' timed' : ''}">${raw(svg)}</div>
-${chart.id === 'heatmap' ? heatLegend() : null}${chart.id === 'cluster' ? clock(page) : null}
+${chart.id === 'heatmap' ? heatLegend() : null}
 <div class="save" role="group" aria-label="Save this chart">${[
     ['copy', 'Copy data'],
     ['csv', 'CSV'],
@@ -29,7 +29,7 @@ ${chart.id === 'heatmap' ? heatLegend() : null}${chart.id === 'cluster' ? clock(
 }
 
 /** Rows of buttons that choose what is shown, pressed as when the page opens. */
-export function switches(groups: readonly Switch[], page: PageData): Html | null {
+function switches(groups: readonly Switch[], page: PageData): Html | null {
   if (groups.length === 0) return null;
   const choice = defaultChoice(page, STATIC_WIDTH_PX);
   return html`<div class="switches">${groups.map(
@@ -60,12 +60,6 @@ function heatLegend(): Html {
   const ramp = html`<span class="heat-low">0</span>${heatRamp()}<span class="heat-high">1</span>`;
   return html`<div class="legend"><span class="ramp">${ramp}</span>${states}${key('hotspot', frame)}</div>
 <p class="readout" aria-live="off"></p><output class="heat-cell"></output>`;
-}
-
-/** Moves the picture of the cluster through time. */
-function clock(page: PageData): Html {
-  return html`<div class="clock" role="group" aria-label="Moment"><button type="button" data-clock="before" title="To the event before">◂ event</button><button type="button" data-clock="play" aria-pressed="false">Play</button><button type="button" data-clock="next" title="To the next event">event ▸</button>
-<input type="range" min="0" max="${page.time.starts.length - 1}" step="1" value="0" aria-label="Moment"><output aria-live="off"></output></div>`;
 }
 
 /** Fill patterns for nodes that are not up. A page defines them once. */

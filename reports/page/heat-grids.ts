@@ -1,7 +1,8 @@
+import { groupBy } from '../../sim/collections.ts';
 import type { HeatGrid } from '../charts/heat-grid.ts';
 import { heatLevel, heatSteps } from '../charts/heatmap.ts';
 import type { PageData } from '../charts/model.ts';
-import { formatMs, shorten } from '../compare/format.ts';
+import { formatMs, formatSome, shorten } from '../compare/format.ts';
 import { heatRamp } from './figure.ts';
 import { type Html, html } from './html.ts';
 
@@ -11,18 +12,26 @@ export function heatGridsFigure(page: PageData): Html | null {
   if (first === undefined || page.heatGrids.some(({ windows }) => windows.length === 0)) return null;
   const steps = heatSteps(page, 'data', 'utilisation');
   const isPart = page.variants.some(({ heat }) => (heat['data']?.nodes ?? 0) > first.rows.length);
+  const equals = [...groupBy(page.heatGrids, ({ rows }) => JSON.stringify(rows)).values()];
+  // The heatmap below shows a single one better.
+  if (equals.length === 1 && page.heatGrids.length > 1) return null;
+  const panels = equals.map((grids) => {
+    const [grid = first] = grids;
+    const names = grids.map(({ variant }) => shorten(variant, 32));
+    return panel(grid, page.heatGrids.indexOf(grid), formatSome(names, 4), steps);
+  });
   return html`<figure id="heat-grids"><h2>Which nodes are hot under each variant?</h2>
 <p class="look">How busy ${isPart ? `the ${first.rows.length} busiest` : 'the'} data nodes are over time, on seed
 ${page.seed}. Select a cell, by pointer or arrow keys, to see its partitions and keys.</p>
 <div class="legend series"><span class="ramp">idle${heatRamp()}100 % busy</span></div>
-<div class="heat-grids">${page.heatGrids.map((grid) => panel(grid, steps))}</div>
+<div class="heat-grids">${panels}</div>
 <output class="heat-cell"></output></figure>`;
 }
 
-function panel({ variant, rows, windows }: HeatGrid, steps: readonly number[]): Html {
-  const name = shorten(variant, 32);
+function panel({ rows, windows }: HeatGrid, index: number, name: string, steps: readonly number[]): Html {
   const cell = (busy: number | null) => html`<i class="${busy === null ? 'off' : `h${heatLevel(busy, steps)}`}"></i>`;
-  return html`<div class="heat-grid" tabindex="0" role="group" aria-label="Heatmap of ${name}"><b>${name}</b>
+  return html`<div class="heat-grid" data-grid="${index}" tabindex="0" role="group"
+ aria-label="Heatmap of ${name}"><b>${name}</b>
 ${rows.map((row) => html`<div><span>${shorten(row.name, 24)}</span>${row.cells.map(({ busy }) => cell(busy))}</div>`)}
 <p><span>0</span><span>${formatMs(windows.at(-1)?.endMs ?? 0)}</span></p></div>`;
 }

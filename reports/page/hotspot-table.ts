@@ -9,11 +9,12 @@ export function hasHeat({ hotspots, overloads = [] }: RunRecord): boolean {
   return hotspots.length + overloads.length > 0;
 }
 
-export function hotspotRule({ scenario: { hotspot } }: RunRecord): string {
+export function hotspotRule({ scenario: { hotspot } }: RunRecord, isProxy: boolean): string {
+  const [node, any] = isProxy ? ['backend', 'one'] : ['data node', 'a node, partition or key'];
   return (
-    'A hotspot is a data node that is saturated while its peers are not, or a node, partition or key above ' +
+    `A hotspot is a ${node} that is saturated while its peers are not, or ${any} above ` +
     `${formatNumber(hotspot.factor)} × a node’s fair share for ${formatMs(hotspot.forMs)}. Its harm is its share of ` +
-    `the requests to data nodes that failed or took over ${formatMs(hotspot.slowMs ?? DEFAULT_SLOW_MS)}.`
+    `the requests to ${node}s that failed or took over ${formatMs(hotspot.slowMs ?? DEFAULT_SLOW_MS)}.`
   );
 }
 
@@ -30,13 +31,13 @@ export function whatWasHot(record: RunRecord): string {
 /** Overloads and hotspots of one variant. */
 export function hotspotTable(record: RunRecord): Html {
   const overloads = (record.overloads ?? []).slice(0, MAX_HOTSPOTS).map(
-    ({ startMs, endMs, busyShare, harm }) => html`<p>No room from ${formatMs(startMs)} to ${formatMs(endMs)}: data
+    ({ startMs, endMs, busyShare, harm }) => html`<p>No room from ${formatMs(startMs)} to ${formatMs(endMs)}:
 nodes average ${formatPercent(busyShare)} busy; harm ${formatPercent(harm.share)}.</p>`,
   );
   const rows = byHarm(record)
     .slice(0, MAX_HOTSPOTS)
     .map((spot) => row(spot, record));
-  if (rows.length === 0) return html`${overloads}<p class="muted">No node, partition or key stood out.</p>`;
+  if (rows.length === 0) return html`${overloads}<p class="muted">Nothing stood out.</p>`;
   const milder = record.hotspots.length - rows.length;
   return html`${overloads}<div class="scroll" tabindex="0" role="region" aria-label="Hotspots"><table class="tiles">
 <thead><tr><th class="text">What</th><th>Harm</th><th>From</th><th>To</th><th>Busy</th><th>Peak</th><th>Mean</th>

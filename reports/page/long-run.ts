@@ -1,19 +1,16 @@
-import type { RunRecord } from '../../sim/record/schema.ts';
-import { courseSpec, fillSpec, fullestFirst } from '../charts/long-run.ts';
-import { counted, formatMs, formatPercent, shorten } from '../compare/format.ts';
+import { courseSpec, fullestFirst } from '../charts/long-run.ts';
+import { counted, formatPercent, shorten } from '../compare/format.ts';
 import { leadingRun } from '../compare/long-run.ts';
 import { type LongRecord, longRecords } from '../compare/long-run-case.ts';
 import { fill, outcome, speed, warnings, whyStuck } from '../compare/long-run-sentences.ts';
-import type { Scorecard } from '../compare/scorecard.ts';
+import { fills } from './first-screen/fills.ts';
 import { type Html, html } from './html.ts';
+import { rivalOf, roleOf } from './pair.ts';
+import type { PageParts } from './parts.ts';
 import { studyFigure, studyTable } from './study.ts';
 
-/** The course of a long run on the seed that the answer describes; null in other comparisons. */
-export async function longRunSection(
-  records: readonly RunRecord[],
-  card: Scorecard,
-  variants: readonly string[],
-): Promise<Html | null> {
+/** A long run on the seed that the answer describes: its picture for the first screen, and the rest. Else null. */
+export async function longRunParts({ records, card, drawn: { variants }, statement: { answer } }: PageParts) {
   const lead = leadingRun(records, card);
   if (lead === undefined) return null;
   const shown = longRecords(records).filter(
@@ -30,19 +27,18 @@ export async function longRunSection(
           spec: (widthPx) => courseSpec(shown.map(drawn), measure, widthPx),
         })
       : null;
-  const figures = [
-    await overTime('leftBytes', 'How much is left to move?', 'Bytes that are still to be copied'),
+  const rival = lead.variant.name === card.baseline ? rivalOf(card, answer) : lead.variant.name;
+  const pair = [card.baseline, rival].flatMap((name) => shown.filter(({ variant }) => variant.name === name));
+  const isEqual = new Set(pair.map(({ longRun }) => JSON.stringify(longRun.disks))).size === 1;
+  const runs = (isEqual ? [lead] : pair).map((record) => ({ record, role: roleOf(record.variant.name, card, answer) }));
+  const [course, ...others] = [
     await overTime('underReplicated', 'When is redundancy back?', 'Partitions that lack a replica'),
-    await studyFigure({
-      title: 'How full does each disk get?',
-      caption: `Variant ${shorten(lead.variant.name)}, seed ${lead.seed}. Unchanged, new and lost disks have one mark.`,
-      spec: (widthPx) => fillSpec(drawn(lead), widthPx),
-    }),
-  ];
-  return html`${figures}
-<details><summary>All disks by name</summary>${diskTable(lead)}</details>
-${shown.length > 1 && html`<h3>Each variant on seed ${lead.seed}</h3><ul>${shown.map(story)}</ul>`}
-<p class="look">${method(lead)}</p>`;
+    await overTime('leftBytes', 'How much is left to move?', 'Bytes that are still to be copied'),
+  ].filter((figure) => figure !== null);
+  const rest = html`${others}
+<details><summary>All disks by name, under ${shorten(lead.variant.name)}</summary>${diskTable(lead)}</details>
+${shown.length > 1 && html`<h3>Each variant on seed ${lead.seed}</h3><ul>${shown.map(story)}</ul>`}${method(lead)}`;
+  return { picture: { content: html`${fills(runs)}${course}`, seed: lead.seed }, rest };
 }
 
 function diskTable({ longRun }: LongRecord): Html {
@@ -60,11 +56,8 @@ function story(record: LongRecord): Html {
   return html`<li><b>${shorten(record.variant.name)}.</b> ${sentences.join('. ')}.</li>`;
 }
 
-function method({ longRun: { assumed, windowAtMs }, scenario }: LongRecord): string {
+function method({ longRun: { assumed } }: LongRecord): Html | null {
+  if (assumed.reassigned === 0) return null;
   const reassigned = counted(assumed.reassigned, 'replica');
-  return [
-    `Load, latency and availability below come from ${formatMs(scenario.durationMs)} of the full store, as it is`,
-    `${formatMs(windowAtMs)} into the run. They leave out the seconds in which a failure is not yet detected.`,
-    assumed.reassigned > 0 ? `To give each disk its fill, ${reassigned} started off the placement's choice.` : '',
-  ].join(' ');
+  return html`<p class="look">To give each disk its fill, ${reassigned} started off the placement's choice.</p>`;
 }

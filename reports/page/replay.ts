@@ -1,14 +1,19 @@
-import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
+import type { RunRecord } from '../../sim/record/schema.ts';
 import { counted, formatMs, formatNumber, shorten } from '../compare/format.ts';
-import type { Trials } from '../compare/trials.ts';
 import { type Html, html } from './html.ts';
+import type { PageParts } from './parts.ts';
 
 /** The replay commands, the environment and the settings of each variant. */
-export function replay(comparison: Comparison, trials: Trials, record: RunRecord): Html {
+export function replay({ comparison, all: trials, record, records }: PageParts): Html {
   const { scenario } = record;
   const { environment } = comparison;
   const events = trials.ran().reduce((sum, run) => sum + run.events, 0);
   const redundancy = scenario.code?.includes('+') ? `code ${scenario.code}` : `${scenario.replication} replicas`;
+  const named = records.find(({ variant }) => variant.name === record.variant.name)?.nodes.filter(({ name }) => name);
+  const ids = named?.map(({ id, name = '' }) => `${shorten(name)} is ${id}`).join(', ');
+  const store = html`<dt>Cluster of ${shorten(record.variant.name, 20)}</dt>
+<dd>${cluster(record)}; ${redundancy}, ${scenario.partitions} partitions
+${ids && html`<details><summary>What records and commands call the nodes</summary><p>${ids}.</p></details>`}</dd>`;
   return html`<h2>Configuration and replay</h2>
 <p class="look">Same scenario, variant and seed give the same bytes on any machine; a different fingerprint means that the run diverged.</p>
 <dl class="replay">
@@ -16,8 +21,7 @@ export function replay(comparison: Comparison, trials: Trials, record: RunRecord
 <dt>The run in the charts</dt><dd><pre>${record.command}</pre></dd>
 <dt>Scenario</dt><dd>${scenario.name}, digest <code>${comparison.digest}</code></dd>
 <dt>Traffic</dt><dd>${scenario.traffic}</dd>
-<dt>Cluster of ${shorten(record.variant.name, 20)}</dt>
-<dd>${cluster(record)}; ${redundancy}, ${scenario.partitions} partitions</dd>
+${comparison.backends === undefined && store}
 <dt>Time</dt><dd>${formatMs(scenario.durationMs)} virtual, of which ${formatMs(scenario.warmupMs)} warm-up; buckets of ${formatMs(record.buckets.widthMs)}</dd>
 <dt>Faults</dt><dd>${record.faults.length === 0 ? 'none' : record.faults.map((fault, i) => html`${i > 0 ? html`<br>` : ''}${shorten(fault.line, 160)} <span class="${fault.effects === 0 ? 'bad' : 'muted'}">(${fault.effects === 0 ? 'touched nothing' : `took effect ${formatNumber(fault.effects, 9)} ×`})</span>`)}</dd>
 <dt>Seeds</dt><dd>${trials.seeds.join(', ')}</dd>

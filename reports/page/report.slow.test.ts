@@ -115,6 +115,7 @@ describe.skipIf(!HAS_CHROMIUM)(
       const { page, complaints } = await open(browser, join(folder, 'deep', 'typical.html'));
       expect(await page.locator('.plot.live svg').count()).toBe(CHARTS.length);
 
+      await page.click('nav [href="#events"]');
       // Brush: drag over the middle half of the overview.
       const plot = page.locator('[data-chart="overview"] .plot');
       await plot.scrollIntoViewIfNeeded();
@@ -145,29 +146,29 @@ describe.skipIf(!HAS_CHROMIUM)(
 
       await page.keyboard.press('Escape');
       await soon(async () => [...new Set(await windows(page))]).toEqual(['0.0-300.0']);
-      await page.locator('[data-act="window"]').first().click();
+      await page.locator('#events [data-act="window"]').first().click();
       await soon(() => windows(page)).not.toContain('0.0-300.0');
       await page.locator('[data-act="undo"]').click();
       await soon(async () => [...new Set(await windows(page))]).toEqual(['0.0-300.0']);
       expect(await page.locator('[data-act="undo"]').isDisabled()).toBe(true);
 
       // Linked hover: the same instant everywhere.
-      await plot.hover({ position: { x: box.width * 0.5, y: 40 } });
+      await page.click('nav [href="#hotspots"]');
+      await page.hover('[data-chart="heatmap"] .plot', { position: { x: box.width * 0.9, y: 40 } });
       const instants = (): Promise<number[]> =>
-        page.evaluate(
-          `[...evenkeel.charts.values()].filter((live) => live.chart.timed).map((live) => live.view.signal('hover'))`,
-        );
-      await soon(async () => Math.min(...(await instants()))).toBeGreaterThan(100);
+        page.evaluate(`['heatmap', 'imbalance'].map((id) => evenkeel.charts.get(id).view.signal('hover'))`);
+      await soon(async () => Math.min(...(await instants()))).toBeGreaterThan(250);
       expect(new Set(await instants()).size).toBe(1);
 
       // Switches: other variant, other metric, other operation.
       const before = await rows(page, 'heatmap', 'cells');
-      await page.locator('[data-chart="heatmap"] [data-switch="variant"]').last().click();
+      await page.selectOption('nav select', { label: 'p2c' });
       await soon(() => rows(page, 'heatmap', 'cells')).not.toEqual(before);
       await page.locator('[data-switch="heat"][data-value="bytes"]').click();
       expect(await page.locator('[data-chart="heatmap"] .title').textContent()).toContain('bytes');
       expect(await page.locator('.heat-high').textContent()).toMatch(/B\/s/);
       await page.locator('[data-switch="imbalance"][data-value="jain"]').click();
+      await page.click('nav [href="#latency"]');
       await page.locator('[data-chart="latency"] [data-switch="operation"][data-value="put"]').click();
 
       // The charts hold the numbers of the record.
@@ -197,7 +198,7 @@ describe.skipIf(!HAS_CHROMIUM)(
     }, 120_000);
 
     it('shows the partitions and keys of the selected cell of a heatmap', async () => {
-      const { page } = await open(browser, written.path);
+      const { page } = await open(browser, written.path, { fragment: 'heat-grids' });
       await page.locator('.heat-grid').last().locator('i').first().click();
       await page.keyboard.press('ArrowDown');
       expect(await page.textContent('#heat-grids output')).toMatch(/^data-2 under p2c.*Partitions: 1 .*<b>1<.b>.png/s);
@@ -215,7 +216,8 @@ describe.skipIf(!HAS_CHROMIUM)(
         answerOf(scorecard(typical.comparison, typical.records)).sentence,
       );
       expect(text).not.toMatch(/NaN|undefined|\[object/);
-      expect(await page.locator('.plot svg').count()).toBe(CHARTS.length);
+      expect(await page.locator('.plot svg:visible').count()).toBe(CHARTS.length);
+      expect(await page.locator('.tile:visible').count()).toBe(24);
       expect(await page.locator('button:visible').count()).toBe(0);
       expect(await page.evaluate('getComputedStyle(document.body).backgroundColor')).toBe('rgb(19, 21, 23)');
       await page.context().close();
@@ -227,12 +229,12 @@ describe.skipIf(!HAS_CHROMIUM)(
     }, 30_000);
 
     it('opens as a link says, keeps the choice in the address, and saves what it shows', async () => {
-      const fragment = 'window=60-120&variant=p2c&theme=dark&events=node%3A3+kind%3Amove';
+      const fragment = 'view=latency&window=60-120&variant=p2c&theme=dark&events=node%3A3+kind%3Amove';
       const { page, complaints } = await open(browser, join(folder, 'deep', 'typical.html'), { fragment });
       expect(new Set(await windows(page))).toEqual(new Set(['60.0-120.0']));
       expect(await page.evaluate('document.documentElement.dataset.theme')).toBe('dark');
       expect(await page.locator('#events input').inputValue()).toBe('node:3 kind:move');
-      const listed = await page.locator('#events tbody tr').allTextContents();
+      const listed = await page.locator('#happened tbody tr').allTextContents();
       expect(listed.length).toBeGreaterThan(0);
       expect(listed.every((line) => line.includes('move') && line.includes('data-3'))).toBe(true);
 
@@ -258,21 +260,44 @@ describe.skipIf(!HAS_CHROMIUM)(
       const small = syntheticComparison({ variants: ['ring-hash', 'p2c'], seeds: 1, buckets: 60 });
       const { path } = await writeReport(small, join(folder, 'clock', 'report.html'));
       const { page, complaints } = await open(browser, path);
-      const figure = page.locator('[data-chart="cluster"]');
-      const title = () => figure.locator('.title').textContent();
-      await figure.locator('input').focus();
-      await page.keyboard.press('Home');
-      await soon(title).toContain('at 2.5 s');
+      const moment = () => page.textContent('.clock p');
+      await page.press('.timeline input', 'Home');
+      await soon(moment).toMatch(/^2.5 s/);
       await page.keyboard.press('ArrowRight');
-      await soon(title).toContain('at 7.5 s');
-      await figure.locator('[data-clock="next"]').press('Enter');
-      await soon(() => figure.locator('output').textContent()).toContain('crash data-3 begins');
-      await soon(() => rows(page, 'cluster', 'nodes')).toContainEqual(
-        expect.objectContaining({ node: 'data-3', state: 'down' }),
-      );
-      await figure.locator('[data-clock="before"]').press('Enter');
+      await soon(moment).toMatch(/^7.5 s/);
+      await page.press('[data-clock="next"]', 'Enter');
+      await soon(moment).toMatch(/^62.5 s.*crash data-3/);
+      expect(await page.locator('.tile.down title').allTextContents()).toEqual(Array(2).fill('data-3: down, crash'));
+
+      await page.locator('.tile').first().press('ArrowRight');
+      await page.keyboard.press('Enter');
+      expect(await page.textContent('.node-card')).toMatch(/^data-4 under ring-hash.*<b>3<.b>.png.* --at 62.5s/s);
+
+      await page.click('nav [href="#latency"]');
+      await soon(() => page.evaluate(`evenkeel.charts.get('latency').view.signal('hover')`)).toBe(62.5);
+      await soon(async () => page.url()).toContain('#view=latency&at=62.5');
+      await page.click('nav [href="#answer"]');
+      await page.press('[data-clock="before"]', 'Enter');
+      await soon(moment).toMatch(/^2.5 s/);
+      await page.click('[data-clock="play"]');
+      await soon(moment).not.toMatch(/^2.5 s/);
       expect(complaints).toEqual([]);
       await page.context().close();
-    }, 30_000);
+    }, 60_000);
+
+    it('sets the chosen variant beside the baseline, and follows links into other views', async () => {
+      const { page } = await open(browser, written.path);
+      const pair = () => page.locator('.who b').allTextContents();
+      expect(await pair()).toEqual(['ring-hash', 'p2c']);
+      await page.click('.ranking th:text("random")');
+      expect(await pair()).toEqual(['ring-hash', 'random']);
+      expect(await page.textContent('[data-chart="heatmap"] .title')).toContain('random');
+      expect(await page.isVisible('#checks')).toBe(false);
+      await page.click('[href="#checks"]');
+      await soon(() => page.isVisible('#checks')).toBe(true);
+      await page.goBack();
+      await soon(() => page.isVisible('.ranking')).toBe(true);
+      await page.context().close();
+    }, 60_000);
   },
 );

@@ -1,29 +1,16 @@
 import { resolve } from 'node:path';
 import { resetSVGDefIds } from 'vega';
 import { writeWhole } from '../../sim/files.ts';
-import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
 import { CHARTS } from '../charts/all.ts';
-import { drawnRecords, pageData } from '../charts/page-data.ts';
-import { judge, statementOf } from '../compare/lead.ts';
-import { standings, withColumns } from '../compare/standings.ts';
-import { arrangeTrials, onlyOf } from '../compare/trials.ts';
 import { brokenVariants, failures } from '../compare/verdict.ts';
 import { pack, pageScripts } from './bundle.ts';
 import { type Drawing, draw } from './draw.ts';
 import { PATTERNS } from './figure.ts';
 import { escapeHtml } from './html.ts';
 import type { ReportSummary } from './index-page.ts';
-import { keyMapFigures } from './key-map.ts';
 import { body } from './layout.ts';
-import { longRunSection } from './long-run.ts';
+import { partsOf, type ReportInput } from './parts.ts';
 import { digest, pageStyle } from './style.ts';
-import { sweepSection } from './sweep.ts';
-
-/** What a report is made of: `comparison.json` and the records it names. */
-export interface ReportInput {
-  readonly comparison: Comparison;
-  readonly records: readonly RunRecord[];
-}
 
 /**
  * Writes the report of a comparison: one HTML file that needs nothing else, not even scripts. Written atomically; its folder
@@ -41,20 +28,14 @@ export async function writeReport(input: ReportInput, outFile: string): Promise<
 
 /** The report as text, see {@link writeReport}. */
 export async function renderReport(input: ReportInput): Promise<string> {
-  const { comparison, records, card, leads } = judge(input);
-  const trials = arrangeTrials(comparison, records);
-  const statement = statementOf(card, leads);
-  const ranks = standings(card, statement.answer.best);
-  const drawn = ranks === null ? card : withColumns(card, ranks.closer);
-  const page = pageData(onlyOf(trials, drawn.variants), drawn);
+  const parts = partsOf(input);
+  const { comparison, records, card, statement, page, programme } = parts;
   // Vega numbers clip paths per process. The reset makes a page's bytes independent of earlier pages.
   resetSVGDefIds();
   const drawings = new Map<string, Drawing>();
   for (const chart of CHARTS) if (chart.drawable(page)) drawings.set(chart.id, await draw(chart, page));
 
-  const sweep = await sweepSection(comparison, card);
-  const longRun = await longRunSection(records, card, drawn.variants);
-  const keyMaps = await keyMapFigures(drawnRecords(onlyOf(trials, drawn.variants), page.seed));
+  const content = await body(parts, drawings);
   const [scripts, style] = await Promise.all([pageScripts(), pageStyle()]);
   const specs = Object.fromEntries([...drawings].map(([id, { spec }]) => [id, spec]));
   const summary: ReportSummary = {
@@ -87,11 +68,11 @@ export async function renderReport(input: ReportInput): Promise<string> {
 <style>${style}</style>
 <script>${scripts.boot}</script>
 </head>
-<body>
+<body class="report">
 ${PATTERNS.text}
-${body({ comparison, trials, card, statement, standings: ranks, sweep, longRun, keyMaps, page, drawings }).text}
+${content.text}
 <script type="application/json" id="summary">${JSON.stringify(summary).replaceAll('<', '\\u003c')}</script>
-<script type="text/plain" id="payload">${pack(JSON.stringify({ page, specs }))}</script>
+<script type="text/plain" id="payload">${pack(JSON.stringify({ page, programme, specs }))}</script>
 <script type="text/plain" id="application">${scripts.application.packed}</script>
 </body>
 </html>

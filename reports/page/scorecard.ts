@@ -41,7 +41,7 @@ ${checks(card)}`;
 }
 
 function figureTable(label: string, rows: Html, { variants, baseline }: Scorecard): Html {
-  return html`<div class="scroll sticky${variants.length > 2 ? ' wide' : ''}" tabindex="0" role="region" aria-label="${label}"><table class="scorecard stacks"><thead><tr><th class="text">Figure</th>
+  return html`<div class="scroll sticky" tabindex="0" role="region" aria-label="${label}"><table class="scorecard stacks"><thead><tr><th class="text">Figure</th>
 ${variants.map((name) => html`<th title="${shorten(name, 200)}">${shorten(name, 28)}${variants.length > 1 && name === baseline ? html`<br><span class="muted">baseline</span>` : null}</th>`)}
 </tr></thead><tbody>${rows}</tbody></table></div>`;
 }
@@ -120,7 +120,7 @@ function tally(cell: ScorecardCell, row: ScorecardRow): Html | null {
 
 /** Violated checks are shown; passed ones are folded. */
 function checks(card: Scorecard): Html | null {
-  if (card.checks.length === 0) return html`<p class="muted">The records hold no checks.</p>`;
+  if (card.checks.length === 0) return null;
   const outcomes = [...groupBy(card.checks, ({ id }) => id).values()];
   const broken = (each: Scorecard['checks']): boolean =>
     each.some(({ violatedSeeds, expectedSeeds }) => violatedSeeds.length + expectedSeeds.length > 0);

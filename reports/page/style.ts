@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { HOME } from '../../sim/installation.ts';
 import { type Html, html, raw } from './html.ts';
 
-const SHEETS = ['style.css', 'motion/motion.css'];
+const SHEETS = ['style.css', 'motion/motion.css', 'first-screen/first-screen.css'];
 
 /**
  * The style sheet of all pages. `style.css` defines the dark colours for a chosen theme; they are repeated here for

@@ -3,13 +3,14 @@ import { type Trend, trendSpec } from '../charts/trend.ts';
 import { cellOf, type Scorecard, type ScorecardRow } from '../compare/scorecard.ts';
 import { leadingRows, varies } from '../compare/sweep.ts';
 import { drawFitted } from './draw.ts';
-import { type Html, html, raw } from './html.ts';
+import { html, raw } from './html.ts';
 
 /** Fits a phone; a wide page has several side by side. */
-const WIDTH_PX = 360;
+const WIDTH_PX = 400;
+const MAX_LEADING = 4;
 
-/** Each figure over the swept setting; null without a sweep. */
-export async function sweepSection({ sweep }: Comparison, card: Scorecard): Promise<Html | null> {
+/** Each figure over the swept setting: the leading ones for the first screen, and the rest; null without a sweep. */
+export async function sweepParts({ sweep }: Comparison, card: Scorecard) {
   if (sweep === undefined || card.variants.length === 1) return null;
   const picture = async (row: ScorecardRow) => {
     const spec = trendSpec(trendOf(sweep, row, card), WIDTH_PX);
@@ -17,12 +18,16 @@ export async function sweepSection({ sweep }: Comparison, card: Scorecard): Prom
   };
   const grid = async (rows: readonly ScorecardRow[]) =>
     html`<div class="study curves">${await Promise.all(rows.map(picture))}</div>`;
-  const leading = leadingRows(card).filter(({ cells }) => cells.some(({ mean }) => mean !== null));
+  const leading = leadingRows(card)
+    .filter(({ cells }) => cells.some(({ mean }) => mean !== null))
+    .filter((row, i) => i === 0 || varies(row))
+    .slice(0, MAX_LEADING);
   const others = card.rows.filter((row) => !leading.includes(row) && varies(row));
-  return html`<div id="sweep">${await grid(leading)}
-<p class="look">Means over the seeds, with their 95 % band. A dashed line is an objective, which every seed must meet;
-✗ in the table marks a miss. A triangle is a lower bound.</p>
-<details><summary>All other figures that change</summary>${await grid(others)}</details></div>`;
+  const content = html`<div id="sweep">${await grid(leading)}
+<p class="look">Means over the seeds, with their 95 % band. A dashed line is an objective, which every seed must meet.
+A triangle is a lower bound.</p></div>`;
+  const rest = others.length === 0 ? null : html`<h2>All other figures that change</h2>${await grid(others)}`;
+  return { picture: { content }, rest };
 }
 
 function trendOf(sweep: NonNullable<Comparison['sweep']>, row: ScorecardRow, card: Scorecard): Trend {

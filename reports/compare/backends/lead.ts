@@ -1,9 +1,11 @@
 import type { Comparison, Forecast, LoggedBackends, LoggedStretch, RunRecord } from '../../../sim/record/schema.ts';
 import { formatMs, formatNumber, formatPercent, shorten } from '../format.ts';
+import { firstThatFits } from '../headline-length.ts';
 import type { Scorecard } from '../scorecard.ts';
 import { adviceOf, decisionOf, isShown, type Replay } from './advice.ts';
 import { describeAdvice } from './advice-words.ts';
 import { forecastsOf } from './forecasts.ts';
+import { adviceHeadline } from './headline.ts';
 import { describeLog } from './log-words.ts';
 
 const MAX_ROWS = 8;
@@ -46,12 +48,14 @@ export function leadOf(
       ...others.map((each) => row(each.policy, each)),
     ];
   });
+  const advised = describeAdvice(advice, log, replays);
   return {
     kind: 'backends',
+    headline: firstThatFits(...advised.slice(0, 1), adviceHeadline(advice, log, replays)),
     decision,
     best: decision.best,
     withheld: forecasts.filter((each) => !shows(each)).map((each) => each.policy),
-    sentences: [...describeAdvice(advice, log, replays), ...describeLog(log, replays, advice)],
+    sentences: [...advised, ...describeLog(log, replays, advice)],
     table: { head: ['Policy', 'p50', 'p99', 'Errors', 'Busiest backend'], rows },
     facts: {
       advice,

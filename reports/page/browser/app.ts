@@ -3,32 +3,38 @@ import { CHARTS } from '../../charts/all.ts';
 import { heatScale } from '../../charts/heatmap.ts';
 import { type Choice, HEAT_METRICS, IMBALANCE_METRICS, type PageData } from '../../charts/model.ts';
 import { formatMs } from '../../compare/format.ts';
-import { Clock } from './clock.ts';
+import { type Programme, pairOf } from '../motion/programme.ts';
 import { EventList } from './event-list.ts';
 import { listenToHeatGrids } from './heat-cells.ts';
 import { fromFragment, toFragment, type View } from './link.ts';
 import { LiveChart } from './live-chart.ts';
 import { unpack } from './payload.ts';
+import { Player } from './player.ts';
 import { listenToPointer } from './pointer.ts';
 import { save } from './save.ts';
+import { reveal, showView, unfoldVariant, viewOf } from './views.ts';
 
 /** Browsers refuse an address that changes too often, as it would while the clock runs. */
 const ADDRESS_AFTER_MS = 250;
 
-/** Makes the static page interactive: zoom with undo, linked hover, switches, theme and deep links. */
+/** Makes the static page interactive: views, zoom with undo, linked hover, switches, theme and deep links. */
 export class Application {
   readonly charts = new Map<string, LiveChart>();
   readonly page: PageData;
   #view: View;
   readonly #undo: { from: number; to: number }[] = [];
-  #clock: Clock | null = null;
+  readonly #programme: Programme;
+  readonly #player: Player | null;
   #events: EventList | null = null;
   #addressing: ReturnType<typeof setTimeout> | undefined;
   #hover = -1;
   #hoverQueued = false;
 
-  constructor(page: PageData) {
+  constructor(page: PageData, programme: Programme) {
     this.page = page;
+    this.#programme = programme;
+    const stage = document.getElementById('motion');
+    this.#player = stage && new Player(stage, { onTime: (atMs) => this.#mark(atMs / page.time.msPerUnit) });
     this.#view = fromFragment(page, location.hash, 600);
   }
 
@@ -45,20 +51,22 @@ export class Application {
     this.#listen();
     listenToHeatGrids(this.page);
     this.#events = EventList.on(this);
-    this.#showControls();
+    const anchor = location.hash.slice(1);
+    this.#showAll();
+    this.#follow(anchor);
     for (const chart of CHARTS) {
+      // Yield, so that the page is painted and answers while its charts load.
+      await new Promise((resolve) => setTimeout(resolve));
       const figure = document.querySelector<HTMLElement>(`[data-chart="${chart.id}"]`);
       const spec = specs[chart.id];
       if (!figure || !spec) continue;
       const live = new LiveChart(chart, spec, figure, this.page, this.choice);
       await live.mount();
       this.charts.set(chart.id, live);
-      if (chart.id === 'cluster') this.#clock = new Clock(figure, this);
       if (chart.timed) listenToPointer(live, this);
-      // Yield, so that a long page can be scrolled while the other charts load.
-      await new Promise((resolve) => setTimeout(resolve));
     }
     this.#watchWidth();
+    this.hover(-1);
     document.documentElement.dataset['ready'] = 'true';
   }
 
@@ -76,20 +84,33 @@ export class Application {
 
   /** Shows the cluster at another instant, and marks that in all time charts. */
   moveTo(at: number): void {
-    this.#choose({ at });
-    void this.charts.get('cluster')?.show(this.choice);
-    this.#clock?.show();
-    this.hover(at);
+    this.#player?.seek(at * this.page.time.msPerUnit);
+    this.#mark(at);
   }
 
-  /** A negative time means that the pointer left. */
+  /** Goes to the picture of the cluster, at this instant. */
+  showCluster(at: number): void {
+    this.moveTo(at);
+    location.hash = 'motion';
+  }
+
+  #mark(at: number): void {
+    this.#choose({ at });
+    this.hover(-1);
+  }
+
+  get #instant(): number {
+    return this.#hover >= 0 ? this.#hover : this.choice.at;
+  }
+
+  /** A negative time means that the pointer left, so that the chosen instant is marked again. */
   hover(time: number): void {
     this.#hover = time;
     if (this.#hoverQueued) return;
     this.#hoverQueued = true;
     requestAnimationFrame(() => {
       this.#hoverQueued = false;
-      for (const live of this.charts.values()) live.hover(this.#hover);
+      for (const live of this.charts.values()) if (live.figure.closest('.view.shown')) live.hover(this.#instant);
       this.#showWindow();
     });
   }
@@ -123,9 +144,8 @@ export class Application {
     const { from, to } = this.choice;
     const print = (value: number): string => formatMs(value * time.msPerUnit);
     const output = document.querySelector('.zoom output');
-    if (output)
-      output.textContent =
-        this.#hover >= 0 ? `at ${print(this.#hover)}` : `${from === 0 ? '0' : print(from)} to ${print(to)}`;
+    const window = from === 0 && to === time.end ? '' : `${from === 0 ? '0' : print(from)} to ${print(to)}, `;
+    if (output) output.textContent = `${window}at ${print(this.#instant)}`;
     for (const name of ['undo', 'reset']) {
       const button = document.querySelector<HTMLButtonElement>(`[data-act="${name}"]`);
       if (button) button.disabled = name === 'undo' ? this.#undo.length === 0 : from === 0 && to === time.end;
@@ -144,14 +164,16 @@ export class Application {
       if (label) label.textContent = text;
     }
     document.documentElement.dataset['theme'] = theme === '' ? systemTheme() : theme;
-    this.#clock?.show();
     this.#events?.show();
     this.#showWindow();
   }
 
   #listen(): void {
     document.addEventListener('click', (event) => {
-      const button = event.target instanceof Element ? event.target.closest<HTMLButtonElement>('button') : null;
+      if (!(event.target instanceof Element)) return;
+      const row = event.target.closest('[data-variant]');
+      if (row) this.#chooseVariant(Number(row.getAttribute('data-variant')));
+      const button = event.target.closest('button');
       if (!button) return;
       const { act, switch: name, value, from, to } = button.dataset;
       if (act === 'undo') this.undo();
@@ -161,24 +183,57 @@ export class Application {
       else if (act === 'save') void this.#save(button, value ?? '');
       else if (name !== undefined && value !== undefined) this.#switch(name, value);
     });
+    const menu = document.querySelector('select');
+    menu?.addEventListener('change', () => this.#chooseVariant(menu.selectedIndex));
     document.addEventListener('keydown', (event) => {
       if (event.key === 'Escape') this.undo();
     });
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.#showControls());
     addEventListener('hashchange', () => {
-      // An anchor link does not encode a view.
-      if (!location.hash.includes('=')) return reveal(location.hash.slice(1));
+      if (this.#follow(location.hash.slice(1))) return;
       this.#view = fromFragment(this.page, location.hash, this.choice.widthPx);
-      for (const live of this.charts.values()) void live.show(this.choice);
-      this.#showControls();
+      this.#showAll();
     });
+  }
+
+  /** Opens the view that holds an element, with the reader's choices as they are. False if none does. */
+  #follow(id: string): boolean {
+    const name = viewOf(id);
+    if (name === undefined) return false;
+    this.#player?.stop();
+    this.change({ name });
+    showView(name);
+    reveal(id);
+    this.hover(-1);
+    return true;
+  }
+
+  #showAll(): void {
+    showView(this.#view.name);
+    if (this.choice.variant !== this.page.baseline) unfoldVariant(this.choice.variant);
+    this.#showVariant([...this.charts.values()]);
+    this.hover(-1);
+  }
+
+  #chooseVariant(variant: number): void {
+    this.#choose({ variant });
+    unfoldVariant(variant);
+    this.#showVariant([...this.charts.values()].filter(({ chart }) => chart.ofOneVariant));
+  }
+
+  #showVariant(charts: readonly LiveChart[]): void {
+    const { variant, at } = this.choice;
+    const menu = document.querySelector('select');
+    if (menu) menu.selectedIndex = variant;
+    this.#player?.show(pairOf(this.#programme, variant), at * this.page.time.msPerUnit);
+    for (const live of charts) void live.show(this.choice);
+    this.#showControls();
   }
 
   #switch(name: string, value: string): void {
     const heat = HEAT_METRICS.find((metric) => metric === value);
     const imbalance = IMBALANCE_METRICS.find((metric) => metric === value);
-    if (name === 'variant') this.#choose({ variant: Number(value) });
-    else if (name === 'role') this.#choose({ role: value });
+    if (name === 'role') this.#choose({ role: value });
     else if (name === 'operation') this.#choose({ operation: value });
     else if (name === 'heat' && heat) this.#choose({ heat });
     else if (name === 'imbalance' && imbalance) this.#choose({ imbalance });
@@ -216,18 +271,9 @@ function systemTheme(): 'dark' | 'light' {
   return matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light';
 }
 
-/** Opens the list that a link leads into: not every browser does so by itself. */
-function reveal(id: string): void {
-  const place = document.getElementById(id);
-  const list = place?.closest('details');
-  if (!place || !list || list.open) return;
-  list.open = true;
-  place.scrollIntoView();
-}
-
 async function main(): Promise<void> {
-  const { page, specs } = JSON.parse(await unpack('payload'));
-  const application = new Application(page);
+  const { page, programme, specs } = JSON.parse(await unpack('payload'));
+  const application = new Application(page, programme);
   // For the browser's console, and for tests that read back what a chart holds.
   Object.assign(globalThis, { evenkeel: application });
   await application.start(specs);

@@ -20,13 +20,13 @@ export class EventList {
     });
     section.addEventListener('click', ({ target }) => {
       const at = target instanceof HTMLElement ? target.dataset['at'] : undefined;
-      if (at !== undefined) app.moveTo(Number(at));
+      if (at !== undefined) app.showCluster(Number(at));
     });
   }
 
   /** Null where the page has no such list. */
   static on(app: Application): EventList | null {
-    const section = document.querySelector<HTMLElement>('#events');
+    const section = document.querySelector<HTMLElement>('#happened');
     const input = section?.querySelector('input');
     return section && input ? new EventList(app, section, input) : null;
   }

@@ -4,8 +4,8 @@ import type { PageData } from '../../charts/model.ts';
 /** Lets the reader select a cell of the heatmaps that stand side by side. */
 export function listenToHeatGrids({ heatGrids }: PageData): void {
   const output = document.querySelector('#heat-grids output');
-  for (const [i, panel] of document.querySelectorAll<HTMLElement>('.heat-grid').entries()) {
-    const grid = heatGrids[i];
+  for (const panel of document.querySelectorAll<HTMLElement>('.heat-grid')) {
+    const grid = heatGrids[Number(panel.dataset['grid'])];
     if (grid === undefined || output === null) continue;
     const cells = [...panel.querySelectorAll('i')];
     const columns = grid.windows.length;

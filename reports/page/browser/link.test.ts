@@ -11,12 +11,13 @@ const page = pageData(arrangeTrials(comparison, records), scorecard(comparison, 
 const usual = defaultChoice(page, 600);
 
 it('says nothing of a page as it opens', () => {
-  expect(toFragment(page, { choice: usual, filter: '', theme: '' })).toBe('');
-  expect(fromFragment(page, '#load', 600)).toEqual({ choice: usual, filter: '', theme: '' });
+  expect(toFragment(page, { name: '', choice: usual, filter: '', theme: '' })).toBe('');
+  expect(fromFragment(page, '#load', 600)).toEqual({ name: '', choice: usual, filter: '', theme: '' });
 });
 
 it('leads back to the same view', () => {
   const view: View = {
+    name: 'latency',
     choice: { ...usual, variant: 1, from: 60, to: 90.5, at: 72, heat: 'queue', role: 'gateway', operation: 'put' },
     filter: 'node:3 "partition 37" #&=',
     theme: 'dark',
@@ -28,5 +29,5 @@ it('leads back to the same view', () => {
 
 it('ignores invalid values', () => {
   for (const odd of ['window=90-60', 'window=0-9999', 'at=-1', 'at=x', 'variant=none', 'heat=cold', 'theme=<b>'])
-    expect(fromFragment(page, `#${odd}`, 600)).toEqual({ choice: usual, filter: '', theme: '' });
+    expect(fromFragment(page, `#${odd}`, 600)).toEqual({ name: '', choice: usual, filter: '', theme: '' });
 });

@@ -2,6 +2,8 @@ import { type Choice, defaultChoice, HEAT_METRICS, IMBALANCE_METRICS, type PageD
 
 /** The state that a deep link holds. */
 export interface View {
+  /** Such as `latency`; '' for the one with which the page opens. */
+  readonly name: string;
   readonly choice: Choice;
   /** The filter of the event list. */
   readonly filter: string;
@@ -10,10 +12,11 @@ export interface View {
 }
 
 /** Writes what differs from the page as it opens, as a URL's fragment: `#window=60-90&variant=p2c`; '' where nothing does. */
-export function toFragment(page: PageData, { choice, filter, theme }: View): string {
+export function toFragment(page: PageData, { name, choice, filter, theme }: View): string {
   const usual = defaultChoice(page, choice.widthPx);
   const short = (value: number): string => String(Number(value.toPrecision(5)));
   const parts: Record<string, string | false> = {
+    view: name,
     window: (choice.from !== usual.from || choice.to !== usual.to) && `${short(choice.from)}-${short(choice.to)}`,
     at: choice.at !== usual.at && short(choice.at),
     variant: choice.variant !== usual.variant && (page.variants[choice.variant]?.name ?? false),
@@ -42,6 +45,7 @@ export function fromFragment(page: PageData, fragment: string, widthPx: number):
     known.find((value) => value === parameters.get(name)) ?? otherwise;
   const variant = page.variants.findIndex(({ name }) => name === parameters.get('variant'));
   return {
+    name: parameters.get('view') ?? '',
     choice: {
       ...usual,
       ...window,

@@ -1,6 +1,6 @@
 import { changeset, parse, type Spec, View } from 'vega';
 import { expressionInterpreter } from 'vega-interpreter';
-import type { Chart } from '../../charts/chart.ts';
+import { type Chart, marginOf, titleOf } from '../../charts/chart.ts';
 import { widthSignal } from '../../charts/frame.ts';
 import type { Choice, PageData } from '../../charts/model.ts';
 import { legend } from '../legend.ts';
@@ -40,26 +40,33 @@ export class LiveChart {
     await this.view.initialize(holder).runAsync();
     this.plot.querySelector(':scope > svg')?.replaceWith(holder);
     this.plot.classList.add('live');
+    this.#describe(this.#choice);
   }
 
   /** Width that the plotting area has in the page as it is. */
   get widthPx(): number {
-    return Math.max(80, Math.floor(this.plot.clientWidth - this.chart.marginPx));
+    // The plot has no width of its own while its view is hidden.
+    const pagePx = document.querySelector('.view.shown')?.clientWidth ?? 0;
+    return Math.max(80, Math.floor(pagePx - marginOf(this.chart, this.#page)));
   }
 
   /** Draws another choice: other data, title and advice. */
   async show(choice: Choice): Promise<void> {
     this.#choice = choice;
     this.#fill(choice);
+    this.#describe(choice);
+    this.fillTable();
+    await this.view.runAsync();
+  }
+
+  #describe(choice: Choice): void {
     const title = this.figure.querySelector('.title');
     const look = this.figure.querySelector('.look');
-    if (title) title.textContent = this.chart.title(this.#page, choice);
+    if (title) title.textContent = titleOf(this.chart, this.#page, choice);
     this.plot.querySelector('[role="img"]')?.setAttribute('aria-label', title?.textContent ?? '');
     if (look) look.textContent = this.chart.look(this.#page, choice);
     const series = this.figure.querySelector('.series');
     if (series) series.innerHTML = legend(this.chart.legend?.(this.#page, choice)).text;
-    this.fillTable();
-    await this.view.runAsync();
   }
 
   /** Moves the window of time; only the names of faults have new places, the data stays. */

@@ -6,7 +6,7 @@ import type { LiveChart } from './live-chart.ts';
 /** Shorter drags are clicks. */
 const MIN_DRAG_PX = 6;
 
-/** Dragging over a time chart chooses a window; moving over it marks the same instant in all. */
+/** Dragging over a time chart chooses a window, and a click an instant; moving over it marks the same instant in all. */
 export function listenToPointer(live: LiveChart, app: Application): void {
   const { plot } = live;
   const selection = document.createElement('div');
@@ -44,7 +44,10 @@ export function listenToPointer(live: LiveChart, app: Application): void {
     if (startPx !== null && Math.abs(px - startPx) >= MIN_DRAG_PX) {
       const [a, b] = [timeAt(startPx), timeAt(px)];
       app.zoomTo(Math.min(a, b), Math.max(a, b));
-    } else if (live.chart.id === 'heatmap') showCell(live, app, event, timeAt(px));
+    } else {
+      app.moveTo(timeAt(px));
+      if (live.chart.id === 'heatmap') showCell(live, app, event, timeAt(px));
+    }
     startPx = null;
     selection.hidden = true;
   });
@@ -65,7 +68,7 @@ function showReadout(live: LiveChart, app: Application, event: PointerEvent, tim
 function showCell(live: LiveChart, { page, choice }: Application, event: PointerEvent, time: number): void {
   const output = live.figure.querySelector('.heat-cell');
   const grid = page.heatGrids[choice.variant];
-  if (!output || !grid) return;
+  if (!output || !grid?.windows.length) return;
   const node = nodeAt(live, event);
   const row = grid.rows.findIndex(({ id }) => id === node);
   const column = grid.windows.findLastIndex(({ startMs }) => startMs <= time * page.time.msPerUnit);

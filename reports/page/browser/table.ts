@@ -12,7 +12,7 @@ export interface Table {
 }
 
 export function tableOf(chart: Chart, page: PageData, choice: Choice): Table {
-  const rows = (chart.data(page, choice)[chart.table.from] ?? []).filter((row) => {
+  const rows = (chart.data(page, { ...choice, isTable: true })[chart.table.from] ?? []).filter((row) => {
     if ('kind' in row && row['kind'] !== 'point') return false;
     const time = row['t'] ?? row['from'];
     return !chart.timed || typeof time !== 'number' || (time >= choice.from && time <= choice.to);

@@ -18,7 +18,7 @@ export function nodeCard(film: Film, index: number, atMs: number): Html | null {
     ...node.faults.map(({ line }) => line),
   ];
   return html`<p><b>${shorten(node.name)}</b> under ${shorten(film.variant)}: ${facts.filter(Boolean).join('; ')}.</p>
-<div class="columns">${film.nodes[index]?.isData && keys(film, node, atMs)}${decisions(film, node, scene.toMs)}</div>
+<div class="columns">${film.nodes[index]?.isData && film.keys.length > 0 && keys(film, node, atMs)}${decisions(film, node, scene.toMs)}</div>
 <pre>${film.command} --at ${Math.round(film.windowAtMs ?? atMs) / 1_000}s</pre>`;
 }
 

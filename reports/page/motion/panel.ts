@@ -39,7 +39,7 @@ ${!isOver && floor(film, scene, options)}</div>`;
 
 function felt({ movesUntilMs }: Film, { p99Ms, failed, movedBytesPerS, toMs }: Scene): Html {
   const isPart = movesUntilMs !== null && toMs > movesUntilMs;
-  return html`<span>p99 <b>${p99Ms === null ? '–' : formatMs(p99Ms)}</b></span>
+  return html`<span>p99 now <b>${p99Ms === null ? '–' : formatMs(p99Ms)}</b></span>
 ${failed > 0 && html`<span class="bad">${formatNumber(failed, 9)} failed</span>`}
 ${movedBytesPerS > 0 && html`<span>${formatBytes(movedBytesPerS)}/s moving${isPart && ', not all drawn'}</span>`}`;
 }
@@ -112,7 +112,7 @@ function tag(text: string, tilePx: number): Html {
 <text x="${width / 2}" y="10.5">${shown}</text></g>`;
 }
 
-/** A curve from sender to receiver, with an arrowhead as far along it as the move's time has run. */
+/** A curve from the old owner to the new, with an arrowhead as far along it as the move's time has run. */
 function arc(from: Box | undefined, to: Box | undefined, done: number): Html | null {
   if (from === undefined || to === undefined || from === to) return null;
   const portOf = ({ x, y, width, height }: Box) => ({ x: x + 0.75 * width, y: y + 0.7 * height });

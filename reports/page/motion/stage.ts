@@ -17,7 +17,7 @@ export function stage(reels: readonly Reel[], atMs: number, widthPx = STATIC_WID
 <button type="button" data-clock="play" aria-pressed="false">Play</button>
 <button type="button" data-clock="before" aria-label="To the event before" title="To the event before">‹</button>
 <button type="button" data-clock="next" aria-label="To the next event" title="To the next event">›</button>
-<p data-part="moment">${parts.moment}</p></div>
+<p data-part="moment">${parts.moment}</p><small class="hint">Select a node, or drag along the curve</small></div>
 <div class="panels" data-part="panels">${parts.panels}</div>
 <div class="timeline"><div data-part="timeline">${parts.timeline}</div><input type="range" aria-label="Moment"></div>
 <div class="node-card" hidden><div data-part="card"></div><div class="actions"></div></div>
@@ -54,9 +54,9 @@ function key(films: readonly Film[]): Html | null {
   const grouped = films.find(({ tileOf }) => tileOf !== 'node')?.tileOf;
   const marks = {
     busy: 'how busy',
-    queue: 'a request, queued or in service',
+    queue: 'queued or in service',
     hot: films.some(({ hotspots }) => hotspots.length > 0) && 'hotspot',
-    move: hasMoves && 'data on its way',
+    move: hasMoves && 'a replica, from its old owner to its new',
     stored: hasMoves && 'data held',
     p99: `${clients.op === 'all' ? '' : `${clients.op} `}p99, peak of each ${formatMs(frameMs)}`,
     objective: clients.objectiveMs !== null && 'objective',
@@ -64,6 +64,5 @@ function key(films: readonly Film[]): Html | null {
   };
   return html`<p class="marks">${Object.entries(marks).map(
     ([mark, text]) => text && html`<span><i class="mark-${mark}"></i>${text}</span>`,
-  )}${grouped && html`<span>A tile is a ${grouped}: a column for each node, and the figures of the busiest.</span>`}
-<span class="hint">Select a node for its keys, or drag along the curve.</span></p>`;
+  )}${grouped && html`<span>A tile is a ${grouped}: a column for each node, and the figures of the busiest.</span>`}</p>`;
 }

@@ -1,3 +1,4 @@
+import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../../sim/units.ts';
 import { formatMs, shorten } from '../../compare/format.ts';
 import { type Html, html } from '../html.ts';
 import type { Film } from './film.ts';
@@ -8,6 +9,8 @@ const PLOT_PX = 96;
 const BOTTOM_PX = TOP_PX + PLOT_PX;
 /** Lines are drawn this wide, and stretched to the page. */
 const UNITS = 1_000;
+const MIN_TICK_PX = 90;
+const TICK_STEPS_MS = [20, SECOND_MS, MINUTE_MS, HOUR_MS].flatMap((ms) => [1, 2, 5, 10, 20].map((n) => n * ms));
 const MIN_MS = 0.01;
 const CHARACTER_PX = 6.4;
 
@@ -28,10 +31,10 @@ export function timeline(films: readonly Film[], atMs: number, widthPx: number):
 <line class="strike" x1="${x(startMs)}" x2="${x(startMs)}" y1="${TOP_PX}" y2="${BOTTOM_PX}"/>
 <text class="fault" x="${x(labelMs)}" y="12">${label}</text>`,
   );
-  const times = (widthPx < 500 ? [0, 0.5, 1] : [0, 0.25, 0.5, 0.75, 1]).map(
-    (share) => html`<text x="${x(share * endMs)}" y="${BOTTOM_PX + 22}" text-anchor="${share === 1 ? 'end' : 'middle'}"
->${share === 0 ? 0 : formatMs(share * endMs)}</text>`,
-  );
+  const times = timeTicks(endMs, widthPx).map((ms) => {
+    const anchor = ms > 0.95 * endMs ? 'end' : 'middle';
+    return html`<text x="${x(ms)}" y="${BOTTOM_PX + 22}" text-anchor="${anchor}">${ms && formatMs(ms)}</text>`;
+  });
   return html`<svg width="100%" height="${BOTTOM_PX + 26}" role="img" aria-label="The p99 of clients over time">
 ${faults}${times}${objectiveMs !== null && level('objective', objectiveMs)}
 ${ticks.map((ms) => html`${level('grid', ms)}<text x="-7" y="${y(ms) + 4}" text-anchor="end">${formatMs(ms)}</text>`)}
@@ -39,6 +42,11 @@ ${ticks.map((ms) => html`${level('grid', ms)}<text x="-7" y="${y(ms) + 4}" text-
 ${films.map((film, side) => lines(film, side, endMs, y))}</svg>
 <line class="now" x1="${x(atMs)}" x2="${x(atMs)}" y1="${TOP_PX}" y2="${BOTTOM_PX}"/>
 <circle class="now" cx="${x(atMs)}" cy="${BOTTOM_PX}" r="5"/></svg>`;
+}
+
+function timeTicks(endMs: number, widthPx: number): number[] {
+  const stepMs = TICK_STEPS_MS.find((ms) => (ms / endMs) * widthPx >= MIN_TICK_PX) ?? endMs;
+  return Array.from({ length: Math.floor(endMs / stepMs) + 1 }, (_, i) => i * stepMs);
 }
 
 /** Spans at least a factor of 10, so that noise looks like noise. */

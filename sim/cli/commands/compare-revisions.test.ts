@@ -19,6 +19,6 @@ it('compares one variant at two revisions, and shows their first divergence', as
   expect([baseline, variants]).toEqual(['main', ['main', 'here']]);
   expect(parting).toBe(`On seed 2, here diverges from main ${event}`);
   const page = await renderReport(joined);
-  expect(page.indexOf(event)).toBeLessThan(page.indexOf('<main'));
+  expect(page.indexOf(event)).toBeLessThan(page.indexOf('</header>'));
   expect(page).toContain('<dt>Diverged</dt><dd>on seed 2</dd>');
 });

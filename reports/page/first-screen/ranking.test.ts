@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { RunRecord } from '../../sim/record/schema.ts';
-import { scorecard } from '../compare/scorecard.ts';
-import { syntheticComparison } from '../testdata/synthetic.ts';
-import { firstScreen } from './first-screen.ts';
+import type { RunRecord } from '../../../sim/record/schema.ts';
+import { decide } from '../../compare/decide.ts';
+import { scorecard } from '../../compare/scorecard.ts';
+import { syntheticComparison } from '../../testdata/synthetic.ts';
+import { objectivesTable } from '../objectives.ts';
+import { ranking } from './ranking.ts';
 
 /** Get p99 by variant and seed, with an objective or without. */
 function page(
@@ -22,7 +24,8 @@ function page(
       },
     },
   }));
-  return firstScreen(scorecard(comparison, measured))?.text ?? '';
+  const card = scorecard(comparison, measured);
+  return `${ranking(card, decide(card))?.text}${objectivesTable(card, 'getP99Ms')?.text}`;
 }
 
 const rowsOf = (text: string): string[] =>
@@ -32,7 +35,7 @@ const rowsOf = (text: string): string[] =>
     ?.match(/<tr.*?<\/tr>/gs) ?? [];
 const plain = (text: string): string =>
   text
-    .replaceAll(/<[^>]*>/g, ' ')
+    .replaceAll(/<title>.*?<\/title>|<[^>]*>/g, ' ')
     .replaceAll(/\s+/g, ' ')
     .trim();
 
@@ -48,23 +51,23 @@ describe('the picture of the answer', () => {
   );
 
   it('has the best first, and marks who missed an objective', () => {
-    expect(rowsOf(shown).map(plain)).toEqual([
-      'least 22 ms ✓ use this',
-      'p2c 24 ms',
-      'ring 756 ms ✗ missed',
-      'random 800 ms ✗ missed',
-    ]);
+    expect(rowsOf(shown).map(plain)).toEqual(['least 22 ms ✓', 'p2c 24 ms', 'ring 756 ms ✗', 'random 800 ms ✗']);
   });
 
-  it('draws the mean as a bar from 0, and its 95 % interval as a line, on one scale', () => {
-    const [, , ring = '', random = ''] = rowsOf(shown);
-    const number = (text: string, pattern: RegExp) => Number(pattern.exec(text)?.[1]);
-    const scale = number(ring, /<rect[^>]* width="([\d.]+)%"/) / 756;
-    expect(number(random, /<rect[^>]* width="([\d.]+)%"/)).toBeCloseTo(800 * scale, 0);
-    // 756 ± 2.776 × 169.3; the seeds reach from 80 to 950.
-    expect(number(ring, /class="range" x1="([\d.]+)%"/)).toBeCloseTo(286 * scale, 0);
-    expect(number(ring, /class="range" x1="[\d.]+%" x2="([\d.]+)%"/)).toBeCloseTo(1226 * scale, 0);
-    expect(number(random, /class="limit" x1="([\d.]+)%"/)).toBeCloseTo(100 * scale, 0);
+  it('draws each seed, their mean and the objective on one scale', () => {
+    const [, , ring = ''] = rowsOf(shown);
+    // The axis is logarithmic, from 21 to 950 ms.
+    const read = (pattern: RegExp) => [...ring.matchAll(pattern)].map(([, x]) => 21 * (950 / 21) ** (Number(x) / 100));
+    const near = (ms: number) => expect.closeTo(ms, -0.7);
+    expect(read(/cx="([\d.]+)%/g)).toEqual([900, 80, 950, 940, 910].map(near));
+    expect(read(/x1="([\d.]+)%/g)).toEqual([100, 756].map(near));
+  });
+
+  it('keeps equal seeds apart, and draws none for a seed without a sample', () => {
+    const text = page({ a: [0, null, 0] });
+    expect(new Set(text.match(/cy="[\d.]+"/g)).size).toBe(2);
+    expect(text).toContain('aria-label="seed 1: 0 ms, seed 3: 0 ms"');
+    expect(text).not.toContain('NaN');
   });
 
   it('draws dots on an axis of their own where nearly all requests were answered', () => {
@@ -79,18 +82,18 @@ describe('the picture of the answer', () => {
         },
       },
     }));
-    const text = firstScreen(scorecard(comparison, answered))?.text ?? '';
-    expect(text).not.toContain('<rect');
-    expect([...text.matchAll(/<circle cx="([\d.]+)%"/g)].map(([, x]) => Number(x))).toEqual([96.2, 8.9]);
-    expect(text).toContain('The axis begins at 94.5 %.');
+    const card = scorecard(comparison, answered);
+    const text = ranking(card, decide(card))?.text ?? '';
+    expect([...text.matchAll(/<circle cx="([\d.]+)%"/g)].map(([, x]) => Number(x))).toEqual([98, 98, 0, 0]);
+    expect(text).toContain('<span>95 %</span><span>100 %</span>');
   });
 
   it('marks no variant without a significant difference', () => {
-    expect(page({ a: [5, 6, 7], b: [6, 5, 8] })).not.toMatch(/★|✗|use this/);
+    expect(page({ a: [5, 6, 7], b: [6, 5, 8] })).not.toMatch(/★|✗|✓/);
   });
 });
 
-describe('an objective on the first screen', () => {
+describe('an objective', () => {
   const slo = [{ figure: 'getP99Ms', max: 15 }];
 
   it('is met where every seed has a sample, with the figure of the worst', () => {

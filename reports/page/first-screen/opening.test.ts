@@ -1,45 +1,39 @@
 import { expect, it } from 'vitest';
-import { scorecard } from '../compare/scorecard.ts';
-import { syntheticComparison } from '../testdata/synthetic.ts';
+import { syntheticComparison } from '../../testdata/synthetic.ts';
+import { partsOf } from '../parts.ts';
 import { opening } from './opening.ts';
 
 it('says above the picture which variant its own algorithm broke, and how', () => {
   const { comparison, records } = syntheticComparison({ variants: ['random', 'p2c'], seeds: 2, buckets: 20 });
-  const [record] = records;
-  if (record === undefined) throw new Error('no record');
   const failures = [{ variant: 'mine', seed: 2, failure: 'balancer "mine": pick threw: out of ideas' }];
-  const page = opening(scorecard({ ...comparison, failures }, records), record).text;
+  const page = opening(partsOf({ comparison: { ...comparison, failures }, records })).text;
   const message = 'mine failed on seed 2 and is left out: balancer &quot;mine&quot;: pick threw: out of ideas';
   expect(page).toContain('1 variant failed in custom code');
   expect(page).toContain(message);
-  expect(page.indexOf(message)).toBeLessThan(page.indexOf('class="first"'));
+  expect(page.indexOf(message)).toBeLessThan(page.indexOf('class="ranking"'));
 });
 
 it('names the load that the verdict holds for, where a trace was played', () => {
   const { comparison, records } = syntheticComparison({ variants: ['random', 'p2c'], seeds: 2, buckets: 20 });
-  const [record] = records;
-  if (record === undefined) throw new Error('no record');
   const replay = {
     ...{ trace: 'logs/<a>.log', fromMs: 0, lengthMs: 3_660_000, playedMs: 40_000, times: 1, timeScale: 91.4 },
     ...{ recordedPerS: 1_000 / 91.4, requestsPerS: 1_000, busyShare: 0.4 },
   };
-  expect(opening(scorecard(comparison, records), record).text).not.toContain('Load.');
-  expect(opening(scorecard({ ...comparison, replay }, records), record).text).toContain(
-    '<b>Load.</b> 61 min of &lt;a&gt;.log replayed in 40 s, 91 × faster. The results hold at 1\u202f000 requests/s, 91 × your recorded rate, with data nodes busy for about 40 % of the time.</p>',
+  expect(opening(partsOf({ comparison, records })).text).not.toContain('Load.');
+  expect(opening(partsOf({ comparison: { ...comparison, replay }, records })).text).toContain(
+    '<b>Load.</b> 61 min of &lt;a&gt;.log replayed in 40 s, 91 × faster. The results hold at 1\u202f000 requests/s, 91 × your recorded rate, with data nodes busy for about 40 % of the time.</li>',
   );
 });
 
 it('shows lint warnings above the picture', () => {
   const { comparison, records } = syntheticComparison({ variants: ['random', 'p2c'], seeds: 2, buckets: 20 });
-  const [record] = records;
-  if (record === undefined) throw new Error('no record');
   const page = (warnings: typeof comparison.warnings) =>
-    opening(scorecard({ ...comparison, warnings }, records), record).text;
-  expect(page([])).not.toContain('Warnings about');
+    opening(partsOf({ comparison: { ...comparison, warnings }, records })).text;
+  expect(page([])).not.toContain('Warning on');
   const message = '<code>seeds</code>: one is &lt; 2.';
   const warned = page([{ path: 'seeds', message: 'one is < 2' }]);
   expect(warned.indexOf(message)).toBeGreaterThan(0);
-  expect(warned.indexOf(message)).toBeLessThan(warned.indexOf('class="first"'));
+  expect(warned.indexOf(message)).toBeLessThan(warned.indexOf('class="ranking"'));
 });
 
 it('says that checks held on every seed only if they were judged on every seed', () => {
@@ -49,9 +43,7 @@ it('says that checks held on every seed only if they were judged on every seed',
       ...record,
       checks: record.checks.slice(0, 1).map((check) => ({ ...check, verdict: record.seed === 1 ? 'held' : second })),
     }));
-    const [record] = judged;
-    if (record === undefined) throw new Error('no record');
-    return opening(scorecard(comparison, judged), record).text;
+    return opening(partsOf({ comparison, records: judged })).text;
   };
   expect(page('held')).toContain('1 check held on every seed.');
   expect(page('not-judged')).toContain('1 check held in every trial that had');
@@ -76,6 +68,8 @@ it('gives the range of cluster sizes, and says which variant the busy time is of
     busyShare: 0.2,
   };
   if (small === undefined) throw new Error('no record');
-  const { text } = opening(scorecard({ ...comparison, replay }, [small, ...made(6).records.slice(1)]), small);
+  const { text } = opening(
+    partsOf({ comparison: { ...comparison, replay }, records: [small, ...made(6).records.slice(1)] }),
+  );
   expect(text).toMatch(/3 to 6 data nodes.*of the time under small/s);
 });

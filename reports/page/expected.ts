@@ -1,0 +1,29 @@
+import type { RunRecord } from '../../sim/record/schema.ts';
+import type { Scorecard } from '../compare/scorecard.ts';
+import { type Html, html } from './html.ts';
+
+/** The scenario's hypothesis, and what became of it. */
+export function expected({ scenario }: RunRecord, card: Scorecard): Html {
+  return html`<h2>What was expected?</h2><p class="hypothesis">${scenario.hypothesis}</p>
+${outcomes(card)}${scenario.incident && incident(scenario.incident)}`;
+}
+
+/** What was expected, in figures, and whether it came true. */
+function outcomes({ expectations }: Scorecard): Html | null {
+  if (expectations.outcomes.length === 0) return null;
+  return html`<ul class="outcomes">${expectations.outcomes.map(({ expected, trueOn, seeds }) => {
+    const cameTrue = trueOn === seeds;
+    const howOften =
+      seeds === 1
+        ? ' on one seed'
+        : cameTrue
+          ? ` on ${seeds === 2 ? 'both' : `all ${seeds}`} seeds`
+          : ` on ${seeds - trueOn} of ${seeds} seeds`;
+    return html`<li><b class="${cameTrue ? 'good' : 'bad'}">${cameTrue ? '✓ came true' : '✗ did not come true'}</b>${howOften}: ${expected}</li>`;
+  })}</ul>`;
+}
+
+/** The published incident behind the scenario, and its source. */
+function incident({ story, source, url }: NonNullable<RunRecord['scenario']['incident']>): Html {
+  return html`<p class="incident"><b>What happened.</b> ${story} <span class="muted">Source: ${url === undefined ? source : html`<a href="${url}">${source}</a>`}.</span></p>`;
+}

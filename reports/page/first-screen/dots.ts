@@ -1,0 +1,51 @@
+import { meanOf } from '../../../sim/collections.ts';
+import type { Figure } from '../../../sim/record/schema.ts';
+import type { Gappy } from '../../charts/model.ts';
+import { type Html, html } from '../html.ts';
+
+/** Shares above this differ only in their remainder, so their axis does not begin at 0. */
+const NEARLY_ALL = 0.9;
+/** With values further apart than this, the good ones would lie on one spot of a linear axis. */
+const MAX_LINEAR_RATIO = 20;
+const HEIGHT_PX = 34;
+
+export type DotAxis = ReturnType<typeof dotAxis>;
+
+export function dotAxis(samples: Gappy, unit: Figure['unit'], objective: number | null = null) {
+  const values = samples.filter((value) => value !== null);
+  // An objective far away would leave no room for what differs.
+  const limit = objective !== null && objective <= 4 * Math.max(...values) ? objective : null;
+  const ends = limit !== null ? [...values, limit] : values.length > 0 ? values : [0];
+  const [lowest, highest] = [Math.min(...ends), Math.max(...ends)];
+  if (unit === 'fraction' && lowest >= NEARLY_ALL && lowest < 1)
+    return { from: lowest, to: Math.max(1, highest), limit, isLog: false };
+  const isLog = lowest > 0 && highest > MAX_LINEAR_RATIO * lowest;
+  return { from: isLog ? lowest : Math.min(0, lowest), to: highest > 0 ? highest : 1, limit, isLog };
+}
+
+/** A dot for each value, and a stroke at their mean. Each has its own height, so that equal ones stay countable. */
+export function dots(values: Gappy, axis: DotAxis, describe: (value: number, i: number) => string, marked = -1): Html {
+  const scaled = axis.isLog ? Math.log : Number;
+  const x = (value: number) =>
+    `${((100 * (scaled(value) - scaled(axis.from))) / (scaled(axis.to) - scaled(axis.from))).toFixed(1)}%`;
+  const y = (i: number) =>
+    (HEIGHT_PX / 2 + (i - (values.length - 1) / 2) * Math.min(6.5, 27 / values.length)).toFixed(1);
+  const stroke = (kind: string, at: number | null, inset: number) =>
+    at !== null && html`<line class="${kind}" x1="${x(at)}" x2="${x(at)}" y1="${inset}" y2="${HEIGHT_PX - inset}"/>`;
+  const mean = meanOf(values);
+  const labels = values.map((value, i) => (value === null ? '' : describe(value, i)));
+  const circles = values.map(
+    (value, i) =>
+      value !== null &&
+      html`<circle cx="${x(value)}" cy="${y(i)}" r="${values.length > 1 ? 3 : 4}" class="${i === marked && 'shown'}"
+><title>${labels[i]}</title></circle>`,
+  );
+  const label = labels.filter(Boolean).join(', ') || 'no sample';
+  return html`<svg width="100%" height="${HEIGHT_PX}" role="img" aria-label="${label}">
+${mean !== null && html`<line class="stem" x2="${x(mean)}" y1="50%" y2="50%"/>`}
+${stroke('limit', axis.limit, 0)}${values.length > 1 && stroke('mean', mean, 2)}${circles}</svg>`;
+}
+
+export function scaleOf({ from, to }: DotAxis, format: (value: number) => string): Html {
+  return html`<span class="scale"><span>${from === 0 ? 0 : format(from)}</span><span>${format(to)}</span></span>`;
+}

@@ -1,0 +1,77 @@
+import { groupBy } from '../../../sim/collections.ts';
+import type { LongRunRecord } from '../../../sim/record/schema.ts';
+import { naturalOrder } from '../../charts/names.ts';
+import { formatPercent, shorten } from '../../compare/format.ts';
+import type { LongRecord } from '../../compare/long-run-case.ts';
+import { type Html, html } from '../html.ts';
+
+const HEIGHT_PX = 190;
+/** More disks are drawn by host, and more hosts in groups of neighbours. */
+const MAX_COLUMNS = 120;
+/** The characters of hosts' names that fit below a panel. */
+const LABEL_ROOM = 54;
+
+type Disk = LongRunRecord['disks'][number];
+
+/** How full each disk is before and after a long run, for one variant or two. */
+export function fills(runs: readonly { readonly record: LongRecord; readonly role: string }[]): Html {
+  const isGrouped = runs.some(({ record }) => record.longRun.disks.length > MAX_COLUMNS);
+  const panels = runs.map(({ record: { variant, longRun }, role }, side) => {
+    const fullest = fullestOf(longRun.disks);
+    return html`<div class="panel side-${side}"><p class="who"><b>${shorten(variant.name, 40)}</b><span>${role}</span></p>
+<p class="felt"><span>fullest disk <b>${percent(fullest?.after ?? null)}</b></span>${shorten(fullest?.name ?? '', 24)}</p>
+${columns(longRun)}</div>`;
+  });
+  const marks = { kept: 'held before', gained: 'gained', shed: 'lost or moved away', objective: 'limit' };
+  return html`<div class="stage fills"><div class="clock"><p><b>Disks at the end</b> of seed ${runs[0]?.record.seed}</p></div>
+<div class="panels">${panels}</div><p class="marks">
+${Object.entries(marks).map(([mark, text]) => html`<span><i class="mark-${mark}"></i>${text}</span>`)}
+<span>A column is ${isGrouped ? 'the fullest disk of a host, or of a few' : 'a disk'}.</span></p></div>`;
+}
+
+function columns({ disks, assumed: { capacity }, repairedBytes = 0, obstacle }: LongRunRecord): Html {
+  const groups = groupsOf(disks);
+  const gap = groups.some((group) => group.disks.length > 1) ? 0.6 : 0;
+  const slots = groups.reduce((sum, group) => sum + group.disks.length + gap, -gap);
+  const x = (slot: number) => `${((100 * slot) / slots).toFixed(2)}%`;
+  const y = (share: number) => Math.round(10 * (8 + HEIGHT_PX * (1 - Math.min(1, share)))) / 10;
+  const column = ({ name, before, after }: Disk, slot: number) => {
+    const part = (kind: string, low: number, high: number) =>
+      high > low &&
+      html`<rect class="${kind}" x="${x(slot)}" width="${x(0.84)}" y="${y(high)}" height="${(y(low) - y(high)).toFixed(1)}"/>`;
+    const [from, to] = [before ?? 0, after ?? 0];
+    return html`<g><title>${shorten(name)}: ${percent(before)} → ${percent(after)}</title>${part('ground', 0, 1)}
+${part('kept', 0, Math.min(from, to))}${part('gained', from, to)}${part('shed', to, from)}</g>`;
+  };
+  const every = Math.ceil((groups.length * (2 + Math.max(...groups.map(({ name }) => name.length)))) / LABEL_ROOM);
+  let next = 0;
+  const drawn = groups.map(({ name, disks }, i) => {
+    const first = next;
+    next += disks.length + gap;
+    const isNamed = i % every === 0 && i + every <= groups.length;
+    const label = isNamed && html`<text class="zone" x="${x(first)}" y="${y(0) + 15}">${name}</text>`;
+    return html`${disks.map((disk, n) => column(disk, first + n))}${label}`;
+  });
+  const limit = obstacle?.kind === 'space' ? obstacle.limit : capacity[repairedBytes > 0 ? 'repair' : 'noBackfill'];
+  return html`<svg height="${y(0) + 20}" role="img" aria-label="The fill of each disk, before and after">${drawn}
+<line class="objective" x2="100%" y1="${y(limit)}" y2="${y(limit)}"/>
+<text class="limit" x="100%" y="${y(limit) - 4}">${formatPercent(limit)}</text></svg>`;
+}
+
+function groupsOf(disks: readonly Disk[]) {
+  const hosts = [...groupBy(disks, ({ host }) => host)].sort(([a], [b]) => naturalOrder(a, b));
+  if (disks.length <= MAX_COLUMNS) return hosts.map(([host, own]) => ({ name: shorten(host, 16), disks: own }));
+  const size = Math.ceil(hosts.length / MAX_COLUMNS);
+  return hosts.flatMap(([host], i) => {
+    const fullest = i % size === 0 && fullestOf(hosts.slice(i, i + size).flatMap(([, own]) => own));
+    return fullest ? { name: shorten(host, 16), disks: [fullest] } : [];
+  });
+}
+
+function fullestOf(disks: readonly Disk[]): Disk | undefined {
+  return disks.toSorted((a, b) => (b.after ?? -1) - (a.after ?? -1))[0];
+}
+
+function percent(share: number | null): string {
+  return share === null ? 'none' : formatPercent(share, 3);
+}

@@ -1,0 +1,61 @@
+import { formatMean } from '../../compare/cell-text.ts';
+import type { Decision } from '../../compare/decide.ts';
+import { formatLimits, formatList, formatValue, shorten } from '../../compare/format.ts';
+import type { Scorecard, ScorecardCell, ScorecardRow } from '../../compare/scorecard.ts';
+import { placeOf } from '../../compare/standings.ts';
+import { type Html, html } from '../html.ts';
+import { type DotAxis, dotAxis, dots, scaleOf } from './dots.ts';
+
+/**
+ * The variants in the figure that decides, with each seed as a dot.
+ *
+ * @param shownSeed - The seed of the picture beside it.
+ */
+export function ranking(card: Scorecard, { figure, best }: Decision, shownSeed?: number): Html | null {
+  const row = card.rows.find((each) => each.figure === figure);
+  if (row === undefined) return null;
+  const { max = null, min = null } = card.slos.find((slo) => slo.figure === figure) ?? {};
+  const axis = dotAxis(
+    row.cells.flatMap(({ bySeed }) => bySeed),
+    row.unit,
+    max ?? min,
+  );
+  const marked = card.seeds.length > 1 && shownSeed !== undefined ? card.seeds.indexOf(shownSeed) : -1;
+  const unfit = card.fitness.unfit.filter(({ variant }) => card.variants.includes(variant));
+  const key = [
+    card.seeds.length > 1 ? 'A dot is a seed, a stroke their mean' : 'One seed',
+    marked >= 0 && 'The ringed seed is in the picture',
+    axis.limit !== null && `Dashes: objective, ${formatLimits(max, min, row.unit)}`,
+    best.length > 0 && '✓\u00a0recommended',
+    unfit.length > 0 && `✗\u00a0${formatList([...new Set(unfit.map(({ why }) => why))], 'or')}`,
+  ];
+  return html`<table class="ranking"><caption>${shorten(row.label, 60)}
+<small>${row.better} is better${axis.isLog && ', log scale'}</small></caption>
+<tbody>${inOrder(row, card).map((cell) => line(cell, row, card, { axis, marked, best }))}</tbody>
+<tfoot><tr><td></td><td>${scaleOf(axis, (value) => formatValue(value, row.unit))}</td></tr></tfoot></table>
+<p class="key">${key.filter(Boolean).join('. ')}.</p>`;
+}
+
+/** The best first; after them those that did not do the job. */
+export function inOrder(row: ScorecardRow, { fitness }: Scorecard): readonly ScorecardCell[] {
+  const last = row.cells.length;
+  const isUnfit = (cell: ScorecardCell) => fitness.unfit.some(({ variant }) => variant === cell.variant);
+  const place = (cell: ScorecardCell) => (isUnfit(cell) ? last : 0) + (placeOf(cell, row) ?? last);
+  return row.cells.toSorted((a, b) => place(a) - place(b));
+}
+
+function line(
+  cell: ScorecardCell,
+  { unit }: ScorecardRow,
+  { fitness, variants, seeds }: Scorecard,
+  { axis, marked, best }: { axis: DotAxis; marked: number; best: readonly string[] },
+): Html {
+  const { variant, bySeed, atLeast } = cell;
+  const why = fitness.unfit.find((each) => each.variant === variant)?.why;
+  const [kind, mark, meaning] = best.includes(variant) ? ['best', '✓', 'recommended'] : why ? ['unfit', '✗', why] : [];
+  const describe = (value: number, i: number) => `seed ${seeds[i]}: ${formatValue(value, unit, atLeast)}`;
+  return html`<tr class="${kind}" data-variant="${variants.indexOf(variant)}">
+<th scope="row" title="${shorten(variant, 200)}">${shorten(variant, 40)}</th>
+<td class="dots">${dots(bySeed, axis, describe, marked)}</td>
+<td class="value">${formatMean(cell, unit)}</td><td class="mark" title="${meaning}">${mark}</td></tr>`;
+}

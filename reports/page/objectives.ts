@@ -1,0 +1,49 @@
+import { formatCell } from '../compare/cell-text.ts';
+import { metThroughout, type SloOutcome, sloKey } from '../compare/failures.ts';
+import { formatLimits, formatValue, NO_SAMPLE, shorten } from '../compare/format.ts';
+import { cellOf, isBest, type Scorecard, type ScorecardCell, type ScorecardRow } from '../compare/scorecard.ts';
+import { formatMiss, noSample } from '../compare/verdict.ts';
+import { inOrder } from './first-screen/ranking.ts';
+import { type Html, html } from './html.ts';
+
+/** Columns that a reader takes in at a glance. */
+const MAX_BESIDE = 3;
+
+/** Who met which objective, in the order of the deciding figure; without objectives, the other figures asked for. */
+export function objectivesTable(card: Scorecard, figure: string | null): Html | null {
+  const row = card.rows.find((each) => each.figure === figure);
+  if (row === undefined) return null;
+  return (card.slos.length > 0 ? objectives : otherFigures)(row, inOrder(row, card), card);
+}
+
+/** Objectives × variants: met or missed, with the figure of the worst seed. */
+function objectives(shown: ScorecardRow, order: readonly ScorecardCell[], card: Scorecard): Html {
+  const columns = card.slos.filter((slo, i) => card.slos.findIndex((other) => sloKey(other) === sloKey(slo)) === i);
+  // What the ranking shows comes first.
+  columns.sort((a, b) => Number(b.figure === shown.figure) - Number(a.figure === shown.figure));
+  const shareMissed = ({ failedSeeds, metSeeds }: SloOutcome): string =>
+    `${failedSeeds.length}/${failedSeeds.length + metSeeds}`;
+  const partly = card.slos.filter(({ failedSeeds }) => failedSeeds.length > 0).map(shareMissed)[0];
+  const outcome = (column: SloOutcome, variant: string): Html => {
+    const found = card.slos.find((slo) => slo.variant === variant && sloKey(slo) === sloKey(column));
+    const judged = (found?.metSeeds ?? 0) + (found?.failedSeeds.length ?? 0);
+    if (found === undefined || judged === 0) return html`<td class="muted">${NO_SAMPLE}</td>`;
+    const missed = found.failedSeeds.length;
+    const isPartly = missed > 0 && judged > 1;
+    const open = found.unjudgedSeeds.length > 0 ? noSample(found) : '';
+    return html`<td class="${missed > 0 ? 'bad' : metThroughout(found) ? 'good' : ''}">${missed > 0 ? `missed ${formatMiss(found)}` : `met ${formatValue(found.worst, found.unit, found.atLeast)}`}${isPartly ? html` <small>${shareMissed(found)}</small>` : null}${open === '' ? null : html`<br><small>${open}</small>`}</td>`;
+  };
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="Objectives"><table class="objectives"><thead><tr><th class="text">Objective</th>${columns.map((slo) => html`<th>${shorten(slo.label, 60)}<small>${formatLimits(slo.max, slo.min, slo.unit)}</small></th>`)}</tr></thead><tbody>
+${order.map(({ variant }) => html`<tr><th class="text" scope="row">${shorten(variant, 28)}</th>${columns.map((column) => outcome(column, variant))}</tr>`)}</tbody></table>
+${card.seeds.length > 1 ? html`<p class="key">Figures of the worst seed${partly === undefined ? '' : `; ${partly}: missed on ${partly.replace('/', ' of ')} seeds`}.</p>` : null}</div>`;
+}
+
+/** The other figures that answer the question; shown if the scenario has no objective. */
+function otherFigures(shown: ScorecardRow, order: readonly ScorecardCell[], card: Scorecard): Html | null {
+  const columns = card.rows.filter((row) => row.headline !== null && row.figure !== shown.figure).slice(0, MAX_BESIDE);
+  if (columns.length === 0) return null;
+  const value = (row: ScorecardRow, variant: string) =>
+    html`<td>${formatCell(cellOf(row, variant), row)}${isBest(row, variant, card) ? ' ★' : ''}</td>`;
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="Other figures"><table class="objectives"><thead><tr><th class="text">Also asked</th>${columns.map((row) => html`<th>${shorten(row.label, 60)}<small>${row.better === 'neither' ? '' : `${row.better} is better`}</small></th>`)}</tr></thead><tbody>
+${order.map(({ variant }) => html`<tr><th class="text" scope="row">${shorten(variant, 28)}</th>${columns.map((row) => value(row, variant))}</tr>`)}</tbody></table></div>`;
+}

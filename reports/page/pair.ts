@@ -1,0 +1,24 @@
+import type { Decision } from '../compare/decide.ts';
+import { TIE_WITHIN } from '../compare/margins.ts';
+import { cellOf, ranked, type Scorecard } from '../compare/scorecard.ts';
+
+/** The variant to show beside the baseline: the winner, else the best that differs. None if all ran as it did. */
+export function rivalOf(
+  { rows, variants, baseline, alike, fitness }: Scorecard,
+  decision: Decision,
+): string | undefined {
+  const row = rows.find(({ figure }) => figure === decision.figure);
+  const order = row === undefined ? [] : ranked(row, fitness.contenders);
+  const meanOf = (variant: string) => (row && cellOf(row, variant)?.mean) ?? 0;
+  const unlike = order.filter((variant) => Math.abs(meanOf(variant) / meanOf(baseline) - 1) > TIE_WITHIN);
+  const twins = alike.find((group) => group.includes(baseline)) ?? [baseline];
+  return [...decision.best, ...decision.leaders, decision.against ?? baseline, ...unlike, ...order, ...variants].find(
+    (variant) => variants.includes(variant) && !twins.includes(variant),
+  );
+}
+
+/** What a picture calls a variant. Only the decision recommends one. */
+export function roleOf(variant: string, { variants, baseline }: Scorecard, { best }: Decision): string {
+  const roles = [variants.length > 1 && variant === baseline && 'baseline', best.includes(variant) && 'recommended'];
+  return roles.filter(Boolean).join(', ');
+}

@@ -1,0 +1,73 @@
+import type { Comparison, RunRecord } from '../../sim/record/schema.ts';
+import { drawnRecords, pageData } from '../charts/page-data.ts';
+import { judge, statementOf } from '../compare/lead.ts';
+import { medianSeed } from '../compare/median-seed.ts';
+import { standings, withColumns } from '../compare/standings.ts';
+import { arrangeTrials, onlyOf } from '../compare/trials.ts';
+import { filmOf } from './motion/film.ts';
+import { measureOf, tellingMoment } from './motion/moments.ts';
+import { type Programme, pairOf } from './motion/programme.ts';
+import { underOwnNames } from './own-names.ts';
+import { rivalOf, roleOf } from './pair.ts';
+import { asProxyCard, asProxyRecord } from './proxy.ts';
+
+/** What a report is made of: `comparison.json` and the records it names. */
+export interface ReportInput {
+  readonly comparison: Comparison;
+  readonly records: readonly RunRecord[];
+  /** The address of the playground beside the report. */
+  readonly playground?: string | undefined;
+}
+
+export type PageParts = ReturnType<typeof partsOf>;
+
+/** Decides what a page shows: which variants, seed and moment, and under which names. */
+export function partsOf(input: ReportInput) {
+  const { comparison, records, leads, card: whole } = judge(input);
+  const statement = statementOf(whole, leads);
+  const { answer } = statement;
+  const isProxy = comparison.backends !== undefined;
+  const card = isProxy ? asProxyCard(whole) : whole;
+  const all = arrangeTrials(comparison, (isProxy ? records.map(asProxyRecord) : records).map(underOwnNames));
+  const ranks = standings(card, answer.best);
+  const drawn = ranks === null ? card : withColumns(card, ranks.closer);
+  const trials = onlyOf(all, drawn.variants);
+  const shown = drawnRecords(trials, medianSeed(trials, drawn));
+  const baseline = trials.variants.indexOf(trials.baseline);
+  const record = shown[baseline];
+  if (record === undefined) throw new Error('records: found none to draw');
+
+  const figure = answer.figure ?? '';
+  const op = figure.startsWith('put') ? 'put' : /^(all|worst)P99/.test(figure) ? 'all' : 'get';
+  const rival = rivalOf(drawn, answer);
+  const programme: Programme = {
+    reels: shown.map((each) => ({
+      film: filmOf(each, { films: shown.length, op }),
+      role: roleOf(each.variant.name, card, answer),
+    })),
+    baseline,
+    rival: rival === undefined ? -1 : trials.variants.indexOf(rival),
+  };
+  const restMs = tellingMoment(
+    pairOf(programme).map(({ film }) => film),
+    measureOf(figure),
+  );
+  return {
+    comparison,
+    playground: input.playground,
+    statement,
+    /** As they were written. */
+    records,
+    card,
+    all,
+    /** Set if there are too many variants to draw them all. `drawn` and `trials` then hold some. */
+    standings: ranks,
+    drawn,
+    trials,
+    /** The run of each drawn variant on the page's seed, and that of the baseline. */
+    shown,
+    record,
+    programme,
+    page: pageData(trials, drawn, { restMs, isProxy }),
+  };
+}

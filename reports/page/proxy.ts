@@ -1,0 +1,51 @@
+import type { RunRecord } from '../../sim/record/schema.ts';
+import type { Scorecard } from '../compare/scorecard.ts';
+
+/** The figures that a proxy has, too. */
+const FIGURES = /^(getP\d+Ms|worstP99Ms|availability|goodputPerS|failed|(busyP|p)eakToMean|attemptsPerRequest)$/;
+/** The faults that play what a log shows. */
+const SPELLS: Readonly<Record<string, string>> = {
+  'slow-disk': 'slow',
+  'fast-errors': 'failing',
+  disable: 'left out',
+};
+
+/** A record without the inner life of the store, which only stands in for a proxy's backends. */
+export function asProxyRecord(record: RunRecord): RunRecord {
+  const { variant, durability, ledger } = record;
+  const reword = (text: string) => text.replaceAll('slow disk', 'slow spell').replaceAll('block.read', 'requests');
+  return {
+    ...record,
+    variant: {
+      ...variant,
+      timeouts: variant.timeouts.filter(({ op }) => op === 'get').map((each) => ({ ...each, what: 'one backend' })),
+    },
+    nodes: record.nodes.filter(({ role }) => role === 'data'),
+    faults: record.faults.map((fault) => ({
+      ...fault,
+      kind: SPELLS[fault.kind] ?? fault.kind,
+      line: reword(fault.line),
+    })),
+    phases: record.phases.map((phase) => ({ ...phase, name: reword(phase.name) })),
+    // Rare URLs share keys in a replay, so the counts of keys are not the log's.
+    heat: undefined,
+    hotspots: record.hotspots
+      .filter(({ subject }) => subject === 'node')
+      .map((spot) => ({ ...spot, ended: reword(spot.ended) })),
+    durability: { ...durability, underReplicated: [], unavailable: [], spans: [] },
+    ledger: { ...ledger, entries: [], omitted: 0, movedBytes: {}, flows: [] },
+    requests: undefined,
+    epochs: [],
+    decisions: { entries: [], omitted: 0 },
+    notes: record.notes.filter((note) => !/\bstore\b/.test(note)),
+  };
+}
+
+/** A violated check stays: it would put the replay in doubt. */
+export function asProxyCard(card: Scorecard): Scorecard {
+  return {
+    ...card,
+    rows: card.rows.filter(({ figure, headline }) => headline !== null || FIGURES.test(figure)),
+    checks: card.checks.filter(({ violatedSeeds }) => violatedSeeds.length > 0),
+  };
+}
