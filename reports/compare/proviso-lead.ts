@@ -75,10 +75,6 @@ function phrase(proviso: Proviso, card: Scorecard): string {
       const what = `${proviso.kind === 'bound' ? 'Only a lower bound' : 'No sample'} of`;
       return `${what} ${formatList(proviso.labels.map(inSentence))}${under}: ${shorten(proviso.why, 320)}`;
     }
-    case 'cut-off': {
-      const gap = `The times without redundancy leave out "${shorten(proviso.line, 80)}"${example}`;
-      return `${gap}, since a node that is cut off counts as running: judge it by availability`;
-    }
     case 'scouted':
       return `"hottest" is the busiest node under ${shorten(proviso.scout)}, and may be less busy${under}`;
     case 'other-targets': {

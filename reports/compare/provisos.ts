@@ -14,7 +14,6 @@ export type Finding =
   | { readonly kind: 'without-fault'; readonly bytes: number; readonly allBytes: number }
   | { readonly kind: 'bound' | 'absent'; readonly labels: readonly string[]; readonly why: string }
   | { readonly kind: 'other-targets'; readonly line: string; readonly rival: string; readonly rivalLine: string }
-  | { readonly kind: 'cut-off'; readonly line: string }
   | { readonly kind: 'scouted'; readonly scout: string }
   | { readonly kind: 'other-length'; readonly ms: number; readonly longestMs: number };
 
@@ -29,8 +28,6 @@ export type Proviso = Finding & {
 
 /** Smaller shares of the moved bytes change no conclusion. */
 const MIN_SHARE = 0.1;
-const OF_REDUNDANCY = ['timeToFullRedundancyMs', 'underReplicatedSeconds', 'unavailableSeconds'];
-const CUTS = ['isolate', 'partition', 'one-way-partition', 'bridge', 'majority-ring', 'flap'];
 const OF_MOVES = /^(bytesMoved|timeToBalance|balance|timeToFullRedundancy|repairBytes|underReplicated)/;
 
 export function provisosOf(records: readonly RunRecord[], card: Scorecard): Proviso[] {
@@ -41,7 +38,6 @@ export function provisosOf(records: readonly RunRecord[], card: Scorecard): Prov
     const rival = ran.find(({ seed, variant }) => seed === record.seed && variant.name === card.baseline) ?? record;
     const findings = [
       ofCluster(record),
-      ofCuts(record, asked),
       ofMoves(record, shown),
       ofFigures(record, asked),
       ofPair(record, rival),
@@ -56,9 +52,7 @@ export function provisosOf(records: readonly RunRecord[], card: Scorecard): Prov
     if (first === undefined) return [];
     const variants = [...new Set(group.map(({ variant }) => variant))];
     const isOfSome = variants.length < card.variants.length;
-    const isUrgent =
-      ['refused', 'cut-off'].includes(first.kind) ||
-      (first.kind === 'stuck' && (asksForMoves || isAnyRefused || isOfSome));
+    const isUrgent = first.kind === 'refused' || (first.kind === 'stuck' && (asksForMoves || isAnyRefused || isOfSome));
     return { ...first, variants, isUrgent };
   });
 }
@@ -78,14 +72,6 @@ function ofCluster({ workLeft, faults, crowding = [] }: RunRecord): Finding[] {
   const zone = crowding.find(({ level }) => level === 'zone');
   const distinct = crowding.filter(({ level, partitions }) => level !== 'rack' || partitions !== zone?.partitions);
   return [...found, ...distinct.map((each) => ({ kind: 'crowded', ...each }) as const)];
-}
-
-function ofCuts({ faults, nodes, scenario }: RunRecord, asked: readonly string[]): Finding[] {
-  const judged = [...asked, ...scenario.slo.map(({ figure }) => figure)];
-  if (!judged.some((figure) => OF_REDUNDANCY.includes(figure))) return [];
-  const isData = (target: string) => nodes.some(({ id, role }) => id === target && role === 'data');
-  const cut = faults.find(({ kind, targets }) => CUTS.includes(kind) && targets.some(isData));
-  return cut === undefined ? [] : [{ kind: 'cut-off', line: cut.line }];
 }
 
 function ofMoves(record: RunRecord, shown: readonly string[]): Finding[] {

@@ -183,6 +183,12 @@ export class Recorder {
     this.#history.nodeState(id, state, nowMs);
   }
 
+  /** The data nodes that the network keeps from the clients from now on. */
+  setCutOff(nodes: ReadonlySet<NodeId>, nowMs: number): void {
+    if (nowMs >= this.#nextMs) this.#roll(nowMs);
+    this.#history.setCutOff(nodes, nowMs);
+  }
+
   /** A node's disk was destroyed or replaced by an empty one. */
   diskDestroyed(id: NodeId, nowMs: number): void {
     if (nowMs >= this.#nextMs) this.#roll(nowMs);

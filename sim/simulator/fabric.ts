@@ -44,6 +44,8 @@ export interface Delivery {
  */
 export interface LinkOverlay {
   apply(delivery: Delivery): void;
+  /** Whether it now lets no message pass from one node to another. */
+  separates?(from: SimulatedNode, to: SimulatedNode): boolean;
 }
 
 /** Size of a message on the wire, in bytes. */

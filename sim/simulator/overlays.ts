@@ -5,14 +5,18 @@
 export class Overlays<T> {
   /** Read it on the hot path; change it only through `add` and `remove`. */
   readonly active: T[] = [];
+  /** Called when an overlay comes or goes, or changes its effect. */
+  onChange = (): void => {};
 
   add(overlay: T): void {
     this.active.push(overlay);
+    this.onChange();
   }
 
   /** Does nothing if it is not there. */
   remove(overlay: T): void {
     const index = this.active.indexOf(overlay);
     if (index >= 0) this.active.splice(index, 1);
+    this.onChange();
   }
 }

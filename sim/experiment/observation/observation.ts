@@ -22,6 +22,7 @@ import type { Trial } from '../trial-input.ts';
 import type { LoadedObject } from '../workload/bulk-fill.ts';
 import type { OpenWrite } from '../workload/driver.ts';
 import type { ReadBack } from '../workload/stock.ts';
+import { cutOffNodes } from './cut-off.ts';
 import { describeTrial } from './describe-trial.ts';
 import { type EndState, endStateOf, lacksBlocks, switchedOffIn } from './end-state.ts';
 import { WorldGauges } from './gauges.ts';
@@ -191,6 +192,7 @@ export class Observation implements KernelObserver {
     if (this.#map !== undefined && (scenario.figures ?? scenario.checks.custom) !== undefined)
       this.#custom = new CustomMeasures(scenario, this.#map);
     this.#kernel.observe(this);
+    this.#cluster.world.fabric.overlays.onChange = () => this.#noteCuts();
   }
 
   onTick(nowMs: number): void {
@@ -274,6 +276,14 @@ export class Observation implements KernelObserver {
     }
     this.#checker.nodeState(node, state, this.#kernel.nowMs, incarnation);
     if (this.#stage === 'recording') this.#recorder?.nodeState(node, state, this.#nowMs());
+    if (this.#cluster.gatewayIds.includes(node)) this.#noteCuts();
+  }
+
+  #noteCuts(): void {
+    if (this.#stage !== 'recording') return;
+    const nodes = cutOffNodes(this.#cluster.world);
+    this.#wholeness.setCutOff(nodes);
+    this.#recorder?.setCutOff(nodes, this.#nowMs());
   }
 
   /** It counts as the node's own refusals do. */

@@ -2,7 +2,7 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { World } from '../../simulator/world.ts';
 
-/** Tracks whether every partition has N complete replicas on running processes, with no transfer open. */
+/** Tracks whether every partition has N complete replicas on running nodes within reach, with no transfer open. */
 export class Wholeness {
   readonly #world: World;
   readonly #lacksBlocks: (node: NodeId) => boolean;
@@ -13,6 +13,7 @@ export class Wholeness {
   readonly #restartedCorrupted = new Set<NodeId>();
   /** Replicas that lack blocks, by partition. */
   readonly #incomplete = new Map<number, Set<NodeId>>();
+  #cutOff: ReadonlySet<NodeId> = new Set();
   #map: ClusterMap | undefined;
   #verdict: boolean | undefined;
 
@@ -29,6 +30,11 @@ export class Wholeness {
 
   setMap(map: ClusterMap): void {
     this.#map = map;
+    this.changed();
+  }
+
+  setCutOff(nodes: ReadonlySet<NodeId>): void {
+    this.#cutOff = nodes;
     this.changed();
   }
 
@@ -68,9 +74,16 @@ export class Wholeness {
         joining.length === 0 &&
         replicas.length === map.replication &&
         replicas.every(
-          (id) => this.#world.node(id).state === 'up' && this.#incomplete.get(partition)?.has(id) !== true,
+          (id) =>
+            this.#world.node(id).state === 'up' &&
+            !this.#cutOff.has(id) &&
+            this.#incomplete.get(partition)?.has(id) !== true,
         ),
     );
-    return complete && ![...this.#unreportedLosses, ...this.#restartedCorrupted].some(this.#lacksBlocks);
+    // A machine that is gone lacks its blocks for good, and others own them by now.
+    const isOwner = (id: NodeId) => map.partitions.some(({ replicas }) => replicas.includes(id));
+    return (
+      complete && ![...this.#unreportedLosses, ...this.#restartedCorrupted].filter(isOwner).some(this.#lacksBlocks)
+    );
   }
 }

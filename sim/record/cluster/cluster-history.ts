@@ -142,6 +142,11 @@ export class ClusterHistory {
     this.changes.add({ node: id, atMs: nowMs, text: `${id} ${verbs[state]}` });
   }
 
+  setCutOff(nodes: ReadonlySet<NodeId>, nowMs: number): void {
+    this.truth.setCutOff(nodes);
+    this.#durability.note(nowMs);
+  }
+
   diskDestroyed(id: NodeId, nowMs: number): void {
     this.truth.destroy(id);
     this.#durability.note(nowMs);

@@ -5,11 +5,12 @@ import type { NodeId } from '../../host.ts';
 type Flaw = 'incomplete' | 'destroyed';
 
 /**
- * The actual state of all replicas: the cluster map, minus the replicas that lack blocks, are on a node that doesn't run, or
- * were destroyed with their disk. Updated with every event; counts are of partitions.
+ * The actual state of all replicas: the cluster map, minus the replicas that lack blocks, are on a node that is
+ * stopped or cut off, or were destroyed with their disk. Updated with every event; counts are of partitions.
  */
 export class ReplicaTruth {
   readonly #down = new Set<NodeId>();
+  #cutOff: ReadonlySet<NodeId> = new Set();
   readonly #flaws = new Map<number, Map<NodeId, Flaw>>();
   readonly #reportedLost = new Set<number>();
   /** Partitions with more than N − k destroyed replicas at some time. */
@@ -84,6 +85,12 @@ export class ReplicaTruth {
     if (running === !this.#down.has(node)) return;
     if (running) this.#down.delete(node);
     else this.#down.add(node);
+    this.#judgeAll();
+  }
+
+  /** These nodes count as stopped, since clients cannot reach them. */
+  setCutOff(nodes: ReadonlySet<NodeId>): void {
+    this.#cutOff = nodes;
     this.#judgeAll();
   }
 
@@ -163,7 +170,7 @@ export class ReplicaTruth {
     for (const node of replicas) {
       const flaw = flaws?.get(node);
       if (flaw === 'destroyed') destroyed++;
-      else if (flaw === undefined && !this.#down.has(node)) whole++;
+      else if (flaw === undefined && !this.#down.has(node) && !this.#cutOff.has(node)) whole++;
     }
     if (whole >= this.#replication) return 0;
     if (whole >= this.#dataShards) return 1;

@@ -15,14 +15,14 @@ export function startCut(world: World, separates: (from: SimulatedNode, to: Simu
 
 class Cut implements LinkOverlay {
   touched = 0;
-  readonly #separates: (from: SimulatedNode, to: SimulatedNode) => boolean;
+  readonly separates: (from: SimulatedNode, to: SimulatedNode) => boolean;
 
   constructor(separates: (from: SimulatedNode, to: SimulatedNode) => boolean) {
-    this.#separates = separates;
+    this.separates = separates;
   }
 
   apply(delivery: Delivery): void {
-    if (!this.#separates(delivery.from, delivery.to)) return;
+    if (!this.separates(delivery.from, delivery.to)) return;
     delivery.dropped = 'partition';
     this.touched++;
   }

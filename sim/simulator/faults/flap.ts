@@ -1,6 +1,10 @@
 import { z } from 'zod';
+import type { EventHandler } from '../kernel/kernel.ts';
 import { startCut } from './cut.ts';
 import { defineFault } from './fault.ts';
+
+/** Observers learn of each change of the link, but no more often than this. */
+const MIN_STEP_MS = 1;
 
 /**
  * A link that goes down and comes back repeatedly (a bad transceiver, a switch that restarts). With `downMs` just above or below the
@@ -19,8 +23,26 @@ export const flap = defineFault({
   describe: ({ target, params }) => `links of ${target} flap, ${params.downMs} ms down, ${params.upMs} ms up`,
   start: ({ world, targets, params }) => {
     const group = new Set(targets);
-    const startMs = world.kernel.nowMs;
-    const isDown = () => (world.kernel.nowMs - startMs) % (params.downMs + params.upMs) < params.downMs;
-    return startCut(world, (from, to) => group.has(from) !== group.has(to) && isDown());
+    const { kernel, fabric } = world;
+    const [startMs, periodMs] = [kernel.nowMs, params.downMs + params.upMs];
+    const phaseMs = () => (kernel.nowMs - startMs) % periodMs;
+    const isDown = () => phaseMs() < params.downMs;
+    const cut = startCut(world, (from, to) => group.has(from) !== group.has(to) && isDown());
+    const awaitEdge = () =>
+      kernel.schedule(Math.max(MIN_STEP_MS, (isDown() ? params.downMs : periodMs) - phaseMs()), edge, 0, undefined);
+    const edge: EventHandler = {
+      onEvent: () => {
+        fabric.overlays.onChange();
+        next = awaitEdge();
+      },
+    };
+    let next = awaitEdge();
+    return {
+      ...cut,
+      stop: () => {
+        kernel.cancel(next);
+        cut.stop?.();
+      },
+    };
   },
 });

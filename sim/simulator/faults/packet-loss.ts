@@ -14,9 +14,13 @@ export const packetLoss = defineFault({
   selectors: ['other'],
   describe: ({ target, params }) => `loss of ${percent(params.rate)} of messages on ${linksText(target, params.other)}`,
   start: (context) =>
-    touchMessages(context, (delivery) => {
-      if (context.random.next() >= context.params.rate) return false;
-      delivery.dropped = 'loss';
-      return true;
-    }),
+    touchMessages(
+      context,
+      (delivery) => {
+        if (context.random.next() >= context.params.rate) return false;
+        delivery.dropped = 'loss';
+        return true;
+      },
+      context.params.rate === 1,
+    ),
 });

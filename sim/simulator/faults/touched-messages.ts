@@ -16,17 +16,18 @@ export function linksText(target: string, other: TargetSelector | undefined): st
 
 /**
  * Does something to the messages between machines that come from or go to the targets; with peers, only to those exchanged with
- * them. `touch` says whether it did.
+ * them. `touch` says whether it did, and `dropsAll` that it lets none pass.
  */
 export function touchMessages(
   { world, targets, group, params }: FaultContext<object>,
   touch: (delivery: Delivery) => boolean,
+  dropsAll = false,
 ): ActiveFault {
   const hasPeers = 'other' in params && params.other !== undefined;
   return layOver(
     [world.fabric],
     ({ overlays }) => overlays,
-    () => new Touch(new Set(targets), hasPeers ? new Set(group('other')) : undefined, touch),
+    () => new Touch(new Set(targets), hasPeers ? new Set(group('other')) : undefined, touch, dropsAll),
   );
 }
 
@@ -36,21 +37,30 @@ class Touch implements LinkOverlay {
   /** Undefined: all nodes. */
   readonly #peers: ReadonlySet<SimulatedNode> | undefined;
   readonly #touch: (delivery: Delivery) => boolean;
+  readonly #dropsAll: boolean;
 
   constructor(
     nodes: ReadonlySet<SimulatedNode>,
     peers: ReadonlySet<SimulatedNode> | undefined,
     touch: (delivery: Delivery) => boolean,
+    dropsAll: boolean,
   ) {
     this.#nodes = nodes;
     this.#peers = peers;
     this.#touch = touch;
+    this.#dropsAll = dropsAll;
   }
 
   apply(delivery: Delivery): void {
-    const { from, to } = delivery;
-    if (from.place.machine === to.place.machine) return;
-    if ((this.#joins(from, to) || this.#joins(to, from)) && this.#touch(delivery)) this.touched++;
+    if (this.#covers(delivery.from, delivery.to) && this.#touch(delivery)) this.touched++;
+  }
+
+  separates(from: SimulatedNode, to: SimulatedNode): boolean {
+    return this.#dropsAll && this.#covers(from, to);
+  }
+
+  #covers(from: SimulatedNode, to: SimulatedNode): boolean {
+    return from.place.machine !== to.place.machine && (this.#joins(from, to) || this.#joins(to, from));
   }
 
   #joins(node: SimulatedNode, peer: SimulatedNode): boolean {

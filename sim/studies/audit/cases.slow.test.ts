@@ -220,10 +220,15 @@ it('lets no slower repair win by diluting an equal outage', async () => {
   expect(answer).toMatchObject({ kind: 'undecided', claims: [] });
 });
 
-it('says first that the times of redundancy leave out a node that is cut off', async () => {
-  const { sentences } = await compared('drain-one-of-three', {
-    answeredBy: ['unavailableSeconds'],
-    faults: [{ kind: 'isolate', target: 'data-1', at: '1s', duration: '2s' }],
-  });
-  expect(sentences[0]).toMatch(/leave out "isolate data-1/);
+it.each([
+  [{ kind: 'isolate', target: 'data-1' }, 2, 0],
+  [{ kind: 'packet-loss', target: 'data-1', rate: 1 }, 2, 0],
+  [{ kind: 'one-way-partition', target: 'role:data', other: 'role:gateway' }, 2, 2],
+  [{ kind: 'flap', target: 'data-1', downMs: 100, upMs: 300 }, 0.5, 0],
+  [{ kind: 'partition', target: 'data-1', other: 'gateway-1' }, 0, 0],
+  [{ kind: 'isolate', target: 'role:gateway' }, 0, 0],
+])('counts only replicas that clients can reach: %o', async (fault, underReplicated, unavailable) => {
+  const { values } = await compared('drain-one-of-three', { faults: [{ ...fault, at: '1s', duration: '2s' }] });
+  expect(values('underReplicatedSeconds')[0]).toBeCloseTo(underReplicated, 2);
+  expect(values('unavailableSeconds')[0]).toBeCloseTo(unavailable, 2);
 });
