@@ -54,3 +54,28 @@ jobs:
           DEBIAN_FRONTEND: noninteractive
       - run: npm ci --ignore-scripts
       - run: npm run test:ceph
+  search:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        # Each run has seeds of its own.
+        command:
+          - mutants
+          - fuzz --seed $((100000000 + GITHUB_RUN_NUMBER * 100000)) --time-limit 40m --keep-going
+          - fuzz --seed $((100000000 + GITHUB_RUN_NUMBER * 100000)) --time-limit 40m --keep-going --focus figures
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 20
+          cache: npm
+      - run: npm ci --ignore-scripts
+      - run: npm run evenkeel -- ${{ matrix.command }}
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: search-${{ strategy.job-index }}
+          path: reports/out
