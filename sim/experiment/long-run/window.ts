@@ -28,6 +28,8 @@ const MAX_LINGER_MS = 15_000;
 const NEVER_MS = 1e12;
 /** A transfer may run this much faster than expected, and still have blocks to copy until the end. */
 const BALLAST_RESERVE = 1.25;
+/** The latency limit gets this share of a window to find its rate. The warm-up must not change how long moves take. */
+const ADAPTING_SHARE = 0.2;
 /** The other checks judge moves and redundancy, which a window stages. */
 const CLIENT_CHECKS = ['I2', 'I2-linearizable', 'I3', 'I6', 'I11', 'I15', 'I16'];
 
@@ -37,7 +39,7 @@ const ALREADY_DOWN: WorldEvent = { kind: 'process-ended', incarnation: 1, mode: 
 export interface Window {
   /** Its figures of requests are those of the moment. Its figures of moves and redundancy mean nothing. */
   readonly record: RunRecord;
-  /** What all transfers together copied after the warm-up, if the latency limit slowed them. */
+  /** What all transfers together copied once the latency limit had slowed them; undefined if it did not. */
   readonly throttledBytesPerS: number | undefined;
 }
 
@@ -84,7 +86,7 @@ export function playWindow(
   );
   observation.begin(originMs, faults);
   for (const id of moment.down) if (cluster.world.has(id)) observation.onEvent(id, ALREADY_DOWN);
-  seen.fromMs = originMs + warmup;
+  seen.fromMs = originMs + ADAPTING_SHARE * duration;
   const loads = observation.keys.watched(plan.loads((purpose) => kernel.stream(purpose)));
   const driver = new TrafficDriver(
     kernel,
@@ -99,7 +101,7 @@ export function playWindow(
     onProgress(percent / 100);
   }
   observation.end();
-  const copiedBytesPerS = (1_000 * seen.copiedBytes) / (duration - warmup);
+  const copiedBytesPerS = (1_000 * seen.copiedBytes) / ((1 - ADAPTING_SHARE) * duration);
   kernel.runUntil(() => driver.answered >= driver.sent, kernel.nowMs + MAX_LINGER_MS);
   observation.close();
   const { sent, answered, openWrites, openByLoad } = driver;

@@ -109,9 +109,10 @@ it.each(LAWS)('$name holds, and finds its planted defect', { timeout: 240_000 },
 });
 
 it.each([
-  ['a short rest between two faults', 500_870],
-  ['a repair that waits for metadata after the traffic', 600_434],
-])('keeps the figures of %s in a longer run', async (_, seed) => {
+  ['a short rest between two faults', 500_870, 'longer-run'],
+  ['a repair that waits for metadata after the traffic', 600_434, 'longer-run'],
+  ['a long run that the latency limit slows', 700_702, 'warm-up'],
+])('keeps the figures of %s in its twin', async (_, seed, law) => {
   const verdict = await auditTask({ root: ROOT, trial: drawAudit(seed) });
-  expect(verdict).toMatchObject({ failures: [], checks: { 'longer-run': 'held' } });
+  expect(verdict).toMatchObject({ failures: [], checks: { [law]: 'held' } });
 });
