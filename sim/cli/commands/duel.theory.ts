@@ -39,6 +39,20 @@ describe('evenkeel duel', { timeout: 900_000 }, () => {
     }
   });
 
+  it("finds a weakness of each side in the README's duel", async () => {
+    const { stdout } = await evenkeel(
+      'duel',
+      'power-of-two',
+      'scenarios/examples/my-balancer.ts',
+      '--json',
+      '--out',
+      out,
+    );
+    const { worst }: DuelFigures = JSON.parse(stdout);
+    expect(worst.map(({ confirmed }) => confirmed)).toEqual([true, true]);
+    expect(worst[1].ingredients.join()).toContain('weight');
+  });
+
   it('confirms nothing between equals', async () => {
     const { sentence } = JSON.parse((await duel('random', 'random')).stdout);
     expect(sentence).toMatch(/^No difference in get p99 between random and random-2 was confirmed/);

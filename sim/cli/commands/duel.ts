@@ -1,7 +1,7 @@
 import { Command, Option } from 'commander';
 import { families } from '../../experiment/scenario.ts';
 import { duelStudy } from '../../studies/duel/answer.ts';
-import { BASES } from '../../studies/duel/cases.ts';
+import { DEFAULT_CASES } from '../../studies/duel/cases.ts';
 import type { Pair } from '../../studies/duel/duel.ts';
 import { type MatchOptions, playMatch, USUAL_FIGURE } from '../../studies/duel/match.ts';
 import { setExitCode } from '../failure.ts';
@@ -23,11 +23,7 @@ export function duelCommand(): Command {
       new Option('--family <name>', 'the kind of algorithm; by default recognised from A and B').choices(families),
     )
     .option('--figure <name>', `what is compared; by default ${usual}`)
-    .option(
-      '--cases <n>',
-      `cases to try; by default ${BASES.balancer.cases} for balancers, else ${BASES.placement.cases}`,
-      wholeBetween(2, 1_000),
-    )
+    .option('--cases <n>', `cases to try; by default ${DEFAULT_CASES}`, wholeBetween(2, 1_000))
     .option('--seed <n>', 'seed from which the cases are drawn', parseWhole, 1)
     .option('--confirm <n>', 'fresh seeds on which the findings are tested', wholeBetween(2, 1_000), 10)
     .addOption(jobsOption());

@@ -24,26 +24,29 @@ interface Base {
   readonly nodes: number;
   readonly seconds: number;
   readonly rate: number;
-  /** How many cases two cores try in about a minute. */
-  readonly cases: number;
   /** Half of all faults are drawn from these kinds, to which algorithms of the family react. */
   readonly favoured: readonly string[];
 }
 
+/** Two cores try so many cases in about half a minute. */
+export const DEFAULT_CASES = 40;
+
 /** Moves take more time to show than queues, and fewer requests. */
-const OF_MOVES: Base = { nodes: 9, seconds: 24, rate: 50, cases: 40, favoured: ['add-nodes', 'drain', 'set-weight'] };
+const OF_MOVES: Base = { nodes: 9, seconds: 24, rate: 50, favoured: ['add-nodes', 'drain', 'set-weight'] };
 
 export const BASES: Readonly<Record<Family, Base>> = {
   balancer: {
     nodes: 6,
     seconds: 7,
     rate: 200,
-    cases: 80,
     favoured: ['slow-disk', 'slow-cpu', 'disk-stalls', 'pause', 'crash', 'delay', 'fast-errors'],
   },
   placement: OF_MOVES,
   rebalancer: OF_MOVES,
 };
+
+/** Slow disks form queues with few requests, which keeps trials cheap. */
+const SEEK_MS = 12;
 
 /** The scenario of a case, still without contestants. */
 export function scenarioOf(family: Family, ingredients: Case): ScenarioInput {
@@ -57,8 +60,7 @@ export function scenarioOf(family: Family, ingredients: Case): ScenarioInput {
     hypothesis: 'None.',
     duration: `${seconds}s`,
     warmup: '1s',
-    // Slow disks form queues with few requests, which keeps trials cheap.
-    cluster: { data: { count: nodes, ...standby, disk: { seek: '8ms' } }, partitions: 64 },
+    cluster: { data: { count: nodes, ...standby, disk: { seek: `${SEEK_MS}ms` } }, partitions: 64 },
     traffic: { rate, keys: { count: 200, popularity: { kind: 'uniform' } }, phases },
     faults,
     variants: { none: {} },
@@ -73,7 +75,7 @@ const setting = (text: string, path: string, value: unknown): Drawn => ({ text, 
 /** Ingredients other than faults. The traffic that `fuzz` draws is made for conflicts, and is too thin for queues. */
 const CONDITIONS: Readonly<Record<string, (draws: Draws, base: Base) => Drawn>> = {
   load(draws, { rate }) {
-    const raised = rate * draws.pick([1.5, 2, 2.5]);
+    const raised = rate * draws.pick([1.25, 1.5, 2]);
     return setting(`${raised} requests/s`, 'traffic.rate', raised);
   },
   skew(draws) {
@@ -117,6 +119,12 @@ const CONDITIONS: Readonly<Record<string, (draws: Draws, base: Base) => Drawn>> 
     const weight = draws.pick([0.3, 3]);
     return setting(`one node of weight ${weight}`, 'cluster.data.overrides.data-1.weight', weight);
   },
+  hardware(_, { nodes }) {
+    const older = { weight: 1 / 4, disk: { seek: `${4 * SEEK_MS}ms` } };
+    // Nodes go round the three zones.
+    const zone = Array.from({ length: nodes / 3 }, (_, i) => [`data-${3 * i + 2}`, older]);
+    return setting('one zone of a quarter the speed and weight', 'cluster.data.overrides', Object.fromEntries(zone));
+  },
   distance(draws) {
     const meanMs = draws.pick([3, 15]);
     const latency = { kind: 'lognormal', meanMs, sigma: 0.3 };
@@ -124,7 +132,7 @@ const CONDITIONS: Readonly<Record<string, (draws: Draws, base: Base) => Drawn>> 
   },
 };
 
-/** A fault as `fuzz` draws it, but long enough to show in a figure. Only data nodes are struck: algorithms choose among those. */
+/** A fault as `fuzz` draws it, but long enough to show. It spares some data nodes, so that there is a choice. */
 function drawFault(draws: Draws, family: Family, kind: string): Drawn | undefined {
   const { nodes, seconds } = BASES[family];
   const cluster = scenarioSchema.shape.cluster.parse({ data: { count: nodes, standby: 1 } });
@@ -137,7 +145,7 @@ function drawFault(draws: Draws, family: Family, kind: string): Drawn | undefine
     if (fault === undefined || next !== undefined) continue;
     const { kind: _kind, target, duration, ...fields } = fault;
     const targets = [target].flat().map(String);
-    if (!targets.every((name) => /^(data-|role:data)/.test(name))) continue;
+    if (!targets.every((name) => name.startsWith('data-'))) continue;
     const how = Object.entries(fields).map(([field, value]) => `${field} ${value}`);
     const when = duration === undefined ? `at ${at} s` : `from ${at} to ${at + lasts} s`;
     return {
@@ -163,6 +171,12 @@ function including(family: Family, ingredients: Case, added: Ingredient): Case {
 function withDrawn(draws: Draws, family: Family, ingredients: Case, kind = drawKind(draws, family)): Case {
   const drawn = CONDITIONS[kind]?.(draws, BASES[family]) ?? drawFault(draws, family, kind);
   return drawn === undefined ? ingredients : including(family, ingredients, { kind, ...drawn });
+}
+
+/** Each condition and each favoured fault alone. Most weaknesses show under one, and then need no shrinking. */
+export function singleCases(draws: Draws, family: Family): Case[] {
+  const kinds = [...Object.keys(CONDITIONS), ...BASES[family].favoured];
+  return draws.take(kinds, kinds.length).map((kind) => withDrawn(draws, family, [], kind));
 }
 
 /** Up to four ingredients: more would mask each other. */

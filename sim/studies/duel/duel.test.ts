@@ -36,6 +36,15 @@ describe('the search of a duel', () => {
     expect(kinds).toEqual(['skew']);
   });
 
+  it('drops a large loss that only the seeds of the mutations show', async () => {
+    const isLucky = (seed: number) => seed <= 1_000_003;
+    const [kinds] = await found((has, seed) => [
+      p99(has('load') && isLucky(seed) ? 900 : has('skew') ? 40 : 20),
+      p99(20),
+    ]);
+    expect(kinds).toEqual(['skew']);
+  });
+
   it('gives no win to an algorithm that is fast because it fails requests', async () => {
     expect(await found((has) => [p99(20), has('load') ? p99(2, 0.9) : p99(20)])).toEqual([[], []]);
   });

@@ -5,7 +5,7 @@ import { ln } from '../../math.ts';
 import type { Figure } from '../../record/schema.ts';
 import { Draws } from '../../search/draws.ts';
 import { parts, type Reducer, shrink } from '../../search/shrink.ts';
-import { type Case, drawCase, keyOf, mutated } from './cases.ts';
+import { type Case, drawCase, keyOf, mutated, singleCases } from './cases.ts';
 
 /** What a duel needs of one trial. */
 export interface Outcome {
@@ -49,6 +49,10 @@ export interface DuelResult {
 }
 
 const SEARCH_SEEDS = [1_000_001, 1_000_002, 1_000_003];
+/** Mutations adapt to the luck of the search's seeds, so the last choice is made on further ones. */
+const FINAL_SEEDS = [...SEARCH_SEEDS, 1_000_004, 1_000_005, 1_000_006];
+/** A case with a smaller gap on one seed gets no further seed. */
+const MIN_GAP = 0.01;
 /** Mutations of each contestant's worst cases in one generation. */
 const OFFSPRING = 5;
 /** Share of its score that a case may lose by shrinking. */
@@ -71,8 +75,8 @@ const FEWER: Reducer<Case> = {
 };
 
 /**
- * Searches for the case in which each contestant does worst against the other: half of the cases are drawn at random, the others are
- * mutations of the worst so far. The result does not depend on the order in which trials end.
+ * Searches for the case in which each contestant does worst against the other: single ingredients first, then random
+ * mixtures, then mutations of the worst so far. The result does not depend on the order in which trials end.
  */
 export async function duel(plan: DuelPlan, playOnce: Play, onStage: (text: string) => void): Promise<DuelResult> {
   const { family, cases } = plan;
@@ -87,11 +91,12 @@ export async function duel(plan: DuelPlan, playOnce: Play, onStage: (text: strin
       tried.set(keyOf(drawn), drawn);
     }
   };
-  const rank = () => {
+  const rank = (seeds = SEARCH_SEEDS, count = 2) => {
     onStage(`searching, ${tried.size} of ${cases} cases`);
-    return both((loser) => leaders([...tried.values()], gapOf(play, loser)));
+    return both((loser) => leaders([...tried.values()], gapOf(play, loser), seeds, count));
   };
-  add(Math.ceil(cases / 2) - 1, () => drawCase(draws, family));
+  const singles = singleCases(draws, family);
+  add(Math.ceil((cases + singles.length) / 2), () => singles.pop() ?? drawCase(draws, family));
   let leading = await rank();
   while (tried.size < cases) {
     for (const [first = [], second = []] of leading.map((side) => side.map(({ ingredients }) => ingredients)))
@@ -100,6 +105,7 @@ export async function duel(plan: DuelPlan, playOnce: Play, onStage: (text: strin
       );
     leading = await rank();
   }
+  leading = await rank(FINAL_SEEDS, 1);
   onStage('shrinking');
   const found = await both((loser) => shrunk(leading[loser][0], gapOf(play, loser)));
   onStage(`confirming on ${plan.seeds} fresh seeds`);
@@ -137,26 +143,28 @@ interface Scored {
   readonly seedsLeft: number[];
 }
 
-/** The two cases with the highest score. A further seed can only lower a score, so only cases that lead get one. */
-async function leaders(cases: readonly Case[], gap: Gap): Promise<readonly Scored[]> {
-  const all = cases.map((ingredients): Scored => ({ ingredients, score: Infinity, seedsLeft: [...SEARCH_SEEDS] }));
-  for (let open = all; open.some(({ seedsLeft }) => seedsLeft.length > 0); open = all.slice(0, 2)) {
+/** The cases with the highest score. A further seed can only lower a score, so only cases that lead get one. */
+async function leaders(cases: readonly Case[], gap: Gap, seeds: number[], count: number): Promise<readonly Scored[]> {
+  const all = cases.map((ingredients): Scored => ({ ingredients, score: Infinity, seedsLeft: [...seeds] }));
+  for (let open = all; open.some(({ seedsLeft }) => seedsLeft.length > 0); open = all.slice(0, count)) {
     await Promise.all(
       open.map(async (each) => {
         const seed = each.seedsLeft.shift();
         if (seed !== undefined) each.score = Math.min(each.score, await gap(each.ingredients, seed));
+        if (each.score < MIN_GAP) each.seedsLeft.length = 0;
       }),
     );
     all.sort((a, b) => b.score - a.score || a.ingredients.length - b.ingredients.length);
   }
-  return all.slice(0, 2);
+  return all.slice(0, count);
 }
 
 async function shrunk(found: Scored | undefined, gap: Gap): Promise<Omit<Finding, 'outcomes'>> {
   const { ingredients = [], score = 0 } = found ?? {};
   const least = score - SLACK * Math.abs(score);
   const keepsGap = async (fewer: Case) => {
-    for (const seed of SEARCH_SEEDS) if ((await gap(fewer, seed)) < least) return false;
+    for (const seed of score < MIN_GAP ? SEARCH_SEEDS.slice(0, 1) : FINAL_SEEDS)
+      if ((await gap(fewer, seed)) < least) return false;
     return true;
   };
   const { value } = await shrink(ingredients, [FEWER], keyOf, keepsGap, { budget: Infinity });

@@ -13,7 +13,7 @@ import { FIGURES } from '../../record/figures.ts';
 import { type CheckResult, isViolated, type RunRecord } from '../../record/schema.ts';
 import { SCRIPT_CHECK } from '../../search/judge.ts';
 import { circumstances, type DuelFigures, judge, standingOf } from './answer.ts';
-import { BASES, type Case, scenarioOf } from './cases.ts';
+import { BASES, type Case, DEFAULT_CASES, scenarioOf } from './cases.ts';
 import { type Contestant, contestantsOf, familyOf, slugOf, variantsOf } from './contestants.ts';
 import { both, duel, type Finding, type Outcome, type Pair, type Play } from './duel.ts';
 import { ContestantFailure, type RunScenario, withScenarioRunner } from './trials.ts';
@@ -99,7 +99,7 @@ export async function playMatch(root: string, words: Pair<string>, options: Matc
 const PROGRESS_EVERY = 20;
 
 async function search(match: Match, options: MatchOptions) {
-  const { cases = BASES[match.family].cases } = options;
+  const { cases = DEFAULT_CASES } = options;
   const plan = { family: match.family, seed: options.seed, cases, seeds: options.confirm };
   const violations: Violation[] = [];
   let trials = 0;
