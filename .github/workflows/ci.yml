@@ -64,8 +64,8 @@ jobs:
         # Each run has seeds of its own.
         command:
           - mutants
-          - fuzz --seed $((100000000 + GITHUB_RUN_NUMBER * 100000)) --time-limit 40m --keep-going
-          - fuzz --seed $((100000000 + GITHUB_RUN_NUMBER * 100000)) --time-limit 40m --keep-going --focus figures
+          - fuzz --seed $(((1000 + GITHUB_RUN_NUMBER) * 100000)) --trials 100000 --time-limit 40m --keep-going
+          - fuzz --seed $(((1000 + GITHUB_RUN_NUMBER) * 100000)) --trials 100000 --time-limit 40m --keep-going --focus figures
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7

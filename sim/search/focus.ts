@@ -354,7 +354,7 @@ export const FOCI: Readonly<Record<FocusName, Focus>> = {
         dropGraceMs: 200,
         garbageGraceMs: 1_000,
         orphans: { graceMs: 3_500, mismatchMs: 300, everyMs: 300 },
-        transfers: { moves: 2, bytesPerSecond: 200_000 },
+        transfers: { moves: 2, bytesPerSecond: 60_000 },
       });
       const hurried = withSettings(slow, 'client', { deadlineMs: 3_000 });
       return withTraffic(hurried, { keys: { count: 200 }, sizes: { kind: 'fixed', bytes: 16_384 } });
