@@ -47,6 +47,12 @@ export function workLeftIn(end: ClusterEnd): WorkLeft | undefined {
   if (possible !== undefined) return { kind: 'possible', why: possible };
   const hasMoves = Boolean(leader?.backlog()?.moves) || leader?.hasMovesLeft();
   if (hasMoves) return { kind: 'planned', why: 'the rebalancer still has moves to make' };
+  // A node under a lasting hindrance stays suspect.
+  const suspect =
+    reach.hindrance === undefined && membersOf(map).find(({ id, liveness }) => liveness === 'suspect' && reach.has(id));
+  if (suspect) return { kind: 'planned', why: `${suspect.id} is suspect, so any moves to it wait` };
+  if (hasMoves === undefined && end.membership.least() !== null)
+    return { kind: 'possible', why: 'metadata has no leader that could tell whether all nodes have their share' };
   if (hasMoves === undefined && !end.wasAtRest)
     return { kind: 'planned', why: 'metadata has no leader that could plan the remaining moves' };
   return hopeless ? { ...TOO_FEW_REPLICAS, ...(hasOpenFault && { kind: 'possible' }) } : undefined;
@@ -106,12 +112,18 @@ function whyDue(end: ClusterEnd, missing: NodeId | undefined, leader: MetadataVi
 function whyPossible({ faults, map, hasOpenFault, hasHiddenDamage }: ClusterEnd, reach: Reachability) {
   const order = faults.find((fault) => isOnItsWay(fault, map));
   if (order !== undefined) return `"${order.line}" has not taken effect`;
-  const members = map.nodes.filter(({ membership }) => membership !== 'left');
-  // A node under a lasting hindrance stays suspect, and keeps its data.
-  const steady = reach.hindrance === undefined ? ['up'] : ['up', 'suspect'];
-  const silent = members.find(({ id, liveness }) => !steady.includes(liveness) && (reach.has(id) || hasOpenFault));
+  // A suspect node whose heartbeats arrive keeps its data.
+  const isSuspectSafe = reach.hindrance !== undefined || !(hasOpenFault || reach.divided);
+  const steady = isSuspectSafe ? ['up', 'suspect'] : ['up'];
+  const silent = membersOf(map).find(
+    ({ id, liveness }) => !steady.includes(liveness) && (reach.has(id) || hasOpenFault),
+  );
   if (silent !== undefined) return `${silent.id} is ${silent.liveness}, and may return or be replaced`;
   return hasHiddenDamage ? 'a disk has damage that no node has found yet' : undefined;
+}
+
+function membersOf({ nodes }: ClusterMap) {
+  return nodes.filter(({ membership }) => membership !== 'left');
 }
 
 function isOnItsWay({ kind, targets, effects, refused, endMs }: FaultRecord, { nodes }: ClusterMap): boolean {

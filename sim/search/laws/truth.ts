@@ -24,7 +24,7 @@ export class Truth {
   readonly busy: { readonly atMs: number; readonly diskMs: ReadonlyMap<NodeId, number> }[] = [];
   /** Only long runs have this: by partition, the time in which too few replicas served it. */
   readonly outageMs = new Map<number, number>();
-  /** At the end: the bytes of one replica by partition, and the partitions on each running data node. */
+  /** At the end: the bytes of one replica by partition, and the partitions on each running data node within reach. */
   partitionBytes: readonly number[] = [];
   held = new Map<NodeId, ReadonlySet<number>>();
 
@@ -93,8 +93,13 @@ export class TruthWatcher implements LongRunWatcher {
     }
     if (stage !== 'settled') return;
     this.#isOver = true;
+    const { world } = cluster;
+    const isIsolated = (id: NodeId) =>
+      world.fabric.overlays.active.some((cut) =>
+        world.nodes().every((peer) => peer.id === id || cut.separates?.(world.node(id), peer)),
+      );
     for (const [id, node] of cluster.dataNodes)
-      if (cluster.world.node(id).state === 'up')
+      if (world.node(id).state === 'up' && !isIsolated(id))
         truth.held.set(id, new Set(Array.from(node.inventory(), ({ partition }) => partition)));
   }
 

@@ -112,6 +112,8 @@ it.each([
   ['a short rest between two faults', 500_870, 'longer-run'],
   ['a repair that waits for metadata after the traffic', 600_434, 'longer-run'],
   ['a long run that the latency limit slows', 700_702, 'warm-up'],
+  ['a repaired node that its peers suspect late', 700_923, 'longer-run'],
+  ['a run that ends before metadata has a leader again', 701_163, 'longer-run'],
 ])('keeps the figures of %s in its twin', async (_, seed, law) => {
   const verdict = await auditTask({ root: ROOT, trial: drawAudit(seed) });
   expect(verdict).toMatchObject({ failures: [], checks: { [law]: 'held' } });
