@@ -1,4 +1,5 @@
 import type { NodeId } from '../host.ts';
+import type { RunRecord } from '../record/schema.ts';
 import type { ResolvedVariant } from './load.ts';
 
 /** One run: a scenario's variant with one seed. */
@@ -11,4 +12,6 @@ export interface Trial {
   readonly command: string;
   /** The nodes that `hottest` stands for, in the order of the strikes. By default the trial finds its own. */
   readonly hottest?: readonly (NodeId | undefined)[];
+  /** Where the long runs of one comparison keep the windows that they share. */
+  readonly calmWindows?: Map<string, RunRecord['figures']>;
 }

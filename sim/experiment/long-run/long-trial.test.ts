@@ -31,6 +31,17 @@ describe('a trial on an import with used bytes', () => {
     expect(record.checks.at(-1)).toMatchObject({ id: 'I17', verdict: 'held' });
   });
 
+  it('shares the window before the fault only among variants that are alike until then', async () => {
+    const calmWindows = new Map();
+    const sharing = async (settings: object) => runTrial({ ...(await heal(settings)), calmWindows });
+    const slower = { 'cluster.settings.metadata.transfers.bytesPerSecond': 8e6 };
+    await sharing({});
+    expect(await sharing(slower)).toEqual(await runTrial(await heal(slower)));
+    expect(calmWindows.size).toBe(1);
+    await sharing({ 'cluster.balancer': 'primary-first' });
+    expect(calmWindows.size).toBe(2);
+  });
+
   it('says how many bytes stood in where it cannot run long', async () => {
     const { standIn } = await runTrial(await heal({ faults: [SLOW_DISK] }));
     expect(standIn?.why).toBe('a long run cannot play the fault slow-disk');

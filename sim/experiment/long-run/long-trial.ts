@@ -10,6 +10,7 @@ import type { TrafficPlan } from '../../traffic/plan.ts';
 import { withSeededLayout } from '../cluster/seeded-layout.ts';
 import type { TrialWatcher } from '../observation/watcher.ts';
 import type { Trial } from '../trial-input.ts';
+import { calmFigures } from './calm-window.ts';
 import { LongRun, type LongRunInput } from './long-run.ts';
 import type { Moment } from './moment.ts';
 import { availabilityOf } from './results/availability.ts';
@@ -49,8 +50,9 @@ export function playLongTrial(trial: Trial, plan: TrafficPlan, watcher: LongRunW
   const { moment } = unthrottled.busiest;
   const down = disks.filter(({ standby }) => standby).map(({ id }) => id);
   const atStart = { owners, down, transfers: [] };
-  const before = playWindow(trial, plan, atStart, measuring(0));
-  const during = moment === undefined ? before : playWindow(trial, plan, moment, measuring(0.5));
+  const calm = moment && calmFigures(trial, plan, atStart, measuring(0));
+  const during = playWindow(trial, plan, moment ?? atStart, measuring(0.5));
+  const before = calm ?? during.record.figures;
   const pace = moment && paceIn(during, moment, settings.transfers.leastBytesPerSecond);
   const run =
     pace === undefined
@@ -58,7 +60,7 @@ export function playLongTrial(trial: Trial, plan: TrafficPlan, watcher: LongRunW
       : new LongRun({ ...input, hottest: unthrottled.hottest.chosen, paceBytesPerS: pace }).play(moving);
 
   const longRun: LongRunRecord = { ...summaryOf(run, input), windowAtMs: roundTime(unthrottled.busiest.atMs) };
-  const p99Ms = before.record.figures['getP99Ms']?.value ?? null;
+  const p99Ms = before['getP99Ms']?.value ?? null;
   if (pace !== undefined) {
     longRun.throttled = { bytesPerSecond: pace, unthrottledEndMs: roundTime(unthrottled.history.lastChangeMs) };
     // While p99 is over the limit only repairs begin, and here it is over the limit without any transfer.
@@ -69,7 +71,7 @@ export function playLongTrial(trial: Trial, plan: TrafficPlan, watcher: LongRunW
   // The name of a stream is part of the kernel's fingerprint.
   run.kernel.stream(record.fingerprint);
   const availability = availabilityOf(run, {
-    before: before.record.figures,
+    before,
     during: record.figures,
     staged: unthrottled,
   });

@@ -102,9 +102,9 @@ export async function runRound(
   let isOver = false;
   try {
     // Tasks are handed out one by one. Threads would take queued ones in any order, and an interrupt would leave unpaired seeds.
-    const waiting = tasks.values();
+    const waiting = [...tasks];
     const lane = async () => {
-      for (const task of waiting) await runOne(task);
+      for (let task = takeNext(waiting, running); task; task = takeNext(waiting, running, task)) await runOne(task);
     };
     await Promise.all(Array.from({ length: Math.min(jobs, tasks.length) }, lane));
     return tasks.every(
@@ -115,6 +115,14 @@ export async function runRound(
     clearInterval(progressTimer);
     for (const mutant of mutants.values()) await mutant.remove();
   }
+}
+
+/** Where variants share work, a thread stays with its seed, and then begins one that no other thread has. */
+function takeNext(waiting: TrialTask[], running: ReadonlySet<TrialTask>, last?: TrialTask): TrialTask | undefined {
+  if (!waiting[0]?.sharesWork) return waiting.shift();
+  const taken = new Set([...running].map(({ seed }) => seed));
+  const next = waiting.find(({ seed }) => seed === last?.seed) ?? waiting.find(({ seed }) => !taken.has(seed));
+  return waiting.splice(waiting.indexOf(next ?? waiting[0]), 1)[0];
 }
 
 export function describeFailure({ variant, failure }: TrialFailure): string {

@@ -3,6 +3,7 @@ import type { Shard } from '../../record/shard.ts';
 import { createPulse } from '../custom/call-watch.ts';
 import { customParts } from '../custom/parts.ts';
 import { type LoadedScenario, resolveVariant } from '../load.ts';
+import { isLongRun } from '../real-size.ts';
 import type { Warning } from '../warning.ts';
 import { reproductionCommand } from './command.ts';
 import { resolvedDigest } from './resolved-digest.ts';
@@ -103,6 +104,7 @@ export function taskOf(
     root,
     reference: loaded.file,
     overrides: loaded.overrides,
+    sharesWork: isLongRun(variant.scenario),
     runsCustomCode: customParts(variant.scenario).length > 0,
     ...(variant.defect === undefined ? {} : { defect: variant.defect }),
     resolved: resolvedDigest(variant),

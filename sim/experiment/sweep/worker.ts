@@ -29,6 +29,8 @@ export interface TrialTask {
   readonly folder: string;
   readonly command: string;
   readonly runsCustomCode: boolean;
+  /** Whether a thread saves work if it runs further variants of this seed. */
+  readonly sharesWork: boolean;
   /** Whether custom code is run twice, to check that it is deterministic. */
   readonly runTwice: boolean;
   /** The planted defect; by default the trial runs on the healthy store. */
@@ -70,6 +72,9 @@ export default async function runTask(task: TrialTask): Promise<TrialReport | Tr
 /** The sweep that this thread serves, and its scenario as it was when the first trial began. */
 let served: { readonly sweep: number; readonly scenario: ReturnType<typeof loadScenario> } | undefined;
 
+/** The windows that the trials of one sweep and seed share. */
+let shared = { of: '', calmWindows: new Map<string, RunRecord['figures']>() };
+
 async function run(task: TrialTask): Promise<TrialReport | TrialFailure> {
   if (served?.sweep !== task.sweep)
     served = { sweep: task.sweep, scenario: loadScenario(task.root, task.reference, task.overrides) };
@@ -79,7 +84,9 @@ async function run(task: TrialTask): Promise<TrialReport | TrialFailure> {
     throw new UserError(
       `${loaded.file}: it, or an algorithm that it names, was changed while its trials ran; run them again`,
     );
-  const trial = { root: task.root, variant, seed: task.seed, command: task.command };
+  const of = `${task.sweep} ${task.seed}`;
+  if (shared.of !== of) shared = { of, calmWindows: new Map() };
+  const trial = { root: task.root, variant, seed: task.seed, command: task.command, calmWindows: shared.calmWindows };
   const watcher: TrialWatcher = { onProgress: (activity, share) => writeProgress(task.progress, activity, share) };
   const record = await runTrial(trial, watcher);
   if (task.runTwice && task.runsCustomCode) {

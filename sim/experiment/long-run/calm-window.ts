@@ -1,0 +1,31 @@
+import type { RunRecord } from '../../record/schema.ts';
+import type { TrafficPlan } from '../../traffic/plan.ts';
+import { customParts } from '../custom/parts.ts';
+import type { Trial } from '../trial-input.ts';
+import type { Moment } from './moment.ts';
+import { playWindow } from './window.ts';
+
+/**
+ * The figures of requests before anything fails or moves. Faults, the rebalancer and the limits of transfers have no
+ * part in them, so variants that differ only in those share one window.
+ */
+export function calmFigures(
+  trial: Trial,
+  plan: TrafficPlan,
+  start: Moment,
+  onProgress: (share: number) => void,
+): RunRecord['figures'] {
+  const { variant, seed, calmWindows } = trial;
+  const { cluster } = variant.scenario;
+  const { transfers: _, ...metadata } = cluster.settings.metadata;
+  const calm = { ...cluster, settings: { ...cluster.settings, metadata } };
+  const scenario = { ...variant.scenario, cluster: calm };
+  const play = () =>
+    playWindow({ ...trial, variant: { ...variant, scenario } }, plan, start, onProgress).record.figures;
+  // Custom code must run in each trial that is to show its faults.
+  if (calmWindows === undefined || customParts(scenario).length > 0) return play();
+  const key = JSON.stringify([seed, start, { ...scenario, faults: [], cluster: { ...calm, rebalancer: null } }]);
+  const figures = calmWindows.get(key) ?? play();
+  calmWindows.set(key, figures);
+  return figures;
+}
