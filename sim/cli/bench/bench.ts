@@ -1,5 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import Table from 'cli-table3';
+import { sum } from 'simple-statistics';
 import { type BalancerBenchRow, runBalancerBench } from '../../algorithms/balancers/balancer.bench.ts';
 import { balancers } from '../../algorithms/balancers/registry.ts';
 import { type PlacementBenchRow, runPlacementBench } from '../../algorithms/placements/placement.bench.ts';
@@ -25,6 +26,7 @@ import { runStripeBench } from '../../store/stripes/stripe.bench.ts';
 import { runBackendsBench } from '../../studies/backends/backends.bench.ts';
 import { runWhatIfBench } from '../../studies/what-if/what-if.bench.ts';
 import { type LargeLogFigures, largeLogs } from '../../traffic/trace/read-trace.bench.ts';
+import { timeQuestions } from './questions.bench.ts';
 
 /** `npm run bench -- [group…]`: runs benchmark groups by name, the usual ones if none is named. */
 
@@ -137,6 +139,12 @@ const GROUPS: readonly BenchmarkGroup[] = [
     about: 'a get of 1 GiB from serve; in turns with the checkout that EVENKEEL_AGAINST names',
     alone: true,
     run: () => largeGet(process.env['EVENKEEL_AGAINST']),
+  },
+  {
+    name: 'questions',
+    about: "processor time of the README's commands; in turns with the checkout that EVENKEEL_AGAINST names",
+    alone: true,
+    run: () => questionsTable(process.env['EVENKEEL_AGAINST']),
   },
   cppGroup('mm1', 1),
   cppGroup('p2c', 1_000),
@@ -327,6 +335,16 @@ function tracesTable(rows: readonly LargeLogFigures[]): string {
       (row.peakBytes / (1024 * 1024)).toFixed(0),
     ]);
   }
+  return table.toString();
+}
+
+function questionsTable(against: string | undefined): string {
+  const rows = [...timeQuestions(against)];
+  const paired = rows.filter(([, , theirs]) => against === undefined || theirs !== undefined);
+  const total = (column: 1 | 2) => sum(paired.map((row) => row[column] ?? 0));
+  const table = tableOf(['question', 'processor s', ...(against ? ['other checkout', 'ratio'] : [])], 1);
+  for (const [question, ours, theirs] of [...rows, [against ? 'sum of pairs' : 'sum', total(1), total(2)] as const])
+    table.push([question, ours.toFixed(1), ...(against ? [theirs?.toFixed(1), ratio(ours, theirs)] : [])]);
   return table.toString();
 }
 
