@@ -1,7 +1,15 @@
 import type { Command } from 'commander';
 
+export const GROUPS = {
+  Ask: 'Ask about your cluster and traffic:',
+  Build: 'Build and guard an algorithm:',
+  Operate: 'Operate the store on real processes:',
+  Maintain: 'Maintain evenkeel:',
+};
+
 /** A command as `--help` lists it. Its code is loaded only when it is called. */
 interface Listed {
+  readonly group: keyof typeof GROUPS;
   readonly summary: string;
   /** Command lines, without the program's name. A subcommand shows those that begin with its name. */
   readonly examples: readonly string[];
@@ -11,22 +19,8 @@ interface Listed {
 }
 
 export const COMMANDS: Readonly<Record<string, Listed>> = {
-  init: {
-    summary: 'write a scenario, a balancer, its test and a CI workflow',
-    examples: ['init'],
-    load: async () => (await import('./commands/init.ts')).initCommand(),
-  },
-  list: {
-    summary: 'list scenarios, algorithms or settings',
-    examples: ['list', 'list algorithms', 'list settings timeout'],
-    load: async () => (await import('./commands/list.ts')).listCommand(),
-  },
-  run: {
-    summary: 'run scenarios on one seed, for a first look',
-    examples: ['run node-loss --open', 'run web-day --variants power-of-two --seeds 7,'],
-    load: async () => (await import('./commands/run.ts')).runCommand(),
-  },
   compare: {
+    group: 'Ask',
     summary: "compare a scenario's variants, and write the report",
     examples: [
       'compare backends --trace nginx.log.gz --save fit.yaml',
@@ -36,12 +30,8 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     ],
     load: async () => (await import('./commands/compare.ts')).compareCommand(),
   },
-  duel: {
-    summary: 'find where each of two algorithms loses to the other',
-    examples: ['duel power-of-two ./my-balancer.ts', 'duel ring weighted-rendezvous --figure bytesMoved'],
-    load: async () => (await import('./commands/duel.ts')).duelCommand(),
-  },
   'what-if': {
+    group: 'Ask',
     summary: 'say what a drain, a loss or new hosts move, and plan a balance',
     examples: [
       'what-if --cluster dumps --drain host:host06',
@@ -50,21 +40,8 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     ],
     load: async () => (await import('./commands/what-if.ts')).whatIfCommand(),
   },
-  durability: {
-    summary: 'estimate the probability to lose data within a year',
-    examples: [
-      'durability',
-      'durability --failures outages.csv --machines 200',
-      'durability --cluster osd-df.json --placements crush --repair-time 12h,2h',
-    ],
-    load: async () => (await import('./commands/durability.ts')).durabilityCommand(),
-  },
-  gate: {
-    summary: 'fail if a change made a figure worse',
-    examples: ['gate', 'gate --against main', "gate accept --reason 'The first version'", 'gate history --open'],
-    load: async () => (await import('./gate/command.ts')).gateCommand(),
-  },
   capacity: {
+    group: 'Ask',
     summary: 'find the load that a cluster carries, or the nodes that a load takes',
     examples: [
       'capacity web-day --slo getP99Ms=50',
@@ -73,68 +50,121 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
     ],
     load: async () => (await import('./commands/capacity.ts')).capacityCommand(),
   },
-  live: {
-    summary: 'play a scenario on real processes, beside its simulation',
-    examples: ['live web-day --variants round-robin,power-of-two', 'live drain --machine this-machine.yaml --rounds 5'],
-    load: async () => (await import('./commands/live.ts')).liveCommand(),
-  },
-  calibrate: {
-    summary: 'measure this machine, for --machine',
-    examples: ['calibrate', 'calibrate --data /mnt/ssd --out ssd.yaml'],
-    load: async () => (await import('./commands/calibrate.ts')).calibrateCommand(),
+  durability: {
+    group: 'Ask',
+    summary: 'estimate the probability to lose data within a year',
+    examples: [
+      'durability',
+      'durability --failures outages.csv --machines 200',
+      'durability --cluster osd-df.json --placements crush --repair-time 12h,2h',
+    ],
+    load: async () => (await import('./commands/durability.ts')).durabilityCommand(),
   },
   trace: {
+    group: 'Ask',
     summary: 'describe a log, or fit a profile to it',
     examples: ['trace describe access.log.gz', 'trace profile access.log.gz --out scenarios/profiles/mine.json'],
     load: async () => (await import('./commands/trace.ts')).traceCommand(),
   },
-  scenarios: {
-    summary: 'run every scenario on a few seeds',
-    examples: ['scenarios', 'scenarios --only drain,scale-out'],
-    load: async () => (await import('./commands/scenarios.ts')).scenariosCommand(),
-  },
-  merge: {
-    summary: 'merge the shards of a comparison',
-    examples: ['merge shard-1/web-day shard-2/web-day'],
-    load: async () => (await import('./commands/merge.ts')).mergeCommand(),
+  list: {
+    group: 'Ask',
+    summary: 'list scenarios, algorithms or settings',
+    examples: ['list', 'list algorithms', 'list settings timeout'],
+    load: async () => (await import('./commands/list.ts')).listCommand(),
   },
   report: {
+    group: 'Ask',
     summary: 'write a report again from its records',
     examples: ['report reports/out/web-day --open'],
     load: async () => (await import('./commands/report.ts')).reportCommand(),
   },
   export: {
+    group: 'Ask',
     summary: "write a report's tables as CSV or JSON",
     examples: ['export reports/out/web-day', 'export reports/out/web-day --perfetto trace.json'],
     load: async () => (await import('./commands/export.ts')).exportCommand(),
   },
+  merge: {
+    group: 'Ask',
+    summary: 'merge the shards of a comparison',
+    examples: ['merge shard-1/web-day shard-2/web-day'],
+    load: async () => (await import('./commands/merge.ts')).mergeCommand(),
+  },
+  init: {
+    group: 'Build',
+    summary: 'write a scenario, a balancer, its test and a CI workflow',
+    examples: ['init'],
+    load: async () => (await import('./commands/init.ts')).initCommand(),
+  },
+  run: {
+    group: 'Build',
+    summary: 'run scenarios on one seed, for a first look',
+    examples: ['run node-loss --open', 'run web-day --variants power-of-two --seeds 7,'],
+    load: async () => (await import('./commands/run.ts')).runCommand(),
+  },
+  duel: {
+    group: 'Build',
+    summary: 'find where each of two algorithms loses to the other',
+    examples: ['duel power-of-two ./my-balancer.ts', 'duel ring weighted-rendezvous --figure bytesMoved'],
+    load: async () => (await import('./commands/duel.ts')).duelCommand(),
+  },
+  gate: {
+    group: 'Build',
+    summary: 'fail if a change made a figure worse',
+    examples: ['gate', 'gate --against main', "gate accept --reason 'The first version'", 'gate history --open'],
+    load: async () => (await import('./gate/command.ts')).gateCommand(),
+  },
   serve: {
+    group: 'Operate',
     summary: 'run the store on real processes, with an S3 endpoint',
     examples: ['serve', 'serve cluster.yaml --port 9000'],
     load: async () => (await import('./commands/serve.ts')).serveCommand(),
   },
   status: {
+    group: 'Operate',
     summary: 'show the state of a served cluster',
     examples: ['status', 'status cluster.yaml --json'],
     load: async () => (await import('./commands/status.ts')).statusCommand(),
   },
   recover: {
+    group: 'Operate',
     summary: 'go on with a served cluster after a loss of metadata',
     examples: ['recover cluster.yaml', 'recover cluster.yaml --accept-loss'],
     load: async () => (await import('./commands/recover.ts')).recoverCommand(),
   },
+  live: {
+    group: 'Operate',
+    summary: 'play a scenario on real processes, beside its simulation',
+    examples: ['live web-day --variants round-robin,power-of-two', 'live drain --machine this-machine.yaml --rounds 5'],
+    load: async () => (await import('./commands/live.ts')).liveCommand(),
+  },
+  calibrate: {
+    group: 'Operate',
+    summary: 'measure this machine, for --machine',
+    examples: ['calibrate', 'calibrate --data /mnt/ssd --out ssd.yaml'],
+    load: async () => (await import('./commands/calibrate.ts')).calibrateCommand(),
+  },
+  scenarios: {
+    group: 'Maintain',
+    summary: 'run every scenario on a few seeds',
+    examples: ['scenarios', 'scenarios --only drain,scale-out'],
+    load: async () => (await import('./commands/scenarios.ts')).scenariosCommand(),
+  },
   fuzz: {
+    group: 'Maintain',
     summary: 'search for faults under which the store fails a check',
     examples: ['fuzz --trials 200', 'fuzz --focus elections --seed 1000 --keep-going'],
     load: async () => (await import('./commands/fuzz.ts')).fuzzCommand(),
   },
   mutants: {
+    group: 'Maintain',
     summary: 'prove that the checks find planted defects',
     examples: ['mutants --only raft-leads-alone'],
     needsSources: true,
     load: async () => (await import('./commands/mutants.ts')).mutantsCommand(),
   },
   completion: {
+    group: 'Maintain',
     summary: 'print the completion script for bash or zsh',
     examples: ['completion bash >> ~/.bashrc', 'completion zsh >> ~/.zshrc'],
     load: async () => (await import('./commands/completion.ts')).completionCommand(),

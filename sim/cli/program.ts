@@ -1,6 +1,6 @@
 import { Command, type CommanderError } from 'commander';
 import { commandLine, isPackaged, version } from '../installation.ts';
-import { COMMANDS } from './command-list.ts';
+import { COMMANDS, GROUPS } from './command-list.ts';
 
 /** Exit code for wrong usage, as for all bad input. */
 const BAD_USAGE = 2;
@@ -20,7 +20,7 @@ export async function program(words: readonly string[]): Promise<Command> {
       if (quiet !== true && json !== true) (await import('./output/progress.ts')).showReadings();
     });
   showExamples(root, ['compare web-day --open', 'init', 'compare --help']);
-  for (const [name, { summary, examples, needsSources, load }] of Object.entries(COMMANDS)) {
+  for (const [name, { group, summary, examples, needsSources, load }] of Object.entries(COMMANDS)) {
     if (needsSources && isPackaged) continue;
     const command = words.includes(name) || words.includes('completion') ? await load() : new Command(name);
     showExamples(command, examples);
@@ -29,8 +29,9 @@ export async function program(words: readonly string[]): Promise<Command> {
       const own = examples.filter((example) => example.startsWith(call));
       showExamples(sub, own.length > 0 ? own : [call]);
     }
-    root.addCommand(command.summary(summary));
+    root.addCommand(command.summary(summary).helpGroup(GROUPS[group]));
   }
+  root.commandsGroup(GROUPS.Maintain).helpCommand(true);
   exitOnBadUsage(root);
   return root;
 }
