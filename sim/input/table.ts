@@ -173,13 +173,22 @@ export function columnsOf<Column extends string>(
   const plain = titles.map(plainTitle);
   const columns: Partial<Record<Column, number>> = {};
   for (const column of Object.keys(aliases) as Column[]) {
-    const name = aliases[column].find((alias) => plain.includes(plainTitle(alias)));
-    if (name !== undefined) columns[column] = plain.indexOf(plainTitle(name));
+    const name = plainNames(aliases[column]).find((alias) => plain.includes(alias));
+    if (name !== undefined) columns[column] = plain.indexOf(name);
   }
   return columns;
 }
 
-function plainTitle(title: string): string {
+/** Every one of a file's first lines is tried as its header, with every separator. */
+const plainAliases = new WeakMap<readonly string[], readonly string[]>();
+
+function plainNames(names: readonly string[]): readonly string[] {
+  const plain = plainAliases.get(names) ?? names.map(plainTitle);
+  plainAliases.set(names, plain);
+  return plain;
+}
+
+export function plainTitle(title: string): string {
   return title
     .normalize('NFKC')
     .toLowerCase()

@@ -1,7 +1,9 @@
 import { mixPair } from './hash.ts';
+import { MAX_KEY_BYTES } from './limits.ts';
 import { Permutation } from './permutation.ts';
 import type { StoredObject } from './request.ts';
 import type { SizeModel } from './sizes.ts';
+import { TrafficError } from './traffic-error.ts';
 
 /** Names and sizes of this many of the hottest ranks are cached; the others are computed at each use. */
 const keptRanks = 1 << 20;
@@ -30,6 +32,9 @@ export class KeySpace {
     this.count = count;
     this.#prefix = prefix;
     this.#naming = naming;
+    const keyBytes = new TextEncoder().encode(this.#spell(count - 1)).length;
+    if (keyBytes > MAX_KEY_BYTES)
+      throw new TrafficError(`traffic.keys.prefix: found keys of ${keyBytes} bytes; accepted: up to ${MAX_KEY_BYTES}`);
     this.#sizes = sizes;
     this.#sizeSeed = mixPair(seed, 1);
     this.#order = new Permutation(count, mixPair(seed, 2));

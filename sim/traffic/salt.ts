@@ -1,11 +1,9 @@
 import { seedOf } from './hash.ts';
+import { MAX_KEY_BYTES } from './limits.ts';
 import type { LoadPlan } from './load-plan.ts';
 import type { TrafficRequest, TrafficSource } from './request.ts';
 import { surveyStream } from './survey-stream.ts';
 import { TrafficError } from './traffic-error.ts';
-
-/** As in the store. */
-const MAX_KEY_BYTES = 1_024;
 
 /**
  * The load with one of `salt` prefixes before each key, by the key's hash. The price: a list must ask every prefix.

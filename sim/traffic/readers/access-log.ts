@@ -5,6 +5,7 @@ import type { LineParser, NamedFields, RequestListener, TraceFormat } from './fo
 import { LoggedRequest } from './logged-request.ts';
 import { isMessage } from './messages.ts';
 import { RequestTranslator, siteOf } from './request-translator.ts';
+import { unreadNotes } from './vocabulary.ts';
 
 /** Reads the lines of one file. */
 export interface LineReader {
@@ -16,6 +17,7 @@ export interface LineReader {
    */
   take(line: string, request: LoggedRequest): boolean;
   notes?(): readonly string[];
+  unread?: LineParser['unread'];
   /** All fields of a request's line, if the log names them. */
   named?(line: string): NamedFields;
   /** Replaces the usual test of whether a line that can't be parsed is a message of the server. */
@@ -68,6 +70,7 @@ function logParser(reader: LineReader, translator: RequestTranslator, onRequest?
   let messages = 0;
   let firstMessage = '';
   const request = new LoggedRequest();
+  const unread = () => reader.unread?.() ?? [];
   return {
     parse(line) {
       request.clear();
@@ -82,8 +85,10 @@ function logParser(reader: LineReader, translator: RequestTranslator, onRequest?
       return translator.recordsOf(request);
     },
     rest: () => translator.rest(),
+    unread,
     notes: () => [
       ...(reader.notes?.() ?? []),
+      ...unreadNotes(unread()),
       ...translator.notes(),
       ...(messages === 0
         ? []

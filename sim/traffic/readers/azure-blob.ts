@@ -10,6 +10,7 @@ export const azureBlob = headedTable({
   unknownSizeBytes: 64 * 1024,
   separator: ',',
   needs: ['timestamp', 'anonblobname', 'blobbytes'],
+  others: /^(read|write|blobtype|anon\w+)$/,
   record: (row) => {
     const request = {
       timeMs: row.whole('timestamp'),
@@ -19,8 +20,8 @@ export const azureBlob = headedTable({
       client: row.text('anonfunctioninvocationid'),
     };
     const records: TraceRecord[] = [];
-    if (row.cell('read') === 'True') records.push({ ...request, op: 'get' });
-    if (row.cell('write') === 'True') records.push({ ...request, op: 'put' });
+    if (row.cell('read')?.toLowerCase() === 'true') records.push({ ...request, op: 'get' });
+    if (row.cell('write')?.toLowerCase() === 'true') records.push({ ...request, op: 'put' });
     return records;
   },
 });

@@ -2,7 +2,7 @@ import { accessLog, type LineReader } from './access-log.ts';
 import { fieldsOf } from './fields.ts';
 import { BadField } from './format.ts';
 import type { LoggedRequest } from './logged-request.ts';
-import { type Tail, tailOf } from './tail.ts';
+import { isEmpty, type Tail, tailOf } from './tail.ts';
 import { Tokens } from './tokens.ts';
 
 /**
@@ -20,17 +20,19 @@ export const commonLog = accessLog({
 const FIELDS = fieldsOf('writtenTime request status sent');
 /** Two processes that write into one file can run their lines into each other. */
 const SECOND_LINE = /\d\/[A-Z][a-z]{2}\/\d{4}:.*\[\d+\/[A-Z][a-z]{2}\/\d{4}:/;
+const MAX_SAMPLES = 200;
 const COUNT = /^\d+$/;
 const SITE = /^[\w.-]+(?::\d+)?$/;
 
 class CommonLineReader implements LineReader {
-  readonly #first: readonly string[];
+  /** The first lines, and each later one that showed a new field. */
+  readonly #first: string[];
   readonly #tokens = new Tokens();
   /** The appended fields, by their number. */
   readonly #tails = new Map<number, Tail>();
 
   constructor(first: readonly string[]) {
-    this.#first = first;
+    this.#first = [...first];
   }
 
   take(line: string, request: LoggedRequest): boolean {
@@ -40,9 +42,13 @@ class CommonLineReader implements LineReader {
     if (end === tokens.count || (end + 2 === tokens.count && tokens.isQuoted(end + 1))) return true;
     const count = tokens.count - end;
     let tail = this.#tails.get(count);
-    if (tail === undefined) {
+    if (
+      tail === undefined ||
+      (this.#first.length < MAX_SAMPLES && tail.empty.some((at) => !isEmpty(tokens.text(end + at))))
+    ) {
       if (SECOND_LINE.test(line)) throw new BadField('line', line, 'one request a line');
-      tail = tailOf(this.#endsLike(count, line));
+      this.#first.push(line);
+      tail = tailOf(this.#endsLike(count));
       this.#tails.set(count, tail);
       this.#takeFixed(line, request);
     }
@@ -52,6 +58,10 @@ class CommonLineReader implements LineReader {
 
   notes(): readonly string[] {
     return [...new Set(Array.from(this.#tails.values(), ({ notes }) => notes).flat())];
+  }
+
+  unread(): readonly string[] {
+    return Array.from(this.#tails.values(), ({ unread }) => unread).flat();
   }
 
   /** Parses the fields that every line has. @returns their number */
@@ -68,10 +78,10 @@ class CommonLineReader implements LineReader {
     return time + FIELDS.length;
   }
 
-  /** Bytes and appended fields of this line, and of the first lines with as many fields. */
-  #endsLike(count: number, line: string): readonly (readonly string[])[] {
+  /** Bytes and appended fields of the sample lines with so many fields. */
+  #endsLike(count: number): readonly (readonly string[])[] {
     const tokens = new Tokens();
-    return [...this.#first, line].flatMap((each) => {
+    return this.#first.flatMap((each) => {
       tokens.split(each, 0);
       const texts = Array.from({ length: tokens.count }, (_, at) => tokens.text(at));
       const bytes = texts.length - count - 1;

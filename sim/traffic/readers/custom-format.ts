@@ -3,8 +3,9 @@ import { accessLog } from './access-log.ts';
 import { fieldsOf } from './fields.ts';
 import { BadField, type TraceFormat } from './format.ts';
 import { isMessage } from './messages.ts';
+import { addedField } from './vocabulary.ts';
 
-/** Variables of nginx and directives of Apache, with their names in `fields.ts`. Others are not used. */
+/** Variables of nginx and directives of Apache, with their names in `fields.ts`. A dash is irrelevant. */
 const VARIABLES: Readonly<Record<string, string>> = {
   $time_local: 'time',
   '%t': 'time',
@@ -22,6 +23,7 @@ const VARIABLES: Readonly<Record<string, string>> = {
   $request_uri: 'url',
   $uri: 'url',
   '%U': 'url',
+  '%q': 'query',
   $args: 'query',
   $query_string: 'query',
   $http_range: 'range',
@@ -46,10 +48,23 @@ const VARIABLES: Readonly<Record<string, string>> = {
   '%v': 'host',
   '%V': 'host',
   '%{Host}i': 'host',
+  '%{Varnish:hitmiss}x': 'cache',
+  '%{Varnish:handling}x': 'cache',
+  ...Object.fromEntries([...'luHpPAkL'].map((letter) => [`%${letter}`, '-'])),
 };
 
-/** The most precise first. */
-const DURATIONS = ['microseconds', 'milliseconds', 'seconds'];
+/** Variables that say the same, the most precise first. Only one of each list is read. */
+const RIVALS = [
+  '%D %{us}T %{ms}T $request_time %T',
+  '$msec $time_iso8601 $time_local %t',
+  '$request_uri $uri',
+  '$request %r $uri %U',
+  '$body_bytes_sent %B %b $bytes_sent %O',
+  '$http_host $host %{Host}i %V $server_name %v',
+].map((list) => list.split(' '));
+
+/** These follow a path without a separator. */
+const JOINED: Readonly<Record<string, string>> = { '%q': '((?:\\?\\S*?)?)', $is_args: '(\\?|(?=[ "]|$))' };
 
 const VARIABLE = /(\$\w+|\$\{\w+\}|%[<>]?(?:\{[^}]*\})?[a-z])/i;
 
@@ -60,30 +75,31 @@ export function isCustomFormat(text: string): boolean {
 
 /** The format that nginx's `log_format` or Apache's `LogFormat` describes. @throws TrafficError if it lacks a time or a request */
 export function customFormat(text: string): TraceFormat {
-  const names: string[] = [];
+  const variables: string[] = [];
   // Both configurations have quotes of their own around it.
   const parts = text.replaceAll('\\"', '"').replace(/'\s*'/g, '').split(VARIABLE);
   const pattern = parts.map((part, i) => {
     if (i % 2 === 0) return part.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replace(/\s+/g, ' +');
-    const name = VARIABLES[part.replace(/^\$\{(\w+)\}$/, '$$$1').replace(/^%[<>]/, '%')] ?? '-';
-    names.push(name);
+    variables.push(part.replace(/^\$\{(\w+)\}$/, '$$$1').replace(/^%[<>]/, '%'));
+    if (part in JOINED) return JOINED[part];
     if (part === '%t') return '\\[(.*?)\\]';
     // After a retry these hold lists with blanks.
     if (/^\$upstream_(?:addr|status|\w+_(?:time|length))$/.test(part)) return '((?:, | : |[^ ])*?)(?<!,)';
     return parts[i - 1]?.endsWith('"') ? '((?:[^"\\\\]|\\\\.)*?)' : '(.*?)';
   });
+  const known = variables.map((each) => VARIABLES[each] ?? addedField(/\{(.*)\}/.exec(each)?.[1] ?? each));
+  const names = known.map((name = '-', i) => (isOutdone(variables, i) ? '-' : name));
   const hasTarget = names.includes('request') || names.includes('url');
   if (!hasTarget || !names.some((name) => /time$/i.test(name)))
     throw new TrafficError(`traffic.format: found '${text}'; accepted: a log format with a time and a request`);
-  // A format such as `%T/%D` logs one duration in several units, which must not be added up.
-  const duration = DURATIONS.map((name) => names.indexOf(name)).find((position) => position >= 0);
-  const fields = names.flatMap((name, i) => fieldsOf(DURATIONS.includes(name) && i !== duration ? '-' : name));
+  const fields = names.flatMap((name) => fieldsOf(name));
   const line = new RegExp(`^${pattern.join('')}$`);
   return accessLog({
     name: 'own-format',
     title: text,
     gridMs: names.includes('epochTime') ? 0 : 1000,
     reader: () => ({
+      unread: () => variables.filter((_, i) => known[i] === undefined),
       named: (found) => (line.exec(found) ?? []).slice(1).map((value, i) => [parts[2 * i + 1] ?? '', value]),
       isMessage: (found) => !line.test(found) && isMessage(found),
       take(found, request) {
@@ -98,4 +114,10 @@ export function customFormat(text: string): TraceFormat {
       },
     }),
   });
+}
+
+function isOutdone(variables: readonly string[], position: number): boolean {
+  const variable = variables[position] ?? '';
+  const better = RIVALS.flatMap((list) => list.slice(0, Math.max(0, list.indexOf(variable))));
+  return variables.indexOf(variable) < position || better.some((each) => variables.includes(each));
 }

@@ -1,3 +1,4 @@
+import { msPer } from '../../units.ts';
 import { LogClock, timeOfDay } from './clock.ts';
 import type { LoggedRequest } from './logged-request.ts';
 import { decoded } from './url.ts';
@@ -16,7 +17,7 @@ const BYTES = "a whole number or '-'";
 const UNKNOWN_MS = Number.NEGATIVE_INFINITY;
 
 const WITH_UNIT = /^(?:[a-z_]+=)?"?([\d.]+)([mµun]?s)?"?$/;
-const MS: Readonly<Record<string, number>> = { s: 1000, ms: 1, µs: 1e-3, us: 1e-3, ns: 1e-6 };
+const HIT = /hit(?![a-z])|^(?:true|1|stale|updating|revalidated)$/i;
 
 /** The fields of all log formats. A format lists its fields by these names, in their order. */
 const FIELDS = {
@@ -104,7 +105,7 @@ const FIELDS = {
     return text[from] === '/';
   }),
   query: field('query', 'parameters', (request, text, from, to) => {
-    if (to - from > 1) request.query = text.slice(from, to);
+    if (to - from > 1) request.query = text.slice(text[from] === '?' ? from + 1 : from, to);
     return true;
   }),
   call: field('operation', 'a call, such as REST.GET.OBJECT', (request, text, from, to) => {
@@ -113,7 +114,8 @@ const FIELDS = {
   }),
   status: field('status', 'three digits', takeStatus),
   /** `TCP_HIT/200`, as Squid writes it. */
-  resultStatus: field('status', 'such as TCP_HIT/200', (request, text, _from, to) => {
+  resultStatus: field('status', 'such as TCP_HIT/200', (request, text, from, to) => {
+    request.isCached = HIT.test(text.slice(from, to));
     request.isCut = text.startsWith('_ABORTED/', to - 12);
     return takeStatus(request, text, to - 3, to);
   }),
@@ -154,8 +156,23 @@ const FIELDS = {
   }),
   /** The requested range: `bytes=1024-2047`. */
   range: field('range', 'such as bytes=1024-2047', (request, text, from, to) => {
-    if (text.startsWith('bytes=', from)) request.firstByte = Number(/^\d+/.exec(text.slice(from + 6, to))?.[0] ?? -1);
-    return to > from;
+    if (to - from > 1) request.firstByte = Number(/^(?:bytes=)?(\d+)-/.exec(text.slice(from, to))?.[1] ?? -1);
+    return true;
+  }),
+  /** The range that was sent, and the object's size: `bytes 1024-2047/4096`. */
+  contentRange: field('content range', 'such as bytes 1024-2047/4096', (request, text, from, to) => {
+    const [, first, size] = /(\d+)-\d+\/(\d+)/.exec(text.slice(from, to)) ?? [];
+    if (size !== undefined) [request.firstByte, request.objectBytes] = [Number(first), Number(size)];
+    return true;
+  }),
+  cache: field('cache status', 'such as HIT or MISS', (request, text, from, to) => {
+    request.isCached = HIT.test(text.slice(from, to));
+    return true;
+  }),
+  /** HAProxy's `pool/server`. */
+  server: field('server', 'pool/server', (request, text, _from, to) => {
+    request.isCached = text.endsWith('<CACHE>', to);
+    return true;
   }),
   /**
    * `12ms`, `latency=0.011s` or `0.012`, which are seconds: a duration with its unit, and perhaps its name. If there are several, the
@@ -163,7 +180,7 @@ const FIELDS = {
    */
   longest: field('duration', 'such as 12ms', (request, text, from, to) => {
     const [, value, unit = 's'] = WITH_UNIT.exec(text.slice(from, to)) ?? [];
-    if (value !== undefined) request.tookMs = Math.max(request.tookMs, Number(value) * (MS[unit] ?? 0));
+    if (value !== undefined) request.tookMs = Math.max(request.tookMs, Number(value) * msPer(unit));
     return true;
   }),
   seconds: duration(1000),

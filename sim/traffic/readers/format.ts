@@ -43,6 +43,8 @@ export interface LineParser {
   rest?(): readonly TraceRecord[];
   /** Assumptions about the file, one per line, each with the option that changes it. */
   notes?(): readonly string[];
+  /** Fields that were neither read nor known to be irrelevant: their names, or else a value. The notes name them. */
+  unread?(): readonly string[];
 }
 
 /** Gets each HTTP request of an access log, for an object or not, with its line and the fields that the log names. */

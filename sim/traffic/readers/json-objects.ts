@@ -1,9 +1,11 @@
-const [QUOTE, BACKSLASH, OPEN, CLOSE] = [0x22, 0x5c, 0x7b, 0x7d];
+const [QUOTE, BACKSLASH, OPEN, CLOSE, LIST] = [0x22, 0x5c, 0x7b, 0x7d, 0x5b];
 /** Allowed between objects: blanks, the array's commas and brackets, a leading byte-order mark. */
 const BETWEEN = Buffer.from(' \t\r\n,[]\ufeff');
 
 /** Beginning of a file that is not JSON lines: one array, or indented objects. */
 const START = /^\s*(?:\[\s*\{|\{\s*\n)/;
+/** CloudTrail and Azure put their array into an object. */
+const ENVELOPE = /^\{\s*"records"\s*:\s*\[/i;
 
 /** Splits the bytes of a JSON array, or of a sequence of indented objects, into the texts of its objects. */
 export class JsonObjects {
@@ -12,9 +14,10 @@ export class JsonObjects {
   #at = 0;
   #depth = 0;
   #isInText = false;
+  #isInEnvelope = false;
 
   static fits(start: string): boolean {
-    return START.test(start);
+    return START.test(start) || ENVELOPE.test(start);
   }
 
   get restLength(): number {
@@ -33,6 +36,9 @@ export class JsonObjects {
         else if (byte === QUOTE) this.#isInText = false;
       } else if (byte === QUOTE) this.#isInText = true;
       else if (byte === OPEN) this.#depth++;
+      else if (byte === LIST && this.#depth === 1 && ENVELOPE.test(bytes.toString('latin1', from, at + 1))) {
+        [this.#depth, this.#isInEnvelope, from] = [0, true, at + 1];
+      } else if (byte === CLOSE && from === at && this.#isInEnvelope) [this.#isInEnvelope, from] = [false, at + 1];
       else if (byte === CLOSE && --this.#depth <= 0) {
         this.#depth = 0;
         objects.push(bytes.toString('utf8', from, at + 1));

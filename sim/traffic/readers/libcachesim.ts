@@ -94,6 +94,7 @@ export const libCacheSimCsv = headedTable({
   unknownSizeBytes: 4096,
   separator: ',',
   needs: ['time', 'object'],
+  others: /^(op|size|version|next_access_vtime)$/,
   mark: /\blbn\b|\bnext_access_vtime\b/,
   aliases: {
     timestamp: 'time',

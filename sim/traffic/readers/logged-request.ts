@@ -28,6 +28,8 @@ export class LoggedRequest {
   tookMs = -1;
   /** True if the client disconnected before the end of the response. */
   isCut = false;
+  /** True if a cache in front of the store gave the answer. */
+  isCached = false;
 
   clear(): void {
     this.timeMs = -1;
@@ -47,5 +49,6 @@ export class LoggedRequest {
     this.firstByte = -1;
     this.tookMs = -1;
     this.isCut = false;
+    this.isCached = false;
   }
 }

@@ -394,7 +394,7 @@ describe('what a log holds beside reads and writes of whole objects', () => {
   ])('the message %s is counted', (message) => {
     for (const line of [clf, '{"time":"2024-05-13T06:15:00Z","method":"GET","path":"/a","status":0}']) {
       const { records, notes } = read(message, line, line);
-      expect([records.length, notes]).toEqual([2, [expect.stringContaining('no requests are left out: 1')]]);
+      expect([records.length, notes.at(-1)]).toEqual([2, expect.stringContaining('no requests are left out: 1')]);
     }
   });
 

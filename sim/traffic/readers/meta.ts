@@ -15,6 +15,7 @@ export const metaCache = headedTable({
   unknownSizeBytes: 1024,
   separator: ',',
   needs: ['op_time', 'key', 'op', 'op_count', 'size'],
+  others: /^(key_size|cache_hits|ttl|(sub_)?usecase)$/,
   record: (row) => {
     const op = row.operation('op', cacheOperations);
     const sizeBytes = row.whole('size');
@@ -44,6 +45,7 @@ export const tectonic = headedTable({
   unknownSizeBytes: 8 * 1024 * 1024,
   separator: ',',
   needs: ['op_time', 'block_id', 'io_size', 'op_name'],
+  others: /^(rs_shard_id|op_count|block_id_size|user_name(space)?|host_name)$/,
   record: (row) =>
     repeated(row, {
       timeMs: row.whole('op_time') * 1000,

@@ -80,7 +80,7 @@ describe('a table of requests', () => {
   it('names missing columns, and columns that are not read', () => {
     expect(read('time,key,region\n2024-05-13T12:00:00Z,a,eu').notes).toEqual([
       'every request is assumed to be a get, because no column is named operation, op or method',
-      'columns without a known name are not read: region',
+      'these fields are not read: region',
     ]);
   });
 
@@ -102,7 +102,7 @@ describe('a table of requests', () => {
       { ...answered, op: 'get', missing: false, sizeBytes: 2000 },
       { ...answered, op: 'get', missing: false, leastBytes: 2000, rangeBytes: 2000 },
     ]);
-    expect(notes).toEqual([]);
+    expect(notes).toEqual([expect.stringContaining('left out: 1, such as OPTIONS')]);
   });
 
   it('has sizes of answers where it has their status', () => {

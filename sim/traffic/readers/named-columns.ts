@@ -1,64 +1,24 @@
 import { InputError } from '../../input/input-error.ts';
 import { type Times, type TimeUnit, timesLike } from '../../input/moments.ts';
 import { numbersLike } from '../../input/numbers.ts';
-import { type Aliases, columnsOf, tableShapeOf } from '../../input/table.ts';
+import { bytesPer, msPer, SECOND_MS, splitSize } from '../../units.ts';
 import { accessLog, type LineReader } from './access-log.ts';
 import { LogClock } from './clock.ts';
 import { fieldNamed } from './fields.ts';
 import { BadField, type NamedFields, type TraceFormat } from './format.ts';
-import { isObject, jsonLine } from './json-line.ts';
 import type { LoggedRequest } from './logged-request.ts';
-import { isMessage } from './messages.ts';
+import { type Cells, type Header, objectRows, type Placed, type Rows, tableRows } from './named-rows.ts';
+import { isObjectCall } from './request-translator.ts';
+import { type Column, meaningOf } from './vocabulary.ts';
 
-/** Names of columns, as people and servers that log JSON write them. If a table has several for one column, the first in this list counts. */
-const COLUMNS = {
-  time: names(
-    'msec time_iso8601 timestamp time ts datetime date time_local start_time event_time time_s time_ms time_us time_ns',
-    'timestamp_ms timestamp_us timestamp_ns time_micros EdgeStartTimestamp EdgeEndTimestamp',
-  ),
-  key: names('key object object_id object_key object_name obj obj_id cs_object blob file filename'),
-  url: names(
-    'request_uri url uri path request_url request_path cs_uri ClientRequestURI ClientRequestPath',
-    'x-envoy-origin-path',
-  ),
-  request: names('request'),
-  id: names('id name'),
-  bucket: names('bucket bucket_name cs_bucket'),
-  operation: names('operation op method verb request_method http_method cs_method ClientRequestMethod'),
-  objectSize: names('object_size obj_size'),
-  size: names('size size_bytes bytes content_length length'),
-  sent: names('body_bytes_sent bytes_sent response_size sc_bytes EdgeResponseBodyBytes EdgeResponseBytes'),
-  received: names('bytes_received request_length request_size cs_bytes ClientRequestBytes'),
-  status: names('status status_code response_code http_status sc_status EdgeResponseStatus'),
-  client: names('client client_ip remote_addr remote_ip c_ip ip client_id user user_id'),
-  host: names('http_host host server_name vhost authority ClientRequestHost'),
-  seconds: names('request_time duration_s latency_s response_time_s took_s'),
-  milliseconds: names('duration_ms latency_ms response_time_ms took_ms request_time_ms EdgeTimeToFirstByteMs'),
-  range: names('range http_range'),
-  microseconds: names('duration_us latency_us response_time_us took_us time_taken_micros'),
-} satisfies Aliases<string>;
-
-function names(...texts: readonly string[]): readonly string[] {
-  return texts.join(' ').split(' ');
-}
-
-type Column = keyof typeof COLUMNS;
-
-/** `time_ms`, `Time (ms)` */
-const UNIT_IN_TITLE = /[^a-z](s|ms|us|µs|ns)\W*$/i;
-const UNITS: Readonly<Record<string, TimeUnit>> = { s: 's', ms: 'ms', us: 'µs', µs: 'µs', ns: 'ns' };
-
-/** Columns that are parsed like the fields of logs. */
-const FIELDS = (['url', 'request', 'bucket', 'status', 'client', 'host', 'range'] as const).map(
+/** Columns that are parsed like the fields of logs, in an order in which the later ones know better. */
+const FIELDS = (['query', 'status', 'client', 'forwarded', 'host', 'range', 'contentRange', 'cache'] as const).map(
   (column) => [column, fieldNamed(column)] as const,
 );
-
-/** Columns of response times, with their unit in ms. */
-const DURATIONS = [
-  ['seconds', 1000],
-  ['milliseconds', 1],
-  ['microseconds', 1e-3],
-] as const;
+const [REQUEST, URL] = [fieldNamed('request'), fieldNamed('url')];
+const REQUEST_LINE = /^[A-Z-]+ (?:[/*-]|https?:|.* HTTP\/)/;
+const TIME_OF_DAY = /^\d\d?:\d\d/;
+const TIME_UNITS: readonly TimeUnit[] = ['s', 'ms', 'µs', 'ns'];
 
 /** Words for the methods. */
 const WORDS: Readonly<Record<string, string>> = {
@@ -75,22 +35,11 @@ const ACCEPTED_WORDS = [...METHODS.keys()].join(', ');
 /** Methods that are not for objects. */
 const OTHER_METHODS = /^(?:OPTIONS|PATCH|CONNECT|TRACE|PROPFIND|PROPPATCH|PURGE|MKCOL|REPORT|(?:UN)?LOCK|PRI)$/;
 
+/** `GetBucketAcl`, `REST.GET.ACL`, `get_acls`: the call of an object store, and no misspelt word. */
+const CALL = /[a-z][A-Z]|\w[._]\w/;
+
 /** Null markers of databases and spreadsheets. */
 const NOTHING = /^(?:|-|n\/?a|nan|null|none)$/i;
-
-/** Lines whose fields have names. */
-interface Rows {
-  readonly columns: Readonly<Partial<Record<Column, number>>>;
-  readonly titles: readonly string[];
-  /** Lines before the first row. */
-  readonly head: number;
-  readonly separator: string;
-  samples(column: Column): readonly string[];
-  /** The cells of a line, '' where one is empty; undefined if it is no row. */
-  read(line: string): ((column: Column) => string) | undefined;
-  named(line: string): NamedFields;
-  isMessage(line: string): boolean;
-}
 
 /** A custom table: with commas, semicolons or tabs, and its columns in any order. */
 export const table: TraceFormat = {
@@ -111,94 +60,56 @@ function namedColumns(
     title,
     gridMs: 0,
     matches: (line) => isTraffic(rowsOf([line])),
-    reader: (first, unit) => new NamedReader(rowsOf(first), unit),
+    reader: (first, unit) => {
+      const rows = rowsOf(first);
+      return isTraffic(rows) ? new NamedReader(rows, unit) : { take: refuseHeader, isMessage: () => false };
+    },
   });
 }
 
+function refuseHeader(line: string): never {
+  throw new BadField('header', line, 'names of columns, time and key (or url) among them');
+}
+
 function isTraffic(rows: Rows | undefined): rows is Rows {
-  const { time, key, url, request, id } = rows?.columns ?? {};
-  return time !== undefined && (key ?? url ?? request ?? id) !== undefined;
+  const { time, date, key, url, request, name } = rows?.header.columns ?? {};
+  return (time ?? date) !== undefined && (key ?? url ?? request ?? name) !== undefined;
 }
 
 /** The required column that a header lacks; undefined if the lines have no header, or a complete one. */
 export function missingColumn(lines: readonly string[]): string | undefined {
   const rows = lines[0]?.startsWith('{') ? objectRows(lines) : tableRows(lines);
-  const columns = rows?.columns ?? {};
+  const columns = rows?.header.columns ?? {};
   if (Object.keys(columns).length < 2 || isTraffic(rows)) return undefined;
-  return columns.time === undefined ? 'time (or timestamp, date)' : 'key (or object, url)';
-}
-
-function tableRows(lines: readonly string[]): Rows | undefined {
-  const shape = lines[0]?.startsWith('{') ? undefined : tableShapeOf(lines, COLUMNS);
-  if (shape === undefined) return undefined;
-  const titles = shape.cells((lines[shape.head - 1] ?? '').replace(/^[#\s]+/, '')) ?? [];
-  const read = (line: string) => {
-    const cells = shape.cells(line);
-    return cells === undefined ? undefined : (column: Column) => cells[shape.columns[column] ?? cells.length] ?? '';
-  };
-  const named = (line: string) => (shape.cells(line) ?? []).map((text, i) => [titles[i] ?? '', text] as const);
-  return { ...shape, titles, read, named, isMessage: () => false };
-}
-
-function objectRows(lines: readonly string[]): Rows {
-  const objects = lines
-    .flatMap((line) => (line.startsWith('{') ? objectsIn(line) : []))
-    .filter((each) => !isNotice(each));
-  const titles = [...new Set(objects.flatMap((object) => Object.keys(object)))];
-  const isEnvoy = ['duration', 'start_time', 'response_code'].every((title) => titles.includes(title));
-  // Elsewhere a plain `duration` may have any unit.
-  const columns = { ...(isEnvoy ? { milliseconds: titles.indexOf('duration') } : {}), ...columnsOf(titles, COLUMNS) };
-  const reader = (object: JsonObject) => (column: Column) => textOf(object[titles[columns[column] ?? -1] ?? '']);
-  return {
-    columns,
-    titles,
-    head: 0,
-    separator: ',',
-    samples: (column) => objects.flatMap((object) => reader(object)(column) || []),
-    read: (line) => {
-      const object = jsonLine(line);
-      return isNotice(object) ? undefined : reader(object);
-    },
-    named: (line) => Object.entries(jsonLine(line)).map(([name, value]) => [name, textOf(value)]),
-    isMessage: (line) => !line.startsWith('{') && isMessage(line),
-  };
-}
-
-type JsonObject = Readonly<Record<string, unknown>>;
-
-/** A message of a server that writes all its output as JSON. */
-function isNotice(object: JsonObject): boolean {
-  if (!('level' in object)) return false;
-  const { key, url, request, operation } = columnsOf(Object.keys(object), COLUMNS);
-  return (key ?? url ?? request ?? operation) === undefined;
-}
-
-function objectsIn(line: string): readonly JsonObject[] {
-  try {
-    return [jsonLine(line)];
-  } catch {
-    return [];
-  }
-}
-
-function textOf(value: unknown): string {
-  return value === undefined || value === null || isObject(value) ? '' : String(value).trim();
+  return (columns.time ?? columns.date) === undefined ? 'time (or timestamp, date)' : 'key (or object, url)';
 }
 
 class NamedReader implements LineReader {
   readonly gridMs: number = 0;
   readonly hasEpoch: boolean = false;
-  readonly #rows: Rows | undefined;
+  readonly #rows: Rows;
+  readonly #columns: Header['columns'];
+  readonly #time: Placed | undefined;
+  /** The column with the objects' names; undefined if their URLs name them. */
+  readonly #key: 'key' | 'name' | undefined;
   readonly #unit: TimeUnit | undefined;
   readonly #clock = new LogClock();
   #times: Times | undefined;
-  readonly #numbers = new Map<Column, (text: string) => number>();
+  readonly #numbers = new Map<Placed, (text: string) => number>();
+  readonly #durationUnits = new Map<Placed, number>();
+  /** The title of a duration that was left out for want of its unit. */
+  #unitless: string | undefined;
+  #assumesGets = false;
   #lines = 0;
 
-  constructor(rows: Rows | undefined, unit: TimeUnit | undefined) {
+  constructor(rows: Rows, unit: TimeUnit | undefined) {
     this.#rows = rows;
+    this.#columns = rows.header.columns;
+    const { time, date, key, url, request } = this.#columns;
+    this.#time = time ?? date;
+    this.#key = key ? 'key' : (url ?? request) ? undefined : 'name';
     this.#unit = unit;
-    const samples = rows?.samples('time') ?? [];
+    const samples = this.#timeSamples();
     try {
       const ms = samples.map((text) => this.#timeMs(text));
       this.hasEpoch = this.#times?.dated === true;
@@ -210,147 +121,232 @@ class NamedReader implements LineReader {
   }
 
   take(line: string, request: LoggedRequest): boolean {
-    const rows = this.#rows;
-    if (!isTraffic(rows)) throw new BadField('header', line, 'names of columns, time and key (or url) among them');
-    if (this.#lines++ < rows.head) return false;
-    const cell = rows.read(line);
-    const time = cell?.('time') ?? '';
+    if (this.#lines++ < this.#rows.head) return false;
+    const cells = this.#rows.read(line);
     // Files that were put together repeat their header.
-    if (cell === undefined || time === rows.titles[rows.columns.time ?? 0]) return false;
-    request.timeMs = this.#checked('time', () => this.#timeMs(time));
+    if (cells === undefined || cellOf(cells, this.#time) === this.#time?.title) return false;
+    request.timeMs = checked(this.#time, () => this.#timeMs(this.#timeText(cells)));
+    const columns = this.#columns;
+    takeTarget(cellOf(cells, columns.url), true, request);
+    takeTarget(cellOf(cells, columns.request), false, request);
     for (const [column, field] of FIELDS) {
+      const cell = cellOf(cells, columns[column]);
+      if (cell === '') continue;
       // Python writes 200 as 200.0 if the column has gaps.
-      const text = column === 'status' ? cell(column).replace(/\.0$/, '') : cell(column);
-      if (text !== '' && !field.take(request, text, 0, text.length))
-        throw new BadField(this.#title(column), text, field.accepted);
+      const text = column === 'status' ? cell.replace(/\.0$/, '') : cell;
+      if (!field.take(request, text, 0, text.length)) throw new BadField(this.#title(column), text, field.accepted);
     }
-    this.#takeDuration(cell, request);
-    const { key, url, request: whole } = rows.columns;
-    if (key !== undefined || (url ?? whole) === undefined) {
-      request.object = cell(key === undefined ? 'id' : 'key');
-      if (request.object === '' && request.bucket === '') throw new BadField(this.#title('key'), '', 'a name');
-    }
-    // Envoy logs plain TCP connections without method and path.
-    if (request.status === 0 && NOTHING.test(cell('operation')) && request.method === '') return false;
-    // Scanners send any word as a method, or none, and servers refuse them.
-    if (
-      request.status >= 400 &&
-      request.method === '' &&
-      rows.columns.operation !== undefined &&
-      !methodCalled(cell('operation'))
-    )
-      return false;
-    this.#takeOperation(cell('operation'), request);
-    request.objectBytes = this.#bytes('objectSize', cell('objectSize'));
-    request.sentBytes = this.#bytes('sent', cell('sent'));
-    request.receivedBytes = this.#bytes('received', cell('received'));
-    const size = this.#bytes('size', cell('size'));
-    if (size >= 0) this.#takeSize(size, request);
+    request.client = request.client.replace(/^([\d.]+|\[.*\]):\d+$/, '$1');
+    this.#takeDuration(cells, request);
+    if (!this.#takeOperation(cells, request)) return false;
+    this.#takeObject(cells, request);
+    this.#takeSizes(cells, request);
     return true;
   }
 
   named(line: string): NamedFields {
-    return this.#rows?.named(line) ?? [];
+    return this.#rows.header.named(this.#rows.read(line));
   }
 
   isMessage(line: string): boolean {
-    return isTraffic(this.#rows) && this.#rows.isMessage(line);
+    return this.#rows.isMessage(line);
   }
 
   notes(): readonly string[] {
-    const { columns, titles = [] } = this.#rows ?? {};
-    const assumed = UNIT_IN_TITLE.test(this.#title('time')) ? undefined : this.#times?.assumed;
-    const isOwn = columns?.status === undefined;
-    const ignored = titles.filter((title) => title !== '' && Object.keys(columnsOf([title], COLUMNS)).length === 0);
+    const assumed = this.#titledUnit() === undefined ? this.#times?.assumed : undefined;
+    const unitless = this.#unitless;
     return [
       ...(assumed === undefined ? [] : [`times are assumed to be ${assumed} from the start; --time-unit changes it`]),
-      ...(columns?.operation === undefined && columns?.request === undefined
+      ...(this.#assumesGets
         ? ['every request is assumed to be a get, because no column is named operation, op or method']
         : []),
-      ...(isOwn && ignored.length > 0 ? [`columns without a known name are not read: ${ignored.join(', ')}`] : []),
+      ...(unitless ? [`${unitless} has no unit and is not read; name it ${unitless}_ms or ${unitless}_s`] : []),
     ];
   }
 
-  #takeSize(size: number, request: LoggedRequest): void {
-    if (this.#rows?.columns.status === undefined) {
-      request.objectBytes = size;
+  unread(): readonly string[] {
+    const {
+      header,
+      samples: [first = []],
+    } = this.#rows;
+    const unused = (['key', 'name'] as const).filter((column) => column !== this.#key);
+    // Beside a date, a `time` of 12 is no second clock.
+    const isSmall = (text = '') => Number(text) < 1e9;
+    const isUnlike = (at: number) => isSmall(first[at]) !== isSmall(cellOf(first, this.#time));
+    return [
+      ...header.titles.filter((title, at) => /^(time|date)$/.test(meaningOf(title)?.column ?? '') && isUnlike(at)),
+      ...header.unread(this.#hasOffsets() ? unused : [...unused, 'offset']),
+    ];
+  }
+
+  #takeObject(cells: Cells, request: LoggedRequest): void {
+    const bucket = cellOf(cells, this.#columns.bucket).replace(/^-$/, '');
+    if (this.#key === undefined) {
+      // A request to a bucket's own host name lacks the bucket in its path.
+      if (bucket === '') return;
+      if (!request.target.split(/[/?]/, 2).includes(bucket)) request.target = `/${bucket}${request.target}`;
+      request.host = '';
       return;
     }
-    // With a status column, the size is the bytes sent (possibly a range or an error), or the nonzero size of a put.
-    request.sentBytes = size;
+    const key = cellOf(cells, this.#columns[this.#key]);
+    request.bucket = bucket;
+    request.object = key === '-' && bucket !== '' ? '' : key;
+    const isOfNoObject = request.call !== '' && !isObjectCall(request.call);
+    if (key === '' && bucket === '' && request.target === '' && !isOfNoObject)
+      throw new BadField(this.#title(this.#key), '', 'a name');
+  }
+
+  /** @returns false if the line is no request */
+  #takeOperation(cells: Cells, request: LoggedRequest): boolean {
+    const { method, operation, request: line } = this.#columns;
+    const [verb, name] = [cellOf(cells, method), cellOf(cells, operation)];
+    const text = verb || name;
+    request.method = methodCalled(text) ?? (OTHER_METHODS.test(text) ? text : request.method);
+    const call = name.replace(/^s3[.:]/, '');
+    // Method and URL together show what an unknown call does.
+    const isOpen = (request.method === '' || request.target === '') && methodCalled(name) === undefined;
+    if (isObjectCall(call) || (isOpen && CALL.test(call))) request.call = call;
+    if (request.method !== '' || request.call !== '') return true;
+    // Envoy logs plain TCP connections without a method. Scanners send any word as one, and servers refuse them.
+    if (request.status === 0 && NOTHING.test(text)) return false;
+    if (request.status >= 400 && ((method ?? operation) !== undefined || (line && request.target === ''))) return false;
+    if (method ?? operation) throw new BadField(this.#title(method ? 'method' : 'operation'), text, ACCEPTED_WORDS);
+    request.method = 'GET';
+    this.#assumesGets = true;
+    return true;
+  }
+
+  #takeSizes(cells: Cells, request: LoggedRequest): void {
+    const columns = this.#columns;
+    request.objectBytes = Math.max(request.objectBytes, this.#bytes(cells, columns.objectSize));
+    request.sentBytes = this.#bytes(cells, columns.sent);
+    request.receivedBytes = this.#bytes(cells, columns.received);
+    const offset = this.#hasOffsets() ? this.#bytes(cells, columns.offset) : -1;
+    if (offset >= 0) request.firstByte = offset;
+    // The bytes sent (possibly a range or an error), or the nonzero size of a put.
+    const size = this.#bytes(cells, columns.size);
+    if (request.sentBytes < 0) request.sentBytes = size;
     if (size > 0 && request.receivedBytes < 0) request.receivedBytes = size;
+    if (columns.status !== undefined) return;
+    // Without a status, a range shows by its start, or by being less than the object.
+    const isRange = request.firstByte >= 0 || (request.sentBytes > 0 && request.sentBytes < request.objectBytes);
+    if (isRange) request.status = 206;
+    if (request.objectBytes < 0 && (!isRange || columns.sent !== undefined)) request.objectBytes = size;
+  }
+
+  /** Log shippers add an `offset`, which is the line's place in its file. */
+  #hasOffsets(): boolean {
+    const { offset, status, size, sent } = this.#columns;
+    return (size ?? sent) !== undefined && (status === undefined || offset?.title !== 'offset');
+  }
+
+  /** The day may have a column of its own. */
+  #timeText(cells: Cells): string {
+    const text = cellOf(cells, this.#time);
+    const { date } = this.#columns;
+    return date !== undefined && TIME_OF_DAY.test(text) ? `${cellOf(cells, date)} ${text}` : text;
+  }
+
+  #timeSamples(): readonly string[] {
+    return this.#rows.samples.flatMap((cells) => this.#timeText(cells) || []);
+  }
+
+  #titledUnit(): TimeUnit | undefined {
+    return TIME_UNITS.find((unit) => msPer(unit) === this.#time?.unit);
   }
 
   #timeMs(text: string): number {
-    this.#times ??= timesLike(this.#rows?.samples('time') ?? [], {
-      fromStart: UNITS[UNIT_IN_TITLE.exec(this.#title('time'))?.[1]?.toLowerCase() ?? 's'] ?? 's',
+    this.#times ??= timesLike(this.#timeSamples(), {
+      fromStart: this.#titledUnit() ?? 's',
       unit: this.#unit,
-      separator: this.#rows?.separator ?? ',',
+      separator: this.#rows.separator,
     });
     // Most times are of this form, and this is the fastest way to read it.
     const ms = this.#clock.iso(text, 0, text.length);
     return Number.isNaN(ms) ? this.#times.ms(text) : ms;
   }
 
-  #takeOperation(text: string, request: LoggedRequest): void {
-    if (text === '') {
-      if (this.#rows?.columns.operation !== undefined && request.method === '')
-        throw new BadField(this.#title('operation'), text, ACCEPTED_WORDS);
-      request.method ||= 'GET';
-      return;
-    }
-    const method = methodCalled(text);
-    if (method === undefined && !OTHER_METHODS.test(text))
-      throw new BadField(this.#title('operation'), text, ACCEPTED_WORDS);
-    request.method = method ?? text;
-  }
-
   /** A number of bytes; -1 where the cell is empty. */
-  #bytes(column: Column, text: string): number {
-    if (NOTHING.test(text)) return -1;
-    const bytes = Math.round(this.#number(column, text));
-    if (!(bytes >= 0)) throw new BadField(this.#title(column), text, 'a number of bytes');
+  #bytes(cells: Cells, column: Placed | undefined): number {
+    const text = cellOf(cells, column);
+    if (column === undefined || NOTHING.test(text) || text === '-1') return -1;
+    const [count, unit] = splitSize(text);
+    const bytes = Math.round(this.#number(column, count) * (unit === '' ? (column.unit ?? 1) : bytesPer(unit, 1000)));
+    if (!(bytes >= 0)) throw new BadField(column.title, text, 'a number of bytes');
     return bytes;
   }
 
-  /** The first column with a value counts: several hold the same time in different units. A negative time is unknown. */
-  #takeDuration(cell: (column: Column) => string, request: LoggedRequest): void {
-    for (const [column, unitMs] of DURATIONS) {
-      const text = cell(column);
+  /** The first column with a value counts: several hold the same time in different units. A negative one is unknown. */
+  #takeDuration(cells: Cells, request: LoggedRequest): void {
+    const { header, separator } = this.#rows;
+    let unitless: string | undefined;
+    for (const column of header.durations) {
+      const text = cellOf(cells, column);
       if (NOTHING.test(text)) continue;
+      const usualMs = this.#durationUnits.get(column) ?? column.unit ?? usualUnitMs(column.title, header);
+      this.#durationUnits.set(column, usualMs);
+      const [count, unit] = splitSize(text);
       // Servers log times with three decimals: 1.234 may be a thousand only in a spreadsheet's table with semicolons.
-      const plain = this.#rows?.separator === ';' ? Number.NaN : Number(text);
-      const value = Number.isNaN(plain) ? this.#number(column, text) : plain;
-      if (!Number.isFinite(value)) throw new BadField(this.#title(column), text, 'a number');
-      if (value < 0) continue;
-      request.tookMs = value * unitMs;
-      return;
+      const plain = separator === ';' ? Number.NaN : Number(count);
+      const unitMs = unit === '' ? usualMs : msPer(unit);
+      const ms = unitMs && (Number.isNaN(plain) ? this.#number(column, count) : plain) * unitMs;
+      if (ms >= 0 && Number.isFinite(ms)) {
+        request.tookMs = ms;
+        return;
+      }
+      if (Number.isNaN(usualMs)) unitless ??= column.title;
+      else if (!(ms < 0)) throw new BadField(column.title, text, 'a number');
     }
+    this.#unitless ??= unitless;
   }
 
   /** A number with the decimal mark of its column; NaN if the text is none. */
-  #number(column: Column, text: string): number {
-    let number = this.#numbers.get(column);
-    if (number === undefined) {
-      number = numbersLike(this.#rows?.samples(column) ?? [], this.#rows?.separator);
-      this.#numbers.set(column, number);
-    }
-    const read = number;
-    return this.#checked(column, () => read(text));
-  }
-
-  /** Adds the column's name to errors. */
-  #checked<T>(column: Column, read: () => T): T {
-    try {
-      return read();
-    } catch (error) {
-      throw error instanceof InputError ? new InputError(`column ${this.#title(column)}: ${error.message}`) : error;
-    }
+  #number(column: Placed, text: string): number {
+    const { samples, separator } = this.#rows;
+    const read =
+      this.#numbers.get(column) ??
+      numbersLike(
+        samples.map((cells) => splitSize(cellOf(cells, column))[0]),
+        separator,
+      );
+    this.#numbers.set(column, read);
+    return checked(column, () => read(text));
   }
 
   #title(column: Column): string {
-    return this.#rows?.titles[this.#rows.columns[column] ?? -1] ?? column;
+    return this.#columns[column]?.title ?? column;
   }
+}
+
+function cellOf(cells: Cells, column: Placed | undefined): string {
+  return column === undefined ? '' : (cells[column.at] ?? '');
+}
+
+/** Adds the column's name to errors. */
+function checked<T>(column: Placed | undefined, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    throw error instanceof InputError ? new InputError(`column ${column?.title}: ${error.message}`) : error;
+  }
+}
+
+/** Ceph's `uri` is a whole request line, and Logstash's `request` only a path. */
+function takeTarget(cell: string, isUrl: boolean, request: LoggedRequest): void {
+  const text = cell.startsWith('"') && cell.endsWith('"') ? cell.slice(1, -1) : cell;
+  if (text === '') return;
+  if (REQUEST_LINE.test(text) || (!isUrl && /^[A-Z]+ /.test(text))) REQUEST.take(request, text, 0, text.length);
+  else if (isUrl || /^(?:\/|https?:)/.test(text)) URL.take(request, text, 0, text.length);
+}
+
+/** The unit of a duration whose title names none, if the other titles show who wrote it; else NaN. */
+function usualUnitMs(title: string, header: Header): number {
+  const isNginx = /(^|\.)(request[ _-]?time|rt)$/i.test(title);
+  if (isNginx || (/taken$/.test(title) && header.has('x-edge-location'))) return SECOND_MS;
+  if (title === 'event.duration') return msPer('ns');
+  const isEnvoy = title === 'duration' && header.has('response_code') && header.has('start_time', 'response_flags');
+  const isS3 = /^total_?time$/i.test(title) && header.columns.bucket !== undefined;
+  return isEnvoy || isS3 ? 1 : Number.NaN;
 }
 
 /** Also as object stores say it: GetObject, REST.GET.OBJECT. */

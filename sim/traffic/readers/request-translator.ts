@@ -1,4 +1,5 @@
 import type { RecordedOperation } from '../request.ts';
+import { type Doubt, Doubts } from './doubts.ts';
 import type { TraceRecord } from './format.ts';
 import type { LoggedRequest } from './logged-request.ts';
 import { decoded, NO_QUERY, type Query, readQuery } from './url.ts';
@@ -37,14 +38,27 @@ const CALLS: ReadonlyMap<string, Action> = new Map([
   ...calls('part', 'UploadPart UploadPartCopy PutObjectPart CopyObjectPart REST.PUT.PART REST.COPY.PART'),
   ...calls('complete', 'CompleteMultipartUpload REST.POST.UPLOAD'),
   ...calls('abort', 'AbortMultipartUpload REST.DELETE.UPLOAD'),
+  // Azure's blobs. Ceph calls a head get_obj and a part put_obj, so its request line says more than its call.
+  ...calls('get', 'GetBlob'),
+  ...calls('head', 'GetBlobProperties'),
+  ...calls('put', 'PutBlob CopyBlob'),
+  ...calls('delete', 'DeleteBlob'),
+  ...calls('list', 'ListBlobs list_bucket'),
+  ...calls('part', 'PutBlock'),
+  ...calls('complete', 'PutBlockList'),
 ]);
+
+/** The upload is played when it completes. */
+const UPLOAD_START = /^(?:(?:Create|New)MultipartUpload|REST\.POST\.UPLOADS)$/;
 
 /** Probes and admin calls of object gateways, whose paths are plain in the log of a proxy before them, too. */
 const GATEWAY_PATHS = /^\/(?:minio\/(?:health|admin|metrics|v2\/metrics|prometheus)\/|swift\/(?:healthcheck|info)$)/;
 /** Redirects that ask for the same request elsewhere. Others follow a form that was accepted. */
 const REPEAT_ELSEWHERE = [301, 307, 308];
 
-type LeftOut = 'health probes and admin calls' | 'refused writes' | 'deletes of many keys that name none';
+export function isObjectCall(call: string): boolean {
+  return CALLS.has(call);
+}
 
 function calls(action: Action, names: string): [string, Action][] {
   return names.split(' ').map((name) => [name, action]);
@@ -63,7 +77,7 @@ export class RequestTranslator {
   #firstSite = '';
   readonly #uploads = new Map<string, Upload>();
   readonly #ownPaths: RegExp | undefined;
-  readonly #leftOut = new Map<LeftOut, number>();
+  readonly #doubts = new Doubts();
 
   /** @param ownPaths - Paths that name no object. */
   constructor(hasSites: boolean, ownPaths?: RegExp) {
@@ -79,17 +93,22 @@ export class RequestTranslator {
     const action = actionOf(request, query);
     if (request.call === '' && request.method === 'POST' && /^delete=?(?:&|$)/.test(asked))
       return this.#deletes(request);
-    if (action === 'none') return [];
+    if (action === 'none')
+      return query.purpose === 'start' || UPLOAD_START.test(request.call)
+        ? []
+        : this.#leaveOut('other', nameOf(request, asked));
     if (action !== 'list' && request.call === '' && (GATEWAY_PATHS.test(path) || this.#ownPaths?.test(path)))
-      return this.#leaveOut('health probes and admin calls');
-    if (isRefusedWrite(action, request.status)) return this.#leaveOut('refused writes');
-    if (action === 'delete' && request.call !== '' && request.object === '') return this.#deletes(request);
+      return this.#leaveOut('probe');
+    if (isRefusedWrite(action, request.status)) return this.#leaveOut('refused');
+    if (action === 'delete' && request.call !== '' && request.object === '' && (request.bucket !== '' || path === ''))
+      return this.#deletes(request);
     const key =
       request.bucket === '' && request.object === ''
         ? this.#urlKey(request, path, query, action)
         : storedKey(request, query, action);
     if (action === 'part' || action === 'complete' || action === 'abort')
       return this.#upload(request, key, query, action);
+    this.#doubts.played(request);
     const op = action === 'get' && request.status === 304 ? 'head' : action;
     const record: Writable<TraceRecord> = {
       timeMs: request.timeMs,
@@ -110,16 +129,16 @@ export class RequestTranslator {
   }
 
   notes(): readonly string[] {
-    return Array.from(this.#leftOut, ([what, count]) => `${what} are left out: ${count}`);
+    return this.#doubts.notes();
   }
 
-  #leaveOut(what: LeftOut): readonly TraceRecord[] {
-    this.#leftOut.set(what, (this.#leftOut.get(what) ?? 0) + 1);
+  #leaveOut(what: Doubt, example?: string): readonly TraceRecord[] {
+    this.#doubts.add(what, example);
     return [];
   }
 
   #deletes({ timeMs, client, bucket, objects }: LoggedRequest): readonly TraceRecord[] {
-    if (objects === undefined) return this.#leaveOut('deletes of many keys that name none');
+    if (objects === undefined) return this.#leaveOut('nameless');
     const each = { timeMs, op: 'delete', missing: false, ...(client === '' ? {} : { client }) } as const;
     return objects.map((object, i) => ({ ...each, key: `${bucket}/${object}`, joined: i > 0 }));
   }
@@ -133,9 +152,9 @@ export class RequestTranslator {
   #site(host: string): string {
     if (host === '' || host === '-') return '';
     const name = siteOf(host);
-    if (this.#hasSites) return name;
     this.#firstSite ||= name;
-    return name === this.#firstSite ? '' : name;
+    if (name !== this.#firstSite) this.#doubts.add('site', name);
+    return name === this.#firstSite && !this.#hasSites ? '' : name;
   }
 
   #upload(
@@ -147,7 +166,7 @@ export class RequestTranslator {
     const id = `${uploadId} ${key}`;
     const upload = this.#uploads.get(id) ?? { key, client, parts: new Map(), lastMs: timeMs };
     if (action === 'part') {
-      upload.parts.set(part, receivedBytes);
+      upload.parts.set(part || `#${upload.parts.size}`, receivedBytes);
       upload.lastMs = timeMs;
       this.#uploads.set(id, upload);
       return [];
@@ -168,6 +187,11 @@ function actionOf({ method, call, bucket, object }: LoggedRequest, { purpose }: 
   if (purpose === 'part') return op === 'put' ? 'part' : op;
   if (purpose === 'upload') return op === 'put' ? 'complete' : op === 'delete' ? 'abort' : 'none';
   return op;
+}
+
+/** `GetBucketAcl`, `PATCH` or `GET ?acl`. */
+function nameOf({ call, method }: LoggedRequest, query: string): string {
+  return call || (METHODS.has(method) && query !== '' ? `${method} ?${query.split(/[=&]/, 1)}` : method);
 }
 
 /** The delete of a missing object is played: it changes nothing in the replay either. */
@@ -201,7 +225,7 @@ function addSize(record: Writable<TraceRecord>, request: LoggedRequest, isPart: 
     if (firstByte >= 0) record.firstByte = firstByte;
   }
   if (objectBytes > 0 || (objectBytes === 0 && (op === 'get' || op === 'put'))) record.sizeBytes = objectBytes;
-  else if (op === 'put' && receivedBytes >= 0) record.sizeBytes = receivedBytes;
+  else if (op === 'put' && receivedBytes >= 0 && !/copy/i.test(request.call)) record.sizeBytes = receivedBytes;
   else if (op === 'get' && sentBytes >= 0 && (status === 200 || status === 206 || status === -1)) {
     if (status !== 206 && !isPart && !request.isCut) record.sizeBytes = sentBytes;
     else record.leastBytes = Math.max(0, firstByte) + sentBytes;

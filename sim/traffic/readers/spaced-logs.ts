@@ -1,6 +1,7 @@
 import { accessLog, bestReader, type LineReader, WITH_CACHE } from './access-log.ts';
 import { type Field, fieldsOf } from './fields.ts';
 import type { TraceFormat } from './format.ts';
+import { isMessage } from './messages.ts';
 import { Tokens } from './tokens.ts';
 
 /** A log with fields that are separated by blanks. */
@@ -15,6 +16,8 @@ interface SpacedLog {
   readonly marker?: string;
   /** Its fields, by their names in `fields.ts`, for each of its versions and usual configurations. A dash is a field that is not used, like those after the last one. */
   readonly orders: readonly string[];
+  /** For each order, the number of fields after which a configuration may add its own. */
+  readonly lengths?: readonly number[];
 }
 
 /** Durations of load balancers, which log how long they waited for the header of the answer. */
@@ -63,12 +66,14 @@ const LOGS: readonly SpacedLog[] = [
     name: 'haproxy',
     title: 'HAProxy (option httplog)',
     gridMs: 0,
-    orders: ['clientPort time - - timers status sent - - termination - - request'],
+    orders: ['clientPort time - server timers status sent - - termination - - request'],
+    lengths: [13],
   },
   {
     // https://www.envoyproxy.io/docs/envoy/latest/configuration/observability/access_log/usage; the second is Istio's.
     name: 'envoy',
     title: 'Envoy',
+    lengths: [13, 22],
     gridMs: 0,
     orders: [
       'isoTime request status flags received sent milliseconds - forwarded - - host',
@@ -82,13 +87,33 @@ const LOGS: readonly SpacedLog[] = [
     gridMs: 0,
     durations: WITH_CACHE,
     orders: ['epochTime milliseconds client resultStatus sent method url'],
+    lengths: [10],
   },
 ];
 
-export const spacedLogs: readonly TraceFormat[] = LOGS.map(({ orders, marker = '', ...about }) => {
-  const readers = orders.map((order) => () => spacedReader(fieldsOf(order), marker));
-  return accessLog({ ...about, reader: (first) => bestReader(readers, first) });
+export const spacedLogs: readonly TraceFormat[] = LOGS.map(({ orders, lengths = [], marker = '', ...about }) => {
+  const readers = (first: readonly string[]) =>
+    orders.map((order, i) => () => ({
+      ...spacedReader(fieldsOf(order), marker),
+      unread: () => added(first, lengths[i]),
+    }));
+  return accessLog({ ...about, reader: (first) => bestReader(readers(first), first) });
 });
+
+/** Samples of what lines hold beyond their usual fields, and of the headers that HAProxy captures. */
+function added(lines: readonly string[], length: number | undefined): readonly string[] {
+  if (length === undefined) return [];
+  const tokens = new Tokens();
+  const samples = lines
+    .filter((line) => !isMessage(line))
+    .map((line) => {
+      tokens.split(line, 0);
+      const further = Array.from({ length: tokens.count - length }, (_, i) => tokens.text(length + i));
+      return [...(line.match(/(?<=^[^"]* )\{[^}]*\}/g) ?? []), ...further].filter((text) => /\w/.test(text));
+    });
+  const [most = []] = samples.sort((a, b) => b.length - a.length);
+  return most.map((text) => `one such as ${JSON.stringify(text)}`);
+}
 
 function spacedReader(fields: readonly (Field | undefined)[], marker: string): LineReader {
   const tokens = new Tokens();

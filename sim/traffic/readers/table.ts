@@ -1,6 +1,7 @@
 import { InputError } from '../../input/input-error.ts';
 import type { RecordedOperation } from '../request.ts';
 import { BadField, type LineParser, type TraceFormat, type TraceRecord } from './format.ts';
+import { unreadNotes } from './vocabulary.ts';
 
 /** One line of a table: its fields by the names of their columns. Every method throws BadField if the field is missing or malformed. */
 export class Row {
@@ -94,6 +95,8 @@ export function plainTable({ separator, forms, header, mark, notes = [], record,
 export interface HeadedTable extends Table {
   /** Columns that identify the format. */
   readonly needs: readonly string[];
+  /** Its other columns, read or irrelevant. Any further one is named. */
+  readonly others: RegExp;
   /** Distinguishes its header from those of other tables with these columns. */
   readonly mark?: RegExp;
   /** Other names under which columns occur. */
@@ -101,7 +104,15 @@ export interface HeadedTable extends Table {
 }
 
 /** A format by the names of its columns. */
-export function headedTable({ separator, needs, mark, aliases = {}, record, ...about }: HeadedTable): TraceFormat {
+export function headedTable({
+  separator,
+  needs,
+  others,
+  mark,
+  aliases = {},
+  record,
+  ...about
+}: HeadedTable): TraceFormat {
   const columnsOf = (line: string) =>
     line.split(separator).map((cell) => {
       const name = cell.trim().toLowerCase();
@@ -118,6 +129,7 @@ export function headedTable({ separator, needs, mark, aliases = {}, record, ...a
         columns = columnsOf(line);
         return [];
       },
+      notes: () => unreadNotes((columns ?? []).filter((name) => name && !needs.includes(name) && !others.test(name))),
     };
   };
   return { ...about, isHeaded: true, parser, matches: (line) => isHeader(line) && mark?.test(line) !== false };

@@ -1,10 +1,14 @@
-import { type Field, fieldsOf } from './fields.ts';
+import { type Field, fieldNamed } from './fields.ts';
+import { addedField } from './vocabulary.ts';
 
 /** Fields that a server is configured to append to its lines. */
 export interface Tail {
   readonly fields: readonly (Field | undefined)[];
   /** Assumptions about them. */
   readonly notes: readonly string[];
+  readonly unread: readonly string[];
+  /** Positions of the fields that have had no value yet, so that their form is open. */
+  readonly empty: readonly number[];
 }
 
 /** Forms by which a field is recognised: nginx's `0.012`, Traefik's `12ms`, `rt=0.012`; the addresses that a request came through; a number. */
@@ -16,11 +20,16 @@ const LOOKS: readonly (readonly [field: string, look: RegExp])[] = [
     /^(?:(?:rt|request_time|response_time|duration|latency|elapsed|took)=)?"?\d+(?:\.\d{3}|(?:\.\d+)?[mµun]?s)"?$/,
   ],
   ['forwarded', /^(?:\d+\.\d+\.\d+\.\d+|[\da-f]*:[\da-f]*:[\da-f:.]*)(?:,|$)/i],
+  ['cache', /^(?:HIT|MISS|BYPASS|EXPIRED|STALE|UPDATING|REVALIDATED|PASS|(?:TCP|UDP|NONE)\w*:.*)$/i],
+  ['range', /^bytes=\d*-/],
+  ['contentRange', /^bytes \d+-\d+\//],
   ['count', /^\d+$/],
 ];
 const REMEDY = "--format with the server's own log format identifies it";
-/** Squid's `TCP_HIT:HIER_NONE`. */
-const CACHE_RESULT = /^(?:TCP|UDP|NONE)\w*:/;
+const NAMED = /^([a-z][\w.-]*)=/i;
+/** A backend's address, times and statuses after a retry, the id of a request, its protocol, nginx's `$pipe`. */
+const IRRELEVANT =
+  /^(?:\S*:\d+|unix:\S+|(?:\d+\.\d{3}|[1-5]\d\d(?=[,"])|[-,: ])+|[\da-f-]{32,36}|(?:TLS|ECDHE|HTTP\/)\S*|https?|[.p:]?)[,"]?$/;
 
 /**
  * Recognises the fields at the end of lines by their form.
@@ -30,7 +39,7 @@ const CACHE_RESULT = /^(?:TCP|UDP|NONE)\w*:/;
 export function tailOf(rows: readonly (readonly string[])[]): Tail {
   const [sent = [], ...columns] = (rows[0] ?? []).map((_, at) => rows.map((row) => row[at] ?? ''));
   const names = columns.map((texts) => {
-    const present = texts.filter((text) => text !== '-');
+    const present = texts.filter((text) => !isEmpty(text));
     return (present.length > 0 && LOOKS.find(([, look]) => present.every((text) => look.test(text)))?.[0]) || '-';
   });
   const notes: string[] = [];
@@ -45,19 +54,43 @@ export function tailOf(rows: readonly (readonly string[])[]): Tail {
   ) {
     // Apache's combinedio: all bytes of the request and of the answer, %I %O.
     names[first] = 'received';
+    names[second] = 'repeated';
   } else if (first >= 0 && second < 0 && !columns[first]?.includes('0')) {
     names[first] = 'microseconds';
     notes.push(`the number at the end of a line is assumed to be its duration in µs, as %D; ${REMEDY}`);
   }
-  const unread = columns.filter(
-    (texts, at) =>
-      at > 1 &&
-      (names[at] === '-' || names[at] === 'count') &&
-      !texts.every((text) => text === '-' || CACHE_RESULT.test(text)),
-  );
-  if (unread.length > 0 && !names.includes('longest') && !names.includes('received'))
-    notes.push(
-      `more fields at the end of a line are not read, such as ${JSON.stringify(unread[0]?.find((text) => text !== '-'))}; ${REMEDY}`,
-    );
-  return { fields: fieldsOf(names.map((name) => (name === 'count' ? '-' : name)).join(' ')), notes };
+  // All fields of ingress-nginx and Traefik are known.
+  const isKnown =
+    (names[first] === 'received' && names.length > 8) || (first === 2 && /\dms$/.test(columns[5]?.[0] ?? ''));
+  const unread: string[] = [];
+  const fields = columns.map((texts, at) => {
+    const name = names[at] ?? '-';
+    if (name === 'repeated') return undefined;
+    if (name !== '-' && name !== 'count') return fieldNamed(name);
+    const title = NAMED.exec(texts[0] ?? '')?.[1];
+    const added = title === 'msec' ? '-' : title && addedField(title);
+    if (title && added) return added === '-' ? undefined : afterName(title, fieldNamed(added));
+    const isOfCombined = at < 2 && columns.length > 1 && name === '-';
+    const isStatus = names.includes('longest') && texts.every((text) => /^([1-5]0\d|-)$/.test(text));
+    const sample = isKnown || isOfCombined || isStatus ? undefined : texts.find((text) => !IRRELEVANT.test(text));
+    if (title ?? sample) unread.push(title ?? `one such as ${JSON.stringify(sample)}`);
+    return undefined;
+  });
+  const empty = columns.flatMap((texts, at) => (at > 1 && texts.every(isEmpty) ? at : []));
+  return { fields, notes, unread, empty };
+}
+
+export function isEmpty(text: string): boolean {
+  return text === '-' || text === '';
+}
+
+/** The field as `name=value` or `name="value"`. */
+function afterName(name: string, field: Field): Field {
+  return {
+    ...field,
+    take(request, text, from, to) {
+      const value = text.slice(from + name.length + 1, to).replaceAll('"', '');
+      return !text.startsWith(name, from) || field.take(request, value, 0, value.length);
+    },
+  };
 }

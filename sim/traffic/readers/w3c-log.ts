@@ -2,6 +2,7 @@ import { accessLog, type LineReader, WITH_CACHE } from './access-log.ts';
 import { fieldsOf } from './fields.ts';
 import { BadField } from './format.ts';
 import type { LoggedRequest } from './logged-request.ts';
+import { addedField } from './vocabulary.ts';
 
 const HEADER = '#Fields: ';
 
@@ -19,8 +20,11 @@ export const w3cLog = accessLog({
 
 /** Fields of CloudFront's lines, for a file without a `#Fields` line
  * (https://docs.aws.amazon.com/AmazonCloudFront/latest/DeveloperGuide/standard-logs-reference.html). */
-const CLOUDFRONT =
-  'date time x-edge-location sc-bytes c-ip cs-method cs(Host) cs-uri-stem sc-status cs(Referer) cs(User-Agent) cs-uri-query';
+const CLOUDFRONT = [
+  'date time x-edge-location sc-bytes c-ip cs-method cs(Host) cs-uri-stem sc-status - - cs-uri-query -',
+  'x-edge-result-type - - - cs-bytes time-taken x-forwarded-for - - - - - - - - - - sc-content-len sc-range-start',
+].flatMap((names) => names.split(' '));
+const OLDEST_FIELDS = 12;
 const CLOUDFRONT_LINE = /^\d{4}-\d\d-\d\d\t\d\d:\d\d:\d\d\t[A-Z]{3}\S*\t(?:[^\t]*\t){8}/;
 
 /** By their names in `fields.ts`. */
@@ -41,18 +45,21 @@ const FIELDS: Readonly<Record<string, string>> = {
 };
 
 class W3cLineReader implements LineReader {
-  #fields = fieldsOf(namesOf(CLOUDFRONT));
+  #fields: ReturnType<typeof fieldsOf> | undefined;
+  readonly #unread = new Set<string>();
   #separator = '\t';
 
   take(line: string, request: LoggedRequest): boolean {
     if (line.startsWith('#')) {
       if (line.startsWith(HEADER)) {
-        this.#fields = fieldsOf(namesOf(line.slice(HEADER.length).trim()));
+        this.#fields = this.#fieldsOf(line.slice(HEADER.length).trim().split(/\s+/));
         this.#separator = '';
       }
       return false;
     }
     this.#separator ||= line.includes('\t') ? '\t' : ' ';
+    // CloudFront has added fields over the years.
+    this.#fields ??= this.#fieldsOf(CLOUDFRONT.slice(0, Math.max(OLDEST_FIELDS, line.split('\t').length)));
     let at = 0;
     for (const field of this.#fields) {
       const end = line.indexOf(this.#separator, at);
@@ -65,13 +72,18 @@ class W3cLineReader implements LineReader {
     }
     return true;
   }
-}
 
-function namesOf(header: string): string {
-  // CloudFront's durations are s, those of IIS are ms.
-  const duration = header.includes('x-edge-location') ? 'seconds' : 'milliseconds';
-  return header
-    .split(/\s+/)
-    .map((column) => (column === 'time-taken' ? duration : (FIELDS[column] ?? '-')))
-    .join(' ');
+  unread(): readonly string[] {
+    return [...this.#unread];
+  }
+
+  #fieldsOf(columns: readonly string[]) {
+    // CloudFront's durations are s, those of IIS are ms.
+    const duration = columns.includes('x-edge-location') ? 'seconds' : 'milliseconds';
+    return columns.flatMap((column) => {
+      const name = column === 'time-taken' ? duration : (FIELDS[column] ?? addedField(column.replace(/^\w+\(/, '')));
+      if (name === undefined) this.#unread.add(column);
+      return fieldsOf(name ?? '-');
+    });
+  }
 }

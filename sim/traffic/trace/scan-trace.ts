@@ -8,6 +8,7 @@ import { binaryFormatOf, formatNamed, formatOf, unknownFormat } from '../readers
 import type { TraceSpec } from '../schema.ts';
 import { TrafficError } from '../traffic-error.ts';
 import { type ReadShare, readings } from './reading.ts';
+import { storable } from './storable.ts';
 import type { TraceOrigin } from './trace.ts';
 
 export interface ScanOptions {
@@ -38,6 +39,7 @@ export function scanOptionsOf(
 /** Lines by which a format is recognised. */
 const LOOKED_AT = 50;
 const RECOGNISED_BY_NUMBERS = 'the format was recognised by numbers alone; --format names another';
+const RENAMED = 'requests whose key is empty, no Unicode or over 1,024 bytes get a distinct key that the store takes';
 
 /** The part of a trace's origin that does not depend on its requests. */
 export type FileOrigin = Omit<TraceOrigin, 'outOfOrder' | 'startMs' | 'date'>;
@@ -45,6 +47,8 @@ export type FileOrigin = Omit<TraceOrigin, 'outOfOrder' | 'startMs' | 'date'>;
 export interface ScannedTrace {
   readonly format: TraceFormat;
   readonly origin: FileOrigin;
+  /** As {@link LineParser.unread}. */
+  readonly unread?: readonly string[];
 }
 
 /**
@@ -89,6 +93,7 @@ class Scan {
   #lines = 0;
   #badLines = 0;
   #otherLines = 0;
+  #renamed = 0;
   /** The line that the file is refused for, unless it is the last one and was cut short. */
   #refusal: TrafficError | undefined;
 
@@ -126,10 +131,13 @@ class Scan {
     if (this.#refusal !== undefined && !(isOpen && this.#requests > 0)) throw this.#refusal;
     this.#take(this.#parser?.rest?.() ?? [], this.#format);
     if (this.#requests === 0) {
+      const why = (this.#parser?.notes?.() ?? []).map((note) => `\n${note}`).join('');
       throw new TrafficError(
-        `trace ${this.#path} holds no request in its ${this.#lines} lines; accepted: at least one`,
+        `trace ${this.#path} holds no request in its ${this.#lines} lines; accepted: at least one${why}`,
       );
     }
+    // Access logs say themselves what they leave out, and one line may be a header.
+    const unexplained = this.#format.fitted || this.#otherLines < 2 ? 0 : this.#otherLines;
     const origin = {
       path: this.#path,
       format: this.#format.name,
@@ -141,9 +149,11 @@ class Scan {
         ...(this.#refusal === undefined ? [] : [`the last line, ${this.#lines}, is cut short and was left out`]),
         ...(this.#format.isBare && this.#options.format === undefined ? [RECOGNISED_BY_NUMBERS] : []),
         ...(this.#parser?.notes?.() ?? []),
+        ...(unexplained > 0 ? [`lines without a request for an object are left out: ${unexplained}`] : []),
+        ...(this.#renamed > 0 ? [`${RENAMED}: ${this.#renamed}`] : []),
       ],
     };
-    return { format: this.#format, origin };
+    return { format: this.#format, origin, unread: this.#parser?.unread?.() ?? [] };
   }
 
   #recognise(lines: readonly string[]): TraceFormat | undefined {
@@ -160,7 +170,11 @@ class Scan {
 
   #take(records: readonly TraceRecord[], format: TraceFormat): void {
     this.#requests += records.length;
-    for (const record of records) this.#onRecord(record, format);
+    for (const record of records) {
+      const stored = storable(record);
+      if (stored !== record) this.#renamed++;
+      this.#onRecord(stored, format);
+    }
   }
 
   #parse(line: string, parser: LineParser, format: TraceFormat): void {

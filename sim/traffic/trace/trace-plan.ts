@@ -1,3 +1,4 @@
+import { MAX_OBJECT_BYTES } from '../limits.ts';
 import type { LoadPlan, LoggedAnswers, Replay } from '../load-plan.ts';
 import { traceFormats } from '../readers/registry.ts';
 import { operations, type StoredObject, type Streams, type TrafficRequest, type TrafficSource } from '../request.ts';
@@ -19,7 +20,7 @@ export class TracePlan implements LoadPlan {
   /** @param fromMs - When the trace begins, from the first request of its file. */
   constructor(trace: Trace, spec: TraceSpec, limitMs: number, fromMs = 0) {
     const loopMs = trace.durationMs / spec.timeScale;
-    this.#trace = spec.largest === undefined ? trace : withoutLarger(trace, spec.largest);
+    this.#trace = withoutLarger(trace, Math.min(spec.largest ?? MAX_OBJECT_BYTES, MAX_OBJECT_BYTES));
     this.#spec = spec;
     this.#fromMs = fromMs;
     this.durationMs = Math.min(limitMs, loopMs * spec.loops);
@@ -116,6 +117,7 @@ export class TracePlan implements LoadPlan {
 
 /** The trace with no object larger than this, and a note on how many were. */
 function withoutLarger(trace: Trace, mostBytes: number): Trace {
+  if (![trace.keySizeBytes, trace.sizeBytes].some((sizes) => sizes.some((bytes) => bytes > mostBytes))) return trace;
   const larger = countObjects(trace, mostBytes);
   const cut = (column: Float64Array) => column.map((bytes) => Math.min(bytes, mostBytes));
   const note = () =>
