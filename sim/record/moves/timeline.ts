@@ -76,6 +76,8 @@ export class MoveTimeline {
   #map: ClusterMap | undefined;
   #changeMs: number | undefined;
   #isAtRest = true;
+  /** Since the last change and its last byte. The planner may be busy with the next change before that is known. */
+  #hasRested = true;
 
   constructor(script: FaultScript) {
     const faults = script.planned().filter((fault) => !isQuestion(fault));
@@ -96,7 +98,9 @@ export class MoveTimeline {
   /** At rest, no transfer is open and no move is planned. */
   setAtRest(isAtRest: boolean, nowMs: number): void {
     // The cluster has had no time to react to a change since the last call.
-    if (!this.#passTo(nowMs)) this.#isAtRest = isAtRest;
+    if (this.#passTo(nowMs)) return;
+    this.#isAtRest = isAtRest;
+    this.#hasRested ||= isAtRest;
   }
 
   /** The latest fault for which data may still move. Work that is left began no later. */
@@ -155,6 +159,7 @@ export class MoveTimeline {
     if (typeof faultMs === 'number') {
       this.chargedBytes += bytes;
       if (!transfer.isRefill) this.relocatedBytes += bytes;
+      if (faultMs === this.#changeMs) this.#hasRested = this.#isAtRest;
       this.steps.add(faultMs, nowMs);
       return;
     }
@@ -179,8 +184,9 @@ export class MoveTimeline {
 
   #change(faultMs: number, nowMs: number): void {
     this.#passTo(nowMs);
-    this.#changeMs = this.#isAtRest ? faultMs : Math.min(faultMs, this.#changeMs ?? faultMs);
+    this.#changeMs = this.#hasRested ? faultMs : Math.min(faultMs, this.#changeMs ?? faultMs);
     this.#isAtRest = false;
+    this.#hasRested = false;
   }
 
   #isOut(node: NodeId): boolean {

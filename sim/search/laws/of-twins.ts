@@ -126,6 +126,22 @@ export const LAWS_OF_TWINS: readonly Law[] = [
       return scaled(run, await run.twin({ 'faults.0.at': Number(run.scenario.faults[0]?.['at']) + 10 * DAY_MS }), 1);
     },
   },
+  {
+    name: 'steps-apart',
+    async judge(run) {
+      const { faults } = run.scenario;
+      // Only a fault that ends can strike again, and work that is left would join the two.
+      const isOver = faults.length === 1 && faults[0]?.['duration'] !== undefined && isExact(run, 'timeToBalanceMs');
+      if (run.record.longRun === undefined || !isOver) return undefined;
+      const gapMs = 30 * DAY_MS;
+      const twin = await run.twin({
+        faults: faults.flatMap((each) => [each, { ...each, at: Number(each['at']) + gapMs }]),
+      });
+      return [
+        atLeast('the time between two faults against the longest step', gapMs, valueIn(twin, 'balanceLongestStepMs')),
+      ];
+    },
+  },
 ];
 
 export function sameFigures(

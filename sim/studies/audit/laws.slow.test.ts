@@ -84,6 +84,10 @@ const PLANTED: Readonly<Record<string, readonly [scenario: object, Defect]>> = {
   'warm-up': [{}, scaled('bytesMoved', 0.99, 'twin')],
   'twice-the-bytes': [long, scaled('balanceCopyingMs', 0.9, 'twin')],
   'days-later': [long, scaled('balanceCopyingMs', 1.1, 'twin')],
+  'steps-apart': [
+    { ...long, faults: [{ ...crash('data-1'), duration: 3_600_000 }] },
+    returning(MoveTimeline.prototype, 'setAtRest', undefined),
+  ],
   answers: [{}, alwaysWins],
   sweeps: [{}, alwaysWins],
   'equal-racks-capacity': [{}, inFirstRack],
