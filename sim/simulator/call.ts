@@ -1,3 +1,4 @@
+import { type Phase, takeStopwatch } from './stopwatch.ts';
 import type { AbortHandler, CallFailure, CallHandler, CallId, Exchange, Message, NodeId } from '../host.ts';
 import type { Work } from './cpu.ts';
 import { type Fabric, HEADER_BYTES, wireBytes } from './fabric.ts';
@@ -33,6 +34,7 @@ export class SimulatedCall implements Work, Exchange {
   endMs = 0;
   pausedMs = 0;
   round = 0;
+  readonly stopwatch = takeStopwatch();
 
   id: CallId = 0;
   readonly from: NodeId;
@@ -102,8 +104,10 @@ export class SimulatedCall implements Work, Exchange {
         return;
       case TIMED_OUT:
         if (!this.open) return;
-        if (this.caller.gate.closed) this.caller.gate.defer(this, op);
-        else this.fail('timeout');
+        if (this.caller.gate.closed) {
+ this.lap('paused', this.caller);
+this.caller.gate.defer(this, op);
+} else this.fail('timeout');
         return;
       case TIMES_OUT_SOON:
         if (this.open) this.timeout = this.kernel.scheduleAt(this.dueMs, this, TIMED_OUT, undefined);
@@ -147,10 +151,12 @@ export class SimulatedCall implements Work, Exchange {
   private requestArrives(): void {
     const { server, request } = this;
     if (server.gate.closed) {
+      this.lap('paused', server);
       server.gate.defer(this, REQUEST_ARRIVES);
       return;
     }
     if (server.service === undefined) {
+      this.lap('lost', server);
       this.fabric.drop(server.machineUp ? 'no-process' : 'machine-down');
       if (server.machineUp) this.notify(server, this.caller, REFUSAL_ARRIVES);
       return;
@@ -164,12 +170,14 @@ export class SimulatedCall implements Work, Exchange {
       return;
     }
     this.serverLife = server.life;
+    this.lap('cpu-queue', server);
     const cost = server.costs.ofRequest(request.kind);
     if (cost === undefined) this.serve();
     else server.cpu.submitMessage(this, cost, server.cpuStream, this.requestBytes - HEADER_BYTES, REQUEST_WORKED);
   }
 
   private serve(): void {
+    this.lap('handler', this.server);
     this.server.service?.onRequest(this.request, this);
   }
 
@@ -194,6 +202,7 @@ export class SimulatedCall implements Work, Exchange {
     if (server !== this.server || this.serverLife === NOT_ARRIVED || this.serverLife === ENDED || this.replied) return;
     // The ended process must not answer.
     this.serverLife = ENDED;
+    this.lap('lost', server);
     if (machineUp) this.notify(server, this.caller, RESET_ARRIVES);
   }
 
@@ -214,6 +223,7 @@ export class SimulatedCall implements Work, Exchange {
   private replyArrives(): void {
     const { caller, response } = this;
     if (response === undefined || !this.arrivesAtCaller(REPLY_ARRIVES, this.responseBytes)) return;
+    this.lap('cpu-queue', caller);
     const cost = caller.costs.ofReply(response.kind);
     if (cost === undefined) this.conclude();
     else caller.cpu.submitMessage(this, cost, caller.cpuStream, this.responseBytes - HEADER_BYTES, REPLY_WORKED);
@@ -227,6 +237,7 @@ export class SimulatedCall implements Work, Exchange {
       return false;
     }
     if (caller.gate.closed) {
+      this.lap('paused', caller);
       caller.gate.defer(this, op);
       return false;
     }
@@ -262,17 +273,21 @@ export class SimulatedCall implements Work, Exchange {
 
   private close(): void {
     this.open = false;
+    if (this.stopwatch !== undefined) this.stopwatch.closedMs = this.kernel.nowMs;
     this.kernel.cancel(this.timeout);
     this.caller.calls.remove(this);
   }
 
   private travel(from: SimulatedNode, to: SimulatedNode, message: Message, sizeBytes: number, op: number): void {
+    const queuedMs = this.stopwatch === undefined ? 0 : this.fabric.links.queueMs(from.place, to.place, sizeBytes);
     if (this.fabric.overlays.active.length === 0) {
       const delayMs = this.fabric.depart(from, to, sizeBytes);
+      if (this.stopwatch !== undefined) this.timeTravel(from, to, sizeBytes, queuedMs, delayMs);
       if (delayMs !== undefined) this.fabric.links.carry(from.place, to.place, sizeBytes, delayMs, this, op);
       return;
     }
     const delivery = this.fabric.transmit(from, to, message, sizeBytes);
+    if (this.stopwatch !== undefined) this.timeTravel(from, to, sizeBytes, queuedMs, delivery?.delayMs);
     if (delivery === undefined) return;
     const arriving = delivery.message ?? message;
     if (op === REQUEST_ARRIVES) this.request = arriving;
@@ -280,9 +295,21 @@ export class SimulatedCall implements Work, Exchange {
     this.fabric.links.carry(from.place, to.place, sizeBytes, delivery.delayMs, this, op);
   }
 
+  private lap(phase: Phase, at: SimulatedNode, afterMs = 0): void {
+    this.stopwatch?.lap(phase, this.kernel.nowMs + afterMs, at.id);
+  }
+
+  /** A message that takes longer than on idle links has waited for one of them. */
+  private timeTravel(from: SimulatedNode, to: SimulatedNode, sizeBytes: number, queuedMs: number, delayMs?: number): void {
+    this.lap('link-queue', from);
+    this.lap(delayMs === undefined ? 'lost' : 'network', to, queuedMs);
+    if (delayMs !== undefined) this.lap('link-queue', to, delayMs + this.fabric.links.uplinkMs(from.place, to.place, sizeBytes));
+  }
+
   /** Sends a notice of the transport itself. */
   private notify(from: SimulatedNode, to: SimulatedNode, op: number, afterMs = 0): void {
     const delivery = this.fabric.transmit(from, to, undefined, HEADER_BYTES);
+    if (op !== ABORT_ARRIVES) this.lap(delivery === undefined ? 'lost' : 'network', to);
     if (delivery !== undefined) this.kernel.post(afterMs + delivery.delayMs, this, op);
   }
 }

@@ -1,3 +1,4 @@
+import type { Stopwatch } from './stopwatch.ts';
 import type { RandomStream } from '../host.ts';
 import { Fifo } from './fifo.ts';
 import type { EventHandler, Kernel } from './kernel/kernel.ts';
@@ -22,6 +23,7 @@ export abstract class Work implements EventHandler {
   endMs = 0;
   pausedMs = 0;
   round = 0;
+  declare readonly stopwatch: Stopwatch | undefined;
 
   abstract onEvent(op: number, arg: unknown): void;
 }
@@ -175,7 +177,11 @@ export class Cpu {
     const healthyMs = work.serviceMs / this.speed;
     let durationMs = healthyMs;
     for (const overlay of this.overlays.active) durationMs = Math.max(durationMs, overlay.stretch(healthyMs));
-    if (this.#host !== undefined) durationMs += this.#waitForCore(this.#host, nowMs, work);
+    const waitMs = this.#host === undefined ? 0 : this.#waitForCore(this.#host, nowMs, work);
+    durationMs += waitMs;
+    work.stopwatch?.lap('cpu', nowMs + waitMs);
+    // Only a pause makes it last longer.
+    work.stopwatch?.lap('paused', nowMs + durationMs);
     this.#running++;
     this.gauge.begin(nowMs);
     work.endMs = nowMs + durationMs;

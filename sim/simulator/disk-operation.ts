@@ -1,3 +1,4 @@
+import { takeStopwatch } from './stopwatch.ts';
 import type { DiskError, DiskHandler, DiskResult } from '../host.ts';
 import type { DiskService } from './disk-service.ts';
 import type { EventHandler } from './kernel/kernel.ts';
@@ -43,6 +44,7 @@ export class DiskOperation implements EventHandler {
   syncedBytes = 0;
   /** For a truncation: what it cut off. */
   cut: Cut | undefined;
+  readonly stopwatch = takeStopwatch();
   readonly #server: DiskService;
   readonly #round: number;
   readonly #handler: DiskHandler;

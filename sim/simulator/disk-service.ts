@@ -44,18 +44,21 @@ export class DiskService {
 
   submit(operation: DiskOperation): void {
     this.gauge.arrive(this.#kernel.nowMs);
+    operation.stopwatch?.lap('disk-queue', this.#kernel.nowMs);
     if (this.#serialWrites?.admits(operation) ?? true) this.#enqueue(operation);
   }
 
   /** A read queues for the channel only after its seek. */
   accessed(operation: DiskOperation): void {
     const endMs = this.#channel.take(this.#kernel.nowMs, operation.transferMs);
+    operation.stopwatch?.interrupt('disk-queue', this.#kernel.nowMs, endMs - operation.transferMs);
     this.#kernel.scheduleAt(endMs, operation, SERVED, undefined);
   }
 
   /** The operation's time is over. */
   served(operation: DiskOperation): void {
     this.#running--;
+    if (this.gate.closed) operation.stopwatch?.lap('paused', this.#kernel.nowMs);
     this.gauge.complete(this.#kernel.nowMs);
     this.#content.served(operation);
     const next = this.#queue.shift();
@@ -88,12 +91,16 @@ export class DiskService {
     const nowMs = this.#kernel.nowMs;
     // Booked at its healthy time: a fault of one node does not slow its neighbours.
     const waitMs = this.#host?.bookDisk(nowMs, operation);
+    const healthyMs = operation.accessMs + operation.transferMs;
     for (const overlay of this.overlays.active) overlay.apply(operation);
+    const serviceMs = operation.accessMs + operation.transferMs;
+    const phase = serviceMs > healthyMs ? 'faulty-disk' : 'disk';
     if (waitMs !== undefined) operation.accessMs += waitMs;
     const { file, kind, accessMs, transferMs } = operation;
     this.#running++;
     this.gauge.begin(nowMs);
     if (kind === 'read' && accessMs > 0 && transferMs > 0) {
+      operation.stopwatch?.lap(phase, nowMs + (waitMs ?? 0));
       this.#kernel.scheduleAt(nowMs + accessMs, operation, ACCESSED, undefined);
       return;
     }
@@ -107,6 +114,7 @@ export class DiskService {
       endMs = Math.max(endMs, file.lastChangeMs);
       file.lastChangeMs = endMs;
     }
+    operation.stopwatch?.lap(phase, endMs - serviceMs);
     this.#kernel.scheduleAt(endMs, operation, SERVED, undefined);
   }
 }

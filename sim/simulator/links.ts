@@ -21,11 +21,16 @@ class Link {
     this.msPerByte = 1000 / bytesPerS;
   }
 
+  /** From when on a message of this size would not wait. */
+  freeMs(sizeBytes: number): number {
+    return sizeBytes <= MAX_BURST_BYTES ? this.#smallEndMs : this.#largeEndMs + this.#owedMs;
+  }
+
   /** Books the link for a message whose first byte is there at `readyMs`. Returns how long that byte waits. */
   book(readyMs: number, sizeBytes: number): number {
     const busyMs = sizeBytes * this.msPerByte;
     const isSmall = sizeBytes <= MAX_BURST_BYTES;
-    const startMs = Math.max(readyMs, isSmall ? this.#smallEndMs : this.#largeEndMs + this.#owedMs);
+    const startMs = Math.max(readyMs, this.freeMs(sizeBytes));
     if (isSmall) this.#smallEndMs = startMs + busyMs;
     else this.#largeEndMs = startMs + busyMs;
     this.#owedMs = isSmall ? this.#owedMs + busyMs : 0;
@@ -72,6 +77,18 @@ export class Links {
   leave(from: Place, sizeBytes: number): number {
     const link = this.#hosts.outOf(from.machine);
     return link.book(this.#kernel.nowMs, sizeBytes) + sizeBytes * link.msPerByte;
+  }
+
+  /** How long a message that leaves now would wait for its sender's link. */
+  queueMs(from: Place, to: Place, sizeBytes: number): number {
+    if (from.machine === to.machine) return 0;
+    return Math.max(0, this.#hosts.outOf(from.machine).freeMs(sizeBytes) - this.#kernel.nowMs);
+  }
+
+  /** What idle uplinks add to a message's time, by being slower than the links of hosts. */
+  uplinkMs(from: Place, to: Place, sizeBytes: number): number {
+    if (this.#racks === undefined || from.rack === to.rack || sizeBytes <= MAX_FRAME_BYTES) return 0;
+    return sizeBytes * Math.max(0, this.#racks.outOf(from.rack).msPerByte - this.#hosts.into(to.machine).msPerByte);
   }
 
   /** Calls `receiver` with `op` when a message has travelled for `delayMs` and then passed the remaining links. */
