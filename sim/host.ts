@@ -45,6 +45,8 @@ export interface Clock {
   nowMs(): number;
   /** Wall clock, in ms since the Unix epoch; may be skewed, may drift, may jump. */
   wallMs(): number;
+  /** Only in a simulation, from its time 0 on: the time as its report shows it. It is for the authors of algorithms. */
+  reportMs?(): number | undefined;
 }
 
 /** Identifies a pending timer; never 0. */

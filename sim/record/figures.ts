@@ -23,6 +23,7 @@ export interface Measured extends Pick<RunRecord, 'operations' | 'phases' | 'imb
   readonly ownedPeakToMean: number | null;
   readonly worstP99Ms: number;
   readonly moves: ReturnType<typeof moveFigures>;
+  readonly refusedMoves: number;
   readonly timeToRepair: Reading;
   /** Sum over nodes of the measured time in which each was hot. */
   readonly hotNodeMs: number;
@@ -94,6 +95,7 @@ export const FIGURES: readonly FigureRule[] = [
   ofMoves('balanceLongestStepMs', 'Time to balance, longest step', 'ms', 'lower'),
   ofMoves('balanceCopyingMs', 'Time to balance, copying', 'ms', 'neither'),
   ofMoves('balanceWaitingMs', 'Time to balance, waiting', 'ms', 'neither'),
+  rule('refusedMoves', 'Refused moves', 'count', 'neither', (run) => run.refusedMoves),
   rule('timeToFullRedundancyMs', 'Time to repair', 'ms', 'lower', (run) => run.timeToRepair),
   rule('underReplicatedSeconds', 'Time under-replicated', 's', 'lower', ({ redundancy }) =>
     soFar(redundancy.underReplicatedMs / 1000, redundancy.endedUnderReplicated ? OUTLASTS : undefined),

@@ -1,3 +1,4 @@
+import { Refusals } from './refusals.ts';
 import { parseCode } from '../algorithms/codes/code.ts';
 import type { NodeId } from '../host.ts';
 import type { StoreEvent } from '../store/events.ts';
@@ -94,6 +95,7 @@ export class Recorder {
   readonly #ledger: Ledger;
   readonly #history: ClusterHistory;
   readonly #gauges: GaugeSource;
+  readonly #refusals = new Refusals();
   #ownedPeakToMean: number | null = null;
   #wasMigrating = false;
   #nextRestCheckMs = 0;
@@ -163,6 +165,7 @@ export class Recorder {
         return;
       default:
         if (event.kind === 'copied' && nowMs < this.#endMs) this.#hotspots.copied(nodeId, event, this.#bucket);
+        if (event.kind === 'decision') this.#refusals.onDecision(event, nowMs);
         this.#history.onEvent(nodeId, event, nowMs);
     }
   }
@@ -232,6 +235,7 @@ export class Recorder {
       worstP99Ms: this.#operations.worstP99.finish(),
       timeToRepair: timeToRepair({ ...span, redundancy, workLeft, timeline, nodes, wasThrottled }),
       hotNodeMs,
+      refusedMoves: this.#refusals.count,
       attempts: this.#attempts,
       attempted: this.#attempted,
       lookups: this.#lookups,
@@ -257,6 +261,7 @@ export class Recorder {
       ...(crowding.length > 0 && { crowding }),
       ...(end.requests === undefined ? {} : { requests: end.requests }),
       ...{ epochs, decisions },
+      ...this.#refusals.finish(),
       ...(end.switchedOff === undefined ? {} : { switchedOff: end.switchedOff }),
       checks: [...end.checks],
       notes: [...end.notes, ...this.#notes(end.unanswered, omitted)],

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { loggedSchema, operationSchema, phaseSchema, requestSchema } from './schema/clients.ts';
-import { decisionSchema, faultSchema } from './schema/events.ts';
+import { decisionSchema, faultSchema, refusedMovesSchema } from './schema/events.ts';
 import { count, ms, RECORD_VERSION } from './schema/fields.ts';
 import {
   heatWindowSchema,
@@ -101,12 +101,13 @@ export const recordSchema = z.strictObject({
     .strictObject({
       every: count.describe('one in this many requests was traced'),
       followed: count,
-      entries: z.array(requestSchema).describe('the slowest and the first traced request of each twentieth of the run'),
+      entries: z.array(requestSchema).describe('of that sample, the slowest and the first in each twentieth of the run'),
     })
     .optional()
     .describe('absent if the scenario traces none'),
   epochs: z.array(z.strictObject({ atMs: ms, epoch: count, why: z.string() })),
   decisions: z.strictObject({ entries: z.array(decisionSchema), omitted: count }),
+  refusals: z.array(refusedMovesSchema).optional().describe('refused moves by rule, the commonest first'),
   switchedOff: z
     .array(z.strictObject({ policy: z.string(), why: z.string(), nodes: z.array(z.string()) }))
     .optional()

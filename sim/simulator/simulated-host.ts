@@ -89,6 +89,10 @@ class SimulatedClock implements Clock {
   wallMs(): number {
     return WALL_EPOCH_MS + this.nowMs() + this.#node.wallSkewMs;
   }
+
+  reportMs(): number | undefined {
+    return this.#kernel.reportMs;
+  }
 }
 
 class SimulatedRandom implements Random {

@@ -138,6 +138,8 @@ export type StoreEvent =
       readonly subject: string;
       readonly chose: string;
       readonly why: string;
+      /** Only where a rebalancer's move is refused: the rule that forbids it. */
+      readonly rule?: string;
       readonly rejected: readonly { readonly option: string; readonly why: string }[];
     }
   | {

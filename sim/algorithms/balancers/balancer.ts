@@ -106,6 +106,8 @@ export interface BalancerContext {
   readonly random: RandomStream;
   /** Monotonic time, in ms. */
   readonly nowMs: () => number;
+  /** The time as the report and `run --at` count it, for debugging. Undefined before time 0, and in a real cluster. */
+  readonly reportMs?: () => number | undefined;
   /** Asks a backend for its load. The answer, if one comes, arrives at `onFeedback`. Absent if probes are not possible. */
   readonly probe?: (backend: Backend) => void;
   /** Absent if the gateway is the only one, or knows of no other. */

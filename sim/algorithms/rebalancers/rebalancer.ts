@@ -58,6 +58,8 @@ export interface RebalancePartition {
 export interface RebalanceView {
   /** On the clock of `movedMs`. */
   readonly nowMs: number;
+  /** The time as the report and `run --at` count it, for debugging. Undefined in a real cluster. */
+  readonly reportMs?: number | undefined;
   readonly replication: number;
   /** Under an erasure code: a move for balance is refused if it takes a failure domain beyond this many shards. */
   readonly domainLimit?: DomainLimit | undefined;

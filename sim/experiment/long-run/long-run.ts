@@ -1,3 +1,4 @@
+import { Refusals } from '../../record/refusals.ts';
 import { sum } from 'simple-statistics';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId, TraceEvent } from '../../host.ts';
@@ -68,6 +69,7 @@ export class LongRun {
   readonly busiest: BusiestMoment;
   readonly history = new History();
   readonly decisions = new CappedList<Decision>(MAX_DECISIONS);
+  readonly refusals = new Refusals();
   readonly moves: Moves;
   readonly hottest: HottestNodes;
   readonly firstMap: ClusterMap;
@@ -100,6 +102,7 @@ export class LongRun {
     this.start = start;
     this.hottest = new HottestNodes(hottest);
     this.kernel = new Kernel(String(seed));
+    this.kernel.originMs = 0;
     this.script = new Script(this.kernel, scenario, disks, roles, (event) => this.#onEvent(event), answer);
     this.metadata = new MemoryMetadata(this.script.host, { ...settings, replanEveryMs });
     this.moves = new Moves(this.script.faults, this.metadata.state);
@@ -242,6 +245,7 @@ export class LongRun {
     const event = traced as StoreEvent;
     // A full cluster begins with a finding on each of its disks.
     if (event.kind !== 'decision' || (this.kernel.nowMs === 0 && event.by === 'capacity')) return;
+    this.refusals.onDecision(event, this.kernel.nowMs);
     const { by, subject, chose, why, rejected } = event;
     const atMs = roundTime(this.kernel.nowMs);
     this.decisions.add({ atMs, by, subject, chose, why, rejected: rejected.slice(0, MAX_REJECTED) }, by === OPERATOR);

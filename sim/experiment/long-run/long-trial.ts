@@ -90,6 +90,7 @@ export function playLongTrial(trial: Trial, plan: TrafficPlan, watcher: LongRunW
     }),
     ledger: { ...record.ledger, leastBytes: run.membership.least() },
     decisions: decisionsOf(run),
+    ...run.refusals.finish(),
     checks: [...record.checks, faultsFired(run)],
     longRun,
   };

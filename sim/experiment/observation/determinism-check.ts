@@ -84,6 +84,7 @@ export function unwatchedFingerprint(trial: Trial, plan: TrafficPlan, originMs: 
   kernel.runUntil(() => cluster.ready, originMs);
   fill(cluster, scenario, plan, (isDone) => kernel.runUntil(isDone, originMs));
   kernel.run(originMs);
+  kernel.originMs = originMs;
   releaseRebalancer();
   const loads = plan.loads((purpose) => kernel.stream(purpose));
   new TrafficDriver(kernel, cluster.clients, loads, originMs).start();

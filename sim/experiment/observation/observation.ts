@@ -159,6 +159,7 @@ export class Observation implements KernelObserver {
   /** From now on, `originMs` of the kernel and 0 of the scenario, everything is recorded. */
   begin(originMs: number, faults: FaultInjector): void {
     this.#originMs = originMs;
+    this.#kernel.originMs = originMs;
     this.#faults = faults;
     this.#stage = 'recording';
     this.#membership.begin();

@@ -33,5 +33,12 @@ export const decisionSchema = z.strictObject({
   rejected: z.array(z.strictObject({ option: z.string(), why: z.string() })),
 });
 
+export const refusedMovesSchema = z.strictObject({
+  rule: z.string(),
+  count,
+  firstAtMs: ms.describe('rounded up, so that `run --at` shows that plan'),
+});
+
+export type RefusedMoves = z.infer<typeof refusedMovesSchema>;
 export type FaultRecord = z.infer<typeof faultSchema>;
 export type Decision = z.infer<typeof decisionSchema>;

@@ -41,6 +41,8 @@ const FEW_STALE = 64;
 export class Kernel {
   /** The time, in ms. Written by the kernel only. */
   nowMs = 0;
+  /** Time 0 of the scenario and its report. Whoever plays the scenario sets it on getting there. */
+  originMs: number | undefined;
   private fired = 0;
   private scheduled = 0;
   private cancelled = 0;
@@ -65,6 +67,11 @@ export class Kernel {
 
   constructor(seed: string) {
     this.seed = seed;
+  }
+
+  /** The time since {@link originMs}; undefined before it. */
+  get reportMs(): number | undefined {
+    return this.originMs === undefined ? undefined : this.nowMs - this.originMs;
   }
 
   /** Events that have run. */

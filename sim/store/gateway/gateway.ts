@@ -104,6 +104,7 @@ export class Gateway implements Service, MapListener, GatewayView {
     this.balancer = createBalancer(config.balancer.name, config.balancer.options, {
       random: host.random.stream('balancer'),
       nowMs: () => host.clock.nowMs(),
+      reportMs: () => host.clock.reportMs?.(),
       probe: ({ id }) => this.#prober.ask(id),
       ...positionAmong(config.gateways, host.id),
     });

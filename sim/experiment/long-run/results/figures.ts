@@ -29,6 +29,7 @@ export function longRunValues(run: LongRun, { obstacle, endMs, disks }: LongRunR
     timeToFullRedundancyMs: soFar(Math.max(...underReplicated.lengthsMs(untilMs)), whyDegraded),
     underReplicatedSeconds: secondsIn(underReplicated),
     unavailableSeconds: secondsIn(unavailable),
+    refusedMoves: exact(run.refusals.count),
     lostPartitions: exact(lost.partitions.size),
     storedPeakToMean: sampled(
       peakToMean(run, ({ usedBytes }) => usedBytes),

@@ -1,8 +1,8 @@
+import { type Refusal, refused, type Verdict, type WatchedRebalancer } from './verdict.ts';
 import type { ServingChange } from '../../../algorithms/cluster-map.ts';
 import type {
   PlannedMove,
   RebalanceNode,
-  Rebalancer,
   RebalanceView,
 } from '../../../algorithms/rebalancers/rebalancer.ts';
 import { createRebalancer } from '../../../algorithms/rebalancers/registry.ts';
@@ -20,7 +20,7 @@ import type { Move } from '../state/commands.ts';
 import { isMember } from '../state/node-table.ts';
 import { Alternatives, type Rejection } from './alternatives.ts';
 import { KeptPlan } from './kept-plan.ts';
-import { barredFrom, whyMoveRefused } from './move-check.ts';
+import { barredFrom, refusalOf } from './move-check.ts';
 import type { PlacementTargets } from './placement-targets.ts';
 import type { Reservations } from './reservations.ts';
 import type { TransferControl } from './transfer-control.ts';
@@ -28,12 +28,8 @@ import type { TransferControl } from './transfer-control.ts';
 /** A validated plan: its moves, and what delays each ('' if nothing does). */
 export type CheckedPlan = Omit<AdminPlanned, 'kind' | 'epoch' | 'controlBytes'>;
 
-interface Check {
-  /** Why the move is refused; undefined if it is allowed. */
-  readonly fault?: string | undefined;
-  /** Why an allowed move must wait. */
-  readonly later?: string | undefined;
-}
+const STARTED: Verdict = { kind: 'started' };
+const ALREADY_MOVING: Verdict = { kind: 'waits', why: 'the partition is already moving' };
 
 interface Forecasts {
   readonly bytes: Prediction;
@@ -51,9 +47,11 @@ export class Rebalancing {
   readonly #leader: Leader;
   readonly #control: TransferControl;
   readonly #targets: PlacementTargets;
-  #built: { readonly choice: object; readonly rebalancer: Rebalancer } | undefined;
+  #built: { readonly choice: object; readonly rebalancer: WatchedRebalancer } | undefined;
   #kept: KeptPlan | undefined;
   #paused = false;
+  /** Of the last two plans. */
+  #refusals = { before: new Set<string>(), now: new Set<string>() };
   /** When it was last reported why nothing moves, and how long that is not repeated. */
   #idleReportedMs = Number.NEGATIVE_INFINITY;
   #idleGapMs = FIRST_GAP_MS;
@@ -69,7 +67,7 @@ export class Rebalancing {
   }
 
   /** Built again when the settings of a running cluster name another. */
-  #rebalancer(): Rebalancer {
+  #rebalancer(): WatchedRebalancer {
     const choice = this.#leader.settings.rebalancer;
     if (this.#built?.choice !== choice) {
       this.#built = { choice, rebalancer: createRebalancer(choice.name, choice.options) };
@@ -97,11 +95,16 @@ export class Rebalancing {
       return [];
     }
     const view = viewOf(this.#leader, this.#targets);
+    this.#rebalancer().onRound?.();
     const { plan, rising } = this.#plan(view, reservations);
     this.remaining = plan;
-    for (const [planned, why] of rising) this.#refuse(planned, this.#whyRefused(planned, reservations) ?? why);
+    this.#refusals = { before: this.#refusals.now, now: new Set() };
+    for (const [planned, why] of rising) {
+      const rule = planned.cause === 'heat' ? 'hottest' : 'fullest';
+      this.#report(planned, this.#refusal(planned, reservations) ?? refused(rule, why));
+    }
     const serving = this.#rebalancer().serve?.(view) ?? [];
-    const alternatives = new Alternatives(view, plan, (move) => this.#whyRefused(move, reservations));
+    const alternatives = new Alternatives(view, plan, (move) => this.#refusal(move, reservations)?.why);
     let forecasts: Forecasts | undefined;
     const kept = new KeptPlan(this.#leader, plan, (planned) => {
       forecasts ??= { bytes: predictBalance(view, plan), heat: predictHeat(view, plan) };
@@ -115,17 +118,18 @@ export class Rebalancing {
       else this.#holdBack(held);
       return [];
     }
-    if (this.#pauses()) return [];
+    const pause = this.#whyPaused();
+    if (pause !== undefined) {
+      for (const planned of plan) this.#report(planned, { kind: 'waits', why: pause });
+      return [];
+    }
     const moves: Move[] = [];
     const begun = new Set<number>();
     for (const planned of plan) {
-      const { fault, later } = busy.has(planned.partition)
-        ? { later: 'the partition is already moving' }
-        : this.#check(planned, view, begun, reservations);
-      if (fault !== undefined) this.#refuse(planned, fault);
-      const why = fault ?? later;
-      if (why !== undefined) {
-        held.push(why);
+      const verdict = busy.has(planned.partition) ? ALREADY_MOVING : this.#check(planned, view, begun, reservations);
+      this.#report(planned, verdict);
+      if (verdict.kind !== 'started') {
+        held.push(verdict.why);
         continue;
       }
       begun.add(planned.partition);
@@ -144,7 +148,7 @@ export class Rebalancing {
   #continue(kept: KeptPlan, reservations: Reservations, busy: ReadonlySet<number>): Move[] {
     const { state, clock } = this.#leader;
     this.remaining = kept.refused.length === 0 ? kept.waiting : kept.waiting.concat(kept.refused);
-    if (kept.waiting.length === 0 || !this.#hasTokens() || this.#pauses()) return [];
+    if (kept.waiting.length === 0 || !this.#hasTokens() || this.#whyPaused() !== undefined) return [];
     const nowMs = clock.nowMs();
     const moves: Move[] = [];
     const taken = new Set(busy);
@@ -152,7 +156,9 @@ export class Rebalancing {
       if (!this.#hasTokens()) return true;
       const { partition, from, to, cause, notBeforeMs = 0 } = planned;
       if (notBeforeMs > nowMs || taken.has(partition) || !this.#control.hasTokens(cause, [from], to)) return true;
-      if (this.#whyRefused(planned, reservations) === undefined) {
+      const refusal = this.#refusal(planned, reservations);
+      this.#report(planned, refusal ?? STARTED);
+      if (refusal === undefined) {
         taken.add(partition);
         moves.push(kept.begin(planned));
         reservations.add(to, state.partition(partition)?.bytes ?? 0);
@@ -255,15 +261,16 @@ export class Rebalancing {
       return { partition, from, to, cause, bytes: state.partition(partition)?.bytes ?? 0, why, held };
     };
     const moves = plan.map((planned) => {
-      const { fault, later } = this.#check(planned, view, begun, reservations);
-      const move = describe(planned, fault ?? blocker ?? later ?? '');
+      const verdict = this.#check(planned, view, begun, reservations);
+      const held = verdict.kind === 'started' ? '' : verdict.why;
+      const move = describe(planned, verdict.kind === 'refused' ? held : (blocker ?? held));
       begun.add(planned.partition);
-      if (fault === undefined) reservations.add(move.to, move.bytes);
+      if (verdict.kind !== 'refused') reservations.add(move.to, move.bytes);
       return move;
     });
     for (const [planned, why] of rising) moves.push(describe(planned, why));
     if (moves.length > 0) return { moves, before, after };
-    const alternatives = new Alternatives(view, plan, (move) => this.#whyRefused(move, reservations));
+    const alternatives = new Alternatives(view, plan, (move) => this.#refusal(move, reservations)?.why);
     return { moves, whyNone: this.#whyNone(view, alternatives), before, after };
   }
 
@@ -280,7 +287,7 @@ export class Rebalancing {
     const rising = new Map(risingMoves(view, wanted));
     const rest = wanted.filter((move) => !rising.has(move));
     const canStart = (move: PlannedMove) =>
-      (move.notBeforeMs ?? 0) <= view.nowMs && this.#whyRefused(move, reservations) === undefined;
+      (move.notBeforeMs ?? 0) <= view.nowMs && this.#refusal(move, reservations) === undefined;
     const ready = rest.some(({ cause }) => cause === 'load') ? rest.filter(canStart) : rest;
     if (ready.length === rest.length) return { plan: rest, rising };
     // Half of an exchange can make the fullest node fuller, so it waits while the other half is delayed or refused.
@@ -295,15 +302,15 @@ export class Rebalancing {
     return stableMs < settings.settleMs ? `the membership changed ${(stableMs / 1_000).toFixed(1)} s ago` : undefined;
   }
 
-  /** Whether all moves must wait. Reported when that begins and when it ends. */
-  #pauses(): boolean {
+  /** Why all moves must wait. Reported when that begins and when it ends. */
+  #whyPaused(): string | undefined {
     const why = this.#blocker();
     if ((why !== undefined) !== this.#paused) {
       this.#paused = why !== undefined;
       const chose = this.#paused ? 'pause' : 'resume';
       this.#leader.decide({ by: 'rebalance', subject: 'plan', chose, why: why ?? 'no blockers remain' });
     }
-    return this.#paused;
+    return why;
   }
 
   /** Why nothing may begin now. */
@@ -314,17 +321,20 @@ export class Rebalancing {
     return state.paused.rebalance ? 'paused by an operator' : pace.blocker;
   }
 
-  #check(planned: PlannedMove, view: RebalanceView, begun: ReadonlySet<number>, reservations: Reservations): Check {
+  #check(planned: PlannedMove, view: RebalanceView, begun: ReadonlySet<number>, reservations: Reservations): Verdict {
     const { partition, from, to, cause } = planned;
-    if (begun.has(partition)) return { fault: `the plan moves partition ${partition} twice` };
-    if ((planned.notBeforeMs ?? 0) > view.nowMs) return { later: 'the partition moved too recently' };
-    const fault = this.#whyRefused(planned, reservations);
-    if (fault !== undefined) return { fault };
-    return this.#control.hasTokens(cause, [from], to) ? {} : { later: 'too many transfers are open' };
+    if (begun.has(partition)) return refused('oneAtATime', `the plan moves partition ${partition} twice`);
+    if ((planned.notBeforeMs ?? 0) > view.nowMs) return { kind: 'waits', why: 'the partition moved too recently' };
+    const refusal = this.#refusal(planned, reservations);
+    if (refusal !== undefined) return refusal;
+    return this.#control.hasTokens(cause, [from], to) ? STARTED : { kind: 'waits', why: 'too many transfers are open' };
   }
 
-  #whyRefused(move: PlannedMove, reservations: Reservations): string | undefined {
-    return whyMoveRefused(this.#leader, move, reservations) ?? this.#control.whyBackedOff(move.partition, move.to);
+  #refusal(move: PlannedMove, reservations: Reservations): Refusal | undefined {
+    const refusal = refusalOf(this.#leader, move, reservations);
+    if (refusal !== undefined) return refusal;
+    const backOff = this.#control.whyBackedOff(move.partition, move.to);
+    return backOff === undefined ? undefined : refused('backOff', backOff);
   }
 
   #begin(planned: PlannedMove, forecasts: Forecasts, rejected: readonly Rejection[]): Move {
@@ -343,15 +353,17 @@ export class Rebalancing {
     return { transferId, partition, from, to, cause, why, ...(asReader ? { asReader } : {}) };
   }
 
-  #refuse({ partition, from, to }: PlannedMove, why: string): void {
-    const subject = `partition ${partition}`;
-    this.#leader.decideOnce({
-      by: 'rebalance',
-      subject,
-      chose: 'refuse',
-      why,
-      rejected: [{ option: `${from} → ${to}`, why }],
-    });
+  /** A refusal is one decision for as long as plan after plan repeats the move, and the same rule refuses it. */
+  #report(move: PlannedMove, verdict: Verdict): void {
+    this.#rebalancer().onVerdict?.(move, verdict);
+    if (verdict.kind !== 'refused') return;
+    const { rule, why } = verdict;
+    const [subject, option] = [`partition ${move.partition}`, `${move.from} → ${move.to}`];
+    const key = `${subject} ${option} ${rule}`;
+    const { before, now } = this.#refusals;
+    if (!before.has(key) && !now.has(key))
+      this.#leader.decide({ by: 'rebalance', subject, chose: 'refuse', why, rule, rejected: [{ option, why }] });
+    now.add(key);
   }
 }
 
@@ -387,5 +399,6 @@ function viewOf(leader: Leader, targets: PlacementTargets): RebalanceView {
       ),
     };
   });
-  return { nowMs, replication: settings.replication, domainLimit: state.domainLimit(), nodes, partitions };
+  const reportMs = leader.host.clock.reportMs?.();
+  return { nowMs, reportMs, replication: settings.replication, domainLimit: state.domainLimit(), nodes, partitions };
 }

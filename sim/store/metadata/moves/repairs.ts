@@ -5,7 +5,7 @@ import type { Leader } from '../leader/leader.ts';
 import type { Move } from '../state/commands.ts';
 import type { Partition } from '../state/partition.ts';
 import type { Rejection } from './alternatives.ts';
-import { roomOn, whyCrowded, whyMoveRefused } from './move-check.ts';
+import { roomOn, whyCrowded, refusalOf } from './move-check.ts';
 import type { PlacementTargets } from './placement-targets.ts';
 import { type RepairTask, repairTasks } from './repair-queue.ts';
 import type { Reservations } from './reservations.ts';
@@ -115,7 +115,7 @@ export class Repairs {
       const planned = { partition: number, from, to, cause: 'repair', why } as const;
       const fault =
         this.#control.whyBackedOff(number, to) ??
-        whyMoveRefused(this.#leader, planned, reservations) ??
+        refusalOf(this.#leader, planned, reservations)?.why ??
         // The reserve is for lost replicas: a node that relieves a full one must not soon be full itself.
         (task.kind === 'refill' ? this.#leader.usage.whyTooFull(to, partition.bytes, false) : undefined);
       if (fault !== undefined) {
