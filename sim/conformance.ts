@@ -22,6 +22,8 @@ import { programAlgorithm } from './experiment/custom/program/program.conformanc
 export type { BalancerPromises } from './algorithms/balancers/balancer.conformance.ts';
 export type { PlacementPromises } from './algorithms/placements/placement.conformance.ts';
 export type { RebalancerPromises } from './algorithms/rebalancers/rebalance.conformance.ts';
+export { risingMoves } from './algorithms/rebalancers/shared/rising-moves.ts';
+export { placementOf, rebalancerOf } from './experiment/custom/saved-calls.ts';
 export { programAlgorithm };
 
 /**

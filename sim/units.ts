@@ -139,6 +139,11 @@ export function seconds(ms: number, decimals?: number): string {
   return `${decimals === undefined ? Math.round(ms) / SECOND_MS : (ms / SECOND_MS).toFixed(decimals)} s`;
 }
 
+/** The time of a call, rounded up to a microsecond so that `run --at` finds the call: `12.000413s`. */
+export function momentWord(ms: number, gap = ''): string {
+  return `${Math.max(0, Math.ceil(1_000 * ms - 1e-4)) / 1e6}${gap}s`;
+}
+
 /** A share of one as text, to so many significant digits without trailing zeros, or with fixed decimals. */
 export function percent(
   share: number,

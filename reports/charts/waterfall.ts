@@ -12,16 +12,16 @@ const INDENT_PX = 8;
 const NAME_LENGTH = 33;
 const DURATIONS_PX = 58;
 
-/** Where the slowest requests spent their time, step by step. */
+/** Where the slowest of the sampled requests spent their time, step by step. */
 export const waterfall: Chart = {
   id: 'waterfall',
   timed: false,
   windowed: true,
   marginPx: NAMES_PX + DURATIONS_PX + 2,
   absent: 'No request was followed; a scenario asks for it with followRequests: 500.',
-  title: () => 'Where did the slowest requests lose their time?',
+  title: () => 'Where did sampled requests lose their time?',
   look: (page, choice) =>
-    `The ${SLOWEST} slowest traced requests${choice.from > 0 || choice.to < page.time.end ? ' in the chosen window' : ''}, and a typical one. Each step stands below its caller. The innermost long bar is where the time went.`,
+    `The ${SLOWEST} slowest of a sample${choice.from > 0 || choice.to < page.time.end ? ' in the chosen window' : ''}, and a typical one. Each step stands below its caller. The innermost long bar is where the time went. The run may have had far slower ones: run --request slowest follows the slowest.`,
   legend: () => [
     ['area', 'quiet', 'request'],
     ['area', 'accent', 'step'],

@@ -33,7 +33,7 @@ interface Difference {
   readonly now: LoggedEvent | undefined;
 }
 
-function firstDifference(
+export function firstDifference(
   base: readonly LoggedEvent[],
   head: readonly LoggedEvent[],
   part: (logged: LoggedEvent | undefined) => unknown,

@@ -13,7 +13,10 @@ export function markdown(result: GateResult): string {
     table(HEAD, judged.map(cellsOf)),
     list(unjudged),
     list(describeRace(result)),
-    list(result.divergences.map(describeDivergence)),
+    // Indented rows are code, whatever they hold.
+    ...result.divergences
+      .map(describeDivergence)
+      .flatMap(({ heading, rows }) => [escaped(heading), rows.join('\n').replace(/^/gm, '    ')]),
     list(result.notes),
     list(result.reports.map((path) => `report: \`${path}\``)),
   ]);

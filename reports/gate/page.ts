@@ -28,13 +28,19 @@ export async function failurePage(result: GateResult, sides: Sides, reportFile: 
     ...judged.slice(0, Math.min(1, regressed.length)).map((row) => describeRegression(row, regressed.length - 1)),
     ...unjudged,
   ];
-  const causes = [...result.divergences.filter(isOwn).map(describeDivergence), ...result.notes];
+  const causes = [
+    ...result.divergences
+      .filter(isOwn)
+      .map(describeDivergence)
+      .map(({ heading, rows }) => html`<p>${heading}</p><pre class="study">${rows.join('\n')}</pre>`),
+    ...result.notes.map((text) => html`<p>${text}</p>`),
+  ];
   return staticPage(
     `${scenario} fails the gate against ${result.against}`,
     html`<p class="answer">${withWholeQuantities(first)}</p>${others.map((text) => html`<p>${text}</p>`)}
 ${judged.length > 0 && studyTable(tableOf(judged))}
 ${await Promise.all(regressed.map((row) => studyFigure(seedBySeed(row, sides))))}
-<h2>Find the cause</h2>${causes.map((text) => html`<p>${text}</p>`)}
+<h2>Find the cause</h2>${causes}
 <p>The <a href="${reportFile}">report of this run</a> shows its nodes and requests. It ranks the variants against each
 other, not against the baseline.</p>`,
   );

@@ -51,6 +51,9 @@ const divergence = z.strictObject({
   base: z.string().describe('commit whose code was played again'),
   event: firstDivergenceSchema.shape.event,
   decision: firstDivergenceSchema.shape.decision,
+  before: z.string().describe('what the base did there, in one short row'),
+  now: z.string().describe('what this revision does instead'),
+  command: z.string().describe('replays this revision to that moment'),
 });
 
 const violation = checkSchema.omit({ expected: true }).extend({

@@ -19,7 +19,7 @@ export function terminal(result: GateResult): string {
     ...judged.filter(({ judgement }) => judgement !== 'different').flatMap(linesOf),
     ...unjudged.map((why) => `${pc.red('?')} ${why}`),
     ...describeRace(result),
-    ...result.divergences.map((divergence) => `why     ${describeDivergence(divergence)}`),
+    ...result.divergences.map(describeDivergence).flatMap(({ heading, rows }) => [`why     ${heading}`, ...rows]),
     ...result.violated.map((violation) => `${pc.red('violated')} ${describeViolation(violation)}`),
     ...result.notes.map((note) => `note    ${note}`),
     ...result.reports.map((path) => `report  ${path}`),

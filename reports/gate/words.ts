@@ -86,10 +86,11 @@ export function describeRace({ wallClock }: GateResult): readonly string[] {
   ];
 }
 
-export function describeDivergence(divergence: Divergence): string {
-  const { seed, base, event, decision } = divergence;
-  const first = `${placeOf(divergence)}, seed ${seed}, diverges from ${base} ${event}`;
-  return decision === '' ? first : `${first}. First decision that differs: ${decision}`;
+/** A heading, and the rows below it with their labels. */
+export function describeDivergence(divergence: Divergence) {
+  const { seed, base, before, now, command } = divergence;
+  const rows = Object.entries({ before, now, replay: command }).map(([label, text]) => `${label.padEnd(8)}${text}`);
+  return { heading: `${placeOf(divergence)}, seed ${seed}, first differs from ${base} here:`, rows };
 }
 
 export function headline({ verdict, figures, violated, wallClock, against }: GateResult): string {

@@ -98,8 +98,12 @@ export const COMMANDS: Readonly<Record<string, Listed>> = {
   },
   run: {
     group: 'Build',
-    summary: 'run scenarios on one seed, for a first look',
-    examples: ['run node-loss --open', 'run web-day --variants power-of-two --seeds 7,'],
+    summary: 'run scenarios on one seed, or replay a moment of one',
+    examples: [
+      'run node-loss --open',
+      'run scale-out --seed 7 --at 12s',
+      'run web-day --variant random --request slowest',
+    ],
     load: async () => (await import('./commands/run.ts')).runCommand(),
   },
   duel: {

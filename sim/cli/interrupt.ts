@@ -34,6 +34,15 @@ export function exitOnSignals(): void {
     });
 }
 
+/** `exit` would wait for a thread that a debugger holds, so now a signal tidies up and ends the process itself. */
+export function dieOnSignals(): void {
+  for (const signal of SIGNALS)
+    process.prependListener(signal, () => {
+      process.emit('exit', 128 + constants.signals[signal]);
+      process.removeAllListeners(signal).kill(process.pid, signal);
+    });
+}
+
 /** Runs work that blocks the event loop, where no handler would run: a signal then ends the process by itself. */
 export async function killable<T>(work: () => Promise<T>): Promise<T> {
   const handlers = SIGNALS.flatMap((signal) => process.listeners(signal).map((handler) => [signal, handler] as const));

@@ -1,3 +1,4 @@
+import { Console } from 'node:console';
 import { exitOnSignals } from './interrupt.ts';
 import { program } from './program.ts';
 
@@ -13,6 +14,9 @@ process.stderr.on('error', (error: NodeJS.ErrnoException) => {
 
 // Node's own code for this is 1, which CI would read as a regression.
 process.once('uncaughtException', async (error) => process.exit((await import('./failure.ts')).reportFailure(error)));
+
+// What a user's module prints while it loads must not mix with the result.
+Object.assign(console, new Console(process.stderr));
 
 exitOnSignals();
 

@@ -44,6 +44,8 @@ export function withScenarioOptions(command: Command): Command {
       parseObjectives,
     )
     .option('--variants <names>', 'only these variants, comma-separated', parseNames)
+    .option('--variant <name>', 'only this variant')
+    .on('option:variant', (name) => command.setOptionValueWithSource('variants', [name], 'cli'))
     .addOption(
       new Option('--set <path=value>', 'override any path of the scenario; may be repeated')
         .argParser((text, earlier: readonly Override[]) => [...earlier, parseOverride(text)])

@@ -8,7 +8,7 @@ import { Cluster } from './cluster/cluster.ts';
 import { HottestNodes, strikesHottest } from './cluster/hottest.ts';
 import { keyLayoutOf } from './cluster/key-ranges.ts';
 import { LiveRoles } from './cluster/live-roles.ts';
-import { withSeededLayout } from './cluster/seeded-layout.ts';
+import { tapped } from './cluster/tap.ts';
 import { withFreshPrograms } from './custom/fresh-programs.ts';
 import { PartFailure } from './custom/part-failure.ts';
 import { hasCustomLayer } from './custom/parts.ts';
@@ -195,14 +195,14 @@ class TrialRun {
       this.#sampler = new RequestSampler(causality, plan.expectedRequests / followRequests);
     this.#cluster = new Cluster(
       this.#kernel,
-      withSeededLayout(scenario, trial.seed),
+      { ...scenario, cluster: tapped(scenario.cluster, trial.seed, watcher.tap) },
       (node, event) => {
         roles.onEvent(node, event);
         this.#observation.onEvent(node, event);
         watcher.onEvent?.(node, event, this.#kernel.nowMs);
       },
       keyLayout,
-      (host) => (followRequests === undefined ? host : tracedHost(host, causality)),
+      { ...(this.#sampler && { host: (host) => tracedHost(host, causality) }), ...watcher.tap },
     );
     this.#observation = new Observation(trial, this.#kernel, this.#cluster, plan);
     const registry = faultRegistry(() => this.#cluster);
@@ -253,6 +253,7 @@ class TrialRun {
   run(): RunRecord {
     const { scenario } = this.#trial.variant;
     const kernel = this.#kernel;
+    this.#watcher.onAct?.({ name: 'trial', kernel });
     const { originMs, driver } = this.#begin();
     for (let percent = 0; percent < 100; percent++) {
       this.#watcher.onProgress?.('playing the traffic', percent / 100);
@@ -270,6 +271,7 @@ class TrialRun {
     if (this.#observation.mayRegainLostData) kernel.run(kernel.nowMs + scenario.convergeWithin);
     kernel.run(kernel.nowMs + scenario.checks.rest);
     this.#watcher.onProgress?.('checking the data');
+    this.#watcher.onAct?.(undefined);
     this.#observation.close();
     this.#pass('settled');
     const read = this.#readBack(this.#observation.acknowledged());

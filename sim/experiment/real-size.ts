@@ -11,7 +11,7 @@ const MOVE_FIGURES = [
   ...['fullestDisk', 'nearlyFullDisks', 'getP99BeforeMs', 'worstAvailability'],
   ...['bytesMovedWithoutFault', 'balanceLongestStepMs', 'refusedMoves'],
 ];
-const MEMBERSHIP_FAULTS = ['drain', 'leave', 'add-nodes', 'set-weight'];
+export const MEMBERSHIP_FAULTS = ['drain', 'leave', 'add-nodes', 'set-weight'];
 const LONG_RUN_FAULTS = ['crash', 'wipe-disk', ...MEMBERSHIP_FAULTS, 'pause-moves', 'ask-status', 'ask-plan'];
 const NO_DATA_NODE = /^(rack-of:)?(all|leader|role:(?!data$).*|(gateway|metadata|client)-\d+)$/;
 

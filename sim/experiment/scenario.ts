@@ -333,7 +333,7 @@ export const scenarioSchema = strict({
     .min(1)
     .max(4_000)
     .optional()
-    .describe('approximate number of requests traced across nodes, to explain the slowest; tracing costs time'),
+    .describe('approximate number of requests traced across nodes, as a sample; tracing costs time'),
   hotspot: strict({
     factor: positive.default(2).describe('multiple of its fair share beyond which a node, partition or key is hot'),
     for: duration.default(1_000).describe('how long it must be hot to count as a hotspot'),

@@ -734,7 +734,7 @@ export type SettingHints = {
   /** how objects are stored before time 0: by puts, or in bulk, past clients and gateways; fastest is
    * bulk unless a custom layer or a client cache needs the puts */
   fill?: "clients" | "bulk" | "fastest";
-  /** approximate number of requests traced across nodes, to explain the slowest; tracing costs time */
+  /** approximate number of requests traced across nodes, as a sample; tracing costs time */
   followRequests?: number;
   hotspot?: {
     /** multiple of its fair share beyond which a node, partition or key is hot @default 2 */

@@ -9,7 +9,6 @@ import { readRecord } from '../record/read.ts';
 import type { Comparison, RunRecord } from '../record/schema.ts';
 import { RECORD_VERSION } from '../record/schema.ts';
 import { dealt } from '../record/shard.ts';
-import { recordFileName } from '../record/write.ts';
 import { hasCustomAlgorithms } from './custom/parts.ts';
 import { resolveVariant } from './load.ts';
 import { CachedTrials } from './sweep/cached-trials.ts';
@@ -151,7 +150,7 @@ export async function sweep(plan: SweepPlan, progress: SweepProgress, interrupt:
   }
   const files = new Set(kept.map(({ file }) => file));
   if (interrupt.aborted || failures.length > 0) await dropAllBut(files, staged.path);
-  await cached?.keep(fresh.filter(({ variant, seed }) => files.has(recordFileName(variant, seed))));
+  await cached?.keep(fresh, kept);
   const planned = tasks.filter(({ variant }) => surviving.variants.includes(variant)).length;
   const complete = kept.length === planned && (plan.nextRound === undefined || lastLook?.isFinal === true);
   const comparison = {

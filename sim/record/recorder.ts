@@ -1,4 +1,3 @@
-import { Refusals } from './refusals.ts';
 import { parseCode } from '../algorithms/codes/code.ts';
 import type { NodeId } from '../host.ts';
 import type { StoreEvent } from '../store/events.ts';
@@ -22,6 +21,7 @@ import { type FaultScript, MoveTimeline } from './moves/timeline.ts';
 import { type EndedOperation, type OperationEvent, Operations, type Unanswered } from './operations.ts';
 import { Phases } from './phases.ts';
 import { soFar } from './reading.ts';
+import { Refusals } from './refusals.ts';
 import { runStateOf } from './run-state.ts';
 import {
   type CheckResult,

@@ -101,7 +101,9 @@ export const recordSchema = z.strictObject({
     .strictObject({
       every: count.describe('one in this many requests was traced'),
       followed: count,
-      entries: z.array(requestSchema).describe('of that sample, the slowest and the first in each twentieth of the run'),
+      entries: z
+        .array(requestSchema)
+        .describe('of that sample, the slowest and the first in each twentieth of the run'),
     })
     .optional()
     .describe('absent if the scenario traces none'),

@@ -1,9 +1,9 @@
-import { type Phase, takeStopwatch } from './stopwatch.ts';
 import type { AbortHandler, CallFailure, CallHandler, CallId, Exchange, Message, NodeId } from '../host.ts';
 import type { Work } from './cpu.ts';
 import { type Fabric, HEADER_BYTES, wireBytes } from './fabric.ts';
 import type { EventId, Kernel } from './kernel/kernel.ts';
 import type { SimulatedNode } from './node.ts';
+import { type Phase, takeStopwatch } from './stopwatch.ts';
 
 const REQUEST_ARRIVES = 0;
 const REQUEST_WORKED = 1;
@@ -105,9 +105,9 @@ export class SimulatedCall implements Work, Exchange {
       case TIMED_OUT:
         if (!this.open) return;
         if (this.caller.gate.closed) {
- this.lap('paused', this.caller);
-this.caller.gate.defer(this, op);
-} else this.fail('timeout');
+          this.lap('paused', this.caller);
+          this.caller.gate.defer(this, op);
+        } else this.fail('timeout');
         return;
       case TIMES_OUT_SOON:
         if (this.open) this.timeout = this.kernel.scheduleAt(this.dueMs, this, TIMED_OUT, undefined);
@@ -300,10 +300,17 @@ this.caller.gate.defer(this, op);
   }
 
   /** A message that takes longer than on idle links has waited for one of them. */
-  private timeTravel(from: SimulatedNode, to: SimulatedNode, sizeBytes: number, queuedMs: number, delayMs?: number): void {
+  private timeTravel(
+    from: SimulatedNode,
+    to: SimulatedNode,
+    sizeBytes: number,
+    queuedMs: number,
+    delayMs?: number,
+  ): void {
     this.lap('link-queue', from);
     this.lap(delayMs === undefined ? 'lost' : 'network', to, queuedMs);
-    if (delayMs !== undefined) this.lap('link-queue', to, delayMs + this.fabric.links.uplinkMs(from.place, to.place, sizeBytes));
+    if (delayMs !== undefined)
+      this.lap('link-queue', to, delayMs + this.fabric.links.uplinkMs(from.place, to.place, sizeBytes));
   }
 
   /** Sends a notice of the transport itself. */

@@ -1,4 +1,3 @@
-import type { Stopwatch } from './stopwatch.ts';
 import type { RandomStream } from '../host.ts';
 import { Fifo } from './fifo.ts';
 import type { EventHandler, Kernel } from './kernel/kernel.ts';
@@ -7,6 +6,7 @@ import { Overlays } from './overlays.ts';
 import type { PauseGate } from './pause-gate.ts';
 import type { ServiceSampler } from './sampler.ts';
 import type { SharedHost } from './shared-host.ts';
+import type { Stopwatch } from './stopwatch.ts';
 
 /** A fault's effect on CPU time. Of several the worst counts, as for disks: multiplied, they would stall the CPU. */
 export interface CpuOverlay {

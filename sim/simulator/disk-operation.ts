@@ -1,8 +1,8 @@
-import { takeStopwatch } from './stopwatch.ts';
 import type { DiskError, DiskHandler, DiskResult } from '../host.ts';
 import type { DiskService } from './disk-service.ts';
 import type { EventHandler } from './kernel/kernel.ts';
 import type { Cut, SimulatedFile } from './simulated-file.ts';
+import { takeStopwatch } from './stopwatch.ts';
 
 export type DiskOperationKind = 'append' | 'read' | 'sync' | 'truncate' | 'list' | 'remove';
 

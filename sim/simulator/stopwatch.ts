@@ -13,6 +13,9 @@ export type Phase =
   | 'disk'
   | 'faulty-disk';
 
+/** Shorter laps are errors of rounding. */
+export const ROUNDING_MS = 1e-7;
+
 export interface Lap {
   readonly phase: Phase;
   readonly fromMs: number;
@@ -40,6 +43,7 @@ export class Stopwatch {
 
   /** The present phase goes on after another. */
   interrupt(by: Phase, fromMs: number, untilMs: number): void {
+    if (untilMs - fromMs < ROUNDING_MS) return;
     const phase = this.laps.at(-1)?.phase ?? by;
     this.lap(by, fromMs);
     this.lap(phase, untilMs);

@@ -18,7 +18,7 @@ export interface RebalanceNode {
   readonly membership: Membership;
   /** Whether it may get replicas: it is up, not draining and not too full. */
   readonly accepts: boolean;
-  /** As of its last heartbeat. */
+  /** As of its last heartbeat. It lags behind the map: a replica that moved away counts until it is dropped. */
   readonly usedBytes: number;
   readonly capacityBytes: number;
 }

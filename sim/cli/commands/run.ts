@@ -1,32 +1,67 @@
-import { Command } from 'commander';
-import { planSession } from '../../studies/compare/plan.ts';
-import { type RunOptions, withRunOptions } from '../options.ts';
+import { Command, Option } from 'commander';
+import { UserError } from '../../experiment/user-error.ts';
+import { type PlannedSession, planSession } from '../../studies/compare/plan.ts';
+import { subjectOf } from '../../studies/explain/explain.ts';
+import { dieOnSignals } from '../interrupt.ts';
+import { wholeBetween, withRunOptions } from '../options.ts';
 import { comparisonText, printJson } from '../output/comparison.ts';
 import { openReport } from '../output/open-report.ts';
 import { runSession } from '../session.ts';
+import { type ReplayOptions, replay, withReplayOptions } from './replay.ts';
 import { reportInputFiles, watch } from './watch.ts';
+
+interface Options extends ReplayOptions {
+  readonly inspect?: true;
+  readonly inspectPort: number;
+}
 
 export function runCommand(): Command {
   const command = new Command('run')
-    .description('run scenarios, by default with seed 1, and write their records and reports')
+    .description('run scenarios, by default with seed 1, and write their records and reports; or replay one trial')
     .argument('<scenario...>', 'names that `list` shows, or paths of files');
-  return withRunOptions(command, 'reports/out/runs').action(
-    async (references: readonly string[], options: RunOptions) => {
-      const root = process.cwd();
-      if (options.watch) return watch(root);
-      reportInputFiles([options.trace, options.cluster, options.failures]);
-      // All of them are checked before the first one runs.
-      const sessions = [];
-      for (const reference of references) sessions.push(await planSession(root, reference, options, 1));
-      const results = [];
-      for (const session of sessions) {
-        const result = await runSession(root, session, options);
-        results.push(result);
-        if (options.json !== true) process.stdout.write(comparisonText(root, result, { verbose: true }));
-        if (options.open) await openReport(result.report);
-        if (!result.complete) break;
-      }
-      if (options.json === true) printJson(root, results);
-    },
-  );
+  withReplayOptions(command)
+    .option('--inspect', 'play one trial under a debugger on 127.0.0.1; with --at or --request, stop in that call')
+    .addOption(
+      new Option('--inspect-port <n>', 'port of --inspect; 0 takes a free one')
+        .argParser(wholeBetween(0, 65_535))
+        .default(9229)
+        .implies({ inspect: true }),
+    );
+  return withRunOptions(command, 'reports/out/runs').action(run);
+}
+
+async function run(references: readonly string[], given: Options): Promise<void> {
+  const root = process.cwd();
+  const isReplay = given.at !== undefined || given.request !== undefined;
+  if (given.at === undefined && (given.saveTest ?? given.algorithm) !== undefined)
+    throw new UserError(
+      `${given.algorithm ? '--algorithm' : '--save-test'}: found no moment; accepted: with --at, such as --at 12s`,
+    );
+  if ((isReplay || given.inspect) && references.length > 1)
+    throw new UserError(`found ${references.length} scenarios; accepted with --at, --request or --inspect: one`);
+  if (given.watch) return watch(root);
+  const options: Options = given.inspect ? { ...given, cache: false, quiet: true } : given;
+  if (options.inspect) dieOnSignals();
+  reportInputFiles([options.trace, options.cluster, options.failures]);
+  // All of them are checked before the first one runs.
+  const sessions = [];
+  for (const reference of references) {
+    const session = await planSession(root, reference, options, 1);
+    sessions.push(options.inspect ? inspected(session, options.inspectPort) : session);
+  }
+  const results = [];
+  for (const session of sessions) {
+    if (isReplay) return replay(root, session, options);
+    const result = await runSession(root, session, options);
+    results.push(result);
+    if (options.json !== true) process.stdout.write(comparisonText(root, result, { verbose: true }));
+    if (options.open) await openReport(result.report);
+    if (!result.complete) break;
+  }
+  if (options.json === true) printJson(root, results);
+}
+
+/** A debugger attaches to one trial. */
+function inspected(session: PlannedSession, inspectPort: number): PlannedSession {
+  return { ...session, variants: [subjectOf(session).variant.name], inspectPort };
 }

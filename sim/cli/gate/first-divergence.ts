@@ -5,12 +5,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { type FirstDivergence, firstDivergenceOf, type LoggedEvent } from '../../../reports/gate/divergence.ts';
+import { forkOf } from '../../../reports/gate/fork.ts';
 import type { Divergence, JudgedFigure } from '../../../reports/gate/result.ts';
 import type { Base } from '../../../reports/gate/suite.ts';
 import type { LoadedScenario } from '../../experiment/load.ts';
 import { plainOverrides } from '../../experiment/scenario-file/algorithm-list.ts';
 import { settingText } from '../../experiment/scenario-file/set-path.ts';
 import { isCheckout } from '../../installation.ts';
+import { momentWord } from '../../units.ts';
 import { baseArguments, baseSettings, placeScenario } from './base-revision.ts';
 import type { SuiteTrials } from './suite.ts';
 import type { Worktree } from './worktree.ts';
@@ -30,9 +32,13 @@ export interface SharedTrial {
 /** Runs a trial at both revisions and compares the event logs; undefined if they are equal. */
 export async function findFirstDivergence(
   root: string,
-  { root: there, interrupt }: Worktree,
+  there: Worktree,
   trial: SharedTrial,
 ): Promise<FirstDivergence | undefined> {
+  return firstDivergenceOf(...(await bothLogs(root, there, trial)));
+}
+
+async function bothLogs(root: string, { root: there, interrupt }: Worktree, trial: SharedTrial) {
   if (isCheckout(root)) await cp(join(root, EVENT_LOG), join(there, EVENT_LOG));
   const { file, overrides } = trial.loaded;
   const play = (scenario: string) => [...baseArguments(root, EVENT_LOG), scenario, trial.variant, String(trial.seed)];
@@ -41,7 +47,7 @@ export async function findFirstDivergence(
   const takesTexts = isCheckout(root) && !existsSync(join(there, OVERRIDES));
   const base = await eventsOf(there, play(baseFile), takesTexts ? settings.map(settingText) : settings, interrupt);
   const head = await eventsOf(root, play(file), plainOverrides(overrides, root), interrupt);
-  return firstDivergenceOf(base, head);
+  return [base, head] as const;
 }
 
 async function eventsOf(cwd: string, trial: readonly string[], settings: readonly unknown[], signal: AbortSignal) {
@@ -70,7 +76,7 @@ export async function explain(
   bases: Bases,
 ): Promise<readonly Divergence[]> {
   const divergences: Divergence[] = [];
-  for (const { session, measurement } of runs) {
+  for (const { session, measurement, trials } of runs) {
     const { scenario, seeds } = measurement;
     for (const [variant, head] of Object.entries(measurement.variants)) {
       const isWorse = figures.some(
@@ -82,8 +88,13 @@ export async function explain(
       const isDefective = session.loaded.scenario.variants[variant]?.defect !== undefined;
       if (!isWorse || isDefective || seed === undefined || divergences.length >= MAX_EXPLAINED) continue;
       const trial = { loaded: session.loaded, variant, seed };
-      const divergence = await findFirstDivergence(root, there, trial);
-      if (divergence !== undefined) divergences.push({ scenario, variant, seed, base: there.commit, ...divergence });
+      const logs = await bothLogs(root, there, trial);
+      const [divergence, fork] = [firstDivergenceOf(...logs), forkOf(...logs)];
+      const record = trials.records.find((each) => each.variant.name === variant && each.seed === seed);
+      if (divergence === undefined || fork === undefined || record === undefined) continue;
+      const { atMs, family, before, now } = fork;
+      const command = `${record.command} --at ${momentWord(atMs)}${family ? ` --algorithm ${family}` : ''}`;
+      divergences.push({ scenario, variant, seed, base: there.commit, ...divergence, before, now, command });
     }
   }
   return divergences;

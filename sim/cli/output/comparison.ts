@@ -9,6 +9,7 @@ import {
 import { counted, formatMs } from '../../../reports/compare/format.ts';
 import { judge, statementOf } from '../../../reports/compare/lead.ts';
 import { describeUndecided } from '../../../reports/compare/race.ts';
+import { describeRefusals, refusalCommand, refusalsIn } from '../../../reports/compare/refusals.ts';
 import { resemblance } from '../../../reports/compare/resemblance.ts';
 import type { Scorecard } from '../../../reports/compare/scorecard.ts';
 import {
@@ -43,6 +44,8 @@ export function comparisonText(
   const result = { ...session, records };
   const { answer, before, after } = statementOf(card, leads);
   const table = leads.find((lead) => lead.table !== undefined)?.table;
+  const refusals = refusalsIn(records);
+  const ofAuthor = refusals.filter(({ record }) => result.comparison.own.includes(record.variant.name));
   const essentials = [
     ...headed(before),
     table === undefined ? variantTable(card) : fittedTable(table.head, table.rows),
@@ -53,9 +56,11 @@ export function comparisonText(
       bullet(sentence, pc.red('!')),
       witness && `  ${witness}`,
     ]),
+    ...ofAuthor.flatMap((found) => [bullet(describeRefusals(found)), `  ${refusalCommand(found)}`]),
     ...answersIn(result).map(describeAnswer),
   ].filter(Boolean);
   const notes = notesOn(result, card, verbose)
+    .concat(refusals.filter((found) => !ofAuthor.includes(found)).map(describeRefusals))
     .filter((note) => !answer.sentence.includes(note))
     .map((note) => bullet(note));
   const report = `report  ${placeOf(root, result.report)}`;

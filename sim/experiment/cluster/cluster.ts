@@ -1,7 +1,7 @@
 import { partitionOf } from '../../algorithms/hashes/hash.ts';
 import type { KeyLayout } from '../../algorithms/key-layout.ts';
 import { none } from '../../algorithms/rebalancers/none.ts';
-import type { Host, NodeId } from '../../host.ts';
+import type { NodeId } from '../../host.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
 import { type TraceListener, World } from '../../simulator/world.ts';
 import type { StoreClient } from '../../store/client/client.ts';
@@ -12,6 +12,7 @@ import type { MetadataView } from '../../store/metadata/view.ts';
 import type { ClusterSpec, TrialScenario } from '../scenario.ts';
 import { bootOf, type ClusterNode, componentOf, layOut, machineFor, type OnStart } from './components.ts';
 import type { Role } from './machines.ts';
+import type { Tap } from './tap.ts';
 
 const IDLE = { ...none, name: 'idle', create: () => ({ plan: () => [], restsAtTarget: true }) };
 
@@ -25,7 +26,7 @@ export class Cluster {
   readonly gatewayIds: readonly NodeId[];
   /** The clients' current processes, by position; replaced when a client restarts. */
   readonly clients: StoreClient[] = [];
-  readonly #onHost: (host: Host) => Host;
+  readonly #tap: Pick<Tap, 'host' | 'client'>;
   /** For each gateway, a view of each of its processes, oldest first. Counters start at 0 in each. */
   readonly gatewayViews = new Map<NodeId, GatewayView[]>();
   /** The latest process of each data node. If it has ended, only its disk is still valid. */
@@ -34,16 +35,15 @@ export class Cluster {
   readonly metadataViews = new Map<NodeId, MetadataView>();
   readonly #metadataSettings = new Map<NodeId, MetadataSettings>();
 
-  /** `onHost` may wrap the host of a process. */
   constructor(
     kernel: Kernel,
     scenario: TrialScenario,
     trace: TraceListener,
     keyLayout: KeyLayout = partitionOf,
-    onHost: (host: Host) => Host = (host) => host,
+    tap: Pick<Tap, 'host' | 'client'> = {},
   ) {
     this.keyLayout = keyLayout;
-    this.#onHost = onHost;
+    this.#tap = tap;
     const { cluster } = scenario;
     const { network } = cluster;
     this.world = new World(
@@ -125,10 +125,10 @@ export class Cluster {
       gateway: (view) => this.gatewayViews.set(id, [...(this.gatewayViews.get(id) ?? []), view]),
       metadata: (view) => this.metadataViews.set(id, view),
       client: (client) => {
-        this.clients[this.#ids('client').indexOf(id)] = client;
+        this.clients[this.#ids('client').indexOf(id)] = this.#tap.client?.(client) ?? client;
       },
     };
     const boot = bootOf(component, onStart, this.keyLayout);
-    this.world.addNode({ ...place, ...machineFor(node, cluster) }, (host) => boot(this.#onHost(host)));
+    this.world.addNode({ ...place, ...machineFor(node, cluster) }, (host) => boot(this.#tap.host?.(host) ?? host));
   }
 }

@@ -7,7 +7,7 @@ import { layOut } from './components.ts';
 type Definition = PlacementDefinition<unknown>;
 
 /** Changes the two inputs that a placement can hash. */
-interface Salt {
+export interface Salt {
   /** Digits before the number of each node, which keep the order of the ids: data-7 becomes data-0007. */
   readonly ids: string;
   /** Added to each partition's number. */
@@ -26,17 +26,22 @@ const DEALT_IN_TURN = ['modulo', 'kafka', 'directory'];
 /**
  * The scenario with the layout of one seed. Which node a hash favours is luck, so a comparison must sample it like the
  * traffic. Seed 1 has the placement's own layout, as every seed has under `cluster.layout: fixed`.
+ *
+ * @param tap - Stands between the salt and the placement, so that it sees what the placement is given.
  */
 export function withSeededLayout<Scenario extends { readonly cluster: ClusterSpec }>(
   scenario: Scenario,
   seed: number,
+  tap?: (definition: Definition, salt: Salt) => Definition['create'],
 ): Scenario {
   const { cluster } = scenario;
   const layout = (seed + MAX_LAYOUTS - 1) % MAX_LAYOUTS;
-  if (cluster.layout === 'fixed' || layout === 0) return scenario;
+  const isOwn = cluster.layout === 'fixed' || layout === 0;
+  if (isOwn && tap === undefined) return scenario;
   const definition = findAlgorithm('placement', placements, cluster.placement.name);
   const saltOf = typeof cluster.placement.name === 'string' ? shippedSalt : customSalt;
-  const name = salted(definition, saltOf(layout, definition, cluster));
+  const salt = isOwn ? NO_SALT : saltOf(layout, definition, cluster);
+  const name = salted(tap ? { ...definition, create: tap(definition, salt) } : definition, salt);
   return { ...scenario, cluster: { ...cluster, placement: { ...cluster.placement, name } } };
 }
 
@@ -92,6 +97,11 @@ function sampleOwners(definition: Definition, cluster: ClusterSpec): PlacementNo
   return Array.from({ length }, (_, partition) => placement.replicas(partition, cluster.replication).nodes)
     .flat()
     .flatMap((owner) => nodes.find(({ id }) => id === owner) ?? []);
+}
+
+/** The id of the node that a placement knows by this alias. */
+export function unsalted(alias: string, { ids }: Salt): string {
+  return alias.replace(/\d+$/, (number) => (number.startsWith(ids) && number.slice(ids.length)) || number);
 }
 
 function salted(definition: Definition, salt: Salt): Definition {

@@ -39,6 +39,11 @@ class GuardedBalancer implements Balancer {
       this.onFeedback = (backend, feedback) => watch.run('onFeedback', () => inner.onFeedback?.(backend, feedback));
   }
 
+  /** For a debugger, which stops in the author's code. */
+  get unguarded(): Balancer {
+    return this.#inner;
+  }
+
   update(backends: readonly Backend[]): void {
     this.#watch.run('update', () => this.#inner.update(backends));
   }

@@ -11,6 +11,7 @@ import { messageOf } from '../user-error.ts';
 import { CallWatch, leaveAllCalls, shown } from './call-watch.ts';
 import { withoutNondeterminism } from './forbidden.ts';
 import { CALL_LIMIT_MS } from './hang-watch.ts';
+import { isDebugged } from './inspector.ts';
 import { PartFailure } from './part-failure.ts';
 
 const bytes = z.int().min(0).optional();
@@ -64,7 +65,9 @@ export function guardedLogFormat(definition: CustomLogFormat, title: string, lim
     // Logs are read on the main thread, which has neither the guards of a worker nor another thread to watch it.
     guard(work) {
       try {
-        withoutNondeterminism(() => runInContext('work()', Object.assign(scope, { work }), { timeout: limitMs }));
+        withoutNondeterminism(() =>
+          runInContext('work()', Object.assign(scope, { work }), isDebugged() ? {} : { timeout: limitMs }),
+        );
       } catch (error) {
         leaveAllCalls();
         const isLate = isObject(error) && 'code' in error && error['code'] === 'ERR_SCRIPT_EXECUTION_TIMEOUT';

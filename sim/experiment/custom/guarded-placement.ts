@@ -8,10 +8,14 @@ import type {
 import { CallWatch } from './call-watch.ts';
 
 /** The same placement, checked against its contract at every call. A violation throws a PartFailure. */
-export function guardedPlacement(definition: PlacementDefinition<unknown>): PlacementDefinition<unknown> {
+export function guardedPlacement(
+  definition: PlacementDefinition<unknown>,
+): PlacementDefinition<unknown> & { readonly unguarded: object } {
   const watch = new CallWatch('placement', definition.name);
   return {
     ...definition,
+    // For a debugger, which stops in the author's code.
+    unguarded: definition,
     create: (nodes, options, before) => {
       const given = readOnly(nodes.map((node) => readOnly({ ...node })));
       return new GuardedPlacement(

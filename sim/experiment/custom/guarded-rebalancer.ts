@@ -36,6 +36,11 @@ class GuardedRebalancer implements Rebalancer {
     this.#watch = watch;
   }
 
+  /** For a debugger, which stops in the author's code. */
+  get unguarded(): Rebalancer {
+    return this.#inner;
+  }
+
   plan(view: RebalanceView): readonly PlannedMove[] {
     const moves = this.#listed('plan', 'moves', view, () => this.#inner.plan(view));
     for (const move of moves) {

@@ -1,4 +1,5 @@
 import { type Call, readPulse } from './call-watch.ts';
+import { isDebugged } from './inspector.ts';
 
 /** Wall-clock limit for one call of a custom part. */
 export const CALL_LIMIT_MS = 10_000;
@@ -15,7 +16,7 @@ export function watchForHang(pulse: Int32Array, limitMs: number, onHang: (call: 
   const timer = setInterval(
     () => {
       const { count, running } = readPulse(pulse);
-      if (count !== seen || running === undefined) {
+      if (count !== seen || running === undefined || isDebugged()) {
         seen = count;
         since = performance.now();
       } else if (performance.now() - since >= limitMs) {

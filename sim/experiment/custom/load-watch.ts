@@ -1,6 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import { isMainThread, Worker } from 'node:worker_threads';
 import { TYPESCRIPT_LOADERS } from '../../installation.ts';
+import { isDebugged } from './inspector.ts';
 
 /** Wall-clock limit for loading a custom module; generous enough for a busy machine. */
 const LOAD_LIMIT_MS = 20_000;
@@ -28,7 +29,7 @@ const ended = new Set<string>();
  */
 export async function refuseEndlessLoad(file: string, limitMs = LOAD_LIMIT_MS): Promise<void> {
   // Workers load only modules that the main thread has checked.
-  if (!isMainThread || ended.has(file)) return;
+  if (!isMainThread || ended.has(file) || isDebugged()) return;
   const worker = new Worker(LOADER, {
     eval: true,
     execArgv: [],

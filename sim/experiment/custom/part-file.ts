@@ -104,7 +104,11 @@ async function imported(file: string, where: string) {
 }
 
 /** The default export, or the only export that is a definition. */
-function definitionIn(module: Readonly<Record<string, unknown>>, kind: PartKind, where: string): { name: string } {
+export function definitionIn(
+  module: Readonly<Record<string, unknown>>,
+  kind: PartKind,
+  where: string,
+): { name: string } {
   const { default: main } = module;
   if (isDefinition(main)) return main;
   // Node finds only some names in `module.exports = { … }`; the default export has all of them.

@@ -21,7 +21,7 @@ export function calmFigures(
   const calm = { ...cluster, settings: { ...cluster.settings, metadata } };
   const scenario = { ...variant.scenario, cluster: calm };
   const play = () =>
-    playWindow({ ...trial, variant: { ...variant, scenario } }, plan, start, onProgress).record.figures;
+    playWindow({ ...trial, variant: { ...variant, scenario } }, plan, start, { onProgress }).record.figures;
   // Custom code must run in each trial that is to show its faults.
   if (calmWindows === undefined || customParts(scenario).length > 0) return play();
   const key = JSON.stringify([seed, start, { ...scenario, faults: [], cluster: { ...calm, rebalancer: null } }]);

@@ -1,9 +1,9 @@
-import { Refusals } from '../../record/refusals.ts';
 import { sum } from 'simple-statistics';
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId, TraceEvent } from '../../host.ts';
 import { CappedList } from '../../record/cluster/capped-list.ts';
 import { Spans } from '../../record/moves/spans.ts';
+import { Refusals } from '../../record/refusals.ts';
 import { roundTime } from '../../record/round.ts';
 import { type Decision, isQuestion, OPERATOR } from '../../record/schema.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
@@ -83,7 +83,10 @@ export class LongRun {
   readonly #timesCopied: Uint32Array;
   readonly #maxTimesCopied: number;
 
-  constructor({ scenario, seed, start, plan, hottest, paceBytesPerS = Infinity }: LongRunInput) {
+  constructor(
+    { scenario, seed, start, plan, hottest, paceBytesPerS = Infinity }: LongRunInput,
+    onKernel?: (kernel: Kernel) => void,
+  ) {
     const { cluster, faults } = scenario;
     const { settings, replicaBytes, disks } = start;
     const replicas = settings.partitions * settings.replication;
@@ -103,6 +106,7 @@ export class LongRun {
     this.hottest = new HottestNodes(hottest);
     this.kernel = new Kernel(String(seed));
     this.kernel.originMs = 0;
+    onKernel?.(this.kernel);
     this.script = new Script(this.kernel, scenario, disks, roles, (event) => this.#onEvent(event), answer);
     this.metadata = new MemoryMetadata(this.script.host, { ...settings, replanEveryMs });
     this.moves = new Moves(this.script.faults, this.metadata.state);

@@ -6,9 +6,10 @@ import { LONG_RUN_FIGURES } from '../../record/long-run-figures.ts';
 import { type Reading, sampled } from '../../record/reading.ts';
 import { roundTime, roundValue } from '../../record/round.ts';
 import type { CheckResult, Figure, LongRunRecord, RunRecord } from '../../record/schema.ts';
+import type { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
-import { withSeededLayout } from '../cluster/seeded-layout.ts';
-import type { TrialWatcher } from '../observation/watcher.ts';
+import { type Tap, tapped } from '../cluster/tap.ts';
+import type { Act, TrialWatcher } from '../observation/watcher.ts';
 import type { Trial } from '../trial-input.ts';
 import { calmFigures } from './calm-window.ts';
 import { LongRun, type LongRunInput } from './long-run.ts';
@@ -30,8 +31,12 @@ export interface LongRunWatcher extends TrialWatcher {
   onLongStep?(run: LongRun): void;
 }
 
-export function longRunInput({ variant: { scenario }, seed, hottest }: Trial, plan: TrafficPlan): LongRunInput {
-  return { scenario, seed, plan, hottest, start: startOf(withSeededLayout(scenario, seed).cluster, seed) };
+export function longRunInput(
+  { variant: { scenario }, seed, hottest }: Trial,
+  plan: TrafficPlan,
+  tap?: Tap,
+): LongRunInput {
+  return { scenario, seed, plan, hottest, start: startOf(tapped(scenario.cluster, seed, tap), seed) };
 }
 
 /**
@@ -43,21 +48,31 @@ export function playLongTrial(trial: Trial, plan: TrafficPlan, watcher: LongRunW
     watcher.onProgress?.('moving the data', share);
     watcher.onLongStep?.(run);
   };
+  const acting = (name: Act['name']) => (kernel: Kernel) => watcher.onAct?.({ name, kernel });
   const measuring = (done: number) => (share: number) => watcher.onProgress?.('measuring latency', done + share / 2);
-  const input = longRunInput(trial, plan);
+  const input = longRunInput(trial, plan, watcher.tap);
   const { owners, disks, settings, replicaBytes } = input.start;
-  const unthrottled = new LongRun(input).play(moving);
+  const unthrottled = new LongRun(input, acting('moves')).play(moving);
+  watcher.onAct?.(undefined);
   const { moment } = unthrottled.busiest;
   const down = disks.filter(({ standby }) => standby).map(({ id }) => id);
   const atStart = { owners, down, transfers: [] };
   const calm = moment && calmFigures(trial, plan, atStart, measuring(0));
-  const during = playWindow(trial, plan, moment ?? atStart, measuring(0.5));
+  const during = playWindow(trial, plan, moment ?? atStart, {
+    tap: watcher.tap,
+    onKernel: acting('window'),
+    onProgress: measuring(0.5),
+  });
   const before = calm ?? during.record.figures;
   const pace = moment && paceIn(during, moment, settings.transfers.leastBytesPerSecond);
   const run =
     pace === undefined
       ? unthrottled
-      : new LongRun({ ...input, hottest: unthrottled.hottest.chosen, paceBytesPerS: pace }).play(moving);
+      : new LongRun(
+          { ...input, hottest: unthrottled.hottest.chosen, paceBytesPerS: pace },
+          acting('throttled moves'),
+        ).play(moving);
+  watcher.onAct?.(undefined);
 
   const longRun: LongRunRecord = { ...summaryOf(run, input), windowAtMs: roundTime(unthrottled.busiest.atMs) };
   const p99Ms = before['getP99Ms']?.value ?? null;

@@ -7,10 +7,12 @@ import type { RunRecord } from '../../record/schema.ts';
 import type { WorldEvent } from '../../simulator/events.ts';
 import { FaultInjector } from '../../simulator/faults/injector.ts';
 import { Kernel } from '../../simulator/kernel/kernel.ts';
+import type { TraceListener } from '../../simulator/world.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { TrafficPlan } from '../../traffic/plan.ts';
 import type { StoredObject } from '../../traffic/request.ts';
 import { Cluster } from '../cluster/cluster.ts';
+import { type Tap, tapped } from '../cluster/tap.ts';
 import { faultRegistry } from '../faults/operations.ts';
 import { Observation } from '../observation/observation.ts';
 import { playedSpan } from '../real-size.ts';
@@ -43,6 +45,12 @@ export interface Window {
   readonly throttledBytesPerS: number | undefined;
 }
 
+interface WindowWatcher {
+  readonly tap?: Tap | undefined;
+  onKernel?(kernel: Kernel): void;
+  onProgress?(share: number): void;
+}
+
 /**
  * Plays the traffic against the full store, as it is at one moment. The store holds only the traffic's objects, and as
  * many blocks as the moment's transfers can copy meanwhile.
@@ -51,19 +59,23 @@ export function playWindow(
   { variant, ...trial }: Trial,
   plan: TrafficPlan,
   moment: Moment,
-  onProgress: (share: number) => void = () => {},
+  { tap, onKernel, onProgress }: WindowWatcher = {},
 ): Window {
   const { duration, warmup } = playedSpan(variant.scenario);
   const spec = frozen(variant.scenario.cluster, moment);
   const scenario = { ...variant.scenario, duration, warmup, faults: [], cluster: spec };
   const kernel = new Kernel(String(trial.seed));
   const seen = { fromMs: Infinity, copiedBytes: 0, isThrottled: false };
-  const cluster = new Cluster(kernel, scenario, (node, traced) => {
+  onKernel?.(kernel);
+  const onEvent: TraceListener = (node, traced) => {
     observation.onEvent(node, traced);
     const event = traced as StoreEvent;
     if (event.kind === 'copied' && kernel.nowMs >= seen.fromMs) seen.copiedBytes += event.sizeBytes;
     seen.isThrottled ||= event.kind === 'decision' && event.by === 'throttle';
-  });
+  };
+  // The window's placement and rebalancer are not the variant's.
+  const { balancer } = tapped({ ...spec, layout: 'fixed' }, trial.seed, tap);
+  const cluster = new Cluster(kernel, { ...scenario, cluster: { ...spec, balancer } }, onEvent, partitionOf, tap);
   const observation = new Observation({ ...trial, variant: { ...variant, scenario } }, kernel, cluster, plan);
   const runUntil = (isDone: () => boolean) => {
     if (!kernel.runUntil(isDone, kernel.nowMs + MAX_SETUP_MS))
@@ -98,7 +110,7 @@ export function playWindow(
   driver.start();
   for (let percent = 1; percent <= 100; percent++) {
     kernel.run(originMs + duration * (percent / 100));
-    onProgress(percent / 100);
+    onProgress?.(percent / 100);
   }
   observation.end();
   const copiedBytesPerS = (1_000 * seen.copiedBytes) / ((1 - ADAPTING_SHARE) * duration);

@@ -1,6 +1,7 @@
 import type { NodeId, TraceEvent } from '../../host.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
 import type { Cluster } from '../cluster/cluster.ts';
+import type { Tap } from '../cluster/tap.ts';
 import type { ReadBack } from '../workload/stock.ts';
 import type { TrialActivity } from './activity.ts';
 
@@ -20,8 +21,20 @@ export interface TrialState {
   readonly readBack: readonly ReadBack[];
 }
 
+/**
+ * A part of a trial with a clock of its own. An ordinary trial is one act. A long run plays its moves, the window
+ * of its record, and its moves again if the latency limit slows them. Then its record has the later moves.
+ */
+export interface Act {
+  readonly name: 'trial' | 'moves' | 'window' | 'throttled moves';
+  readonly kernel: Kernel;
+}
+
 /** Observes a trial, for tests and tools. A watcher that only reads changes none of its events. */
 export interface TrialWatcher {
+  readonly tap?: Tap;
+  /** Undefined between acts, where algorithms are called only to check settings and results. */
+  onAct?(act: Act | undefined): void;
   onStage?(stage: TrialStage, state: TrialState): void;
   /** The name of `onStage` that all revisions know: the gate runs one revision's watcher in another. */
   onStation?(stage: TrialStage, state: TrialState): void;

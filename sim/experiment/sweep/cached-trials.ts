@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeWhole } from '../../files.ts';
 import { recordFileName } from '../../record/write.ts';
+import { isDebugged } from '../custom/inspector.ts';
 import type { LoadedScenario } from '../load.ts';
 import { messageOf } from '../user-error.ts';
 import { TrialCache } from './trial-cache.ts';
@@ -33,6 +34,8 @@ export class CachedTrials {
    * Undefined if it cannot be determined whether trials are the same. `note` gets the reason, and other problems of the cache.
    */
   static async open(plan: CachePlan, note: (text: string) => void): Promise<CachedTrials | undefined> {
+    // A cached trial would pass every breakpoint.
+    if (isDebugged()) return undefined;
     try {
       const keyed = await keyTrials(plan.root, plan.loaded, plan.variants);
       for (const [variant, what] of keyed.outside)
@@ -61,8 +64,11 @@ export class CachedTrials {
    * Keeps the records of trials that ran, unless their input was changed meanwhile, since it is unknown then which version they
    * used.
    */
-  async keep(tasks: readonly TrialTask[]): Promise<void> {
-    const lasting = tasks.filter(({ variant }) => !this.#keyed.outside.has(variant));
+  async keep(tasks: readonly TrialTask[], reports: readonly TrialReport[]): Promise<void> {
+    const silent = new Set(reports.filter(({ hasPrinted }) => !hasPrinted).map(({ file }) => file));
+    const lasting = tasks.filter(
+      ({ variant, seed }) => !this.#keyed.outside.has(variant) && silent.has(recordFileName(variant, seed)),
+    );
     if (lasting.length === 0) return;
     const { root, loaded, variants } = this.#plan;
     const now = await keyTrials(root, loaded, variants).catch(() => undefined);

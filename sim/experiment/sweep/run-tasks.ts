@@ -4,6 +4,7 @@ import type { Mutant } from '../../mutants/mutant.ts';
 import { type MutantProgram, mutantProgram } from '../../mutants/mutate.ts';
 import { CALL_LIMIT_MS, watchForHang } from '../custom/hang-watch.ts';
 import { describeOutOfMemory } from '../heap-limit.ts';
+import type { Findings } from '../replay/findings.ts';
 import { messageOf, UserError } from '../user-error.ts';
 import { sourceFolder } from './packed-sources.ts';
 import type { TaskLimits } from './sweep-plan.ts';
@@ -16,6 +17,8 @@ import { WORKER } from './worker-pool.ts';
 export interface TrialListener {
   onReport(report: TrialReport): void;
   onFailure(failure: TrialFailure): void;
+  /** The end of a replay. */
+  onFindings?(findings: Findings): void;
   /** Called once a second, for the trial that has been running longest. */
   onProgress?(progress: TrialProgress): void;
 }
@@ -26,7 +29,7 @@ export interface TrialListener {
  * @throws UserError for a user error that shows only in the run; the first error of a trial otherwise
  */
 export async function runTasks(
-  rounds: AsyncIterable<readonly TrialTask[]>,
+  rounds: AsyncIterable<readonly TrialTask[]> | Iterable<readonly TrialTask[]>,
   { jobs = availableParallelism(), callLimitMs = CALL_LIMIT_MS }: TaskLimits,
   interrupt: AbortSignal,
   listener: TrialListener,
@@ -73,7 +76,7 @@ export async function runRound(
   const runOne = async (task: TrialTask) => {
     running.add(task);
     const stop = stops.get(task.variant)?.signal ?? interrupt;
-    const unwatch = watchForHang(task.pulse, callLimitMs, (call) => {
+    const unwatch = watchForHang(task.pulse, task.inspectPort === undefined ? callLimitMs : Infinity, (call) => {
       const failure = `custom code did not return from ${call} within ${callLimitMs / 1_000} s`;
       fail({ variant: task.variant, seed: task.seed, failure });
     });
@@ -84,6 +87,7 @@ export async function runRound(
       });
       if ('mistake' in report) throw new UserError(report.mistake);
       if ('failure' in report) fail(report);
+      else if ('findings' in report) listener.onFindings?.(report.findings);
       else listener.onReport(report);
     } catch (error) {
       const outOfMemory = describeOutOfMemory(error);
@@ -108,7 +112,8 @@ export async function runRound(
     };
     await Promise.all(Array.from({ length: Math.min(jobs, tasks.length) }, lane));
     return tasks.every(
-      ({ variant, runsCustomCode }) => !runsCustomCode && stops.get(variant)?.signal.aborted === false,
+      ({ variant, runsCustomCode, inspectPort }) =>
+        !runsCustomCode && inspectPort === undefined && stops.get(variant)?.signal.aborted === false,
     );
   } finally {
     isOver = true;

@@ -25,6 +25,7 @@ export interface SweepSubject {
   readonly backends?: Comparison['backends'];
   /** The replayed part of a recorded trace, and its load. */
   readonly replay?: Comparison['replay'];
+  readonly inspectPort?: TrialTask['inspectPort'];
 }
 
 /** How much of the machine the trials may take. */
@@ -93,7 +94,7 @@ export function nextSweep(): number {
 
 /** A trial as a worker thread gets it. */
 export function taskOf(
-  { root, loaded }: SweepSubject,
+  { root, loaded, inspectPort }: SweepSubject,
   trial: PlannedTrial,
   place: Pick<TrialTask, 'sweep' | 'folder'>,
 ): TrialTask {
@@ -108,6 +109,7 @@ export function taskOf(
     runsCustomCode: customParts(variant.scenario).length > 0,
     ...(variant.defect === undefined ? {} : { defect: variant.defect }),
     resolved: resolvedDigest(variant),
+    inspectPort,
     pulse: createPulse(),
     progress: createProgressCell(),
   };

@@ -9,6 +9,8 @@ export interface TrialReport {
   readonly fingerprint: string;
   readonly requests: number;
   readonly violated: readonly string[];
+  /** Custom code has printed something. Such a trial is not cached, so that it prints again. */
+  readonly hasPrinted?: boolean;
 }
 
 export function reportOf(record: RunRecord, file: string): TrialReport {

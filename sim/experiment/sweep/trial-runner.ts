@@ -8,8 +8,9 @@ import { recordFileName } from '../../record/write.ts';
 import { CALL_LIMIT_MS } from '../custom/hang-watch.ts';
 import { UserError } from '../user-error.ts';
 import { CachedTrials } from './cached-trials.ts';
-import { describeFailure, runRound } from './run-tasks.ts';
+import { describeFailure, runRound, type TrialListener } from './run-tasks.ts';
 import { nextSweep, plannedTrials, type SweepPlan, type SweepSubject, taskOf } from './sweep-plan.ts';
+import type { TrialReport } from './trial-report.ts';
 import { acquireThreads } from './trial-threads.ts';
 import type { TrialFailure, TrialTask } from './worker.ts';
 
@@ -35,10 +36,14 @@ export async function withTrialRunner<Result>(
     const restored = await Promise.all(tasks.map((task) => cached?.restore(task)));
     const fresh = tasks.filter((_, i) => restored[i] === undefined);
     const failures: TrialFailure[] = [];
-    const listener = { onReport: () => {}, onFailure: (failure: TrialFailure) => failures.push(failure) };
+    const reports: TrialReport[] = [];
+    const listener: TrialListener = {
+      onReport: (report) => reports.push(report),
+      onFailure: (failure) => failures.push(failure),
+    };
     await runRound(fresh, threads, { jobs, callLimitMs: CALL_LIMIT_MS }, stop, listener);
     if (failures[0] !== undefined) throw new UserError(describeFailure(failures[0]));
-    await cached?.keep(fresh);
+    await cached?.keep(fresh, reports);
     return Promise.all(tasks.map(({ variant, seed }) => readRecord(join(place.folder, recordFileName(variant, seed)))));
   };
   try {

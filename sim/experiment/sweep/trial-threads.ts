@@ -1,9 +1,8 @@
-import type { TrialReport } from './trial-report.ts';
-import type { TrialFailure, TrialTask, TrialUserError } from './worker.ts';
+import type { TrialOutcome, TrialTask } from './worker.ts';
 import { WORKER, WorkerPool } from './worker-pool.ts';
 
 /** Threads that run trials. One sweep has them at a time. */
-export type TrialThreads = WorkerPool<TrialTask, TrialReport | TrialUserError | TrialFailure>;
+export type TrialThreads = WorkerPool<TrialTask, TrialOutcome>;
 
 /** Idle threads of the last sweep. They do not keep the process alive. */
 let idle: TrialThreads | undefined;
@@ -16,7 +15,10 @@ export async function acquireThreads(maxThreads: number): Promise<TrialThreads> 
   idle = undefined;
   if (threads?.options.maxThreads === maxThreads) return threads;
   await threads?.destroy();
-  return WorkerPool.of(WORKER, maxThreads);
+  const fresh: TrialThreads = await WorkerPool.of(WORKER, maxThreads);
+  // Lines of an author's console. On a terminal they take the place of the progress bar, which is drawn again.
+  fresh.on('message', (line) => process.stderr.write(`${process.stderr.isTTY ? '\r\x1b[K' : ''}${line}`));
+  return fresh;
 }
 
 /**

@@ -4,14 +4,20 @@ import type { RunRecord } from '../../record/schema.ts';
 import { writeRecord } from '../../record/write.ts';
 import { publishPulseTo } from '../custom/call-watch.ts';
 import { forbidNondeterminism, freezeBuiltIns } from '../custom/forbidden.ts';
+import { dismissDebugger, stoppingIn, waitForDebugger } from '../custom/inspector.ts';
 import { PartFailure } from '../custom/part-failure.ts';
 import { customParts, type PartOrigin } from '../custom/parts.ts';
 import { loadScenario, resolveVariant } from '../load.ts';
 import type { TrialWatcher } from '../observation/watcher.ts';
+import type { Findings, Question } from '../replay/findings.ts';
+import { replayMoment } from '../replay/moment.ts';
+import type { Audience } from '../replay/pass.ts';
+import { replaySlowest } from '../replay/slowest-request.ts';
 import type { TrialScenario } from '../scenario.ts';
 import type { Override } from '../scenario-file/override.ts';
 import { runTrial } from '../trial.ts';
 import { isUserError, UserError } from '../user-error.ts';
+import { AuthorConsole } from './author-console.ts';
 import { resolvedDigest } from './resolved-digest.ts';
 import { type ProgressCell, writeProgress } from './trial-progress.ts';
 import { reportOf, type TrialReport } from './trial-report.ts';
@@ -40,7 +46,13 @@ export interface TrialTask {
   /** Shared memory through which the watchdog sees calls of custom code. */
   readonly pulse: Int32Array<SharedArrayBuffer>;
   readonly progress: ProgressCell;
+  /** Makes it a replay, which leaves findings and no record. */
+  readonly question?: Question;
+  /** The port at which the thread waits for a debugger. */
+  readonly inspectPort?: number | undefined;
 }
+
+export type TrialOutcome = TrialReport | TrialUserError | TrialFailure | { readonly findings: Findings };
 
 /** A user error that shows only during the run. It is plain data, since errors lose their class between threads. */
 export interface TrialUserError {
@@ -56,16 +68,20 @@ export interface TrialFailure {
 }
 
 /** Entry point of a worker thread. */
-export default async function runTask(task: TrialTask): Promise<TrialReport | TrialUserError | TrialFailure> {
+export default async function runTask(task: TrialTask): Promise<TrialOutcome> {
+  const printer = new AuthorConsole(task);
   try {
     forbidNondeterminism();
     freezeBuiltIns();
     publishPulseTo(task.pulse);
-    return await run(task);
+    return await run(task, printer);
   } catch (error) {
+    printer.onFailure();
     if (error instanceof PartFailure) return { variant: task.variant, seed: task.seed, failure: error.message };
     if (!isUserError(error)) throw error;
     return { mistake: error.message };
+  } finally {
+    if (task.inspectPort !== undefined) dismissDebugger();
   }
 }
 
@@ -75,7 +91,7 @@ let served: { readonly sweep: number; readonly scenario: ReturnType<typeof loadS
 /** The windows that the trials of one sweep and seed share. */
 let shared = { of: '', calmWindows: new Map<string, RunRecord['figures']>() };
 
-async function run(task: TrialTask): Promise<TrialReport | TrialFailure> {
+async function run(task: TrialTask, printer: AuthorConsole): Promise<TrialOutcome> {
   if (served?.sweep !== task.sweep)
     served = { sweep: task.sweep, scenario: loadScenario(task.root, task.reference, task.overrides) };
   const loaded = await served.scenario;
@@ -88,13 +104,40 @@ async function run(task: TrialTask): Promise<TrialReport | TrialFailure> {
   if (shared.of !== of) shared = { of, calmWindows: new Map() };
   const trial = { root: task.root, variant, seed: task.seed, command: task.command, calmWindows: shared.calmWindows };
   const watcher: TrialWatcher = { onProgress: (activity, share) => writeProgress(task.progress, activity, share) };
-  const record = await runTrial(trial, watcher);
-  if (task.runTwice && task.runsCustomCode) {
+  const { question, inspectPort } = task;
+  if (question !== undefined) {
+    const audience = { ...watcher, ...audienceOf(printer, inspectPort) };
+    const replay =
+      'atMs' in question ? replayMoment(trial, question, audience) : replaySlowest(trial, question.toEnd, audience);
+    return { findings: await replay };
+  }
+  if (inspectPort !== undefined) waitForDebugger(inspectPort);
+  const record = await runTrial(trial, { ...watcher, onAct: (act) => printer.onAct(act) });
+  // A second run would hit every breakpoint again.
+  if (task.runTwice && task.runsCustomCode && inspectPort === undefined) {
+    printer.isOn = false;
     const failure = differenceInRerun(variant.scenario, record, await runTrial(trial, watcher));
     if (failure !== undefined) return { variant: task.variant, seed: task.seed, failure };
   }
   const file = await writeRecord(task.folder, record);
-  return reportOf(record, file);
+  return { ...reportOf(record, file), hasPrinted: printer.hasPrinted };
+}
+
+/** A replay prints only within the calls that were asked for, and a debugger stops in them. */
+function audienceOf(printer: AuthorConsole, inspectPort: number | undefined): Audience {
+  printer.isOn = false;
+  return {
+    ...(inspectPort !== undefined && { onFound: () => waitForDebugger(inspectPort) }),
+    attend(call, act, code) {
+      printer.onAct(act);
+      printer.isOn = true;
+      try {
+        return inspectPort === undefined || code === undefined ? call() : stoppingIn(code, call);
+      } finally {
+        printer.isOn = false;
+      }
+    },
+  };
 }
 
 /** Names the custom parts that may have made two runs of one trial differ; undefined if the runs agree. */

@@ -1,4 +1,4 @@
-import type { Message, NodeId } from '../../host.ts';
+import type { Exchange, Message, NodeId } from '../../host.ts';
 import type { Kernel } from '../../simulator/kernel/kernel.ts';
 
 export interface TracedRequest {
@@ -25,6 +25,8 @@ export interface Span {
   endMs: number | null;
   /** '' on success. */
   outcome: string;
+  /** The state machine that serves it, if that has made itself known. */
+  owner?: object;
 }
 
 /** A longer trace would be unreadable. */
@@ -40,9 +42,13 @@ export class Causality {
   current: Span | undefined;
   /** Calls in flight, by request and receiver; null if ambiguous. */
   readonly #underWay = new WeakMap<Message, Map<NodeId, Span | null>>();
+  /** Spans with an owner that may still be working. */
+  #owned: Span[] = [];
   readonly #kernel: Kernel;
+  readonly #maxSpans: number;
 
-  constructor(kernel: Kernel) {
+  constructor(kernel: Kernel, maxSpans = MAX_SPANS) {
+    this.#maxSpans = maxSpans;
     this.#kernel = kernel;
   }
 
@@ -51,6 +57,21 @@ export class Causality {
     const span = this.current;
     return span === undefined || span.endMs !== null || span.request.endMs !== null ? undefined : span;
   }
+
+  own(span: Span, owner: object): void {
+    span.owner = owner;
+    this.#owned = [...this.#owned.filter(({ request, endMs }) => endMs === null && request.endMs === null), span];
+  }
+
+  /** The span that `actor` works for. A request that leaves a queue is sent on by the one that made room for it. */
+  causeOf(actor: object): Span | undefined {
+    for (const span of this.#owned) if (span.owner === actor) return span;
+    const owner = this.current?.owner;
+    return owner !== undefined && owner.constructor === actor.constructor ? undefined : this.current;
+  }
+
+  /** A timer fires that was set for `span` at `setMs`. */
+  onTimer?(span: Span, setMs: number): void;
 
   /** Runs `work` with `span` as the current span. */
   workFor(span: Span, work: () => void): void {
@@ -72,7 +93,7 @@ export class Causality {
   /** Starts a child span. Undefined if `parent` has ended: later work is background work. */
   begin(parent: Span, node: NodeId, what: string): Span | undefined {
     const { request } = parent;
-    if (parent.endMs !== null || request.endMs !== null || request.spans.length >= MAX_SPANS) return undefined;
+    if (parent.endMs !== null || request.endMs !== null || request.spans.length >= this.#maxSpans) return undefined;
     return this.#add({ request, parent, node, what, startMs: this.nowMs, endMs: null, outcome: '' });
   }
 
@@ -86,7 +107,7 @@ export class Causality {
   }
 
   /** The span of the call that sent the request, if it is traced. */
-  arrived(request: Message, at: NodeId): Span | undefined {
+  arrived(request: Message, at: NodeId, _exchange: Exchange): Span | undefined {
     const receivers = this.#underWay.get(request);
     const call = receivers?.get(at);
     if (call) receivers?.delete(at);

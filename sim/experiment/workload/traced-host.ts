@@ -20,7 +20,7 @@ import type {
 } from '../../host.ts';
 import type { Causality, Span } from './causality.ts';
 
-/** Wraps a host to record spans. It changes neither the order nor the content of events, and costs untraced work one comparison. */
+/** Wraps a host to record spans. It changes neither the order nor the content of events. */
 export function tracedHost(host: Host, causality: Causality): Host {
   return {
     id: host.id,
@@ -55,7 +55,13 @@ class TracedTimers implements Timers {
   }
 
   #under(cause: Span, handler: TimerHandler): TimerHandler {
-    return { onTimer: (tag) => this.#causality.workFor(cause, () => handler.onTimer(tag)) };
+    const setMs = this.#causality.nowMs;
+    return {
+      onTimer: (tag) => {
+        this.#causality.onTimer?.(cause, setMs);
+        this.#causality.workFor(cause, () => handler.onTimer(tag));
+      },
+    };
   }
 }
 
@@ -75,7 +81,7 @@ class TracedNetwork implements Network {
   }
 
   call(to: NodeId, request: Message, timeoutMs: number, handler: CallHandler, tag: number): CallId {
-    const cause = this.#causality.current;
+    const cause = this.#causality.causeOf(handler);
     const next = cause === undefined ? handler : this.#follow(cause, to, request, handler);
     return this.#network.call(to, request, timeoutMs, next, tag);
   }
@@ -122,7 +128,7 @@ class TracedService implements Service {
   }
 
   onRequest(request: Message, exchange: Exchange): void {
-    const call = this.#causality.arrived(request, this.#id);
+    const call = this.#causality.arrived(request, this.#id, exchange);
     const span = call && this.#causality.begin(call, this.#id, `serves ${request.kind}`);
     if (span === undefined) this.#service.onRequest(request, exchange);
     else this.#serveUnder(span, request, new TracedExchange(exchange, span, this.#causality));
@@ -159,6 +165,7 @@ class TracedExchange implements Exchange {
   }
 
   onAbort(handler: AbortHandler): void {
+    this.#causality.own(this.#span, handler);
     this.#exchange.onAbort(handler);
   }
 

@@ -19,7 +19,7 @@ import { overridesOf, type SessionOptions } from './options.ts';
 import { loadWithTraffic, unpaced } from './traffic.ts';
 
 /** A scenario that was loaded and checked, with the variants and seeds to run. */
-export interface PlannedSession extends Pick<SweepPlan, 'backends' | 'nextRound'> {
+export interface PlannedSession extends Pick<SweepPlan, 'backends' | 'nextRound' | 'inspectPort'> {
   readonly reference: string;
   readonly loaded: LoadedScenario;
   readonly variants: readonly string[];

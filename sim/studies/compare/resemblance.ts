@@ -108,7 +108,7 @@ async function runOnce(
   const loaded = await loadScenario(subject.root, subject.reference, sets);
   const outDir = await mkdtemp(join(tmpdir(), 'evenkeel-log-'));
   try {
-    const plan = { ...subject, loaded, variants: [variant], seeds: [1], outDir };
+    const plan = { ...subject, loaded, variants: [variant], seeds: [1], outDir, inspectPort: undefined };
     const { folder } = await sweep(plan, { onStart: () => {}, onTrial: () => {} }, interrupt);
     const [record] = (await readComparison(folder)).records;
     if (record === undefined) throw new Error(`${variant}: its trial left no record`);

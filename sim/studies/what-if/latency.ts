@@ -35,7 +35,7 @@ export async function latencyIn(scene: Scene, question: Question, root: string, 
   const measure = async (moment: 'before' | 'during') => {
     const stage = `measuring latency ${moment} the change`;
     await onStage(stage);
-    const { figures } = playWindow(trial, plan, scene[moment], slowProgress(stage, onStage)).record;
+    const { figures } = playWindow(trial, plan, scene[moment], { onProgress: slowProgress(stage, onStage) }).record;
     const read = (name: string) => figures[name]?.value ?? null;
     return { getP50Ms: read('getP50Ms'), getP99Ms: read('getP99Ms'), availability: read('availability') };
   };

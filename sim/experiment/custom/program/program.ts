@@ -1,4 +1,3 @@
-import { url as inspectorUrl } from 'node:inspector';
 import { basename, extname } from 'node:path';
 import type { Disruption } from '../../../algorithms/placements/placement.ts';
 import { isObject } from '../../../input/fields.ts';
@@ -6,6 +5,7 @@ import { readableIssues } from '../../../input/readable-issues.ts';
 import type { Family } from '../../scenario.ts';
 import type { ProgramHandle } from '../fresh-programs.ts';
 import { CALL_LIMIT_MS } from '../hang-watch.ts';
+import { isDebugged } from '../inspector.ts';
 import { PartFailure } from '../part-failure.ts';
 import { AnswerLog } from './answer-log.ts';
 import { describeFault, type Fault } from './fault.ts';
@@ -109,7 +109,7 @@ export class Program implements ProgramHandle {
     session.sent = session.notices + lineOf(`"call":"${call}","id":${id}`, fields);
     session.notices = '';
     const limitMs = id === 0 ? this.#limits.startMs : this.#limits.callMs;
-    const reply = session.pipe.exchange(session.sent, inspectorUrl() === undefined ? limitMs : Infinity);
+    const reply = session.pipe.exchange(session.sent, isDebugged() ? Infinity : limitMs);
     if (reply.kind !== 'line') throw this.failure({ ...reply, limitMs });
     const answer = this.#parse(call, id, reply.text);
     // The order of the defaults may vary. Their values show in `create`.

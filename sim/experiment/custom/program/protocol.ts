@@ -78,6 +78,7 @@ const partition = z.object({
 const view = z
   .object({
     nowMs: number,
+    reportMs: number.optional(),
     replication: whole,
     domainLimit: z.object({ level: z.enum(DOMAIN_LEVELS), maxShards: whole }).optional(),
     nodes: list(node),

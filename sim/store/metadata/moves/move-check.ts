@@ -1,4 +1,3 @@
-import { type Refusal, refused } from './verdict.ts';
 import { isForBalance } from '../../../algorithms/cluster-map.ts';
 import { exceedsLimit } from '../../../algorithms/codes/domain-limit.ts';
 import type { PlannedMove } from '../../../algorithms/rebalancers/rebalancer.ts';
@@ -6,6 +5,7 @@ import type { NodeId } from '../../../host.ts';
 import type { Leader } from '../leader/leader.ts';
 import type { Partition } from '../state/partition.ts';
 import type { Reservations } from './reservations.ts';
+import { type Refusal, refused } from './verdict.ts';
 
 /**
  * Why a planned move must not begin; undefined if it may. Plans come from custom algorithms as well, so every condition is
@@ -16,17 +16,21 @@ export function refusalOf(leader: Leader, move: PlannedMove, reservations: Reser
   const partition = state.partition(move.partition);
   if (partition === undefined) return refused('possible', `partition ${move.partition} does not exist`);
   if (partition.joining.length > 0) return refused('oneAtATime', `partition ${move.partition} is moving already`);
-  if (!partition.replicas.includes(move.from)) return refused('possible', `${move.from} does not own partition ${move.partition}`);
-  if (move.asReader && partition.readers.includes(move.to)) return refused('possible', `${move.to} serves reads of it already`);
+  if (!partition.replicas.includes(move.from))
+    return refused('possible', `${move.from} does not own partition ${move.partition}`);
+  if (move.asReader && partition.readers.includes(move.to))
+    return refused('possible', `${move.to} serves reads of it already`);
   const to = state.nodes.get(move.to);
   if (to === undefined) return refused('possible', `${move.to} is not known`);
   if (partition.replicas.includes(move.to))
     return refused('possible', `it would lower redundancy: ${move.to} owns partition ${move.partition} already`);
-  if (to.membership !== 'joining' && to.membership !== 'active') return refused('healthy', `${move.to} is ${to.membership}`);
+  if (to.membership !== 'joining' && to.membership !== 'active')
+    return refused('healthy', `${move.to} is ${to.membership}`);
   if (to.liveness !== 'up') return refused('healthy', `${move.to} is ${to.liveness}`);
   if (to.gray) return refused('healthy', `${move.to} is gray`);
   if (partition.dropping.has(move.to)) return refused('dropped', `${move.to} is still dropping its former copy`);
-  if (partition.holdsOtherShard(move.to, move.from)) return refused('dropped', `${move.to} still holds another shard of it`);
+  if (partition.holdsOtherShard(move.to, move.from))
+    return refused('dropped', `${move.to} still holds another shard of it`);
   if (move.asReader && state.code.striped) return refused('possible', 'a shard cannot serve reads alone');
   const incomingBytes = reservations.bytes(move.to) + partition.lackedBytes(move.to);
   const full = usage.whyTooFull(move.to, incomingBytes, move.cause === 'repair');
@@ -39,7 +43,8 @@ export function refusalOf(leader: Leader, move: PlannedMove, reservations: Reser
     const zoneOf = (node: NodeId) => state.nodes.get(node)?.description.zone;
     const zonesNow = new Set(partition.replicas.map(zoneOf)).size;
     const zonesThen = new Set(partition.replicas.map((node) => zoneOf(node === move.from ? move.to : node))).size;
-    if (zonesThen < zonesNow) return refused('spread', `it would lower redundancy: ${zonesThen} zones instead of ${zonesNow}`);
+    if (zonesThen < zonesNow)
+      return refused('spread', `it would lower redundancy: ${zonesThen} zones instead of ${zonesNow}`);
     const crowded = whyCrowded(leader, partition, move.from, move.to);
     if (crowded !== undefined) return refused('spread', `it would lower redundancy: ${crowded}`);
   }

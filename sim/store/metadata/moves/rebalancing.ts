@@ -1,10 +1,5 @@
-import { type Refusal, refused, type Verdict, type WatchedRebalancer } from './verdict.ts';
 import type { ServingChange } from '../../../algorithms/cluster-map.ts';
-import type {
-  PlannedMove,
-  RebalanceNode,
-  RebalanceView,
-} from '../../../algorithms/rebalancers/rebalancer.ts';
+import type { PlannedMove, RebalanceNode, RebalanceView } from '../../../algorithms/rebalancers/rebalancer.ts';
 import { createRebalancer } from '../../../algorithms/rebalancers/registry.ts';
 import {
   Holdings,
@@ -24,6 +19,7 @@ import { barredFrom, refusalOf } from './move-check.ts';
 import type { PlacementTargets } from './placement-targets.ts';
 import type { Reservations } from './reservations.ts';
 import type { TransferControl } from './transfer-control.ts';
+import { type Refusal, refused, type Verdict, type WatchedRebalancer } from './verdict.ts';
 
 /** A validated plan: its moves, and what delays each ('' if nothing does). */
 export type CheckedPlan = Omit<AdminPlanned, 'kind' | 'epoch' | 'controlBytes'>;
@@ -95,14 +91,12 @@ export class Rebalancing {
       return [];
     }
     const view = viewOf(this.#leader, this.#targets);
-    this.#rebalancer().onRound?.();
+    this.#rebalancer().onRound?.('real');
     const { plan, rising } = this.#plan(view, reservations);
     this.remaining = plan;
     this.#refusals = { before: this.#refusals.now, now: new Set() };
-    for (const [planned, why] of rising) {
-      const rule = planned.cause === 'heat' ? 'hottest' : 'fullest';
-      this.#report(planned, this.#refusal(planned, reservations) ?? refused(rule, why));
-    }
+    for (const [planned, why] of rising)
+      this.#report(planned, this.#refusal(planned, reservations) ?? refusedAsRising(planned, why));
     const serving = this.#rebalancer().serve?.(view) ?? [];
     const alternatives = new Alternatives(view, plan, (move) => this.#refusal(move, reservations)?.why);
     let forecasts: Forecasts | undefined;
@@ -253,22 +247,27 @@ export class Rebalancing {
   planNow(reservations: Reservations): CheckedPlan {
     const { state } = this.#leader;
     const view = viewOf(this.#leader, this.#targets);
+    this.#rebalancer().onRound?.('dry-run');
     const { plan, rising } = this.#plan(view, reservations);
     const { before, after } = predictBalance(view, plan);
     const blocker = this.#unsettled() ?? this.#blocker();
     const begun = new Set<number>();
-    const describe = ({ partition, from, to, cause, why }: PlannedMove, held: string) => {
+    const describe = (planned: PlannedMove, verdict: Verdict) => {
+      this.#rebalancer().onVerdict?.(planned, verdict);
+      const { partition, from, to, cause, why } = planned;
+      const held = verdict.kind === 'started' ? '' : verdict.why;
       return { partition, from, to, cause, bytes: state.partition(partition)?.bytes ?? 0, why, held };
     };
     const moves = plan.map((planned) => {
-      const verdict = this.#check(planned, view, begun, reservations);
-      const held = verdict.kind === 'started' ? '' : verdict.why;
-      const move = describe(planned, verdict.kind === 'refused' ? held : (blocker ?? held));
+      const checked = this.#check(planned, view, begun, reservations);
+      const verdict: Verdict =
+        checked.kind === 'refused' || blocker === undefined ? checked : { kind: 'waits', why: blocker };
+      const move = describe(planned, verdict);
       begun.add(planned.partition);
       if (verdict.kind !== 'refused') reservations.add(move.to, move.bytes);
       return move;
     });
-    for (const [planned, why] of rising) moves.push(describe(planned, why));
+    for (const [planned, why] of rising) moves.push(describe(planned, refusedAsRising(planned, why)));
     if (moves.length > 0) return { moves, before, after };
     const alternatives = new Alternatives(view, plan, (move) => this.#refusal(move, reservations)?.why);
     return { moves, whyNone: this.#whyNone(view, alternatives), before, after };
@@ -365,6 +364,10 @@ export class Rebalancing {
       this.#leader.decide({ by: 'rebalance', subject, chose: 'refuse', why, rule, rejected: [{ option, why }] });
     now.add(key);
   }
+}
+
+function refusedAsRising({ cause }: PlannedMove, why: string): Refusal {
+  return refused(cause === 'heat' ? 'hottest' : 'fullest', why);
 }
 
 function viewOf(leader: Leader, targets: PlacementTargets): RebalanceView {

@@ -5,7 +5,7 @@ import type { Leader } from '../leader/leader.ts';
 import type { Move } from '../state/commands.ts';
 import type { Partition } from '../state/partition.ts';
 import type { Rejection } from './alternatives.ts';
-import { roomOn, whyCrowded, refusalOf } from './move-check.ts';
+import { refusalOf, roomOn, whyCrowded } from './move-check.ts';
 import type { PlacementTargets } from './placement-targets.ts';
 import { type RepairTask, repairTasks } from './repair-queue.ts';
 import type { Reservations } from './reservations.ts';

@@ -30,8 +30,8 @@ export function refused(rule: keyof typeof MOVE_RULES, why: string): Refusal {
 
 /** A rebalancer that a debugger has wrapped, to hear what becomes of its plans. */
 export interface WatchedRebalancer extends Rebalancer {
-  /** The next plan is carried out. All others are dry runs. */
-  onRound?(): void;
+  /** The next plan gets verdicts. A dry run answers an operator, and starts nothing. */
+  onRound?(kind: 'real' | 'dry-run'): void;
   /** A plan that is kept for several rounds may get a later verdict on the same move. */
   onVerdict?(move: PlannedMove, verdict: Verdict): void;
 }

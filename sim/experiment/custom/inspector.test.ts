@@ -1,0 +1,24 @@
+import inspector from 'node:inspector';
+import { afterEach, expect, it, vi } from 'vitest';
+import { CallWatch, createPulse, publishPulseTo } from './call-watch.ts';
+import { watchForHang } from './hang-watch.ts';
+
+afterEach(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+});
+
+it('lets a call rest at a breakpoint for as long as an inspector is open', () => {
+  vi.useFakeTimers();
+  const url = vi.spyOn(inspector, 'url').mockReturnValue('ws://127.0.0.1:9229');
+  const [pulse, onHang] = [createPulse(), vi.fn()];
+  publishPulseTo(pulse);
+  watchForHang(pulse, 10_000, onHang);
+  new CallWatch('rebalancer', 'mine').run('plan', () => {
+    vi.advanceTimersByTime(60_000);
+    expect(onHang).not.toHaveBeenCalled();
+    url.mockReturnValue(undefined);
+    vi.advanceTimersByTime(11_000);
+  });
+  expect(onHang).toHaveBeenCalledWith('plan');
+});

@@ -1,0 +1,116 @@
+import { seconds } from '../../units.ts';
+import type { Tap } from '../cluster/tap.ts';
+import type { Act } from '../observation/watcher.ts';
+import { isLongRun } from '../real-size.ts';
+import type { Family } from '../scenario.ts';
+import type { Trial } from '../trial-input.ts';
+import { UserError } from '../user-error.ts';
+import { CallLog } from './call-log.ts';
+import type { Call, Findings, Moment, PickCall, PlacementCall, PlanCall, Question } from './findings.ts';
+import { type Audience, notRepeatable, Pass } from './pass.ts';
+import { tappedBalancer } from './tapped-balancer.ts';
+import { tappedPlacement } from './tapped-placement.ts';
+import { tappedRebalancer } from './tapped-rebalancer.ts';
+
+type Asked = Extract<Question, { atMs: number }>;
+
+/** The report's time is a difference of two floats, and `--at` a product. */
+const ROUNDING_MS = 1e-6;
+
+/** Replays a trial up to a moment. @throws UserError if it ends before, or does not repeat itself. */
+export async function replayMoment(
+  trial: Trial,
+  asked: Asked,
+  audience: Audience = {},
+): Promise<Findings & { moment: Moment }> {
+  const { atMs } = asked;
+  const first = await new MomentPass(asked).play(trial, audience);
+  const end = first.end();
+  // A long run ends when nothing moves any more, so its last calls hold for all later times.
+  if (end?.failure === null && !isLongRun(trial.variant.scenario))
+    throw new UserError(
+      `--at: found ${seconds(atMs)}; accepted: up to ${seconds(Math.floor(end.atMs ?? 0))}, when this trial ends`,
+    );
+  audience.onFound?.();
+  const second = await new MomentPass(asked, first, audience).play(trial, audience);
+  const isSame = first.marks.every((mark, i) => mark === second.marks[i]);
+  if (!isSame || (end?.failure && end.failure !== second.failure?.message)) throw notRepeatable(trial);
+  const { balancer, placement, rebalancer } = second.logs;
+  const calls = { balancer: balancer.copy, placement: placement.copy, rebalancer: rebalancer.copy };
+  return { fingerprint: second.fingerprint, moment: { atMs, family: asked.family, end, ...calls } };
+}
+
+class MomentPass extends Pass {
+  readonly logs: {
+    readonly balancer: CallLog<PickCall>;
+    readonly placement: CallLog<PlacementCall>;
+    readonly rebalancer: CallLog<PlanCall>;
+  };
+  /** The fingerprint of each act at the moment, or at its end if that comes first. */
+  readonly marks: string[] = [];
+  protected readonly tap: Tap = {
+    placement: (definition, salt) => tappedPlacement(definition, salt, this.logs.placement),
+    rebalancer: (definition) => tappedRebalancer(definition, this.logs.rebalancer),
+    balancer: (definition) =>
+      tappedBalancer(definition, this, ({ copy, run, code }) => {
+        const entry = this.logs.balancer.open(copy);
+        entry.takeEffect();
+        return entry.run(run, code);
+      }),
+  };
+  readonly #asked: Asked;
+  readonly #first: MomentPass | undefined;
+  /** The latest act that is on the clock of the question, and how far it got. */
+  #watched: { readonly act: Act; isMarked: boolean; reachedMs: number | null } | undefined;
+
+  constructor(asked: Asked, first?: MomentPass, audience: Audience = {}) {
+    super();
+    this.#asked = asked;
+    this.#first = first;
+    const logOf = <Copy extends Call>(family: Family) =>
+      new CallLog<Copy>(this, first?.logs[family].last, family === asked.family ? audience : {});
+    this.logs = { balancer: logOf('balancer'), placement: logOf('placement'), rebalancer: logOf('rebalancer') };
+  }
+
+  /** Whether calls no longer count. Stops the pass if none will count again. */
+  isPast(): boolean {
+    const watched = this.#watched;
+    if (this.act !== undefined && this.act !== watched?.act) return true;
+    if (watched === undefined) return false;
+    if (this.act !== undefined) watched.reachedMs = this.nowMs;
+    if ((watched.reachedMs ?? 0) <= this.#asked.atMs + ROUNDING_MS) return false;
+    this.#mark();
+    // The first pass cannot know yet whether a long run plays its moves again.
+    const isDone = this.#first
+      ? !this.#asked.toEnd && this.marks.length >= this.#first.marks.length
+      : watched.act.name !== 'moves';
+    return isDone ? this.stop() : true;
+  }
+
+  end(): Moment['end'] {
+    const atMs = (this.act === this.#watched?.act ? this.nowMs : this.#watched?.reachedMs) ?? null;
+    const failure = this.failure?.message ?? null;
+    // A failure at the very moment is part of it.
+    const neededMs = this.#asked.atMs + (failure === null ? -ROUNDING_MS : ROUNDING_MS);
+    return atMs !== null && atMs > neededMs ? null : { atMs, failure };
+  }
+
+  protected override onStep(): void {
+    this.isPast();
+  }
+
+  /** In a long run, balancers act only in the window, and the other algorithms only outside it. */
+  protected override onAct(next: Act | undefined): void {
+    this.isPast();
+    this.#mark();
+    if (next === undefined) return;
+    if (next.name === 'trial' || (next.name === 'window') === (this.#asked.family === 'balancer'))
+      this.#watched = { act: next, isMarked: false, reachedMs: null };
+  }
+
+  #mark(): void {
+    if (this.#watched?.isMarked !== false) return;
+    this.#watched.isMarked = true;
+    this.marks.push(this.#watched.act.kernel.fingerprint());
+  }
+}

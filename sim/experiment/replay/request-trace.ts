@@ -1,0 +1,107 @@
+import type { Exchange, Message, NodeId } from '../../host.ts';
+import { SimulatedCall } from '../../simulator/call.ts';
+import type { Kernel } from '../../simulator/kernel/kernel.ts';
+import { ROUNDING_MS, Stopwatch, timeNext } from '../../simulator/stopwatch.ts';
+import { Causality, type Span } from '../workload/causality.ts';
+import type { Step } from './findings.ts';
+
+const SERVICES: readonly Step['phase'][] = ['network', 'cpu', 'disk', 'faulty-disk'];
+
+/** Follows one request with a stopwatch on each call and disk operation, and finds the chain that it waited for. */
+export class RequestTrace extends Causality {
+  readonly #stopwatches = new Map<Span, Stopwatch>();
+  readonly #timed = new Map<Stopwatch | undefined, Span>();
+  readonly #children = new Map<Span, Span[]>();
+  readonly #timers: { readonly span: Span; readonly setMs: number; readonly firedMs: number }[] = [];
+
+  constructor(kernel: Kernel) {
+    super(kernel, Infinity);
+  }
+
+  override begin(parent: Span, node: NodeId, what: string): Span | undefined {
+    const span = super.begin(parent, node, what);
+    if (span === undefined) return undefined;
+    this.#children.set(parent, [...(this.#children.get(parent) ?? []), span]);
+    // Below a call stands only the work of its server.
+    if (this.#stopwatches.has(parent)) return span;
+    const stopwatch = new Stopwatch(node);
+    this.#stopwatches.set(span, stopwatch);
+    this.#timed.set(stopwatch, span);
+    timeNext(stopwatch);
+    return span;
+  }
+
+  override workFor(span: Span, work: () => void): void {
+    super.workFor(span, work);
+    // A process that has ended starts nothing, and leaves its stopwatch behind.
+    timeNext(undefined);
+  }
+
+  /** The stopwatch tells a retry from an earlier attempt with the same message. */
+  override arrived(_request: Message, _at: NodeId, exchange: Exchange): Span | undefined {
+    return exchange instanceof SimulatedCall ? this.#timed.get(exchange.stopwatch) : undefined;
+  }
+
+  override onTimer(span: Span, setMs: number): void {
+    this.#timers.push({ span, setMs, firedMs: this.nowMs });
+  }
+
+  /** The critical path of a request that ends now. */
+  stepsOf(root: Span, client: NodeId): Step[] {
+    return this.#inNode(root, client, this.nowMs);
+  }
+
+  /** Walks back through a node's work. Handlers take no time, so each step began the moment that its cause ended. */
+  #inNode(span: Span, node: NodeId, untilMs: number): Step[] {
+    const isCutOff = span.parent !== null && span.endMs !== untilMs;
+    const parts: Step[][] = [];
+    for (let atMs = untilMs; atMs > span.startMs; ) {
+      const begun = (this.#children.get(span) ?? []).filter(({ startMs }) => startMs < atMs);
+      const open = begun.filter((child) => this.#endMs(child) >= atMs);
+      const timer = this.#timers.find((each) => each.span === span && each.firedMs === atMs && each.setMs < atMs);
+      const awaited =
+        open.findLast(({ endMs }) => endMs === atMs) ??
+        // A hedge or a deadline: the timer fired because this call had not answered.
+        open.find(({ startMs }) => startMs === timer?.setMs) ??
+        (isCutOff && atMs === untilMs ? open[0] : undefined);
+      const fromMs =
+        awaited?.startMs ??
+        timer?.setMs ??
+        begun.reduce(
+          (latest, { endMs }) => (endMs !== null && endMs < atMs ? Math.max(latest, endMs) : latest),
+          span.startMs,
+        );
+      parts.push(
+        awaited
+          ? this.#inCall(awaited, atMs)
+          : step(span.parent ?? span, timer ? 'timer' : 'shared', node, fromMs, atMs),
+      );
+      atMs = fromMs;
+    }
+    return parts.reverse().flat();
+  }
+
+  #inCall(span: Span, untilMs: number): Step[] {
+    const laps = (this.#stopwatches.get(span)?.laps ?? []).filter(({ fromMs }) => fromMs < untilMs);
+    const [served] = this.#children.get(span) ?? [];
+    const steps = laps.flatMap(({ phase, node, fromMs }, i) => {
+      const toMs = laps[i + 1]?.fromMs ?? untilMs;
+      if (phase !== 'handler') return step(span, phase, node, fromMs, toMs);
+      return served ? this.#inNode(served, node, toMs) : step(span, 'shared', node, fromMs, toMs);
+    });
+    const last = steps.at(-1);
+    const hasFailed = last !== undefined && span.outcome !== '' && span.endMs === untilMs;
+    return hasFailed ? steps.with(-1, { ...last, error: span.outcome }) : steps;
+  }
+
+  /** A cancelled call has no end of its own. */
+  #endMs(span: Span): number {
+    return span.endMs ?? this.#stopwatches.get(span)?.closedMs ?? Infinity;
+  }
+}
+
+function step({ request, what }: Span, phase: Step['phase'], node: NodeId, fromMs: number, toMs: number): Step[] {
+  if (toMs - fromMs < ROUNDING_MS) return [];
+  const kind = SERVICES.includes(phase) ? 'service' : 'wait';
+  return [{ fromMs: fromMs - request.startMs, ms: toMs - fromMs, kind, phase, node, of: what }];
+}

@@ -1,0 +1,146 @@
+import type { StoreClient } from '../../store/client/client.ts';
+import type { OutcomeHandler } from '../../store/client/outcome.ts';
+import type { StoreEvent } from '../../store/events.ts';
+import type { Tap } from '../cluster/tap.ts';
+import type { Act } from '../observation/watcher.ts';
+import { playedSpan } from '../real-size.ts';
+import type { Trial } from '../trial-input.ts';
+import { UserError } from '../user-error.ts';
+import { tracedHost } from '../workload/traced-host.ts';
+import type { Findings, PickCall, SlowestRequest, Step, TimedRequest } from './findings.ts';
+import { type Audience, notRepeatable, Pass } from './pass.ts';
+import { RequestTrace } from './request-trace.ts';
+import { tappedBalancer } from './tapped-balancer.ts';
+
+/** Times every request of a trial, then plays it again and follows the slowest. @throws UserError, PartFailure */
+export async function replaySlowest(
+  trial: Trial,
+  toEnd: boolean,
+  audience: Audience = {},
+): Promise<Findings & { request: SlowestRequest }> {
+  const timing = await new Timing(playedSpan(trial.variant.scenario)).play(trial, audience);
+  if (timing.failure !== undefined) throw timing.failure;
+  const { slowest, sent, among, slowestOkMs } = timing.tally;
+  if (slowest === undefined)
+    throw new UserError('--request: no request ended after the warm-up; accepted: more traffic, or a longer run');
+  audience.onFound?.();
+  const { number, ...timed } = slowest;
+  const { found, picks, fingerprint } = await new Following(number, toEnd, audience).play(trial, audience);
+  if (found?.latencyMs !== timed.latencyMs || (toEnd && fingerprint !== timing.fingerprint)) throw notRepeatable(trial);
+  return {
+    fingerprint,
+    request: { ...timed, among, unanswered: sent - among, slowestOkMs, picks, steps: found.steps },
+  };
+}
+
+/** Starts an operation of a client. `onEnd` is called before whoever asked for it hears of its end. */
+type Send = (onEnd?: () => void) => void;
+
+/** A client whose operations, the methods that take a handler, go through `onOperation`. */
+function tappedClient(client: StoreClient, onOperation: (send: Send) => void): StoreClient {
+  const isHandler = (value: unknown): value is OutcomeHandler => 'onOutcome' in Object(value);
+  return new Proxy(client, {
+    get(_client, name) {
+      const member: unknown = Reflect.get(client, name);
+      if (typeof member !== 'function') return member;
+      return (...given: unknown[]) => {
+        const handler = given.find(isHandler);
+        if (handler === undefined) return member.apply(client, given);
+        return onOperation((onEnd) => {
+          const onOutcome: OutcomeHandler['onOutcome'] = (tag, outcome) => {
+            onEnd?.();
+            handler.onOutcome(tag, outcome);
+          };
+          member.apply(client, given.with(given.indexOf(handler), { onOutcome }));
+        });
+      };
+    },
+  });
+}
+
+interface Tally {
+  sent: number;
+  among: number;
+  slowestOkMs: number | null;
+  slowest?: TimedRequest & { readonly number: number };
+}
+
+class Timing extends Pass {
+  readonly tally: Tally = { sent: 0, among: 0, slowestOkMs: null };
+  protected readonly tap: Tap = {
+    client: (client) => tappedClient(client, (send) => this.#time(client, send)),
+    host: (host) => {
+      const emit = (event: StoreEvent) => {
+        if (event.kind === 'operation') this.#ended = event;
+        host.trace.emit(event);
+      };
+      return { ...host, trace: { emit }, abort: host.abort.bind(host) };
+    },
+  };
+  readonly #span: ReturnType<typeof playedSpan>;
+  #count = 0;
+  /** A client reports an operation just before it calls the handler. */
+  #ended: Extract<StoreEvent, { kind: 'operation' }> | undefined;
+
+  constructor(span: ReturnType<typeof playedSpan>) {
+    super();
+    this.#span = span;
+  }
+
+  #time({ host }: StoreClient, send: Send): void {
+    const [number, atMs, tally] = [this.#count++, this.nowMs, this.tally];
+    if (atMs === null || atMs < this.#span.warmup || atMs >= this.#span.duration) return send();
+    tally.sent++;
+    send(() => {
+      if (this.nowMs === null || this.#ended === undefined) return;
+      const { op, key, status, error } = this.#ended;
+      const latencyMs = this.nowMs - atMs;
+      tally.among++;
+      if (status === 'ok') tally.slowestOkMs = Math.max(tally.slowestOkMs ?? 0, latencyMs);
+      if (latencyMs > (tally.slowest?.latencyMs ?? -1))
+        tally.slowest = { number, op, key, client: host.id, atMs, latencyMs, status, error };
+    });
+  }
+}
+
+class Following extends Pass {
+  found: { readonly latencyMs: number; readonly steps: readonly Step[] } | undefined;
+  readonly picks: PickCall[] = [];
+  protected readonly tap: Tap;
+  readonly #toEnd: boolean;
+  #trace: RequestTrace | undefined;
+
+  constructor(wanted: number, toEnd: boolean, audience: Audience) {
+    super();
+    let count = 0;
+    this.#toEnd = toEnd;
+    this.tap = {
+      host: (host) => (this.#trace ? tracedHost(host, this.#trace) : host),
+      client: (client) => tappedClient(client, (send) => (count++ === wanted ? this.#follow(client, send) : send())),
+      balancer: (definition) =>
+        tappedBalancer(definition, this, ({ request, copy, run, code }) => {
+          if (this.found !== undefined || this.#trace?.causeOf(request) === undefined) return run();
+          this.picks.push(copy());
+          return audience.attend ? audience.attend(run, this.act, code) : run();
+        }),
+    };
+  }
+
+  protected override onAct(next: Act | undefined): void {
+    this.#trace = next && new RequestTrace(next.kernel);
+  }
+
+  protected override onStep(): void {
+    if (this.found !== undefined && !this.#toEnd) this.stop();
+  }
+
+  #follow({ host }: StoreClient, send: Send): void {
+    const [trace, atMs] = [this.#trace, this.nowMs];
+    if (trace === undefined || atMs === null) return send();
+    const root = trace.root('the request', '');
+    const onEnd = () => {
+      this.found = { latencyMs: (this.nowMs ?? Infinity) - atMs, steps: trace.stepsOf(root, host.id) };
+    };
+    trace.workFor(root, () => send(onEnd));
+  }
+}

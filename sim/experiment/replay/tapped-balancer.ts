@@ -1,0 +1,75 @@
+import type { Backend, BalancerDefinition, LoadFeedback, PickRequest } from '../../algorithms/balancers/balancer.ts';
+import type { NodeId } from '../../host.ts';
+import type { KnownBackend, PickCall } from './findings.ts';
+import { codeOf, type Pass } from './pass.ts';
+
+/** A pick that is about to be made. */
+export interface DuePick {
+  readonly request: PickRequest;
+  readonly code: unknown;
+  /** Copies the input. {@link run} adds the answer to the copy. */
+  copy(): PickCall;
+  run(): Backend;
+}
+
+/** Builds balancers whose picks go through `onPick`. */
+export function tappedBalancer(
+  definition: BalancerDefinition<unknown>,
+  pass: Pass,
+  onPick: (pick: DuePick) => Backend,
+): BalancerDefinition<unknown>['create'] {
+  return (context, options) => {
+    const inner = definition.create(context, options);
+    const about = { algorithm: definition.name, options, gateway: `gateway-${(context.seat?.position ?? 0) + 1}` };
+    const code = codeOf(inner, 'pick');
+    const done = new Map<NodeId, KnownBackend['done']>();
+    const feedback = new Map<NodeId, LoadFeedback>();
+    let table: readonly Backend[] = [];
+    return {
+      update(backends) {
+        table = backends;
+        inner.update(backends);
+      },
+      pick(eligible, request) {
+        let call: PickCall | undefined;
+        const copy = () => {
+          call = {
+            ...about,
+            atMs: pass.nowMs,
+            request: { key: request.key, keyHash: request.keyHash },
+            eligible: eligible.map((each) => ({
+              ...plain(each),
+              done: done.get(each.id),
+              feedback: feedback.get(each.id),
+            })),
+            backends: table.map(plain),
+            picked: null,
+          };
+          return call;
+        };
+        const run = () => {
+          const picked = inner.pick(eligible, request);
+          if (call !== undefined) call.picked = picked.id;
+          return picked;
+        };
+        return onPick({ request, code, copy, run });
+      },
+      onDone(backend, outcome, latencyMs) {
+        done.set(backend.id, { atMs: pass.nowMs, outcome, latencyMs });
+        inner.onDone(backend, outcome, latencyMs);
+      },
+      // The gateway acts on whether these two exist.
+      ...(inner.refresh && { refresh: inner.refresh.bind(inner) }),
+      ...(inner.onFeedback && {
+        onFeedback(backend: Backend, load: LoadFeedback) {
+          feedback.set(backend.id, { ...load });
+          inner.onFeedback?.(backend, load);
+        },
+      }),
+    };
+  };
+}
+
+function plain({ id, index, zone, weight, inFlight }: Backend): Backend {
+  return { id, index, zone, weight, inFlight };
+}

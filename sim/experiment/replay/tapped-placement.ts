@@ -1,0 +1,45 @@
+import type { PlacementDefinition } from '../../algorithms/placements/placement.ts';
+import type { NodeId } from '../../host.ts';
+import type { Salt } from '../cluster/seeded-layout.ts';
+import type { CallLog } from './call-log.ts';
+import type { PlacementCall } from './findings.ts';
+import { codeOf } from './pass.ts';
+
+/** Builds placements that enter themselves in the log. One call is a `create` with all the `replicas` that follow. */
+export function tappedPlacement(
+  definition: PlacementDefinition<unknown>,
+  salt: Salt,
+  log: CallLog<PlacementCall>,
+): PlacementDefinition<unknown>['create'] {
+  const answers = new Map<number, readonly NodeId[]>();
+  return (nodes, options, before) => {
+    const entry = log.open((atMs) => ({
+      ...{ algorithm: definition.name, options, atMs, salt },
+      ...structuredClone({ nodes, before }),
+      partitions: [],
+    }));
+    const inner = entry.run(() => definition.create(nodes, options, before), codeOf(definition, 'create'));
+    const copied = new Set<number>();
+    return {
+      replicas(partition, count) {
+        // Metadata also builds placements only to see whether they accept the nodes.
+        entry.takeEffect();
+        const set = entry.run(() => inner.replicas(partition, count));
+        const { copy } = entry;
+        if (copy !== undefined && !copied.has(partition)) {
+          const earlier = copy.atMs ? answers.get(partition) : undefined;
+          copy.partitions.push({
+            partition,
+            nodes: [...set.nodes],
+            ...(set.degraded && { degraded: set.degraded }),
+            earlier,
+          });
+          copied.add(partition);
+        }
+        answers.set(partition, [...set.nodes]);
+        return set;
+      },
+      ...(inner.table && { table: inner.table.bind(inner) }),
+    };
+  };
+}

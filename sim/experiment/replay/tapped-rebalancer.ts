@@ -1,0 +1,62 @@
+import type { PlannedMove, RebalancerDefinition } from '../../algorithms/rebalancers/rebalancer.ts';
+import type { Verdict, WatchedRebalancer } from '../../store/metadata/moves/verdict.ts';
+import type { CallLog } from './call-log.ts';
+import type { PlanCall } from './findings.ts';
+import { codeOf } from './pass.ts';
+
+/** Metadata gives a verdict on every other move. */
+const LEFT_TO_REPAIR: Verdict = { kind: 'waits', why: 'its node was replaced, so repair moves this replica' };
+
+/** Builds rebalancers that enter their plans in the log, with what metadata made of each move. */
+export function tappedRebalancer(definition: RebalancerDefinition<unknown>, log: CallLog<PlanCall>) {
+  return (context: undefined, options: unknown): WatchedRebalancer => {
+    const inner = definition.create(context, options);
+    let round: 'real' | 'dry-run' | undefined;
+    let latest: ReturnType<typeof log.open> | undefined;
+    let copies = new Map<PlannedMove, PlanCall['moves'][number][]>();
+    /** Runs a further call on the view of the latest plan. */
+    const beside = <Result>(call: () => Result) => (latest ? latest.run(call) : call());
+    return {
+      restsAtTarget: inner.restsAtTarget === true,
+      onRound(kind) {
+        round = kind;
+        copies = new Map();
+      },
+      plan(view) {
+        const entry = log.open((atMs) => ({
+          ...{ algorithm: definition.name, options, atMs, isDryRun: round !== 'real' },
+          ...{ view: structuredClone(view), moves: [], serving: [] },
+        }));
+        latest = entry;
+        if (round !== undefined) entry.takeEffect();
+        round = undefined;
+        const moves = entry.run(() => inner.plan(view), codeOf(inner, 'plan'));
+        if (entry.copy === undefined) return moves;
+        entry.copy.moves = moves.map((move) => {
+          const { partition, from, to, cause, why, notBeforeMs, asReader } = move;
+          const copy = { partition, from, to, cause, why, notBeforeMs, asReader, verdict: LEFT_TO_REPAIR };
+          copies.set(move, [...(copies.get(move) ?? []), copy]);
+          return copy;
+        });
+        return moves;
+      },
+      onVerdict(move, verdict) {
+        if (log.isPast()) return;
+        // A plan may hold one object twice, and only its first place can start.
+        const open = copies.get(move)?.filter((copy) => copy.verdict.kind !== 'started') ?? [];
+        for (const copy of verdict.kind === 'started' ? open.slice(0, 1) : open) copy.verdict = verdict;
+      },
+      serve(view) {
+        const changes = beside(() => inner.serve?.(view)) ?? [];
+        if (latest?.copy)
+          latest.copy.serving = changes.map(({ kind, partition, node, why }) => ({ kind, partition, node, why }));
+        return changes;
+      },
+      whyNone(view) {
+        const standstill = beside(() => inner.whyNone?.(view));
+        if (latest?.copy) latest.copy.whyNone = standstill;
+        return standstill;
+      },
+    };
+  };
+}

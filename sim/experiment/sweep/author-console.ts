@@ -1,0 +1,74 @@
+import { Console } from 'node:console';
+import { Writable } from 'node:stream';
+import { parentPort } from 'node:worker_threads';
+import { momentWord } from '../../units.ts';
+import { readPulse } from '../custom/call-watch.ts';
+import type { Act } from '../observation/watcher.ts';
+
+const MAX_HELD = 10;
+
+/**
+ * The console of custom code during one trial. Its code also runs in probes, scouts and repetitions, so only what it
+ * prints in an act is shown. Lines go to the main thread at once: a thread's own streams wait until the trial yields.
+ */
+export class AuthorConsole {
+  hasPrinted = false;
+  /** False while the trial is only repeated. */
+  isOn = true;
+  #act: Act | undefined;
+  /** The last that was printed outside acts. It may explain a failure there. */
+  #held: string[] = [];
+  readonly #trial: string;
+  readonly #pulse: Int32Array;
+
+  constructor({
+    variant,
+    seed,
+    pulse,
+  }: { readonly variant: string; readonly seed: number; readonly pulse: Int32Array }) {
+    this.#trial = `${variant}, seed ${seed}`;
+    this.#pulse = pulse;
+    current = this;
+  }
+
+  onAct(act: Act | undefined): void {
+    this.#act = act;
+    this.#held = [];
+  }
+
+  onFailure(): void {
+    for (const text of this.#held) this.#print('in a dry run', text);
+  }
+
+  write(text: string): void {
+    if (!this.isOn) return;
+    const { running } = readPulse(this.#pulse);
+    if (this.#act !== undefined) this.#print(timeIn(this.#act), text);
+    else if (running === 'value' || running === 'finish') this.#print('at the end', text);
+    else if (running !== undefined) this.#held = [...this.#held.slice(1 - MAX_HELD), text];
+  }
+
+  #print(when: string, text: string): void {
+    this.hasPrinted = true;
+    parentPort?.postMessage(text.replace(/[^\n]*\n/g, (line) => `${this.#trial}, ${when}: ${line}`));
+  }
+}
+
+let current: AuthorConsole | undefined;
+
+/** To be called once, before custom code is loaded: a module may keep `console.log` in a constant. */
+export function takeOverConsole(): void {
+  const stdout = new Writable({
+    decodeStrings: false,
+    write(text, _encoding, done) {
+      current?.write(text);
+      done();
+    },
+  });
+  Object.assign(console, new Console({ stdout, ignoreErrors: false }));
+}
+
+function timeIn({ name, kernel: { reportMs } }: Act): string {
+  const time = reportMs === undefined ? 'before 0 s' : momentWord(reportMs, ' ');
+  return name === 'trial' || name === 'moves' ? time : `${time} of the ${name}`;
+}

@@ -1,0 +1,67 @@
+import { hasCustomAlgorithms } from '../../experiment/custom/parts.ts';
+import { type ResolvedVariant, resolveVariant } from '../../experiment/load.ts';
+import { isLongRun, MEMBERSHIP_FAULTS } from '../../experiment/real-size.ts';
+import type { Findings, Question } from '../../experiment/replay/findings.ts';
+import type { Family } from '../../experiment/scenario.ts';
+import { describeFailure, runTasks } from '../../experiment/sweep/run-tasks.ts';
+import { nextSweep, plannedTrials, taskOf } from '../../experiment/sweep/sweep-plan.ts';
+import type { SweepProgress } from '../../experiment/sweep.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import type { PlannedSession } from '../compare/plan.ts';
+
+/** The one trial of a session that is replayed. */
+export interface Subject {
+  readonly session: PlannedSession;
+  readonly variant: ResolvedVariant;
+  readonly seed: number;
+}
+
+/** Of several variants, an author means their own, and anyone else the baseline. @throws UserError for several seeds */
+export function subjectOf(session: PlannedSession): Subject {
+  const { loaded, variants, seeds, current } = session;
+  const [seed = 1, ...more] = seeds;
+  if (more.length > 0)
+    throw new UserError(`--seeds: found ${seeds.length} seeds; accepted here: one, such as --seed ${seeds.at(-1)}`);
+  const own = variants.find((name) => hasCustomAlgorithms(resolveVariant(loaded, name).scenario));
+  return {
+    session,
+    seed,
+    variant: resolveVariant(loaded, own ?? variants.find((name) => name === current) ?? variants[0] ?? current),
+  };
+}
+
+const LIKELIEST_FIRST = ['rebalancer', 'placement', 'balancer'] as const;
+
+/** The algorithm that a variant is about: the one that it sets or the author wrote, or else what the faults exercise. */
+export function familyOf({ scenario, settings }: ResolvedVariant): Family {
+  const isSet = (family: Family) => Object.keys(settings).some((path) => path.startsWith(`cluster.${family}`));
+  const own = LIKELIEST_FIRST.filter((family) => typeof scenario.cluster[family].name !== 'string');
+  const movesData = isLongRun(scenario) || scenario.faults.some(({ kind }) => MEMBERSHIP_FAULTS.includes(kind));
+  return own.find(isSet) ?? own[0] ?? LIKELIEST_FIRST.find(isSet) ?? (movesData ? 'rebalancer' : 'balancer');
+}
+
+/** Replays a trial on a worker thread, under the checks of every trial. @throws UserError */
+export async function explain(
+  root: string,
+  { session, variant, seed }: Subject,
+  question: Question,
+  progress: SweepProgress,
+  interrupt: AbortSignal,
+): Promise<Findings> {
+  const one = { root, ...session, variants: [variant.name], seeds: [seed] };
+  const tasks = plannedTrials(one).map((trial) => ({
+    ...taskOf(one, trial, { sweep: nextSweep(), folder: '' }),
+    question,
+  }));
+  const found: Findings[] = [];
+  const failures: string[] = [];
+  progress.onStart(1);
+  await runTasks([tasks], { jobs: 1 }, interrupt, {
+    onReport: () => {},
+    onFindings: (findings) => found.push(findings),
+    onFailure: (failure) => failures.push(describeFailure(failure)),
+    onProgress: (trial) => progress.onProgress?.(trial),
+  }).finally(() => progress.onEnd?.());
+  if (found[0] === undefined) throw new UserError(failures.join('\n'));
+  return found[0];
+}

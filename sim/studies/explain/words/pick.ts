@@ -1,0 +1,34 @@
+import { formatMs, formatNumber } from '../../../../reports/compare/format.ts';
+import type { KnownBackend, PickCall } from '../../../experiment/replay/findings.ts';
+import type { ClusterSpec } from '../../../experiment/scenario.ts';
+import { line, nodeName, nodeTable } from './screen.ts';
+
+export function pickInBrief({ picked, gateway, eligible }: PickCall): string {
+  return `picked ${picked} of ${eligible.length} on ${gateway}`;
+}
+
+export function pickInFull({ request, eligible, backends, picked, atMs }: PickCall, cluster: ClusterSpec): string[] {
+  const lastAnswer = ({ done }: KnownBackend) => {
+    if (done === undefined) return 'none yet';
+    const age = done.atMs === null || atMs === null ? 'before 0 s' : `${formatMs(atMs - done.atMs)} ago`;
+    return `${done.outcome} in ${formatMs(done.latencyMs)}, ${age}`;
+  };
+  return [
+    line(
+      `Given ${eligible.length} eligible of ${backends.length} backends, keyHash ${request.keyHash}, key ${request.key}`,
+    ),
+    nodeTable(eligible, ({ id, inFlight }) => (id === picked ? Infinity : inFlight), {
+      backend: ({ id }) => `${nodeName(id, cluster)}${id === picked ? ', picked' : ''}`,
+      zone: ({ zone }) => zone,
+      weight: ({ weight }) => formatNumber(weight),
+      inFlight: ({ inFlight }) => String(inFlight),
+      'last onDone': lastAnswer,
+      ...(eligible.some(({ feedback }) => feedback) && { 'last onFeedback': lastFeedback }),
+    }),
+  ];
+}
+
+function lastFeedback({ feedback }: KnownBackend): string {
+  if (feedback === undefined) return 'none yet';
+  return `${feedback.inFlight} open, ${formatMs(feedback.kind === 'probe' ? feedback.latencyMs : feedback.serviceMs)}`;
+}

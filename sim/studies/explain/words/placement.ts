@@ -1,0 +1,57 @@
+import { counted, formatNumber } from '../../../../reports/compare/format.ts';
+import { wrapped } from '../../../../reports/export/terminal.ts';
+import { unsalted } from '../../../experiment/cluster/seeded-layout.ts';
+import { clusterCode } from '../../../experiment/cluster-code.ts';
+import type { PlacedPartition, PlacementCall } from '../../../experiment/replay/findings.ts';
+import type { ClusterSpec } from '../../../experiment/scenario.ts';
+import { effectOfPlacement } from '../effects.ts';
+import { nodeName, nodeTable, someLines } from './screen.ts';
+
+const hasChanged = ({ nodes, earlier = nodes }: PlacedPartition) => nodes.some((id) => !earlier.includes(id));
+
+export function placementInBrief({ partitions }: PlacementCall): string {
+  const changed = partitions[0]?.earlier === undefined ? '' : `, ${partitions.filter(hasChanged).length} anew`;
+  return `placed ${counted(partitions.length, 'partition')}${changed}`;
+}
+
+/** Nodes and partitions have the names of the report. */
+export function placementInFull(call: PlacementCall, cluster: ClusterSpec): string[] {
+  const { salt, partitions, before } = call;
+  const { nodes, limit, refused } = effectOfPlacement(call, clusterCode(cluster));
+  const ids = (aliases: readonly string[]) => aliases.map((alias) => unsalted(alias, salt)).join(', ');
+  const named = (partition: number) => `partition ${partition - salt.partitions}`;
+  const describe = ({ partition, nodes: owners, earlier, degraded }: PlacedPartition) =>
+    `${named(partition)}: ${ids(owners)}${earlier ? `; was ${ids(earlier)}` : ''}${degraded ? `; they share a ${degraded}` : ''}`;
+  const alias = nodes[0]?.id ?? '';
+  const renamed = [
+    ...(salt.ids === '' ? [] : [`${ids([alias])} as ${alias}`]),
+    ...(salt.partitions === 0 ? [] : [`partition 0 as ${salt.partitions}`]),
+  ];
+  return [
+    wrapped(
+      `Given ${counted(nodes.length, 'node')}${before ? ' and its earlier table' : ''}` +
+        (renamed.length === 0 ? '' : `. To vary the layout, this seed passes ${renamed.join(' and ')}`),
+    ),
+    nodeTable(nodes, ({ share }) => share, {
+      node: ({ id }) => nodeName(ids([id]), cluster),
+      'zone/rack': ({ zone, rack }) => `${zone}/${rack}`,
+      weight: ({ weight }) => formatNumber(weight),
+      replicas: ({ replicas }) => String(replicas),
+      '× share': ({ share }) => share.toFixed(2),
+      ...(partitions[0]?.earlier && { 'gained, lost': ({ gained, lost }) => `+${gained} −${lost}` }),
+    }),
+    ...someLines(
+      [...partitions.filter(hasChanged), ...partitions.filter((each) => !hasChanged(each))].map(describe),
+      5,
+    ),
+    ...(limit && refused.length > 0
+      ? [
+          `${counted(refused.length, 'owner')} refused: a ${limit.level} holds at most ${counted(limit.maxShards, 'shard')} of a stripe`,
+        ]
+      : []),
+    ...someLines(
+      refused.map(({ partition, id }) => `${named(partition)}: ${ids([id])}`),
+      3,
+    ),
+  ];
+}

@@ -1,0 +1,82 @@
+import { counted, formatBytes, formatNumber } from '../../../../reports/compare/format.ts';
+import { groupBy } from '../../../collections.ts';
+import type { PlanCall } from '../../../experiment/replay/findings.ts';
+import type { ClusterSpec } from '../../../experiment/scenario.ts';
+import { effectOfPlan } from '../effects.ts';
+import { line, nodeName, nodeTable, someLines } from './screen.ts';
+
+type Move = PlanCall['moves'][number];
+
+const MAX_ANSWER_LINES = 11;
+
+const verdictWords = (isDryRun: boolean) =>
+  Object.entries({ refused: 'refused', started: isDryRun ? 'would start' : 'started', waits: 'waiting' });
+
+export function planInBrief({ moves, serving, isDryRun }: PlanCall): string {
+  const counts = verdictWords(isDryRun).flatMap(([kind, word]) => {
+    const { length } = moves.filter(({ verdict }) => verdict.kind === kind);
+    return length === 0 ? [] : `${length} ${word}`;
+  });
+  const planned =
+    moves.length === 0 ? 'planned no move' : `planned ${counted(moves.length, 'move')}: ${counts.join(', ')}`;
+  return serving.length === 0 ? planned : `${planned}; ${counted(serving.length, 'change')} of who serves reads`;
+}
+
+export function planInFull(call: PlanCall, cluster: ClusterSpec): string[] {
+  const { nodes, partitions, nowMs } = call.view;
+  const moving = partitions.filter(({ joining }) => joining.length > 0).length;
+  const given = `${counted(nodes.length, 'node')} and ${counted(partitions.length, 'partition')}`;
+  return [
+    `Given ${given}, ${moving} of them moving; view.nowMs is ${nowMs}${call.isDryRun ? '; a dry run' : ''}`,
+    nodeTable(effectOfPlan(call), ({ share }) => share, {
+      node: ({ id }) => nodeName(id, cluster),
+      state: ({ membership, accepts }) => (accepts ? membership : `${membership}, takes none`),
+      usedBytes: ({ usedBytes }) => formatBytes(usedBytes),
+      'by the map': ({ ownedBytes }) => formatBytes(ownedBytes),
+      '× share → by the plan': ({ share, shareAfter }) => `${share.toFixed(2)} → ${shareAfter.toFixed(2)}`,
+      ...(call.serving.length > 0 || call.moves.some(({ cause }) => cause === 'heat')
+        ? { 'requests/s': ({ requestsPerS }) => formatNumber(requestsPerS) }
+        : {}),
+    }),
+    ...answerOf(call),
+  ];
+}
+
+/** Every rule gets its line, the refusals first. Examples share the room that is left. */
+function answerOf({ moves, serving, whyNone, view, isDryRun }: PlanCall): string[] {
+  const describe = ({ partition, from, to, cause, why }: Move) =>
+    `partition ${partition}, ${formatBytes(view.partitions[partition]?.bytes ?? 0)}, ${from} → ${to} (${cause}: ${why})`;
+  const groups = verdictWords(isDryRun).flatMap(([kind, word]) =>
+    [
+      ...groupBy(
+        moves.filter(({ verdict }) => verdict.kind === kind),
+        reasonOf,
+      ),
+    ]
+      .sort(([, a], [, b]) => b.length - a.length)
+      .map(([reason, group]) => ({
+        head: [
+          `${group.length} ${word}${reason}`,
+          ...(group[0]?.verdict.kind === 'refused' ? [`  the first: ${group[0].verdict.why}`] : []),
+        ],
+        items: group.map(describe),
+      })),
+  );
+  if (serving.length > 0)
+    groups.push({
+      head: ['Asked for reads:'],
+      items: serving.map(({ kind, partition, node, why }) => `partition ${partition}: ${kind} ${node} (${why})`),
+    });
+  if (whyNone !== undefined)
+    groups.push({
+      head: [`Its reason: ${whyNone.rule}`],
+      items: whyNone.nodes.map(({ node, why }) => `${node}: ${why}`),
+    });
+  const room = Math.floor((MAX_ANSWER_LINES - groups.flatMap(({ head }) => head).length) / groups.length);
+  return groups.flatMap(({ head, items }) => [...head.map(line), ...someLines(items, room)]);
+}
+
+function reasonOf({ verdict }: Move): string {
+  if (verdict.kind === 'started') return '';
+  return `: ${verdict.kind === 'refused' ? verdict.rule : verdict.why}`;
+}

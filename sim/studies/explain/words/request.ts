@@ -1,0 +1,95 @@
+import pc from 'picocolors';
+import { sum } from 'simple-statistics';
+import { counted, formatMs, shorten } from '../../../../reports/compare/format.ts';
+import { fittedTable, wrapped } from '../../../../reports/export/terminal.ts';
+import { isLongRun } from '../../../experiment/real-size.ts';
+import type { PickCall, SlowestRequest, Step } from '../../../experiment/replay/findings.ts';
+import type { ClusterSpec } from '../../../experiment/scenario.ts';
+import type { Subject } from '../explain.ts';
+import { line, nodeName, someLines, trialName, when } from './screen.ts';
+
+const PHASES: Readonly<Record<Step['phase'], string>> = {
+  'link-queue': 'queue of a link',
+  network: 'network',
+  lost: 'message lost, or node down',
+  paused: 'process paused',
+  'cpu-queue': 'queue of the processor',
+  cpu: 'processor',
+  'disk-queue': 'queue of the disk',
+  disk: 'disk',
+  'faulty-disk': 'disk, slowed by a fault',
+  timer: 'back-off or other timer',
+  shared: 'held there, not followed further',
+};
+
+/** Shared work is not followed, but the kind of node says what it is. */
+function phaseOf({ phase, node, of }: Step): string {
+  if (phase === 'shared' && node.startsWith('metadata')) return 'the Raft log and its quorum';
+  if (phase === 'shared' && node.startsWith('gateway')) return 'queue of the gateway, or a new map';
+  return phase === 'shared' && of.startsWith('block.add') ? 'a sync that writes share' : PHASES[phase];
+}
+
+/** With the shorter ones between them, these fill a screen. */
+const MAX_STEPS = 7;
+const MIN_SHARE = 0.002;
+
+export function requestText(subject: Subject, request: SlowestRequest): string {
+  const { scenario } = subject.variant;
+  const { op, key, client, atMs, latencyMs, status, error, among, unanswered, slowestOkMs, picks, steps } = request;
+  const where = isLongRun(scenario) ? " in the report's window" : '';
+  const slowestOk = slowestOkMs === null ? 'there was none' : `the slowest took ${formatMs(slowestOkMs)}`;
+  const provisos = [
+    ...(unanswered > 0 ? [`Left out: ${counted(unanswered, 'request')} that never ended.`] : []),
+    ...(status === 'ok'
+      ? []
+      : [`It ended as ${status} (${error}). A report's latencies are of successful requests: ${slowestOk}.`]),
+  ];
+  return [
+    trialName(subject),
+    pc.bold(`The slowest of ${counted(among, 'request')}${where} took ${formatMs(latencyMs)}`),
+    ...provisos.map((text) => wrapped(text)),
+    line(`${client} sent it ${when(atMs)}: ${op} ${shorten(key)}`),
+    fittedTable(
+      ['after', 'where', 'what', 'wait', 'service'],
+      [
+        ...grouped(steps, latencyMs).map((group) => rowOf(group, scenario.cluster)),
+        ['', '', 'in all', ...times(steps)],
+      ],
+    ),
+    picks[0] ? `The balancer ${picks[0].algorithm} saw these open requests:` : 'No balancer picked a replica for it.',
+    ...someLines(picks.map(describePick), 4),
+  ].join('\n');
+}
+
+/** The longest steps stand alone, and the others together until the next of them. */
+function grouped(steps: readonly Step[], latencyMs: number): Step[][] {
+  const longest = steps.filter(({ ms }) => ms >= MIN_SHARE * latencyMs).sort((a, b) => b.ms - a.ms);
+  const alone = new Set<Step | undefined>(longest.slice(0, MAX_STEPS));
+  const groups: Step[][] = [];
+  for (const [i, step] of steps.entries()) {
+    if (i === 0 || alone.has(step) || alone.has(steps[i - 1])) groups.push([]);
+    groups.at(-1)?.push(step);
+  }
+  return groups;
+}
+
+function rowOf(group: readonly Step[], cluster: ClusterSpec): string[] {
+  const only = group.length === 1 ? group[0] : undefined;
+  const error = group.findLast((step) => step.error !== undefined)?.error;
+  const what = only
+    ? `${only.of.replace(/ to .*|^(the|disk) /, '')}: ${phaseOf(only)}`
+    : `${group.length} shorter steps`;
+  const after = formatMs(group[0]?.fromMs ?? 0);
+  return [after, only ? nodeName(only.node, cluster) : '', error ? `${what}; ${error}` : what, ...times(group)];
+}
+
+function times(steps: readonly Step[]): string[] {
+  return ['wait', 'service'].map((wanted) => {
+    const total = sum(steps.filter(({ kind }) => kind === wanted).map(({ ms }) => ms));
+    return total === 0 ? '' : formatMs(total);
+  });
+}
+
+function describePick({ atMs, gateway, picked, eligible }: PickCall): string {
+  return `${when(atMs)}, ${gateway} picked ${picked} of ${eligible.map(({ id, inFlight }) => `${id} (${inFlight})`).join(', ')}`;
+}

@@ -1,0 +1,55 @@
+import { formatSome } from '../../../../reports/compare/format.ts';
+import { fittedTable, MAX_COLUMNS } from '../../../../reports/export/terminal.ts';
+import type { ClusterSpec } from '../../../experiment/scenario.ts';
+import { momentWord } from '../../../units.ts';
+import type { Subject } from '../explain.ts';
+
+/** What the screens share. Each fits 30 lines of 100 columns, whatever the size of the cluster. */
+
+const MAX_ROWS = 8;
+
+export function when(atMs: number | null): string {
+  return atMs === null ? 'before 0 s' : `at ${momentWord(atMs, ' ')}`;
+}
+
+/** One line, whatever an author or a log has put into the text. */
+export function line(text: string): string {
+  const flat = text.replace(/\p{Cc}+/gu, ' ');
+  return flat.length > MAX_COLUMNS ? `${flat.slice(0, MAX_COLUMNS - 1)}…` : flat;
+}
+
+export function trialName({ session, variant, seed }: Subject): string {
+  const others = session.variants.filter((name) => name !== variant.name);
+  const hint = others.length === 0 ? '' : ` (--variant for ${formatSome(others, 5)})`;
+  return line(`${variant.scenario.name}, variant ${variant.name}, seed ${seed}${hint}`);
+}
+
+/** Algorithms see ids. The user's own name stands beside it. */
+export function nodeName(id: string, { data }: ClusterSpec): string {
+  const name = data.overrides[id]?.name;
+  return name === undefined ? id : `${id} (${name})`;
+}
+
+/** A table of all nodes, or of those that rank highest and lowest. */
+export function nodeTable<Node>(
+  nodes: readonly Node[],
+  rank: (node: Node) => number,
+  columns: Readonly<Record<string, (node: Node) => string>>,
+): string {
+  const head = Object.keys(columns);
+  const rowOf = (node: Node) => Object.values(columns).map((cell) => cell(node));
+  if (nodes.length <= MAX_ROWS + 1) return fittedTable(head, nodes.map(rowOf));
+  const ranked = nodes.toSorted((a, b) => rank(b) - rank(a));
+  const gap = head.map((_, i) => (i === 0 ? `… ${nodes.length - MAX_ROWS} more` : ''));
+  return fittedTable(head, [
+    ...ranked.slice(0, MAX_ROWS / 2).map(rowOf),
+    gap,
+    ...ranked.slice(-MAX_ROWS / 2).map(rowOf),
+  ]);
+}
+
+/** At most so many indented lines. */
+export function someLines(texts: readonly string[], most: number): string[] {
+  const shown = texts.length <= most ? texts : [...texts.slice(0, most - 1), `… ${texts.length - most + 1} more`];
+  return most < Math.min(2, texts.length) ? [] : shown.map((text) => line(`  ${text}`));
+}
