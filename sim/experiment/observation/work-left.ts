@@ -50,7 +50,8 @@ export function workLeftIn(end: ClusterEnd): WorkLeft | undefined {
   // A node under a lasting hindrance stays suspect.
   const suspect =
     reach.hindrance === undefined && membersOf(map).find(({ id, liveness }) => liveness === 'suspect' && reach.has(id));
-  if (suspect) return { kind: 'planned', why: `${suspect.id} is suspect, so any moves to it wait` };
+  if (suspect && !isAtTarget(map, leader?.targets() ?? []))
+    return { kind: 'planned', why: `${suspect.id} is suspect, so any moves to it wait` };
   if (hasMoves === undefined && end.membership.least() !== null)
     return { kind: 'possible', why: 'metadata has no leader that could tell whether all nodes have their share' };
   if (hasMoves === undefined && !end.wasAtRest)
@@ -120,6 +121,10 @@ function whyPossible({ faults, map, hasOpenFault, hasHiddenDamage }: ClusterEnd,
   );
   if (silent !== undefined) return `${silent.id} is ${silent.liveness}, and may return or be replaced`;
   return hasHiddenDamage ? 'a disk has damage that no node has found yet' : undefined;
+}
+
+function isAtTarget({ partitions }: ClusterMap, targets: readonly (readonly NodeId[])[]): boolean {
+  return partitions.every(({ replicas }, at) => replicas.every((id) => targets[at]?.includes(id)));
 }
 
 function membersOf({ nodes }: ClusterMap) {
