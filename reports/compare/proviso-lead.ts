@@ -25,7 +25,6 @@ export function provisoLeads({ records, card, comparison }: Compared): Lead[] {
 const HEADLINES: Partial<Record<Proviso['kind'], string>> = {
   stuck: 'Repair or rebalancing never finishes',
   refused: 'Metadata refused an order of the scenario',
-  'cut-off': 'The times without redundancy leave out a node that is cut off',
 };
 
 function headlineOf({ kind, variants }: Proviso, card: Scorecard): string {
