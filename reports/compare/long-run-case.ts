@@ -6,15 +6,34 @@ export function longRecords(records: readonly RunRecord[]): readonly LongRecord[
   return records.filter((record): record is LongRecord => record.longRun !== undefined);
 }
 
+/** The fill of the fullest disk at the end; under a failure log also while machines were away. */
+export function fullestOf({ disks, outages }: LongRunRecord): number {
+  return disks.reduce((most, { after }) => Math.max(most, after ?? 0), outages?.peakFill ?? 0);
+}
+
+/** Whether data moved and a disk passed the limit of the user's own system, at which that would have stopped. */
+export function isOverfull(run: LongRunRecord): boolean {
+  const { listing, capacity } = run.assumed;
+  return listing?.limitName !== undefined && run.bounds.length > 0 && fullestOf(run) > capacity.noBackfill;
+}
+
 /**
  * The one run that the answer describes, since the disks that a fault strikes and fills differ by seed: the worst seed
- * of the first of these variants in which anything happens.
+ * of the first of these variants in which anything happens. On an imported cluster that is the fullest, as in what-if.
  */
 export function describedRun(records: readonly LongRecord[], variants: readonly string[]): LongRecord | undefined {
   const isStuck = ({ longRun }: LongRecord) => Number(longRun.obstacle !== undefined);
   const lost = ({ figures }: LongRecord) => figures['lostPartitions']?.value ?? 0;
+  const left = ({ longRun }: LongRecord) => longRun.outages?.closestCall?.shardsLeft ?? 0;
+  const full = ({ longRun }: LongRecord) => (longRun.assumed.listing ? fullestOf(longRun) : 0);
   const worstFirst = records.toSorted(
-    (a, b) => lost(b) - lost(a) || isStuck(b) - isStuck(a) || b.longRun.endMs - a.longRun.endMs || a.seed - b.seed,
+    (a, b) =>
+      lost(b) - lost(a) ||
+      isStuck(b) - isStuck(a) ||
+      left(a) - left(b) ||
+      full(b) - full(a) ||
+      b.longRun.endMs - a.longRun.endMs ||
+      a.seed - b.seed,
   );
   const worst = variants.flatMap((name) => worstFirst.find(({ variant }) => variant.name === name) ?? []);
   return worst.find(({ longRun }) => longRun.bounds.length > 0) ?? worst[0];

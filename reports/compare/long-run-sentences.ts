@@ -11,7 +11,8 @@ import {
   formatValue,
   shorten,
 } from './format.ts';
-import type { LongRecord } from './long-run-case.ts';
+import { fullestOf, isOverfull, type LongRecord } from './long-run-case.ts';
+import { outageAssumptions, outageTotals } from './long-run-outages.ts';
 import { hasSeveralSteps } from './rebalancing.ts';
 
 /** A bound is named if it held for this share of the time. */
@@ -28,7 +29,7 @@ const MIN_EXPLAINED_RISE = 5;
 /** What happened, how much moved, and how long that took or why it stopped. */
 export function outcome(record: LongRecord): string {
   const { longRun, figures, scenario } = record;
-  const { events, obstacle, leftBytes, repairedBytes = 0 } = longRun;
+  const { events, obstacle, leftBytes, repairedBytes = 0, outages } = longRun;
   const read = (name: string) => figures[name]?.value ?? 0;
   const unchargedBytes = events.length > 0 ? read('bytesMovedWithoutFault') : 0;
   const bytes = read('bytesMoved') - unchargedBytes;
@@ -40,7 +41,8 @@ export function outcome(record: LongRecord): string {
   else if (obstacle !== undefined) {
     const left = leftBytes > 0 ? `${formatBytes(leftBytes)} left` : 'work left';
     parts.push(`${obstacle.kind === 'space' ? 'it does not fit' : 'it does not finish'}: ${moved} moved, ${left}`);
-  } else {
+  } else if (outages) parts.push(...outageTotals(record));
+  else {
     const isRepair = repairMs > 0 && !figures['timeToFullRedundancyMs']?.atLeast;
     // With rests between the faults, the time to repair is that of the longest outage.
     const longestMs = figures['balanceLongestStepMs']?.value ?? balanceMs;
@@ -58,20 +60,26 @@ export function outcome(record: LongRecord): string {
     else if (repairMs > 0 && lost === 0) parts.push('some data stays out of reach on nodes that are down');
   }
   const apart = unchargedBytes > 0 ? `; apart from that, ${formatBytes(unchargedBytes)} move to level the disks` : '';
-  return `${causes(events)}, ${formatList(parts)}${apart}`;
+  if (obstacle !== undefined || !isOverfull(longRun)) return `${causes(longRun)}, ${formatList(parts)}${apart}`;
+  const worst = formatList([...parts.splice(0, lost > 0 ? 1 : 0), 'it does not fit']);
+  return `${causes(longRun)}, ${worst}; given room, ${formatList(parts)}${apart}`;
 }
 
-function causes(events: LongRunRecord['events']): string {
+export function causes({ events, outages }: LongRunRecord): string {
+  const spanMs = (events.at(-1)?.atMs ?? 0) - (events[0]?.atMs ?? 0);
+  if (outages && spanMs > 0) return `With ${counted(outages.count, 'outage')} in ${formatMs(spanMs)}`;
   const named = events.map(({ what }) => shorten(what, 60));
   if (named.length > MAX_EVENTS) return `With ${named.length} events, from ${named[0]} to ${named.at(-1)}`;
   return named.length === 0 ? 'Without a fault' : `With ${formatList(named)}`;
 }
 
-export function whyStuck(obstacle: Obstacle, { assumed: { transfers } }: LongRunRecord): string {
+export function whyStuck(obstacle: Obstacle, { assumed }: LongRunRecord): string {
+  const { transfers, listing, capacity } = assumed;
   switch (obstacle.kind) {
     case 'space': {
-      const { setting, limit, neededFill } = obstacle;
-      const rule = `capacity.${setting}, ${formatPercent(limit)}`;
+      const { setting, neededFill } = obstacle;
+      const limit = listing?.limitName ? capacity.noBackfill : obstacle.limit;
+      const rule = `${listing?.limitName ?? `capacity.${setting}`}, ${formatPercent(limit)}`;
       const mean = `The remaining disks would be ${formatPercent(neededFill, 3)} full`;
       if (neededFill > limit) return `${mean}; the limit is ${rule}`;
       const remedy = setting === 'repair' ? '' : '; raise it, or try a rebalancer that goes by fill, such as threshold';
@@ -93,6 +101,8 @@ export function whyStuck(obstacle: Obstacle, { assumed: { transfers } }: LongRun
 }
 
 export function speed(run: LongRunRecord): string[] {
+  // A failure log has no one duration to explain.
+  if (run.outages) return [];
   const totalMs = sum(run.bounds.map(({ ms }) => ms));
   const named = run.bounds
     .filter(({ ms }, i) => i === 0 || ms >= MIN_BOUND_SHARE * totalMs)
@@ -101,13 +111,18 @@ export function speed(run: LongRunRecord): string[] {
   return named.length === 0 ? [] : [`The speed is bound by ${named.join(', and by ')}`];
 }
 
-function limit({ by, where, places }: Bound, { assumed: { transfers }, throttled }: LongRunRecord): string {
+function limit(
+  { by, where, places }: Bound,
+  { assumed: { transfers, backfillRate = 0 }, throttled }: LongRunRecord,
+): string {
   const place = (one: string, many: string) =>
     places > 1 ? `${many} (most of all ${shorten(where)})` : `${one} ${shorten(where)}`;
   const rate = perSecond(transfers.bytesPerSecond);
   const disk = `${places > 1 ? 'disks such as ' : ''}${shorten(where)}`;
   const { bytesPerSecond = 0, unthrottledEndMs = 0 } = throttled ?? {};
   switch (by) {
+    case 'backfillRate':
+      return `the backfill rate (${perSecond(backfillRate)} on ${disk})`;
     case 'repairs':
     case 'moves':
       return `transfers.${by} (${transfers[by]} at once, ${rate} each)`;
@@ -140,21 +155,28 @@ export function fill(run: LongRunRecord): string[] {
   const over = (moment: 'before' | 'after') => disks.filter((disk) => (disk[moment] ?? 0) > NEARLY_FULL).length;
   const verdict = whetherItFits(run, after);
   const label = host === id || host === name ? shorten(name) : `${shorten(name)} on ${shorten(host)}`;
+  const peak = fullestOf(run) > after ? `; during the outages a disk reaches ${formatPercent(fullestOf(run), 3)}` : '';
   return [
     `${verdict ? `${verdict}: the` : 'The'} fullest disk, ${label}, ends at ${formatPercent(after, 3)} ` +
       `(${formatPercent(before ?? 0, 3)} before); ${over('after')} of ${counted(serving.length, 'disk')} ` +
-      `end over ${formatPercent(NEARLY_FULL)} (${over('before')} before)`,
+      `end over ${formatPercent(NEARLY_FULL)} (${over('before')} before)${peak}`,
   ];
 }
 
-/** Judged by the disks that gain data, since others may have been over a limit all along. */
-function whetherItFits({ disks, obstacle, bounds, offTarget, assumed: { capacity } }: LongRunRecord, fullest: number) {
+function whetherItFits(run: LongRunRecord, fullest: number) {
+  const { disks, obstacle, bounds, offTarget } = run;
+  const { capacity, listing } = run.assumed;
   if (obstacle !== undefined || bounds.length === 0) return undefined;
+  const proviso = offTarget > 0 ? `, but with ${counted(offTarget, 'replica')} left off the placement's choice` : '';
+  if (listing?.limitName) {
+    const limit = `${listing.limitName} (${formatPercent(capacity.noBackfill)})`;
+    return isOverfull(run) ? `It does not fit below ${limit}` : `It fits below ${limit}${proviso}`;
+  }
+  // evenkeel's own limits hold for the disks that gain data. Others may have been over them all along.
   const filledTo = Math.max(...disks.map(({ before, after }) => (after !== null && after > (before ?? 0) ? after : 0)));
   const setting = (['noBackfill', 'repair'] as const).find((name) => filledTo <= capacity[name]);
   if (setting === undefined) return undefined;
   const subject = fullest > capacity[setting] ? 'What moves' : 'It';
-  const proviso = offTarget > 0 ? `, but with ${counted(offTarget, 'replica')} left off the placement's choice` : '';
   return `${subject} fits within capacity.${setting} (${formatPercent(capacity[setting])})${proviso}`;
 }
 
@@ -185,10 +207,8 @@ export function saturation({ figures, longRun, nodes }: LongRecord): string[] {
     mean(series.utilisation.map(Number)) >= MIN_SATURATED_SHARE ? (names.get(id) ?? []) : [],
   );
   if (saturated.length === 0 || !figures['bytesMoved']?.value) return [];
-  return [
-    `Transfers and clients saturate ${formatSome(saturated)}, so gets queue there; ` +
-      'try a lower transfers.bytesPerSecond or transfers.perNode',
-  ];
+  const setting = longRun.assumed.backfillRate ? '--backfill-rate' : 'transfers.bytesPerSecond or transfers.perNode';
+  return [`Transfers and clients saturate ${formatSome(saturated)}, so gets queue there; ` + `try a lower ${setting}`];
 }
 
 /** What would otherwise go unnoticed. */
@@ -206,13 +226,16 @@ export function warnings({ longRun, crowding }: LongRecord): string[] {
   ].filter((sentence) => sentence !== false);
 }
 
-export function assumptions({ assumed }: LongRunRecord): string {
+export function assumptions({ assumed, outages }: LongRunRecord): string {
   const { storedBytes, code, replicaBytes, diskBytesPerS, linkBytesPerS, uplinkBytesPerS } = assumed;
   const form = code.includes('+') ? `${code} shards` : counted(Number(code), 'replica');
   const uplinks = uplinkBytesPerS === undefined ? '' : `, rack uplinks of ${perSecond(uplinkBytesPerS)}`;
+  const own = assumed.listing ? '; evenkeel’s throttles (--backfill-rate sets yours)' : '';
+  const pace = assumed.backfillRate ? `; a disk copies ${perSecond(assumed.backfillRate)} (--backfill-rate)` : own;
   return (
     `Assumed: ${formatBytes(storedBytes)} on the disks, as ${form} of ${formatBytes(replicaBytes)} a partition; ` +
-    `disks of ${perSecond(diskBytesPerS)}, host links of ${perSecond(linkBytesPerS)}${uplinks}`
+    `disks of ${perSecond(diskBytesPerS)}, host links of ${perSecond(linkBytesPerS)}${uplinks}${pace}` +
+    (outages ? `; ${outageAssumptions(outages)}` : '')
   );
 }
 

@@ -25,16 +25,24 @@ describe('the answer of a long run', () => {
   it('names the limit where it does not fit', () => {
     const { obstacle } = stuck.longRun;
     expect(outcome(stuck)).toBe('With host store4 (2 disks) drained, it does not fit: 2.4 TB moved, 4 TB left');
-    expect(obstacle && whyStuck(obstacle, stuck.longRun)).toContain('107 % full; the limit is capacity.noBackfill');
+    expect(obstacle && whyStuck(obstacle, stuck.longRun)).toContain('107 % full; the limit is Ceph’s backfill-full');
     expect(fill(stuck.longRun)[0]).not.toContain('fits');
   });
 
   it('judges the fit by the disks that gain data, and says what was left off target', () => {
+    const assumed = { ...healed.longRun.assumed, listing: undefined };
     const fillAfter = (before: number, after: number, offTarget = 0) =>
-      fill({ ...healed.longRun, offTarget, disks: [{ id: 'a', name: 'a', host: 'a', before, after }] })[0];
+      fill({ ...healed.longRun, assumed, offTarget, disks: [{ id: 'a', name: 'a', host: 'a', before, after }] })[0];
     expect(fillAfter(0.8, 0.93)).toContain('It fits within capacity.repair (97 %): ');
     expect(fillAfter(0.94, 0.93)).toContain('What moves fits within capacity.noBackfill (90 %): ');
     expect(fillAfter(0, 0.89, 7)).toContain('(90 %), but with 7 replicas left off');
+  });
+
+  it('judges an imported cluster by its own limit, on the fullest seed and not the slowest', () => {
+    const disks = [{ id: 'a', name: 'a', host: 'a', before: 0.8, after: 0.93 }];
+    const full = { ...healed, seed: 2, longRun: { ...healed.longRun, endMs: 1, disks } };
+    expect(describedRun([healed, full], ['a'])?.seed).toBe(2);
+    expect(outcome(full)).toContain('it does not fit; given room, 1.2 TB move');
   });
 
   it('does not give the bytes of three faults the time of one', async () => {

@@ -2,11 +2,13 @@ import type { RunRecord } from '../../sim/record/schema.ts';
 import { answerOf } from './answer.ts';
 import { formatBytes, formatSome, shorten } from './format.ts';
 import type { Compared, Lead } from './lead.ts';
-import { describedRun, type LongRecord, longRecords } from './long-run-case.ts';
+import { describedRun, fullestOf, isOverfull, type LongRecord, longRecords } from './long-run-case.ts';
 import { longRunHeadline } from './long-run-headline.ts';
+import { closestCall } from './long-run-outages.ts';
 import {
   assumptions,
   availability,
+  causes,
   fill,
   latency,
   outcome,
@@ -17,6 +19,9 @@ import {
 } from './long-run-sentences.ts';
 import type { Scorecard } from './scorecard.ts';
 import { sweepLeaders } from './sweep.ts';
+
+const ASK_WHAT_IF =
+  'Ceph picks other disks, by rules of its own, so losses, fills and times differ: ask what-if, with its dumps';
 
 export function leadingRun(records: readonly RunRecord[], card: Scorecard): LongRecord | undefined {
   return describedRun(longRecords(records), [
@@ -35,20 +40,39 @@ export function longRunLead({ records, card }: Compared): Lead | undefined {
   const { obstacle } = longRun;
   const { course, disks, moves, ...facts } = longRun;
   const hasFailed = obstacle !== undefined || (record.figures['lostPartitions']?.value ?? 0) > 0;
+  const { listing } = longRun.assumed;
+  const fullest = longRecords(records)
+    .filter((other) => other.variant.name === variant.name)
+    .reduce((a, b) => (fullestOf(b.longRun) > fullestOf(a.longRun) ? b : a), record);
+  const rank = hasFailed || longRun.outages ? 'worst' : listing ? 'fullest' : 'slowest';
   const which = [
     ...(card.variants.length > 1 ? [`variant ${shorten(variant.name)}`] : []),
-    ...(card.seeds.length > 1 ? [`the ${hasFailed ? 'worst' : 'slowest'} of ${card.seeds.length} seeds`] : []),
+    ...(card.seeds.length > 1 ? [`the ${rank} of ${card.seeds.length} seeds`] : []),
   ];
-  const stuck = longRecords(records).filter((other) => other.longRun.obstacle?.kind === 'space');
+  const stuck = longRecords(records).filter(
+    (other) => other.longRun.obstacle?.kind === 'space' || isOverfull(other.longRun),
+  );
   const others = [...new Set(stuck.map((other) => shorten(other.variant.name)))];
+  const isCeph = listing?.system === 'Ceph';
+  const cautions = [...(listing?.cautions ?? []), ...(longRun.outages?.cautions ?? [])];
+  const said = isCeph ? `On evenkeel’s own placement, ${lowered(outcome(record))}` : outcome(record);
+  const fills =
+    fullest === record || hasFailed
+      ? fill(longRun)
+      : fill(fullest.longRun).map((text) => `${text}; that is the fullest seed, ${lowered(causes(fullest.longRun))}`);
   return {
     kind: 'long-run',
     headline: longRunHeadline(record, longRecords(records)),
     sentences: [
-      `${outcome(record)}${which.length === 0 ? '' : ` (${which.join(', ')})`}`,
+      [...cautions.map((text) => `Caution: ${text}`), said].join('. ') +
+        (which.length === 0 ? '' : ` (${which.join(', ')})`),
+      ...closestCall(record),
+      ...(isCeph ? [ASK_WHAT_IF] : []),
       ...(obstacle === undefined ? speed(longRun) : [whyStuck(obstacle, longRun)]),
-      ...fill(longRun),
-      ...(obstacle === undefined && others.length > 0 ? [`It does not fit with ${formatSome(others)}`] : []),
+      ...fills,
+      ...(obstacle === undefined && !isOverfull(fullest.longRun) && others.length > 0
+        ? [`It does not fit with ${formatSome(others)}`]
+        : []),
       ...availability(record),
       latency(record),
       ...saturation(record),
@@ -59,6 +83,10 @@ export function longRunLead({ records, card }: Compared): Lead | undefined {
   };
 }
 
+function lowered(sentence: string): string {
+  return sentence.replace(/^./, (first) => first.toLowerCase());
+}
+
 /** Says that an answer about moves is not about the imported cluster's bytes. */
 export function standInLead({ records }: Compared): Lead | undefined {
   const standIn = records.find((record) => record.standIn !== undefined)?.standIn;
@@ -66,7 +94,8 @@ export function standInLead({ records }: Compared): Lead | undefined {
   const { simulatedBytes, realBytes, why, isAside = false } = standIn;
   const sentence =
     `${formatBytes(simulatedBytes)} stood in for your ${formatBytes(realBytes)}, because ${why}: ` +
-    'data moved and times to repair or balance are not those of your cluster';
+    'data moved and times to repair or balance are not those of your cluster' +
+    (standIn.hasOutages ? '. For those, give the same files to compare outages' : '');
   const headline = `These are not your cluster’s times: ${formatBytes(simulatedBytes)} stood in for its data`;
   return { kind: 'stand-in', headline, sentences: [sentence], isAside, facts: standIn };
 }

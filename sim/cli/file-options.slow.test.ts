@@ -42,7 +42,7 @@ describe('--failures and --cluster', { timeout: 120_000 }, () => {
     const [record] = records;
     expect(record?.nodes.filter(({ role }) => role === 'data').map(({ weight }) => weight)).toEqual([1, 1, 1, 1, 2]);
     expect(record?.faults.map(({ targets }) => targets)).toEqual([['data-3'], ['data-1', 'data-2']]);
-    expect(record?.scenario.question).toBe('Which variant comes through these outages best?');
+    expect(record?.scenario.question).toBe('How does the cluster come through these outages?');
     expect(record?.notes.join()).toMatch(/One second stands for .* of the failure log/);
   });
 });

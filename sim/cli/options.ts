@@ -1,6 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { z } from 'zod';
 import { ACCEPTED_CODES, parseCode } from '../algorithms/codes/code.ts';
+import { CLUSTER_FILES } from '../experiment/cluster-import.ts';
 import { listNames } from '../experiment/scenario-file/algorithm-list.ts';
 import { type Override, parseOverride } from '../experiment/scenario-file/override.ts';
 import { firstSeeds } from '../experiment/sweep/sweep-plan.ts';
@@ -55,8 +56,9 @@ export function withScenarioOptions(command: Command): Command {
       '--trace <file>',
       'replay this recorded trace in place of the traffic (plain or gzip; its format is recognised)',
     )
-    .option('--failures <file>', 'replace the faults with the outages in this table, sped up to fit the run')
-    .option('--cluster <file>', 'run on this cluster: what `ceph osd df tree -f json` prints, or a table')
+    .option('--failures <file>', 'replace the faults with the outages in this table; a short run speeds them up')
+    .option('--cluster <path>', `run on this cluster: ${CLUSTER_FILES}`)
+    .option('--backfill-rate <MB/s>', 'at which one disk repairs or moves data (default with --cluster: 60)', parseRate)
     .option('--code <codes>', 'store data in this code, such as 8+3; a list (3,4+2) replaces the variants', parseCodes)
     .option('--machine <file>', 'simulate this hardware: what `calibrate` writes')
     .addOption(jobsOption());
@@ -146,6 +148,21 @@ export function parseNames(text: string): readonly string[] {
 
 function parseCodes(text: string): readonly string[] {
   return [...new Set(text.split(',').map((code) => parseCode(code)?.name ?? refuse(code, ACCEPTED_CODES)))];
+}
+
+/** `40` or `20-80`, in MB/s. Returns the slowest and the fastest rate, in bytes a second. */
+export function parseRates(text: string): readonly [number, number] {
+  const rates = text.split(/[-–]/).map((rate) => Number(rate.replace(/mb(?:\/s)?\s*$/i, '')) * 1e6);
+  if (rates.length > 2 || !rates.every((rate) => rate >= 1e5 && rate <= 1e11))
+    refuse(text, 'MB/s from 0.1 to 100000, such as 40 or 20-80');
+  return [Math.min(...rates), Math.max(...rates)];
+}
+
+function parseRate(text: string): number {
+  const [slow, fast] = parseRates(text);
+  return slow === fast
+    ? fast
+    : refuse(text, `one rate; for both: compare --sweep cluster.backfillRate=${slow},${fast}`);
 }
 
 export function refuse(text: string, accepted: string): never {

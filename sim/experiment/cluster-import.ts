@@ -2,11 +2,10 @@ import { z } from 'zod';
 import { accepted, strict, text } from '../input/fields.ts';
 import { byteSize } from '../input/units.ts';
 
+export const CLUSTER_FILES = 'a listing such as `ceph osd df tree`, a folder of Ceph’s dumps, or a table';
+
 export const importSchema = strict({
-  file: text.describe(
-    'relative to the scenario or to where evenkeel is started: ' +
-      'a listing such as `ceph osd df tree -f json`, or a table',
-  ),
+  file: text.describe(`relative to the scenario or to where evenkeel is started: ${CLUSTER_FILES}`),
   root: text.optional().describe('the CRUSH root to import; by default the one with the most devices'),
   class: text.optional().describe('only disks of this device class, such as `ssd`; by default all'),
   capacity: byteSize

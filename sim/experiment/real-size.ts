@@ -34,7 +34,10 @@ export function asksAboutMoves({ answeredBy = [], faults }: Question): boolean {
 
 /** The bytes in use on imported disks, which are those with a name. */
 export function importedBytes({ data }: ClusterSpec): number {
-  return Object.values(data.overrides).reduce((sum, { name, disk }) => sum + (name ? (disk?.used ?? 0) : 0), 0);
+  return Object.values(data.overrides).reduce(
+    (sum, { name, disk, otherBytes = 0 }) => sum + (name ? (disk?.used ?? 0) - otherBytes : 0),
+    0,
+  );
 }
 
 /** What a long run cannot play of this scenario; undefined if it can play all. */
@@ -48,9 +51,12 @@ export function unplayablePart({ faults, outages }: Pick<TrialScenario, 'faults'
   return undefined;
 }
 
-/** Leaves out the failure logs that become crashes at their real times, which a long run can play. */
+/** Leaves out the failure logs that become crashes at their real times. In a long run, a log fits as it is. */
 export function withoutRealTimeLogs(faults: readonly FaultInput[]): FaultInput[] {
-  return faults.filter((fault) => fault.kind !== 'failure-log' || (fault['timeScale'] ?? 1) !== 1);
+  return faults.filter(
+    ({ kind, timeScale = 1, repairTime }) =>
+      kind !== 'failure-log' || (timeScale !== 1 && (timeScale !== 'fit' || repairTime !== undefined)),
+  );
 }
 
 export function isLongRun(scenario: Question & Pick<TrialScenario, 'cluster' | 'outages'>): boolean {

@@ -14,6 +14,7 @@ import {
   wholeFromZero,
 } from '../input/fields.ts';
 import { byteSize, duration, quantity } from '../input/units.ts';
+import { listingSchema } from '../record/schema/long-run.ts';
 import { DEFAULT_SLOW_MS, RUN_STATES } from '../record/schema.ts';
 import {
   cpuSpecSchema,
@@ -25,6 +26,7 @@ import {
 } from '../simulator/spec.ts';
 import { trafficSchema } from '../traffic/schema.ts';
 import { parseByteSize } from '../units.ts';
+import { withBackfillRate } from './backfill-rate.ts';
 import { codeSchema, DEFAULT_WRITE_QUORUM, withCodeApplied } from './cluster-code.ts';
 import type { CustomCheck, CustomFigure } from './custom-parts.ts';
 import { gatePolicySchema } from './gate-policy.ts';
@@ -97,6 +99,7 @@ const dataNodeOverride = strict({
   zone: text.optional().describe('its zone, in place of the one that it gets in turn'),
   rack: text.optional().describe('its rack within the zone'),
   host: text.optional().describe('its machine; by default each node has its own'),
+  otherBytes: byteSize.optional().describe('the part of disk.used that is not the store’s, and stays in a long run'),
   ...machine,
 });
 
@@ -206,6 +209,10 @@ const clusterSchema = strict({
       'bytes on the disks, all replicas counted, which a long run moves: a size, a percentage, imported or none; ' +
         'imported by default if the question is about moves or repair',
     ),
+  backfillRate: byteSize
+    .refine((bytes) => bytes >= 1e5, 'accepted: bytes a second from 100000, such as 60e6')
+    .optional()
+    .describe('bytes a second that a disk repairs or moves, one transfer at a time; metadata’s transfers override it'),
   balancer: balancer.prefault('power-of-two'),
   placement: placement.prefault('weighted-rendezvous'),
   layout: z
@@ -289,7 +296,8 @@ export const scenarioSchema = strict({
     .refine((value) => value > 0, 'accepted: more than 0')
     .describe('virtual time in which traffic and faults are played'),
   warmup: duration.default(0).describe('initial time that is excluded from all figures'),
-  cluster: clusterSchema.overwrite(withCodeApplied),
+  cluster: clusterSchema.overwrite(withCodeApplied).overwrite(withBackfillRate),
+  listing: listingSchema.optional().describe('where an imported cluster is from: evenkeel writes it when it reads one'),
   traffic: trafficSchema,
   faults: z.array(z.looseObject({ kind: text })).default([]),
   outages: strict({
@@ -297,6 +305,7 @@ export const scenarioSchema = strict({
     repairTime: duration.optional(),
     copySpeed: positive.optional(),
     played: z.array(text).default([]),
+    cautions: z.array(text).optional(),
   })
     .optional()
     .describe('how the failure logs among the faults are played: evenkeel writes it when it reads them'),

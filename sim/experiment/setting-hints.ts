@@ -55,6 +55,8 @@ export type SettingHints = {
         rack?: string;
         /** its machine; by default each node has its own */
         host?: string;
+        /** the part of disk.used that is not the store’s, and stays in a long run */
+        otherBytes?: ByteSize;
         cpu?: Cpu;
         disk?: Disk;
       }>;
@@ -168,6 +170,9 @@ export type SettingHints = {
     /** bytes on the disks, all replicas counted, which a long run moves: a size, a percentage, imported or
      * none; imported by default if the question is about moves or repair */
     stored?: number | string;
+    /** bytes a second that a disk repairs or moves, one transfer at a time; metadata’s transfers override
+     * it */
+    backfillRate?: ByteSize;
     /** @default "power-of-two" */
     balancer?: Balancer;
     /** @default "weighted-rendezvous" */
@@ -663,8 +668,8 @@ export type SettingHints = {
       };
     };
     import?: string | {
-      /** relative to the scenario or to where evenkeel is started: a listing such as `ceph osd df tree -f
-       * json`, or a table */
+      /** relative to the scenario or to where evenkeel is started: a listing such as `ceph osd df tree`, a
+       * folder of Ceph’s dumps, or a table */
       file?: string;
       /** the CRUSH root to import; by default the one with the most devices */
       root?: string;
@@ -675,6 +680,15 @@ export type SettingHints = {
       /** what a data node stands for: a disk, or a host with all its disks @default "disk" */
       each?: "disk" | "host";
     };
+  };
+  /** where an imported cluster is from: evenkeel writes it when it reads one */
+  listing?: {
+    /** such as Ceph; '' if the file does not show it */
+    system?: string;
+    /** what capacity.noBackfill stands for; it then decides whether data fits */
+    limitName?: string;
+    /** what the run leaves out, and may overturn its answer */
+    cautions?: Array<string>;
   };
   traffic?: Load | {
     /** several loads at once, by name, each with the fields of traffic */
@@ -687,6 +701,7 @@ export type SettingHints = {
     copySpeed?: number;
     /** @default [] */
     played?: Array<string>;
+    cautions?: Array<string>;
   };
   variants?: Record<string, {
     balancer?: Balancer;
@@ -800,6 +815,8 @@ export type SettingHints = {
 
 type Duration = number | string;
 
+type ByteSize = number | string;
+
 type Cpu = {
   /** messages that a node works on at once */
   cores?: number;
@@ -845,8 +862,6 @@ type Disk = {
   /** changes of one file run one at a time, and those that wait do not count for `queueDepth` */
   serialWrites?: boolean;
 };
-
-type ByteSize = number | string;
 
 type Distribution = {
   kind?: "fixed";

@@ -14,6 +14,8 @@ export interface TableOptions<Column extends string> {
   readonly order?: readonly Column[];
   /** A column that may hold the separator without quotes, if it is the last. */
   readonly rest?: Column;
+  /** A title may end in a hint, as `Start (UTC)` does. The caller must read any unit in it. */
+  readonly hasHints?: boolean;
 }
 
 /** How a table is laid out, found from its first lines. */
@@ -55,8 +57,8 @@ const SEPARATORS = [',', ';', '\t', '|', '  ', ' '];
 const NO_ROW = /^[-+=|:\s]*$|^```/;
 /** Labels of sums in a spreadsheet. */
 const TOTAL = /^(?:grand |sub-?)?(?:totals?|sum|summe|gesamt):?$/i;
-/** A number cannot be a column title. */
-const NUMBER = /^[-\d.,:+]+$/;
+/** A number or a time cannot be a column title. */
+const NUMBER = /^[-\d.,:+]+$|^[-\d./]+[ T]\d\d?:/;
 /** Most lines that are searched for the header, or for the end of a quote. */
 const MAX_LINES = 100;
 
@@ -118,15 +120,16 @@ function layoutOf<Column extends string>(
   lines: readonly string[],
   separator: string,
   aliases: Aliases<Column>,
-  { order, rest }: TableOptions<Column>,
+  { order, rest, hasHints }: TableOptions<Column>,
 ): Layout<Column> | undefined {
   const rows = lines.map((line) => (NO_ROW.test(line) ? [] : (split(line, separator) ?? [])));
   let header = { at: -1, known: 0, titles: order ?? ([] as readonly string[]), columns: positions(order ?? []) };
   for (const [at, cells] of rows.entries()) {
     const titles = cells.map((cell) => cell.replace(/^[#\uFEFF\s]+/, ''));
-    const columns = columnsOf(titles, aliases);
+    const bare = hasHints ? titles.map((title) => title.replace(/[([].*[)\]]$/, '')) : [];
+    const columns = { ...columnsOf(bare, aliases), ...columnsOf(titles, aliases) };
     const known = Object.keys(columns).length;
-    const isHeader = known > 1 || !cells.some((cell) => NUMBER.test(cell));
+    const isHeader = new Set(Object.values(columns)).size > 1 || !cells.some((cell) => NUMBER.test(cell));
     if (known > header.known && isHeader) header = { at, known, titles, columns };
   }
   const { at, known, titles, columns } = header;

@@ -2,11 +2,12 @@ import { sum } from 'simple-statistics';
 import { formatBytes } from '../units.ts';
 import type { Device } from './device.ts';
 import type { Topology } from './read.ts';
+import { codeName } from './redundancy.ts';
 
 const MAX_ZONE_NAMES = 5;
 
 /** `read as a table: 6 disks, 3 hosts, no racks, 2 zones (a, b); capacity 16 TB, used 4.6 TB` */
-export function describeTopology({ format, devices }: Topology): string {
+export function describeTopology({ format, devices, settings }: Topology): string {
   const distinct = (name: (device: Device) => string) => [...new Set(devices.map(name))].filter((each) => each !== '');
   const zones = distinct(({ zone }) => zone);
   const parts = [
@@ -25,7 +26,9 @@ export function describeTopology({ format, devices }: Topology): string {
     const known = devices.flatMap((device) => device[field] ?? []);
     return known.length === 0 ? 'not given' : formatBytes(sum(known));
   };
-  return `read as ${format}: ${parts.join(', ')}; capacity ${total('capacityBytes')}, used ${total('usedBytes')}`;
+  const code = settings.code ?? settings.replication;
+  const sizes = `capacity ${total('capacityBytes')}, used ${total('usedBytes')}`;
+  return `read as ${format}: ${parts.join(', ')}; ${sizes}${code ? `; ${codeName(String(code))}` : ''}`;
 }
 
 function counted({ length }: readonly unknown[], noun: string): string {

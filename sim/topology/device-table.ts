@@ -3,6 +3,7 @@ import { numbersLike } from '../input/numbers.ts';
 import { type Row, type Table, tableOf } from '../input/table.ts';
 import { bytesPer, splitSize } from '../units.ts';
 import { deviceOn, type Listing, TIB } from './device.ts';
+import { naming } from './notes.ts';
 import { MIN_UNITLESS_BYTES } from './sizes.ts';
 
 const UNITS = ['bytes', 'kb', 'kib', 'mb', 'mib', 'gb', 'gib', 'tb', 'tib', 'pb', 'pib'];
@@ -22,11 +23,16 @@ const COLUMNS = {
   room: ['room'],
   region: ['region'],
   root: ['root'],
-  deviceClass: ['class', 'device_class'],
+  deviceClass: ['class', 'device_class', 'tier', 'media', 'disk type'],
+  state: ['state', 'status'],
+  reweight: ['reweight'],
+  free: withUnits('free', 'avail', 'available'),
   capacity: withUnits('capacity', 'size', 'total', 'disk size', 'disk total'),
   used: [...withUnits('used', 'usage', 'disk used'), 'used %', 'use %', '% used', '% use'],
 };
 type Column = keyof typeof COLUMNS;
+
+const HEALTHY = /^(?:up|in|ok|un|online|active|healthy|normal|ready|running|live|alive|good|in service)?$/i;
 
 /** The first of these that tells disks apart gives the zones. */
 const ZONE_COLUMNS = ['zone', 'datacenter', 'room', 'region'] as const;
@@ -37,7 +43,7 @@ const ZONE_COLUMNS = ['zone', 'datacenter', 'room', 'region'] as const;
  * @throws InputError naming line and column
  */
 export function deviceTable(text: string): Listing | undefined {
-  const table = tableOf(text, COLUMNS);
+  const table = tableOf(text, COLUMNS, { hasHints: true });
   if (table?.columns.weight === undefined && table?.columns.capacity === undefined) return undefined;
   const place = placesIn();
   const levels = ZONE_COLUMNS.filter((column) => table.columns[column] !== undefined);
@@ -45,12 +51,13 @@ export function deviceTable(text: string): Listing | undefined {
   const zone = levels.find(divides) ?? levels[0] ?? 'zone';
   const unused = [...table.ignored, ...levels.filter((level) => level !== zone).map(table.title)];
   const warnings = unused.length === 0 ? [] : [`these columns are not used: ${unused.join(', ')}`];
-  const sizes = (column: 'capacity' | 'used', wholes: readonly number[] = []) => {
+  const sizes = (column: 'capacity' | 'used' | 'free', wholes: readonly number[] = []) => {
     try {
       return sizesIn(table, column, wholes);
     } catch (error) {
       // Beside weights, a column such as `size` or `usage` may mean something else.
-      const isNeeded = table.columns.weight === undefined || unitInTitle(table, column) === 'bytes';
+      const isNeeded =
+        (table.columns.weight === undefined && column !== 'free') || unitInTitle(table, column) === 'bytes';
       if (isNeeded || !(error instanceof InputError)) throw error;
       warnings.push(`a column is not used: ${error.message}`);
       return [];
@@ -58,19 +65,26 @@ export function deviceTable(text: string): Listing | undefined {
   };
   const weight = numbersOf(table, 'weight');
   const capacities = sizes('capacity');
-  const used = sizes('used', capacities);
+  const reweight = numbersOf(table, 'reweight');
+  const used =
+    table.columns.used === undefined && capacities.length > 0
+      ? sizes('free', capacities).map((free, at) => Math.max(0, (capacities[at] ?? 0) - free))
+      : sizes('used', capacities);
+  if (capacities.length === 0)
+    warnings.push(...naming('not used without a capacity', [table.title('free') ?? []].flat()));
   const isNamed = table.samples('host').length > 0;
   const devices = table.rows.flatMap((row, at) =>
     atLine(row.line, () => {
       const [capacityBytes, usedBytes] = [capacities[at], used[at]];
-      const share = weight(row) ?? (capacityBytes ?? 0) / TIB;
-      if (share === 0 || capacityBytes === 0) return [];
+      const share = (weight(row) ?? (capacityBytes ?? 0) / TIB) * (reweight(row) ?? 1);
+      if ((share === 0 && !usedBytes) || capacityBytes === 0) return [];
       if (row.cell('host') === '' && isNamed)
         throw new InputError('host: found nothing; accepted: a name on each line');
       const host = place(row, 'host') || `host-${row.line - 1}`;
       return deviceOn(host, {
         ...{ weight: share, capacityBytes, usedBytes, deviceClass: row.cell('deviceClass').toLowerCase() },
         ...{ root: place(row, 'root'), zone: place(row, zone), rack: place(row, 'rack') },
+        state: HEALTHY.test(row.cell('state')) ? undefined : row.cell('state'),
         // 5 in the column `osd` is osd.5.
         name: row.cell('name').replace(/^\d+$/, (id) => `${table.title('name')?.toLowerCase()}.${id}`) || host,
       });

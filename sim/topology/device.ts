@@ -1,3 +1,5 @@
+import type { System } from './systems.ts';
+
 export interface Device {
   /** What its operators call it, such as `osd.5`. */
   readonly name: string;
@@ -13,6 +15,10 @@ export interface Device {
   /** Absent where the file doesn't say. */
   readonly capacityBytes?: number | undefined;
   readonly usedBytes?: number | undefined;
+  /** The part of `usedBytes` that is not the store's: it takes room, and never moves. */
+  readonly otherBytes?: number | undefined;
+  /** In the listing's words, such as `down` or `leaving`; absent if it is in normal service. */
+  readonly state?: string | undefined;
 }
 
 /** What a file says about a cluster. */
@@ -22,17 +28,39 @@ export interface Listing {
   readonly settings?: {
     readonly replication?: number;
     readonly code?: string | undefined;
-    readonly writeQuorum?: number;
+    readonly writeQuorum?: number | undefined;
     readonly partitions?: number;
   };
   /** What the file holds that was left out or may mislead. */
   readonly warnings?: readonly string[];
+  /** The same, where it can overturn an answer about loss, repair or fit. It stands in such an answer. */
+  readonly cautions?: readonly string[];
+  /** Cautions about redundancy, which lapse once the user states it. */
+  readonly codeCautions?: readonly string[];
+  /** In place of the system's usual limit. */
+  readonly limitFill?: number;
+  readonly pools?: readonly ListedPool[];
+}
+
+export interface ListedPool {
+  readonly name: string;
+  /** `3` for copies, or `8+3`. */
+  readonly code: string;
+  /** With fewer shards it takes no writes. */
+  readonly minSize: number;
+  /** Its part of the disks' data, relative to the other pools'. */
+  readonly share: number;
+  /** The names of the disks that it may use. */
+  readonly disks: ReadonlySet<string>;
+  /** The kinds of domain over which its rule spreads shards, such as `host`. */
+  readonly spreadsOver: readonly string[];
 }
 
 /** The output of one tool. */
 export interface ListingFormat {
   /** The command that prints it. */
   readonly name: string;
+  readonly system: System;
   readonly signature: RegExp;
   /** @throws InputError */
   read(text: string): Listing;
@@ -46,6 +74,12 @@ export function deviceOn(host: string, known: Partial<Device>): Device {
   return { name: host, host, weight, root: '', zone: '', rack: '', deviceClass: '', ...known };
 }
 
-export function leftOut(names: readonly string[], why: string): string[] {
-  return names.length === 0 ? [] : [`left out, since ${why}: ${names.join(', ')}`];
+/** The bytes on a disk that are the store's. */
+export function storedOn({ usedBytes = 0, otherBytes = 0 }: Device): number {
+  return usedBytes - otherBytes;
+}
+
+/** Replaces any code and quorum of the scenario. */
+export function copies(replication: number): NonNullable<Listing['settings']> {
+  return { replication, code: undefined, writeQuorum: replication === 1 ? 1 : undefined };
 }

@@ -32,7 +32,14 @@ export class NodeNames {
     const bare = name.replace(/^\w+:\/\/([^/]*).*/, '$1').replace(/^([^:]*|\[.*\]):\d+$/, '$1');
     const longer = this.#byLabel.get(bare) ?? [];
     const osd = name.replace(/^(?:ceph-)?osd[-_@ ]?(?=\d+$)/, 'osd.');
-    const spellings = [name, bare, withoutDomain(bare), ...(longer.length === 1 ? longer : []), osd];
+    const spellings = [
+      name,
+      name.replace(/[/: ]+(?:dev\/)?/, '/'),
+      bare,
+      withoutDomain(bare),
+      ...(longer.length === 1 ? longer : []),
+      osd,
+    ];
     return spellings.map((spelling) => this.#targets.get(spelling)).find((target) => target !== undefined);
   }
 }
@@ -40,4 +47,9 @@ export class NodeNames {
 /** The last label of a domain begins with a letter, unlike in `osd.5` and `192.0.2.1`. */
 function withoutDomain(name: string): string {
   return name.replace(/\.(?:[\w-]+\.)*[a-z][\w-]*\.?$/, '');
+}
+
+/** Whether a name is that of a disk, by its form alone: `osd.5`, `store1:/dev/sdb`, `nvme0n1`. */
+export function isDiskName(name: string): boolean {
+  return /(?:^|[/: ])(?:(?:(?:ceph-)?osd|disk|drive)[-_@. ]?\d+|[sv]d[a-z]{1,2}|nvme\d+n\d+)$/i.test(name);
 }

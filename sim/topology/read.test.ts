@@ -130,9 +130,9 @@ describe('the disks of a cluster', () => {
     ['name,age\na,1', undefined, /no column weight or capacity; accepted: .* nodetool status/],
     ['name,size\na,1', undefined, /line 2: size: found '1'; accepted: a size with its unit/],
     [
-      'ID  CLASS  WEIGHT   REWEIGHT  SIZE\n 0    hdd  3.63869   1.00000  3.6 TiB',
+      'ID  CLASS  WEIGHT   REWEIGHT  SIZE  RAW USE\n 0    hdd  3.63869   1.00000  3.6 TiB',
       undefined,
-      /print it again with -f json/,
+      /line 2: found '0 .*; accepted: whole lines .* -f json/,
     ],
     ['{"nodes":[{"id":0,"name":"osd.0","type":"osd","crush_weight":"3"}]}', undefined, /at nodes\.0\.crush_weight/],
     ['host,weight\nh1,2\n,2', undefined, /line 3: host: found nothing; accepted: a name on each line/],

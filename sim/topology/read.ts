@@ -1,9 +1,15 @@
+import { stat } from 'node:fs/promises';
 import { groupBy } from '../collections.ts';
 import { hasJson } from '../input/embedded-json.ts';
 import { InputError } from '../input/input-error.ts';
+import { readText } from '../input/text.ts';
 import { devicesIn } from './ceph/bucket-tree.ts';
+import { crushMap } from './ceph/crush-text.ts';
+import { dumpListing } from './ceph/folder.ts';
+import { readDumps } from './ceph/osd-map/dumps.ts';
+import { RULES_UNUSED } from './ceph/pools.ts';
 import { cephJson } from './ceph/tree-json.ts';
-import { crushMap } from './ceph/tree-text.ts';
+import { cephText } from './ceph/tree-text.ts';
 import type { Device, Listing } from './device.ts';
 import { deviceTable } from './device-table.ts';
 import { cassandra } from './listings/cassandra.ts';
@@ -12,55 +18,69 @@ import { evenkeel } from './listings/evenkeel.ts';
 import { garage } from './listings/garage.ts';
 import { hdfs } from './listings/hdfs.ts';
 import { swift } from './listings/swift.ts';
+import { redundancyOn } from './redundancy.ts';
+import { type DeviceFilter, selectDevices } from './select.ts';
+import { SYSTEMS, type System } from './systems.ts';
 
-interface DeviceFilter {
-  /** The CRUSH root to read; by default the one with the most disks. */
-  readonly root?: string | undefined;
-  readonly class?: string | undefined;
-}
-
-export interface Topology extends Required<Listing> {
+/** A user's cluster, as every `--cluster` and `cluster.import` sees it. */
+export interface Topology extends Required<Pick<Listing, 'devices' | 'settings' | 'warnings' | 'cautions'>> {
   /** What the file was read as. */
   readonly format: string;
+  readonly system: System;
 }
 
-/**
- * Reads the disks of a cluster description in any supported format.
- *
- * @throws InputError if no disk matches
- */
-export function readTopology(text: string, { root, class: deviceClass }: DeviceFilter = {}): Topology {
-  const { format, devices: listed, settings = {}, warnings = [] } = listingOf(text);
-  const found = listed.filter(({ weight }) => weight > 0);
-  const all = found.filter((device) => deviceClass === undefined || device.deviceClass === deviceClass);
-  if (found.length > 0 && all.length === 0) {
-    const classes = new Set(found.map((device) => device.deviceClass || 'none'));
-    throw new InputError(`has no disks of the class '${deviceClass}'; accepted: ${[...classes].join(', ')}`);
-  }
-  const roots = groupBy(all, (device) => device.root);
-  if (root !== undefined && !roots.has(root))
-    throw new InputError(`has no disks below the root '${root}'; accepted: ${[...roots.keys()].join(', ')}`);
-  const [most = []] = [...roots.values()].sort((a, b) => b.length - a.length);
-  const devices = root === undefined ? most : (roots.get(root) ?? []);
-  if (devices.length === 0) throw new InputError('has no disks with a weight above 0');
-  return { format, devices: withDistinctNames(devices), settings, warnings };
+interface Choice extends DeviceFilter {
+  /** The user has stated copies or a code. */
+  readonly hasCode?: boolean;
 }
 
-/** The header of `ceph osd tree` and `osd df`. */
-const PLAIN_TEXT_HEADER = /^ *ID +(?:CLASS +)?WEIGHT +/m;
+type Recognised = Listing & Pick<Topology, 'format' | 'system'>;
 
-const FORMATS = [evenkeel, cassandra, elasticsearch, swift, hdfs, garage];
+/** Reads a listing in any supported format, or a folder of Ceph's dumps. @throws InputError */
+export async function readCluster(path: string, choice: Choice = {}): Promise<Topology> {
+  if (!(await isFolder(path))) return readTopology(await readText(path), choice);
+  return topologyOf({ format: "Ceph's dumps", system: SYSTEMS.ceph, ...dumpListing(await readDumps(path)) }, choice);
+}
 
-function listingOf(text: string): Listing & Pick<Topology, 'format'> {
-  if (PLAIN_TEXT_HEADER.test(text))
-    throw new InputError('is the text output of ceph; print it again with -f json: ceph osd df tree -f json');
+export async function isFolder(path: string): Promise<boolean> {
+  return (await stat(path).catch(() => undefined))?.isDirectory() ?? false;
+}
+
+/** @throws InputError if no disk matches */
+export function readTopology(text: string, choice: Choice = {}): Topology {
+  // Mails quote a listing, and web pages keep its columns by no-break spaces.
+  return topologyOf(listingOf(text.replace(/^(?:> ?)+/gm, '').replaceAll('\u00a0', ' ')), choice);
+}
+
+function topologyOf(listing: Recognised, choice: Choice): Topology {
+  const { format, system, limitFill = system.limit.fill, pools = [] } = listing;
+  const selected = selectDevices(listing.devices, choice);
+  const pooled = redundancyOn(selected.devices, pools);
+  const parts: Partial<Listing>[] = [listing, selected, { ...pooled, ...(choice.hasCode && { warnings: [] }) }];
+  // Notes quote the file, and a terminal would obey control characters.
+  const notes = (kind: 'warnings' | 'cautions' | 'codeCautions') =>
+    parts.flatMap((part) => part[kind] ?? []).map((note) => note.replace(/\p{Cc}/gu, ' '));
+  return {
+    format,
+    system: { ...system, limit: { ...system.limit, fill: limitFill } },
+    devices: withDistinctNames(selected.devices),
+    settings: pooled.settings ?? listing.settings ?? {},
+    warnings: notes('warnings'),
+    cautions: [...notes('cautions'), ...(choice.hasCode ? [] : notes('codeCautions'))],
+  };
+}
+
+const FORMATS = [cephText, evenkeel, cassandra, elasticsearch, swift, hdfs, garage];
+
+function listingOf(text: string): Recognised {
   const known = FORMATS.find(({ signature }) => signature.test(text));
-  if (known !== undefined) return { format: known.name, ...known.read(text) };
-  if (/^device \d+ /m.test(text)) return { format: 'a CRUSH map', devices: devicesIn(crushMap(text)) };
-  if (hasJson(text)) return { format: "Ceph's JSON", devices: devicesIn(cephJson(text)) };
+  if (known !== undefined) return { format: known.name, system: known.system, ...known.read(text) };
+  if (/^device \d+ /m.test(text))
+    return { format: 'a CRUSH map', system: SYSTEMS.ceph, devices: devicesIn(crushMap(text)), ...RULES_UNUSED };
+  if (hasJson(text)) return { format: "Ceph's JSON", system: SYSTEMS.ceph, ...cephJson(text) };
   const table = deviceTable(text);
-  if (table !== undefined) return { format: 'a table', ...table };
-  const commands = ['ceph osd df tree -f json', ...FORMATS.map(({ name }) => name)].join(', ');
+  if (table !== undefined) return { format: 'a table', system: SYSTEMS.any, ...table };
+  const commands = FORMATS.map(({ name }) => name).join(', ');
   throw new InputError(`has no column weight or capacity; accepted: a table with one, or the output of ${commands}`);
 }
 

@@ -23,7 +23,7 @@ const failuresAt = (probability: number) => 100 * Math.sqrt((probability * 365.2
 
 describe('evenkeel durability', () => {
   it('widens the interval by what one logged failure leaves open', async () => {
-    const result = JSON.parse((await durability(`${PAIR} ${YEAR}`)).stdout);
+    const result = JSON.parse((await durability(`${PAIR} ${YEAR} --afr 0%`)).stdout);
     const [{ probability, low, high }] = result.durability;
     expect(failuresAt(probability)).toBeCloseTo(1, 2);
     expect(failuresAt(low)).toBeCloseTo(0.0253, 3);
@@ -33,6 +33,18 @@ describe('evenkeel durability', () => {
     expect(readFileSync(result.report, 'utf8')).toContain('<svg');
   });
 
+  it('answers at the default rate where the log has too few failures, and gives the log’s beside it', async () => {
+    const { sentence, atLogRate, durability: rows } = JSON.parse((await durability(`${PAIR} ${YEAR}`)).stdout);
+    expect(sentence).toMatch(/^The log has too few failures/);
+    expect(failuresAt(rows[0].probability)).toBeCloseTo(1.69, 1);
+    expect(failuresAt(atLogRate.probability)).toBeCloseTo(1, 2);
+  });
+
+  it('takes the rate of a large fleet with few failures', async () => {
+    const result = JSON.parse((await durability(`${PAIR} --failures LOG --machines 1000 --period 1y`)).stdout);
+    expect([result.atLogRate, failuresAt(result.durability[0].probability)]).toEqual([null, expect.closeTo(0.1, 2)]);
+  });
+
   it('says what it guessed: the number of machines, and the causes that destroy data', async () => {
     const { sentence, notes } = JSON.parse((await durability(`${PAIR} --failures LOG`)).stdout);
     expect(sentence).toMatch(/only the 2 machines named in the log.*--machines/);
@@ -40,7 +52,7 @@ describe('evenkeel durability', () => {
   });
 
   it('gives an upper bound, not 0, where the log shows no destructive outage', async () => {
-    const result = JSON.parse((await durability(`${PAIR} ${YEAR} --destroys no-end`)).stdout);
+    const result = JSON.parse((await durability(`${PAIR} ${YEAR} --afr 0% --destroys no-end`)).stdout);
     expect(result.durability[0]).toMatchObject({ probability: null, low: null });
     expect(failuresAt(result.durability[0].high)).toBeCloseTo(3.7, 1);
     expect(result.sentence).toContain('at most 7.6e-6');
@@ -69,7 +81,10 @@ describe('evenkeel durability', () => {
   ])('counts the cluster’s disks or hosts behind a log of %s1', async (name, counted, drives) => {
     const [cluster, failures] = [join(folder, 'disks.csv'), join(folder, 'named.csv')];
     writeFileSync(cluster, 'host,weight\nh1,4\nh1,4\nh2,4\nh2,4\nh3,4\nh3,4\n');
-    writeFileSync(failures, `node,start,end\n${name}1,2024-01-01 10:00,\n${name}2,2024-09-01 10:00,\n`);
+    writeFileSync(
+      failures,
+      `node,start,end\n${name}1,2024-01-01 10:00,\n${name}2,2024-09-01 10:00,\n${name}3,2024-10-01,\n`,
+    );
     const { assumptions } = JSON.parse(
       (
         await durability(
@@ -123,11 +138,12 @@ describe('evenkeel durability', () => {
     ['--nodes 10 --code 8+3', 'needs 11 nodes'],
     ['--code 8+', 'such as 8+3'],
     ['--code 8+5', '4 parity shards'],
+    ['--backfill-rate 40', 'found no bytes to copy'],
     ['--machines 9', 'found no --failures'],
     ['--failures LOG --machines 1', 'at least the 2 that the log names'],
     ['--failures LOG --period 7d', '60d or more'],
     ['--failures LOG --only a', 'less than a day'],
-    ['--failures LOG --destroys 2days', 'a time such as 24h'],
+    ['--failures LOG --destroys 2dyas', 'a time such as 24h'],
   ])('refuses %s', async (words, complaint) => {
     expect(await durability(words)).toMatchObject({ code: 2, stderr: expect.stringContaining(complaint) });
   });

@@ -1,15 +1,16 @@
 import { Command, Option } from 'commander';
 import { ACCEPTED_CODES, type Code, parseCode } from '../../algorithms/codes/code.ts';
+import { CLUSTER_FILES } from '../../experiment/cluster-import.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { byteSize } from '../../input/units.ts';
 import type { Effort } from '../../studies/durability/durability.ts';
 import type { DomainOutage } from '../../studies/durability/hazards.ts';
 import { DESTROYS } from '../../studies/durability/log-fit.ts';
 import { DAY_MS, LEVELS, YEAR_MS } from '../../studies/durability/model.ts';
-import { type DurabilityOptions, MAX_PARTITIONS } from '../../studies/durability/question.ts';
+import { type DurabilityOptions, MAX_PARITY_SHARDS, MAX_PARTITIONS } from '../../studies/durability/question.ts';
 import { studyDurability } from '../../studies/durability/study.ts';
 import { parseDuration } from '../../units.ts';
-import { numberBetween, parseCount, parseNames, parseWhole, refuse, wholeBetween } from '../options.ts';
+import { numberBetween, parseCount, parseNames, parseRates, parseWhole, refuse, wholeBetween } from '../options.ts';
 import { presentStudy, repeatCommand, type StudyOptions, stageLines, withStudyOptions } from '../output/study.ts';
 
 type Options = DurabilityOptions & Effort & StudyOptions;
@@ -22,11 +23,9 @@ const NEEDS: readonly (readonly [keyof Options, keyof Options])[] = [
   ['model', 'survival'],
   ['class', 'cluster'],
   ['repairSpeed', 'nodeData'],
-  ['nodeData', 'repairSpeed'],
 ];
 
-/** The causes of a loss grow exponentially with both. */
-const MAX_PARITY_SHARDS = 4;
+/** The causes of a loss grow exponentially with them. */
 const MAX_OUTAGES = 6;
 
 const MIB = 1024 * 1024;
@@ -38,13 +37,7 @@ export function durabilityCommand(): Command {
       'estimate the probability to lose data within a year. The first value of each list is ' +
         'the base design; each further value adds a row',
     )
-    .addOption(
-      new Option('--cluster <file>', 'your cluster: what `ceph osd df tree -f json` prints, or a table').conflicts([
-        'nodes',
-        'zones',
-        'racks',
-      ]),
-    )
+    .addOption(new Option('--cluster <path>', `your cluster: ${CLUSTER_FILES}`).conflicts(['nodes', 'zones', 'racks']))
     .option('--class <name>', 'only its disks of this device class')
     .option('--nodes <n>', "data nodes (default: 120, or the log's machines up to 1000)", wholeBetween(1, 20_000))
     .option('--zones <list>', 'numbers of zones (default: 3,1)', listOf(wholeBetween(1, 1_000)))
@@ -55,15 +48,20 @@ export function durabilityCommand(): Command {
     .option('--placements <list>', 'all, names, and paths of your own (default: weighted-rendezvous,copysets)')
     .option(
       '--repair-time <list>',
-      'from a failure to full redundancy (default: 6h,1h,24h)',
+      'from a failure to full redundancy (default: by what-if for a --cluster, else 6h,1h,24h)',
       listOf(numberBetween(parseDuration, 1_000, 365 * DAY_MS, 'a time from 1s to 365d, such as 6h')),
     )
     .addOption(
-      new Option('--repair-speed <list>', 'bytes a second that each peer of a lost node copies, such as 20mb')
+      new Option('--backfill-rate <MB/s>', 'of one disk: a rate or a range (default with --cluster: 11-60)')
+        .argParser(parseRates)
+        .conflicts(['repairTime', 'repairSpeed']),
+    )
+    .addOption(
+      new Option('--repair-speed <list>', 'the same as sizes a second, such as 20mb, with --node-data')
         .argParser(listOf(size))
         .conflicts('repairTime'),
     )
-    .option('--node-data <size>', 'data on a node, such as 8tb, for --repair-speed', size)
+    .option('--node-data <size>', 'data on a node, such as 8tb, which its peers copy at that rate', size)
     .option(
       '--afr <percent>',
       "annual failure rate of a node (default: Backblaze's 1.69%, or the log's)",
@@ -100,7 +98,7 @@ export function durabilityCommand(): Command {
     )
     .option('--only <prefix>', 'only logged machines with this name prefix')
     .addOption(
-      new Option('--each <unit>', 'what a name in the log stands for (default: host; disk for osd.N)').choices([
+      new Option('--each <unit>', 'what a name in the log stands for (default: by each name)').choices([
         'disk',
         'host',
       ]),

@@ -4,7 +4,7 @@ import type { Question } from '../../studies/what-if/question.ts';
 import { studyWhatIf } from '../../studies/what-if/study.ts';
 import { bytesPer, splitSize } from '../../units.ts';
 import { killable } from '../interrupt.ts';
-import { numberBetween, parseNames, refuse, wholeBetween, withTraceOptions } from '../options.ts';
+import { numberBetween, parseNames, parseRates, refuse, wholeBetween, withTraceOptions } from '../options.ts';
 import { presentStudy, repeatCommand, type StudyOptions, stageLines, withStudyOptions } from '../output/study.ts';
 
 const MAX_NEW_HOSTS = 200;
@@ -102,11 +102,4 @@ function parseAddition(text: string) {
   if (like === undefined || Number(count) > MAX_NEW_HOSTS)
     refuse(text, `HOST, HOST=COUNT or HOST=COUNT@RACK, with a count from 1 to ${MAX_NEW_HOSTS}`);
   return { like, count: Number(count), under };
-}
-
-function parseRates(text: string): readonly [number, number] {
-  const rates = text.split(/[-–]/).map((rate) => numberIn(rate, 'mb|mb/s') * 1e6);
-  if (rates.length > 2 || !rates.every((rate) => rate >= 1e5 && rate <= 1e11))
-    refuse(text, 'MB/s from 0.1 to 100000, such as 40 or 20-80');
-  return [Math.min(...rates), Math.max(...rates)];
 }

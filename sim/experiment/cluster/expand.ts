@@ -3,19 +3,27 @@ import { basename, dirname, resolve } from 'node:path';
 import { z } from 'zod';
 import { isObject } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
-import { readText } from '../../input/text.ts';
 import { describeTopology } from '../../topology/describe.ts';
 import type { Device } from '../../topology/device.ts';
-import { readTopology, type Topology } from '../../topology/read.ts';
+import { readCluster, type Topology } from '../../topology/read.ts';
+import { SYSTEMS } from '../../topology/systems.ts';
 import { formatBytes } from '../../units.ts';
 import { DEFAULT_WRITE_QUORUM } from '../cluster-code.ts';
 import { importSchema } from '../cluster-import.ts';
 import { scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 import type { Rewritten, Warning } from '../warning.ts';
-import { importedPartitions, largestClass, willRunLong } from './imported-size.ts';
+import { targetsIn } from './fault-targets.ts';
+import { importedPartitions, lacksBytes, willRunLong } from './imported-size.ts';
+import { withSystemOf } from './imported-system.ts';
 import { layOutDevices } from './layout.ts';
 import { withStandIns } from './stand-ins.ts';
+
+const NOT_CRUSH = '. On evenkeel’s own placement; what-if follows Ceph’s';
+const NO_BYTES: Warning = {
+  path: 'cluster.stored',
+  message: 'the file gives no used bytes, so only the traffic’s objects move; state yours: --set cluster.stored=70%',
+};
 
 /**
  * Replaces `cluster.import` with the data nodes of the imported cluster. The scenario's per-node overrides take precedence.
@@ -32,7 +40,7 @@ export async function withImportedCluster(
   started: string,
   place: string,
   setPaths: readonly string[] = [],
-): Promise<Rewritten & { readonly reading?: string }> {
+): Promise<Rewritten & { readonly reading?: string; readonly topology?: Topology }> {
   if (!isObject(raw) || !isObject(raw['cluster']) || raw['cluster']['import'] === undefined)
     return { raw, warnings: [] };
   const { import: wanted, ...cluster } = raw['cluster'];
@@ -47,12 +55,18 @@ export async function withImportedCluster(
   const { file: name, ...options } = parsed.data;
   const path = resolve(started, name);
   try {
-    const text = await readText(existsSync(path) ? path : resolve(dirname(file), name));
-    const listed = readTopology(text, options);
-    const topology = willRunLong(raw, listed) ? largestClass(listed) : listed;
+    const found = existsSync(path) ? path : resolve(dirname(file), name);
+    const isGuest = setPaths.includes('cluster.import');
+    const isChosen = (field: string) => (isGuest ? setPaths.includes(`cluster.${field}`) : field in cluster);
+    const choice = { ...options, hasCode: isChosen('replication') || isChosen('code') };
+    const listed = await readCluster(found, choice);
+    const isLong = willRunLong(raw, listed);
+    const oneClass = { named: targetsIn(faultsIn(raw) ?? []), setting: 'cluster.import.class' };
+    const topology =
+      isLong && classesOf(listed.devices).length > 1 ? await readCluster(found, { ...choice, oneClass }) : listed;
     const layout = layOutDevices(topology.devices, options);
     const { zones, data } = layout;
-    const settings = listedSettings(topology, cluster, setPaths);
+    const settings = listedSettings(topology, isChosen);
     const replicas = replicasOn(data.count, { ...cluster, ...settings });
     const own = isObject(cluster['data']) ? cluster['data'] : {};
     const overrides = { ...data.overrides, ...standbyNodes(layout, own) };
@@ -60,7 +74,9 @@ export async function withImportedCluster(
       overrides[node] = overridden(overrides[node], override);
     const imported = {
       ...cluster,
-      ...(setPaths.includes('cluster.partitions') ? {} : importedPartitions(raw, topology)),
+      ...(setPaths.includes('cluster.partitions')
+        ? {}
+        : importedPartitions({ ...raw, cluster: { ...cluster, ...settings } }, topology)),
       ...settings,
       ...replicas,
       zones,
@@ -68,14 +84,23 @@ export async function withImportedCluster(
     };
     const keepsFaults = setPaths.some((set) => set.split('.')[0] === 'faults');
     const { faults, warnings } = keepsFaults ? { faults: {}, warnings: [] } : faultsOn(data.count, raw, own);
+    const expanded = { ...raw, ...faults, cluster: imported };
+    const guessed = options.capacity === undefined ? guessedCapacity(topology, layout.meanDiskBytes) : [];
+    const cautions = [...topology.cautions, ...guessed.map(({ message }) => message)];
+    // A long run says both in its answer.
+    const placed = topology.system.name === SYSTEMS.ceph.name && !isLong ? NOT_CRUSH : '';
+    const notes = [...(isLong ? [] : topology.cautions), ...topology.warnings];
     return {
-      raw: { ...raw, ...faults, cluster: imported },
+      raw: isLong ? withSystemOf(expanded, { ...topology, cautions }, isGuest) : expanded,
       warnings: [
-        ...listingWarnings(topology, options.capacity === undefined ? layout.meanDiskBytes : undefined),
+        ...notes.map((message) => ({ path: 'cluster.import', message })),
+        ...guessed,
+        ...(lacksBytes(raw, topology) ? [NO_BYTES] : []),
         ...warningsOf(topology.devices, replicas),
         ...warnings,
       ],
-      reading: `${basename(name)}, ${describeTopology(topology)}`,
+      reading: `${basename(name)}, ${describeTopology(topology)}${placed}`,
+      topology,
     };
   } catch (error) {
     throw error instanceof InputError ? new UserError(`${where}: ${error.about(name)}`) : error;
@@ -83,9 +108,7 @@ export async function withImportedCluster(
 }
 
 /** The file's settings replace those of a scenario for another cluster, but none that were chosen for this one. */
-function listedSettings({ settings }: Topology, written: object, setPaths: readonly string[]): object {
-  const isChosen = (field: string) =>
-    setPaths.includes('cluster.import') ? setPaths.includes(`cluster.${field}`) : field in written;
+function listedSettings({ settings }: Topology, isChosen: (field: string) => boolean): object {
   // A quorum fits only its own redundancy.
   const hasOtherRedundancy = isChosen('replication') || isChosen('code');
   const applies = (field: string) => !isChosen(field) && (field === 'partitions' || !hasOtherRedundancy);
@@ -114,10 +137,14 @@ function standbyNodes({ data, standby }: ReturnType<typeof layOutDevices>, writt
   return Object.fromEntries(nodes);
 }
 
+function faultsIn(raw: Readonly<Record<string, unknown>>) {
+  return z.array(z.looseObject({})).safeParse(raw['faults']).data;
+}
+
 /** Retargets faults that name nodes of the scenario's synthetic cluster. */
 function faultsOn(count: number, raw: Readonly<Record<string, unknown>>, synthetic: Readonly<Record<string, unknown>>) {
   const before = z.object({ count: z.number(), standby: z.number().default(0) }).safeParse(synthetic).data;
-  const written = z.array(z.looseObject({})).safeParse(raw['faults']).data;
+  const written = faultsIn(raw);
   if (before === undefined || written === undefined) return { faults: {}, warnings: [] };
   const { faults, warnings } = withStandIns(written, before, count);
   return { faults: { faults }, warnings };
@@ -139,14 +166,13 @@ function replicasOn(count: number, cluster: Readonly<Record<string, unknown>>): 
   };
 }
 
-function listingWarnings({ devices, warnings }: Topology, assumedBytes: number | undefined): readonly Warning[] {
-  const listed = warnings.map((message) => ({ path: 'cluster.import', message }));
+function guessedCapacity({ devices }: Topology, assumedBytes: number): readonly Warning[] {
   const isFillGuessed = devices.some(
     ({ usedBytes, capacityBytes }) => usedBytes !== undefined && capacityBytes === undefined,
   );
-  if (assumedBytes === undefined || !isFillGuessed) return listed;
+  if (!isFillGuessed) return [];
   const message = `the file gives no capacities, so fill assumes disks of ${formatBytes(assumedBytes)}; set yours`;
-  return [...listed, { path: 'cluster.import.capacity', message }];
+  return [{ path: 'cluster.import.capacity', message }];
 }
 
 function warningsOf(devices: readonly Device[], replicas: Replicas | undefined): readonly Warning[] {
@@ -156,16 +182,15 @@ function warningsOf(devices: readonly Device[], replicas: Replicas | undefined):
       path: 'cluster.replication',
       message: `the imported cluster has fewer nodes than replicas: ${replicas.replication} kept, a write waits for ${replicas.writeQuorum}`,
     });
-  const classes = [...new Set(devices.map(({ deviceClass }) => deviceClass))].filter((name) => name !== '');
+  const classes = classesOf(devices);
   if (classes.length > 1)
     warnings.push({
       path: 'cluster.import.class',
       message: `the disks are of several classes, simulated alike; choose ${classes.join(' or ')}`,
     });
-  if (devices.every(({ host }) => /^osd\.\d+$/.test(host)))
-    warnings.push({
-      path: 'cluster.import',
-      message: 'the file names no hosts, so each disk counts as one; ceph osd df tree -f json names them',
-    });
   return warnings;
+}
+
+function classesOf(devices: readonly Device[]): string[] {
+  return [...new Set(devices.map(({ deviceClass }) => deviceClass))].filter((name) => name !== '');
 }

@@ -1,7 +1,6 @@
-import { sum } from 'simple-statistics';
 import { z } from 'zod';
 import { parseCode } from '../../algorithms/codes/code.ts';
-import { groupBy } from '../../collections.ts';
+import { storedOn } from '../../topology/device.ts';
 import type { Topology } from '../../topology/read.ts';
 import { asksAboutMoves, partitionsFor, unplayablePart, withoutRealTimeLogs } from '../real-size.ts';
 import { scenarioSchema } from '../scenario.ts';
@@ -27,21 +26,16 @@ export function willRunLong(raw: unknown, { devices }: Topology): boolean {
   if (written === undefined) return false;
   if (written.cluster.stored !== undefined) return written.cluster.stored !== 'none';
   const others = withoutRealTimeLogs(written.faults);
-  const hasBytes = devices.some(({ usedBytes = 0 }) => usedBytes > 0);
+  const hasBytes = devices.some((device) => storedOn(device) > 0);
   return hasBytes && asksAboutMoves(written) && unplayablePart({ faults: others }) === undefined;
 }
 
-/** Data does not move between classes of disks, so a long run takes the class that holds most. */
-export function largestClass(topology: Topology, setting = 'cluster.import.class'): Topology {
-  const classes = Array.from(
-    groupBy(topology.devices, ({ deviceClass }) => deviceClass),
-    ([name, devices]) => ({ name, devices, bytes: sum(devices.map(({ usedBytes, weight }) => usedBytes ?? weight)) }),
+/** Whether the scenario would run long, had the listing said what the disks hold. */
+export function lacksBytes(raw: unknown, { devices }: Topology): boolean {
+  const written = writtenSchema.safeParse(raw).data;
+  return (
+    written !== undefined && written.cluster.stored === undefined && asksAboutMoves(written) && !devices.some(storedOn)
   );
-  const [largest, ...others] = classes.filter(({ name }) => name !== '').sort((a, b) => b.bytes - a.bytes);
-  if (largest === undefined || others.length === 0) return topology;
-  const left = topology.devices.length - largest.devices.length;
-  const warning = `class ${largest.name} holds most; ${left} other disks are left out (${setting})`;
-  return { ...topology, devices: largest.devices, warnings: [...topology.warnings, warning] };
 }
 
 /** A number of partitions that was chosen for the scenario's own nodes does not hold for those that replace them. */

@@ -23,13 +23,14 @@ export function layOutDevices(devices: readonly Device[], { each, capacity }: Pi
   const machines = each === 'disk' ? devices.map((device) => ({ ...device, disks: 1 })) : hostsOf(devices);
   const unitBytes = bytesPerWeight(devices, capacity);
   const overrides = machines.map(
-    ({ name, weight, zone, rack, host, capacityBytes, usedBytes, disks }, i) =>
+    ({ name, weight, zone, rack, host, capacityBytes, usedBytes, otherBytes, disks }, i) =>
       [
         `data-${i + 1}`,
         {
           name,
           weight: rounded(weight),
           ...{ zone: zone || 'all', rack: rack || 'all', host },
+          ...(otherBytes ? { otherBytes } : {}),
           disk: {
             capacity: capacityBytes ?? Math.round(weight * unitBytes),
             ...(usedBytes === undefined ? {} : { used: usedBytes }),
@@ -76,7 +77,7 @@ function hostsOf(devices: readonly Device[]): Machine[] {
   const hosts = new Map<string, Machine>();
   for (const device of devices) {
     const place = `${device.zone}/${device.rack}/${device.host}`;
-    const { disks, weight, capacityBytes, usedBytes } = hosts.get(place) ?? { disks: 0, weight: 0 };
+    const { disks, weight, capacityBytes, usedBytes, otherBytes = 0 } = hosts.get(place) ?? { disks: 0, weight: 0 };
     hosts.set(place, {
       ...device,
       name: device.host,
@@ -84,6 +85,7 @@ function hostsOf(devices: readonly Device[]): Machine[] {
       weight: weight + device.weight,
       capacityBytes: sum(disks === 0 ? 0 : capacityBytes, device.capacityBytes),
       usedBytes: sum(disks === 0 ? 0 : usedBytes, device.usedBytes),
+      otherBytes: otherBytes + (device.otherBytes ?? 0),
     });
   }
   return [...hosts.values()];

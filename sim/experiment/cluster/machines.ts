@@ -1,4 +1,5 @@
 import type { CpuSpec, DiskSpec, ServiceTime } from '../../simulator/spec.ts';
+import { DEFAULT_DISK_BYTES_PER_S } from '../backfill-rate.ts';
 import type { ClusterSpec } from '../scenario.ts';
 
 /**
@@ -31,7 +32,13 @@ const MACHINES = {
         'block.copy': work(0.1, 0.0005),
       },
     },
-    disk: { capacityBytes: 64 * GIB, seekMs: 4, bandwidthBytesPerS: 150e6, syncMs: 2, queueDepth: 1 },
+    disk: {
+      capacityBytes: 64 * GIB,
+      seekMs: 4,
+      bandwidthBytesPerS: DEFAULT_DISK_BYTES_PER_S,
+      syncMs: 2,
+      queueDepth: 1,
+    },
   },
   gateway: {
     cpu: {

@@ -1,6 +1,7 @@
 import { basename, resolve } from 'node:path';
 import { InputError } from '../../input/input-error.ts';
 import { readText } from '../../input/text.ts';
+import { listed } from '../../topology/notes.ts';
 import { openTraffic } from '../../traffic/open.ts';
 import { machineOf } from '../cluster/machines.ts';
 import { metadataSettings } from '../cluster/settings.ts';
@@ -8,10 +9,10 @@ import { isLongRun, withoutRealTimeLogs } from '../real-size.ts';
 import { dataNodeIds, type FaultInput, type Scenario, scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 import type { Rewritten, Warning } from '../warning.ts';
-import type { Failure, Outage } from './failure.ts';
+import type { Failure, Outage, Warn } from './failure.ts';
 import { FAILURE_FORMATS, formatOf } from './formats.ts';
 import { replay, type Stage } from './replay.ts';
-import { listed, replayText, replayWarnings } from './replay-notes.ts';
+import { replayCautions, replayText, replayWarnings } from './replay-notes.ts';
 import { bytesPerNode, copySpeed } from './scaled-repair.ts';
 import { type FailureLog, failureLogSchema } from './schema.ts';
 
@@ -49,8 +50,10 @@ export async function withFailureLogs(raw: unknown, root: string, place: string)
     }
     const path = `faults.${position}`;
     const where = `${place}: ${path}`;
-    const log = parseLog(fault, where);
-    const played = replay(await readFailures(log, root, `${where}.file`), log, stage);
+    const written = parseLog(fault, where);
+    const log = stage.endMs === Infinity && written.timeScale === 'fit' ? { ...written, timeScale: 1 } : written;
+    const warn: Warn = (...notes) => warnings.push(...notes.map((message) => ({ path: `${path}.file`, message })));
+    const played = replay(await readFailures(log, root, `${where}.file`, warn), log, stage);
     const { length } = played.outages;
     if (length === 0 && log.nodes === undefined && played.unknown.size > 0)
       throw new UserError(`${where}: the cluster has no ${listed([...played.unknown])}; accepted: its disks and hosts`);
@@ -70,7 +73,10 @@ export async function withFailureLogs(raw: unknown, root: string, place: string)
       repairTime,
       copySpeed: copySpeed(scenario.cluster) || undefined,
       played: [...(outages?.played ?? []), replayText(basename(log.file), played, stage.endMs)],
+      ...(stage.endMs === Infinity && { cautions: [...(outages?.cautions ?? []), ...replayCautions(log, played)] }),
     };
+    if (repairTime !== undefined && scenario.cluster.backfillRate !== undefined && stage.endMs < Infinity)
+      warnings.push({ path: 'cluster.backfillRate', message: `a log that is sped up repairs in ${path}.repairTime` });
     faults.push(...played.outages.map(crashOf));
     warnings.push(
       ...replayWarnings(path, log, played, { replacedMs: replacedMs(scenario), copyMs: stage.budget.copyMs }),
@@ -134,12 +140,13 @@ export async function readFailures(
   { file, format }: Pick<FailureLog, 'file' | 'format'>,
   root: string,
   where: string,
+  warn: Warn = () => {},
 ): Promise<readonly Failure[]> {
   try {
     const text = await readText(resolve(root, file));
-    const failures = FAILURE_FORMATS[format ?? formatOf(text)](text);
     // Names and causes are printed, so control characters are removed.
     const plain = (words: string) => words.replace(/\p{Cc}+/gu, ' ');
+    const failures = FAILURE_FORMATS[format ?? formatOf(text)](text, (...notes) => warn(...notes.map(plain)));
     return failures.map((failure) => ({ ...failure, node: plain(failure.node), cause: plain(failure.cause) }));
   } catch (error) {
     throw error instanceof InputError ? new UserError(`${where}: ${error.about(file)}`) : error;

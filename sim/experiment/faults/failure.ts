@@ -1,6 +1,10 @@
+import { InputError } from '../../input/input-error.ts';
+
 export interface Failure {
   /** The machine's name in the log. */
   readonly node: string;
+  /** The one disk of that machine that failed, if the log has a column for it. */
+  readonly disk?: string;
   /** On the log's own clock, in ms. */
   readonly startMs: number;
   /** Null: the log does not say that it came back. */
@@ -21,9 +25,17 @@ export interface Outage {
   readonly cause: string;
 }
 
+/** Takes notes on what a file holds that is not used, or is used on a guess. */
+export type Warn = (...notes: string[]) => void;
+
 /**
  * Parses a whole log of one format.
  *
  * @throws InputError naming the line, what was found and what is accepted.
  */
-export type FailureReader = (text: string) => readonly Failure[];
+export type FailureReader = (text: string, warn?: Warn) => readonly Failure[];
+
+export function lasting(failure: Failure): Failure {
+  if (failure.endMs === null || failure.endMs >= failure.startMs) return failure;
+  throw new InputError('found an end before the start; accepted: one after it');
+}

@@ -37,7 +37,7 @@ The run counts what each entry affected. An entry that affected nothing fails th
 
 const LOG = `## A recorded failure log
 
-\`--failures outages.csv\` plays your own outages in any scenario, in place of its faults: machines lose power when they did, and come back when they did. In a scenario it is one entry:
+\`--failures outages.csv\` plays [your own outages](your-cluster.md#outages) in any scenario, in place of its faults: machines lose power when they did, and come back when they did. In a scenario it is one entry:
 
 \`\`\`ts
 { kind: 'failure-log', file: 'outages.csv', timeScale: 'fit', repairTime: '4h' }
@@ -59,29 +59,12 @@ restored before the next outage, or not, as in your cluster. With \`--failures\`
 the log pass; evenkeel warns of it.
 
 \`fit\` leaves out the time in which nothing changes. Requests are never sped up, so latencies and availability are those around outages, not those of the whole log.
-
-### A table of your own
-`;
-
-const OWN_LOG = `
-It has one outage a line, and a header in any order; without a header its columns are \`node,start,end,cause\`:
-
-| column | other names | holds |
-| --- | --- | --- |
-| \`node\` | host, machine, server, … | the machine, as you call it |
-| \`start\` | started at, down since, … | 2024-05-13T10:15:00+02:00, 2024-05-13 08:15 (UTC), 13.05.2024 08:15, s or ms since 1970, or ms from any start |
-| \`end\` | until, up, resolved at, … | the same; empty, \`-\` or \`null\`: it never came back |
-| \`duration\` | downtime, outage | in place of an end: 85 min, 1h 25m, 1:25:00, or a number in a column such as \`duration_min\` |
-| \`cause\` | reason, description, … | any text; the report shows it |
-
-Commas, semicolons, tabs or \`|\` separate the columns, in any encoding. A date such as 01/02/2024 is refused unless others in the file show which number is the
-month.
 `;
 
 it('the manual lists exactly the registered faults', async () => {
   const kinds = faultRegistry(() => undefined).kinds();
   const operations = kinds.filter((kind) => !WORLD_FAULTS.includes(kind));
-  const text = `${HEAD}\n## Faults\n\n${table(WORLD_FAULTS)}\n## Operations\n\n${table(operations)}\n${LOG}${fieldLines(failureLogSchema)}${PACE}${OWN_LOG}`;
+  const text = `${HEAD}\n## Faults\n\n${table(WORLD_FAULTS)}\n## Operations\n\n${table(operations)}\n${LOG}${fieldLines(failureLogSchema)}${PACE}`;
   expect(text).not.toContain('undefined');
   await expect(text).toMatchFileSnapshot('../../../scenarios/faults.md');
 });

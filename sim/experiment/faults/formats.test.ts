@@ -9,6 +9,7 @@ it.each([
   ['states, newest first', 'Timestamp;Host;State\n5;a;Ready\n3;a;DOWN\n2;b;NotReady\n1;a;down\n0;b;up'],
   ['states with durations', 'node,time,event,duration\na,1,Down,4 ms\nb,2,Down,\na,5,Up,9 h'],
   ['outages with a remedy', 'node,start,duration,action\na,1,4 ms,cleaned up\nb,2,,none'],
+  ['lines without a header, whose cause could be a title', 'a,1,5,disk\nb,2,,drive'],
   ['incidents', 'node,time,event\na,1,triggered\nb,2,opened\na,5,closed'],
   ['repeated alerts', 'instance,startsAt,endsAt,status\na,1,,firing\na,1,5,resolved\nb,2,,firing'],
   ['overlapping faults', 'node,time,event,cause\na,1,start,fan\na,2,start,psu\nb,2,start,\na,3,end,fan\na,5,end,psu'],
@@ -40,4 +41,53 @@ it.each([
   ['[{"node":"a",', 'is not valid JSON'],
 ])('refuses %j', (text, complaint) => {
   expect(() => read(text)).toThrow(complaint);
+});
+
+function noted(text: string) {
+  const notes: string[] = [];
+  return { failures: FAILURE_FORMATS.csv(text, (...more) => notes.push(...more)), notes };
+}
+
+it.each([
+  'NodeName|TimeStart|TimeEnd|State|Reason|User\n|2025-01-01T00:00:00|Unknown||Cluster Registered TRES|\n' +
+    'a|2025-02-03T23:00:00|2025-02-04T00:25:00|DOWN*|fan|root',
+  'Host,Start (DD/MM/YYYY),End (DD/MM/YYYY),Note\na,03/02/2025 23:00,04/02/2025 00:25,fan',
+  'Time,Recovery time,Status,Host,Problem\n2025-02-03 11:00:00 PM,2025-02-04 12:25:00 AM,RESOLVED,a,fan',
+  'date,from,to,server,issue\n2025-02-03,23:00,00:25,a,fan',
+  'Start date,Start time,End date,End time,host,cause\n2025-02-03,23:00,2025-02-04,00:25,a,fan',
+  'Number,Opened,Resolved,Server,Short description\nI1,2025-02-03 23:00,2025-02-04 00:25,a,fan',
+  'node,start,end,duration,cause\na,2025-02-03 23:00,,0-01:25:00,fan',
+  'node,start,end,state,cause\na,2025-02-01,2025-02-03,UP,\na,2025-02-03 23:00,2025-02-04 00:25,DOWN,fan',
+])('reads all of %j', (text) => {
+  const startMs = Date.UTC(2025, 1, 3, 23);
+  expect(noted(text)).toEqual({
+    failures: [{ node: 'a', startMs, endMs: startMs + 5_100_000, cause: 'fan' }],
+    notes: [],
+  });
+});
+
+it.each([
+  ['a.example.org b.example.org', ['a.example.org', 'b.example.org']],
+  ['ant, bee and cat', ['ant', 'bee', 'cat']],
+  ['s[08-10,12],t1', ['s08', 's09', 's10', 's12', 't1']],
+  ['osd.1,2', ['osd.1', 'osd.2']],
+  ['rack1 node3', ['rack1 node3']],
+  ['[::1]:9100', ['[::1]:9100']],
+])('finds the machines in %j', (cell, names) => {
+  expect(noted(`node,start,end\n"${cell}",1,2`).failures.map(({ node }) => node)).toEqual(names);
+});
+
+it('keeps the disk of a host, but no other device', () => {
+  const { failures } = noted('host,device,start,end\na,/dev/sdb,1,2\na,eth0,3,4');
+  expect(failures.map(({ disk }) => disk)).toEqual(['/dev/sdb', undefined]);
+});
+
+it.each([
+  ['node,start,end,Severity,id\na,1,2,low,7', 'these columns are not used: Severity'],
+  ['node,start,end,State\na,1,2,DRAIN', 'whatever their State: DRAIN'],
+  ['node,start,end,State\na,1,,resolved', 'lost for good'],
+  ['node,start,end\nant bee,1,2', "commas separate several: 'ant bee'"],
+  ['node,time,event\na,1,up\nb,2,down', 'without a start are left out: a'],
+])('names what it does not use of %j', (text, note) => {
+  expect(noted(text).notes).toEqual([expect.stringContaining(note)]);
 });

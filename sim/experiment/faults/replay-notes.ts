@@ -1,3 +1,4 @@
+import { listed, naming } from '../../topology/notes.ts';
 import { formatMs } from '../../units.ts';
 import type { Warning } from '../warning.ts';
 import type { Replay } from './replay.ts';
@@ -5,7 +6,7 @@ import type { FailureLog } from './schema.ts';
 
 /** Quiet periods are skipped if the log is this many times longer than its replay. */
 const CUT = 1.1;
-const MAX_NAMES = 6;
+const WIDENED = 'the cluster lacks the disks that the log names, so their whole hosts fail';
 
 /** `outages.csv: 31 days of outages in 32 s, without quiet time; ceph-07 is data-1, ceph-11 is data-2` */
 export function replayText(file: string, { outages, loggedMs, timeScale, standIns }: Replay, endMs: number): string {
@@ -24,11 +25,11 @@ export function replayText(file: string, { outages, loggedMs, timeScale, standIn
 export function replayWarnings(
   path: string,
   { nodes, timeScale: wanted }: FailureLog,
-  { outages, omitted, timeScale, repairTime, standIns, unknown }: Replay,
+  { outages, omitted, timeScale, repairTime, standIns, unknown, widened }: Replay,
   { replacedMs, copyMs }: { readonly replacedMs: number; readonly copyMs: number },
 ): readonly Warning[] {
   const targets = new Set(standIns.values()).size;
-  const warnings: Warning[] = [];
+  const warnings: Warning[] = naming(WIDENED, widened).map((message) => ({ path: `${path}.nodes`, message }));
   if (nodes === undefined && unknown.size > 0)
     warnings.push({
       path: `${path}.nodes`,
@@ -57,7 +58,11 @@ export function replayWarnings(
   return warnings;
 }
 
-export function listed(names: readonly string[]): string {
-  const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '';
-  return `${names.slice(0, MAX_NAMES).join(', ')}${more}`;
+/** Where a replay on the user's own cluster is not what happened to it. */
+export function replayCautions({ nodes }: FailureLog, { unknown, widened, isInTurn }: Replay): string[] {
+  return [
+    ...(isInTurn ? ['the cluster has none of the log’s names, so single disks stand in for its machines'] : []),
+    ...naming('outages are left out, since the cluster lacks these names', nodes === undefined ? unknown : []),
+    ...naming(WIDENED, widened),
+  ];
 }

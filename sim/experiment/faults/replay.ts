@@ -1,4 +1,4 @@
-import type { NamedNode } from '../../topology/node-names.ts';
+import { type NamedNode, NodeNames } from '../../topology/node-names.ts';
 import type { Failure, Outage } from './failure.ts';
 import { fitted, type TimeBudget } from './fit.ts';
 import type { FailureLog } from './schema.ts';
@@ -15,6 +15,10 @@ export interface Replay {
   readonly standIns: ReadonlyMap<string, string>;
   /** Logged machines that are missing from a cluster whose names otherwise match. */
   readonly unknown: ReadonlySet<string>;
+  /** Machines that fail as a whole, since the cluster does not have the disk that the log names. */
+  readonly widened: readonly string[];
+  /** The cluster has none of the log's names, so its nodes take turns. */
+  readonly isInTurn: boolean;
   readonly timeScale: number;
   /** Absent where repairs run at their real speed. */
   readonly repairTime?: number | undefined;
@@ -43,7 +47,11 @@ const ASSUMED_REPAIR_MS = 21_600_000;
  */
 export function replay(failures: readonly Failure[], log: FailureLog, { nodes, endMs, budget }: Stage): Replay {
   const { from, until = Number.POSITIVE_INFINITY, only = '', downFor = Number.POSITIVE_INFINITY } = log;
-  const wanted = failures.filter(({ node }) => node.startsWith(only)).sort((a, b) => a.startMs - b.startMs);
+  const known = new NodeNames(log.nodes === undefined ? nodes : []);
+  const wanted = failures
+    .filter(({ node }) => node.startsWith(only))
+    .map((failure) => onItsDisk(failure, known))
+    .sort((a, b) => a.startMs - b.startMs);
   const firstMs = wanted[0]?.startMs ?? 0;
   const standIns = new StandIns(log.nodes, nodes, wanted);
   const logged = merged(
@@ -63,9 +71,16 @@ export function replay(failures: readonly Failure[], log: FailureLog, { nodes, e
     omitted: outages.length - played.length,
     standIns: new Map([...standIns.given].filter(([name]) => names.has(name))),
     unknown: standIns.unknown,
+    widened: wanted.flatMap(({ node, disk }) => (disk && standIns.given.get(node)?.startsWith('host:') ? node : [])),
+    isInTurn: log.nodes === undefined && [...standIns.given.keys()].every((name) => !known.targetOf(name)),
     timeScale,
     repairTime,
   };
+}
+
+function onItsDisk(failure: Failure, known: NodeNames): Failure {
+  const path = `${failure.node}/${failure.disk}`;
+  return failure.disk !== undefined && known.targetOf(path) !== undefined ? { ...failure, node: path } : failure;
 }
 
 /** Converts outages to the scenario's time, by the given scale or the one that fits. */

@@ -21,7 +21,9 @@ export const failureLogSchema = strict({
   timeScale: z
     .union([positive, z.literal('fit')], accepted('a number above 0, or fit'))
     .default(1)
-    .describe('speed-up over the recorded time; `fit`: fast enough to play the whole log'),
+    .describe(
+      'speed-up over the recorded time; `fit`: fast enough to play the whole log, which in a long run is its real pace',
+    ),
   repairTime: duration
     .refine((value) => value > 0, 'accepted: more than 0')
     .optional()

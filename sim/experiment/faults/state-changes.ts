@@ -1,5 +1,6 @@
 import { InputError } from '../../input/input-error.ts';
-import type { Failure } from './failure.ts';
+import { naming } from '../../topology/notes.ts';
+import type { Failure, Warn } from './failure.ts';
 
 /** A machine went down or came back, at `startMs`. */
 interface StateChange extends Failure {
@@ -22,6 +23,10 @@ function wordsOf(event: string): string {
 
 export function isUp(event: string): boolean {
   return UP.test(wordsOf(event)) && !/\bnot\b/.test(wordsOf(event));
+}
+
+export function saysDown(event: string): boolean {
+  return DOWN.test(wordsOf(event));
 }
 
 /** Whether an event begins an outage, such as `down` or `fault_start`, or ends one. @throws InputError if neither */
@@ -49,7 +54,7 @@ export function checkStarts(events: readonly string[]): void {
 
 /** An alert is sent again while it fires, without an end, and once more with its end. */
 export function withoutRepeats(failures: readonly Failure[]): Failure[] {
-  const idOf = ({ node, startMs, cause }: Failure) => `${node} ${startMs} ${cause}`;
+  const idOf = ({ node, disk, startMs, cause }: Failure) => `${node} ${disk} ${startMs} ${cause}`;
   const ended = new Set(failures.filter(({ endMs }) => endMs !== null).map(idOf));
   return failures.filter((failure) => failure.endMs !== null || !ended.has(idOf(failure)));
 }
@@ -58,19 +63,22 @@ export function withoutRepeats(failures: readonly Failure[]): Failure[] {
  * Pairs starts with ends, in any order of lines. Overlapping faults of a machine are one outage. An end that names the
  * cause of one of them ends that one, any other ends all. An end without a start is ignored.
  */
-export function outagesOf(changes: readonly StateChange[]): Failure[] {
+export function outagesOf(changes: readonly StateChange[], warn: Warn): Failure[] {
   const open = new Map<string, { readonly failure: Failure; readonly causes: Set<string> }>();
   const ended: Failure[] = [];
+  const unstarted: string[] = [];
   for (const { isDown, ...failure } of changes.toSorted((a, b) => a.startMs - b.startMs)) {
-    const machine = failure.node.toLowerCase();
+    const machine = `${failure.node} ${failure.disk}`.toLowerCase();
     const outage = open.get(machine);
     if (outage === undefined) {
       if (isDown) open.set(machine, { failure, causes: new Set([failure.cause]) });
+      else unstarted.push(failure.node);
     } else if (isDown) outage.causes.add(failure.cause);
     else if (failure.cause === '' || !outage.causes.delete(failure.cause) || outage.causes.size === 0) {
       ended.push({ ...outage.failure, endMs: failure.startMs });
       open.delete(machine);
     }
   }
+  warn(...naming('ends without a start are left out', unstarted));
   return [...ended, ...Array.from(open.values(), ({ failure }) => failure)].sort((a, b) => a.startMs - b.startMs);
 }

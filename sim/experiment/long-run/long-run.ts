@@ -30,7 +30,7 @@ import { History } from './observers/history.ts';
 import { Moves } from './observers/moves.ts';
 import { outagesOf } from './observers/outages.ts';
 import { Redundancy } from './observers/redundancy.ts';
-import { blockBytesOf } from './start/settings.ts';
+import { blockBytesOf, diskRateOf } from './start/settings.ts';
 import type { Start } from './start/start.ts';
 
 /** A plan is kept for the time of one transfer for each so many replicas, since its cost grows with them. */
@@ -115,7 +115,7 @@ export class LongRun {
     this.cluster = new ModelCluster(start, {
       metadata: this.metadata,
       copies: this.copies,
-      hardware: new Hardware(cluster.network, blockBytes / settings.dataShards),
+      hardware: new Hardware(cluster.network, blockBytes / settings.dataShards, diskRateOf(cluster)),
       clientLoads: loadByPartition(sample),
       prefersFirst: cluster.balancer.name === 'primary-first',
       paceBytesPerS,
@@ -129,7 +129,7 @@ export class LongRun {
     this.redundancy = new Redundancy(this.metadata.state, this.cluster.nodes, settings.writeQuorum, outages);
     const total = replicaBytes * settings.partitions;
     this.membership = new MembershipBytes({ total, meanBytes: replicaBytes, bytes: () => replicaBytes });
-    this.bounds = new Bounds(this.metadata);
+    this.bounds = new Bounds(this.metadata, cluster.backfillRate !== undefined);
     this.busiest = new BusiestMoment(this.metadata.state, this.cluster.nodes);
     this.#rounds = new RoundSchedule(this.metadata, this.cluster, transferMs);
     this.#timesCopied = new Uint32Array(settings.partitions);
@@ -186,7 +186,7 @@ export class LongRun {
       kernel.mix(nowMs + partition);
       cluster.onCopied(copy);
     }
-    if (cues.length > 0) this.history.onFault(nowMs);
+    if (cues.length > 0) this.history.onFault(nowMs, cluster.nodes.values());
     for (const cue of cues) this.#follow(cue);
     this.#exchange();
     this.#rounds.wake(nowMs);

@@ -18,9 +18,13 @@ describe('ready questions on real listings', () => {
     expect(run.bytesMoved.value).toBeLessThan(maxTb * TB);
   });
 
-  it('a lost host of 388 TB takes days, and fills hundreds of disks beyond 90 %', async (context) => {
+  it('a lost host of 388 TB takes days at evenkeel’s speed, and nearly fills hundreds of disks', async (context) => {
     const file = resolve(sharedData(context, 'ceph-what-if/real-876/osd-df-tree.json.gz'));
-    const run = await longRun('rack-loss', { 'cluster.import': file, 'faults.0.target': 'host32' });
+    const run = await longRun('rack-loss', {
+      'cluster.import': file,
+      'faults.0.target': 'host32',
+      'cluster.settings.metadata.transfers': {},
+    });
     expect(run.disks).toHaveLength(797);
     expect(Number(run.bytesMoved.value) / TB).toBeCloseTo(388, -1);
     expect(Number(run.timeToFullRedundancyMs.value) / ((1_000 * 388 * TB) / (32 * RATE))).toBeCloseTo(1, 1);

@@ -13,5 +13,14 @@ export function withStandIn(record: RunRecord, scenario: TrialScenario): RunReco
   const part = unplayablePart(scenario);
   const stored = scenario.cluster.stored ?? 'not set to imported';
   const why = part === undefined ? `cluster.stored is ${stored}` : `a long run cannot play ${part}`;
-  return { ...record, standIn: { simulatedBytes, realBytes, why, ...(isAside && { isAside }) } };
+  return {
+    ...record,
+    standIn: {
+      simulatedBytes,
+      realBytes,
+      why,
+      ...(scenario.outages && { hasOutages: true as const }),
+      ...(isAside && { isAside }),
+    },
+  };
 }

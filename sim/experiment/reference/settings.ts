@@ -16,8 +16,8 @@ export interface Setting {
   readonly meaning: string;
 }
 
-/** Faults have a page of their own, and evenkeel writes `outages` itself. */
-const UNLISTED = ['$schema', 'faults', 'outages'];
+/** Faults have a page of their own, and evenkeel writes `outages` and `listing` itself. */
+const UNLISTED = ['$schema', 'faults', 'outages', 'listing'];
 
 const UNITS_OF_DEFINITIONS: Readonly<Record<string, string>> = {
   duration: 'time',

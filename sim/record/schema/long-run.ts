@@ -10,7 +10,18 @@ export const NEARLY_FULL = 0.9;
 
 const boundSchema = z.strictObject({
   by: z
-    .enum(['repairs', 'moves', 'perNode', 'bytesPerSecond', 'latency', 'disk', 'link', 'uplink', 'waiting'])
+    .enum([
+      'repairs',
+      'moves',
+      'perNode',
+      'bytesPerSecond',
+      'latency',
+      'disk',
+      'link',
+      'uplink',
+      'backfillRate',
+      'waiting',
+    ])
     .describe('a setting of `transfers`, the latency limit, a piece of hardware, or time without any transfer'),
   ms: z.number(),
   where: z.string().describe("the disk, host or rack that it was for longest; '' for the whole cluster"),
@@ -36,6 +47,24 @@ const moveSchema = ledgerEntrySchema
     isDone: z.boolean(),
   });
 
+/** What an answer must say about an imported cluster. */
+export const listingSchema = z.strictObject({
+  system: z.string().describe("such as Ceph; '' if the file does not show it"),
+  limitName: z.string().optional().describe('what capacity.noBackfill stands for; it then decides whether data fits'),
+  cautions: z.array(z.string()).describe('what the run leaves out, and may overturn its answer'),
+});
+
+const outagesSchema = z.strictObject({
+  count,
+  replaceAfterMs: ms,
+  cautions: z.array(z.string()),
+  peakFill: z.number().describe('of the fullest disk, just before any outage began or ended'),
+  closestCall: z
+    .strictObject({ atMs: ms, forMs: ms, shardsLeft: count, partitions: count, down: z.string() })
+    .optional()
+    .describe('when partitions had the fewest shards in service, and most of them at once'),
+});
+
 /** Repair and rebalancing of a cluster's real bytes. Times run from 0 of the scenario, for as long as it took. */
 export const longRunSchema = z.strictObject({
   assumed: z.strictObject({
@@ -54,10 +83,13 @@ export const longRunSchema = z.strictObject({
       clientP99LimitMs: z.number(),
     }),
     capacity: z.strictObject({ noBackfill: z.number(), repair: z.number() }),
+    backfillRate: z.number().optional(),
+    listing: listingSchema.optional(),
     reassigned: count.describe("replicas that start on another disk than the placement's, to give each disk its fill"),
     unmatched: z.array(z.string()).describe('disks that failure domains keep more than one replica from their fill'),
   }),
   events: z.array(z.strictObject({ atMs: ms, what: z.string().describe("a fault, by the user's names") })),
+  outages: outagesSchema.optional().describe('if the faults are those of a failure log'),
   endMs: ms.describe('when the last thing happened'),
   servedMs: ms.optional().describe('the time from 0 that availability covers'),
   availabilityAfter: z.record(z.string(), z.number()).optional().describe('after that time, by the name of its figure'),
@@ -90,6 +122,7 @@ export const standInSchema = z.strictObject({
   simulatedBytes: count,
   realBytes: bytes,
   why: z.string(),
+  hasOutages: z.literal(true).optional().describe('the faults are those of a failure log'),
   isAside: z.literal(true).optional().describe('data moved, but the scenario asks about something else'),
 });
 

@@ -47,18 +47,21 @@ interface FileOptions {
   /** A cluster description, as for `cluster.import`. */
   readonly cluster?: string;
   readonly failures?: string;
+  /** Bytes a second that a disk repairs or moves. */
+  readonly backfillRate?: number;
   /** The output of `evenkeel calibrate`. */
   readonly machine?: string;
 }
 
 /** What the options replace, except the traffic. `--set` comes last, since it may refer to what the others create. */
 export function overridesOf(options: SessionOptions): readonly Override[] {
-  const { cluster, failures, machine, code = [], set } = options;
+  const { cluster, failures, machine, backfillRate, code = [], set } = options;
   const listed = (text: string | undefined) => text && parseValue(text);
   return [
     ...listNames.flatMap((list) => overrides(`--${list}`, { [list]: listed(options[list]) })),
     ...overrides('--machine', { machine }),
     ...overrides('--cluster', { 'cluster.import': cluster }),
+    ...overrides('--backfill-rate', backfillRate === undefined ? {} : pacing(backfillRate)),
     ...overrides('--code', code.length > 1 ? comparingCodes(code) : { 'cluster.code': code[0] }),
     ...overrides('--failures', failures === undefined ? {} : replaying(failures)),
     ...set,
@@ -75,9 +78,14 @@ function comparingCodes(codes: readonly string[]) {
   };
 }
 
+/** The scenario's own limits of transfers would take precedence. */
+function pacing(rate: number) {
+  return { 'cluster.backfillRate': rate, 'cluster.settings.metadata.transfers': {} };
+}
+
 function replaying(file: string) {
   return {
-    question: 'Which variant comes through these outages best?',
+    question: 'How does the cluster come through these outages?',
     hypothesis: 'None: the outages are not those of the scenario, but of a log.',
     faults: [{ kind: 'failure-log', file, timeScale: 'fit' }],
   };

@@ -1,3 +1,4 @@
+import { sumSimple } from 'simple-statistics';
 import { counted, formatBytes, formatMs, formatNumber, formatPercent } from '../../../reports/compare/format.ts';
 import type { Study } from '../../../reports/page/study.ts';
 import type { DurabilityResult, Row } from './durability.ts';
@@ -11,7 +12,7 @@ export function durabilityStudy(result: DurabilityResult, command: string, repla
   const least = Math.min(...rows.map(leastOf));
   return {
     question: 'How likely is a loss of data within a year?',
-    sentence: sentenceOf(base, result.assumptions),
+    sentence: [...result.assumptions.cautions.map((text) => `Caution: ${text}`), sentenceOf(result)].join('. '),
     table: {
       head: ['design', 'loss in a year', 'ratio to base', 'size of a loss', 'storage', 'repair reads'],
       rows: rows.map((row) => [
@@ -53,30 +54,50 @@ export function durabilityStudy(result: DurabilityResult, command: string, repla
   };
 }
 
-function sentenceOf(base: Row, { cluster, log }: DurabilityResult['assumptions']): string {
+type Risk = Pick<Row, 'probability' | 'low' | 'high'>;
+
+function sentenceOf({ durability: [base], atLogRate, assumptions }: DurabilityResult): string {
+  const { cluster, log, hostLog } = assumptions;
+  const logs = [log, hostLog].filter((each) => each !== null);
+  const rated = logs.filter(({ isRateReplaced }) => !isRateReplaced);
+  const outages = counted(sumSimple(logs.map((each) => each.outages)), 'outage');
+  const destroyed = (some: typeof logs) =>
+    (log && log.share < 1 ? 'about ' : '') +
+    formatNumber(sumSimple(some.map((each) => each.share * each.destructive)), 2);
+  const short = logs.filter(({ isTooShort }) => isTooShort);
+  const which = short.length === logs.length ? 'failures' : `failures of ${log?.isTooShort ? 'disks' : 'hosts'}`;
+  const opening =
+    atLogRate || (short.length === logs.length && log)
+      ? `The log has too few ${which} to tell their rate: ${destroyed(short)} of its ${outages} destroyed data. ` +
+        'At the default rate, a'
+      : 'A';
+  const own = atLogRate
+    ? `. At the log’s own rate it is ${estimateOf(atLogRate, leastOf(atLogRate))}` +
+      (atLogRate.low === null ? '' : ` (${intervalOf(atLogRate, leastOf(atLogRate))})`)
+    : '';
   const design =
     `${counted(cluster.nodes, 'node')} in ${counted(base.zones, 'zone')} with ` +
     `${redundancyOf(base)}, ` +
     `${base.ageYears === null ? '' : `${ageOf(base.ageYears)}, `}${base.placement} and repair in ` +
     `${formatMs(base.repairMs)}`;
   const answer =
-    `A cluster of ${design} loses data within a year with a probability of ` + `${estimateOf(base, leastOf(base))}`;
+    `${opening} cluster of ${design} loses data within a year with a probability of ` +
+    `${estimateOf(base, leastOf(base))}`;
   const fleet =
     log?.machinesFrom === 'log'
       ? `. This assumes that you have only the ${counted(log.machines, 'machine')} named in the log; if others ` +
         'never failed, the failure rate is too high: set --machines'
       : '';
   if (base.probability === null)
-    return `${answer}; no outage in the log counts as destroying data, so this is an upper bound${fleet}`;
+    return `${answer}; no outage in the log counts as destroying data, so this is an upper bound${own}${fleet}`;
   const premise =
-    log && !log.isRateReplaced
-      ? `if ${log.share < 1 ? 'about ' : ''}${formatNumber(log.share * log.destructive, 2)} of the ` +
-        `log’s ${counted(log.outages, 'outage')} destroyed data`
+    rated.length > 0
+      ? `if ${destroyed(rated)} of the log’s ${outages} destroyed data`
       : 'if the assumed failure rates hold';
-  const caveat = log?.closePairs.isTooMany
+  const caveat = logs.some(({ closePairs }) => closePairs.isTooMany)
     ? '; the log’s failures cluster more than the model’s, so plan with the upper end'
     : '';
-  return `${answer} (${intervalOf(base, leastOf(base))}), ${premise}${caveat}${fleet}`;
+  return `${answer} (${intervalOf(base, leastOf(base))}), ${premise}${caveat}${own}${fleet}`;
 }
 
 /** What a design changes. */
@@ -105,16 +126,16 @@ function ratioOf({ ratioToBase }: Row): string {
   return `${ratioToBase < 1 && factor > 1 ? '÷' : '×'} ${formatNumber(factor)}`;
 }
 
-function leastOf({ low, high }: Row): number {
+function leastOf({ low, high }: Risk): number {
   return low ?? high;
 }
 
-function estimateOf({ probability, low, high }: Row, least: number): string {
+function estimateOf({ probability, low, high }: Risk, least: number): string {
   if (probability === null || low === null) return `at most ${chance(high, Math.ceil, least)}`;
   return probability > 0.999 ? `above ${chance(low, Math.floor, least)}` : chance(probability, Math.round, least);
 }
 
-function intervalOf({ low, high }: Row, least: number): string {
+function intervalOf({ low, high }: Risk, least: number): string {
   return `${low === null ? 'up' : chance(low, Math.floor, least)} to ${chance(high, Math.ceil, least)}`;
 }
 

@@ -15,6 +15,7 @@ import { settingsOf } from '../../experiment/scenario-file/algorithm-list.ts';
 import { overrides } from '../../experiment/scenario-file/override.ts';
 import { parseValue } from '../../experiment/scenario-file/set-path.ts';
 import { UserError } from '../../experiment/user-error.ts';
+import type { Topology } from '../../topology/read.ts';
 import type { Model } from './model.ts';
 
 /** The data nodes, and the fields of a scenario's `cluster` that give them. */
@@ -22,13 +23,17 @@ export interface Hardware {
   readonly fields: object;
   readonly nodes: readonly PlacementNode[];
   readonly warnings: readonly string[];
+  /** Of `--cluster`, with its devices in the order of `nodes`. */
+  readonly topology?: Topology | undefined;
 }
 
 const choiceSchema = z.object({ name: z.string(), options: z.record(z.string(), z.unknown()).default({}) });
 type PlacementChoice = z.output<typeof choiceSchema> & { readonly label: string };
 
 /** A fixed time, or the bytes of a node and the rate at which each of its peers copies them. */
-export type Repair = { readonly ms: number } | { readonly bytes: number; readonly bytesPerS: number };
+export type Repair =
+  | { readonly ms: number; readonly bytesPerS?: number }
+  | { readonly bytes: number; readonly bytesPerS: number };
 
 /** One way to build the cluster: a row of the answer. */
 export interface Design {
@@ -53,13 +58,25 @@ export function uniformHardware(count: number, zones: number, racksPerZone: numb
   return hardwareOf({ zones: Array.from({ length: zones }, (_, i) => `z${i + 1}`), racksPerZone, data: { count } }, []);
 }
 
-export async function importedHardware(root: string, file: string, deviceClass?: string): Promise<Hardware> {
+export async function importedHardware(
+  root: string,
+  file: string,
+  deviceClass: string | undefined,
+  hasCode: boolean,
+): Promise<Hardware> {
   const wanted = { cluster: { import: { file, class: deviceClass }, replication: 1 } };
-  const { raw, warnings } = await withImportedCluster(wanted, join(root, 'durability'), root, '--cluster');
-  return hardwareOf(
-    z.object({ cluster: z.looseObject({}) }).parse(raw).cluster,
-    warnings.map(({ message }) => message),
+  const chosen = ['cluster.import', ...(hasCode ? ['cluster.code'] : [])];
+  const { raw, warnings, topology } = await withImportedCluster(
+    wanted,
+    join(root, 'durability'),
+    root,
+    '--cluster',
+    chosen,
   );
+  // Each design brings its own redundancy.
+  const { zones, data } = z.object({ cluster: z.looseObject({}) }).parse(raw).cluster;
+  const notes = warnings.flatMap(({ message }) => (topology?.cautions.includes(message) ? [] : message));
+  return { ...hardwareOf({ zones, data }, notes), topology };
 }
 
 function hardwareOf(fields: object, warnings: readonly string[]): Hardware {

@@ -56,6 +56,7 @@ export async function assessDurability(
   return {
     result: {
       durability: [withRatio(row), ...others.map(withRatio)] as const,
+      atLogRate: atLogRate(question, baseSets, effort),
       refused,
       assumptions: { ...assumptionsOf(question, row.repairMs), ...effort },
     },
@@ -63,20 +64,35 @@ export async function assessDurability(
   };
 }
 
+/** The base design's risk if the log's rate is taken after all; null unless a log was too short for that. */
+function atLogRate(question: Question, sets: Model['sets'], effort: Effort) {
+  // That no host was destroyed is what the defaults assume, too.
+  const short = question.logs.filter((log) => log.isTooShort && (log.hasDrives || log.destructive.length > 0));
+  if (short.length === 0) return null;
+  const logs = question.logs.map((log) => (short.includes(log) ? { ...log, isRateReplaced: false } : log));
+  const afr = short.some(({ hasDrives }) => hasDrives) ? 0 : question.afr;
+  const { probability, low, high } = assess({ ...question, logs, afr }, question.base, sets, effort).row;
+  return { probability, low, high };
+}
+
 function afrOf({ afr, survival }: Question, { ageYears }: Design, bound?: 'low' | 'high'): number {
   return ageYears === null ? afr : failuresAtAge(survival, ageYears, bound);
 }
 
 function assess(question: Question, design: Design, sets: Model['sets'], { years, seed }: Effort) {
-  const { outages, log } = question;
+  const { outages, logs } = question;
   const { code, hardware } = design;
   const { nodes } = hardware;
   const repairMs = repairMsOf(design, sets);
   const modelAt = (bound?: 'low' | 'high'): Model => {
-    const fit = log && bound === 'high' ? cautiousFit(log, repairMs) : log;
-    const logged = log && fit ? logHazards(fit, log.unit, countDomains(nodes, log.unit), bound) : [];
+    const logged = logs.flatMap((log, i) => {
+      const fit = bound === 'high' ? cautiousFit(log, repairMs) : log;
+      return logHazards(fit, log.unit, countDomains(nodes, log.unit), bound)
+        .filter(({ scope }) => !log.isRateReplaced || scope === 'cluster')
+        .map((hazard) => (i === 0 ? hazard : { ...hazard, name: `${hazard.name} (hosts)` }));
+    });
     const hazards = [
-      ...(log?.isRateReplaced ? logged.filter(({ scope }) => scope === 'cluster') : logged),
+      ...logged,
       independent('drive failure', 'node', afrOf(question, design, bound)),
       ...outageHazards(outages),
     ];
@@ -84,10 +100,12 @@ function assess(question: Question, design: Design, sets: Model['sets'], { years
   };
   const estimate = (model: Model) => estimateLoss(model, years, seed);
   // A log without a destructive outage bounds the rate from above only.
-  const isBound = log?.destructive.length === 0 && !log.isRateReplaced;
+  const rated = logs.filter(({ isRateReplaced }) => !isRateReplaced);
+  const isBound = rated.length > 0 && rated.every(({ destructive }) => destructive.length === 0);
   const model = modelAt(isBound ? 'high' : undefined);
   const middle = estimate(model);
-  const hasUncertainRates = log !== undefined || design.ageYears !== null;
+  const hasUncertainRates =
+    rated.length > 0 || logs.some(({ destructive }) => destructive.length > 1) || design.ageYears !== null;
   const [least, most] =
     hasUncertainRates && !isBound ? [estimate(modelAt('low')), estimate(modelAt('high'))] : [middle, middle];
   return {
@@ -100,7 +118,7 @@ function assess(question: Question, design: Design, sets: Model['sets'], { years
       survivesLossOf: survivedLevel(model),
       placement: design.placement.label,
       repairMs,
-      repairBytesPerS: 'bytesPerS' in design.repair ? design.repair.bytesPerS : null,
+      repairBytesPerS: design.repair.bytesPerS ?? null,
       zones: countDomains(nodes, 'zone'),
       ageYears: design.ageYears,
       afr: afrOf(question, design),
@@ -116,17 +134,35 @@ function assess(question: Question, design: Design, sets: Model['sets'], { years
 }
 
 function assumptionsOf(
-  { base: { hardware, partitions, repair, ageYears }, afr, survival, outages, log }: Question,
+  {
+    base: { hardware, partitions, repair, ageYears },
+    afr,
+    survival,
+    outages,
+    logs,
+    logWarnings,
+    timed,
+    cautions,
+  }: Question,
   repairMs: number,
 ) {
-  const { nodes, warnings } = hardware;
+  const { nodes, warnings, topology } = hardware;
+  const [log = null, hostLog = null] = logs.map((each) => ({
+    ...each,
+    destructive: each.destructive.length,
+    burstMs: BURST_MS,
+    closePairs: closePairs(each, repairMs),
+  }));
   return {
+    cautions,
+    timed: timed ?? null,
     cluster: {
       nodes: nodes.length,
       hosts: countDomains(nodes, 'host'),
       racks: countDomains(nodes, 'rack'),
       partitions,
       warnings,
+      system: topology?.system.name ?? null,
     },
     copying: 'bytes' in repair ? { bytes: repair.bytes, detectionMs: DETECTION_MS } : null,
     survival: ageYears === null ? null : survival,
@@ -135,8 +171,9 @@ function assumptionsOf(
         ? null
         : { perYear: afr, source: afr === DRIVE_FAILURES_A_YEAR ? DRIVE_SOURCE : null },
     outages: { kinds: outages, source: outages === PUBLISHED_OUTAGES ? OUTAGE_SOURCE : null },
-    log: log
-      ? { ...log, destructive: log.destructive.length, burstMs: BURST_MS, closePairs: closePairs(log, repairMs) }
-      : null,
+    log,
+    /** The outages of whole hosts, where `log` has those of disks. */
+    hostLog,
+    logWarnings,
   };
 }

@@ -56,9 +56,12 @@ export interface LogFit {
   readonly bursts: readonly { readonly size: number; readonly count: number }[];
 }
 
-/** @throws UserError if the options contradict the log, or it is too short to give a rate. */
-export function fitLog(logged: readonly Failure[], options: LogOptions): LogFit {
-  const hasEnds = logged.some(({ endMs }) => endMs !== null);
+/**
+ * @param whole - The log of which `logged` is a part. It gives the period.
+ * @throws UserError if the options contradict the log, or it is too short to give a rate.
+ */
+export function fitLog(logged: readonly Failure[], options: LogOptions, whole = logged): LogFit {
+  const hasEnds = whole.some(({ endMs }) => endMs !== null);
   const earlier = hasEnds
     ? []
     : logged.flatMap(({ earlierMs = [], ...last }) => earlierMs.map((startMs) => ({ ...last, startMs })));
@@ -66,7 +69,7 @@ export function fitLog(logged: readonly Failure[], options: LogOptions): LogFit 
   const isShareAssumed = earlier.length > 0 && options.share === undefined;
   const { share = isShareAssumed ? FINAL_REMOVALS : 1 } = options;
   const named = new Set(failures.map(({ node }) => node)).size;
-  const starts = failures.map(({ startMs }) => startMs);
+  const starts = [...whole, ...earlier].map(({ startMs }) => startMs);
   const spanMs = max(starts) - min(starts);
   const { destroys = DESTROYS, machines = named, period: periodMs = spanMs } = options;
   if (machines < named)
@@ -78,7 +81,7 @@ export function fitLog(logged: readonly Failure[], options: LogOptions): LogFit 
       '--period: the log covers less than a day, which gives no rate; accepted: the ' +
         'time for which it was kept, such as 90d',
     );
-  const lastMs = max(failures.map(({ startMs, endMs }) => endMs ?? startMs));
+  const lastMs = max(whole.map(({ startMs, endMs }) => endMs ?? startMs));
   const ruleOf = (failure: Failure) => destroys.find((rule) => matches(rule, failure, lastMs));
   const destructive = withoutRepeats(failures.filter((failure) => ruleOf(failure) !== undefined));
   const byRule = groupBy(destructive, ruleOf);

@@ -22,9 +22,10 @@ const MACHINES_FROM = {
 
 /** What the user's files and options were taken to mean. */
 export function assumptionNotes({ durability, refused, assumptions }: DurabilityResult): readonly string[] {
-  const { log, survival } = assumptions;
+  const { log, hostLog, logWarnings, survival } = assumptions;
   return [
-    ...(log ? logNotes(log) : []),
+    ...new Set([log, hostLog].flatMap((each) => (each ? logNotes(each, hostLog !== null) : []))),
+    ...logWarnings.map((warning) => `Warning: in the log, ${warning}.`),
     ...(survival ? [ageNote(survival, durability)] : []),
     ...modelNotes(durability[0], assumptions),
     ...refused.map((reason) => `Left out: ${reason}.`),
@@ -67,15 +68,21 @@ function ageNote({ source, shape, hazard }: NonNullable<Assumptions['survival']>
   );
 }
 
-function logNotes(log: Log): readonly string[] {
+function logNotes(log: Log, isPart: boolean): readonly string[] {
+  const unit = log.unit === 'node' ? 'disk' : 'host';
+  const outages = `${counted(log.outages, 'outage')}${isPart ? ` of ${unit}s` : ''}`;
+  if (!log.hasDrives && log.isTooShort && log.destructive === 0)
+    return [`Of ${outages} in the log, none counts as destroying a host’s data (--destroys).`];
   const { bursts, closePairs } = log;
   const rules = log.byRule.map(({ rule, count }) => `${rule}: ${formatNumber(count)}`).join(', ');
-  const rate = log.isRateReplaced
-    ? `Its annual failure rate of ${formatPercent(log.perMachineYear, 3)} is replaced by that of --afr or ` +
-      '--age, so that no drive counts twice; only its bursts are added'
-    : log.destructive === 0
-      ? 'The rate is taken as the highest that such a log allows'
-      : `That gives an annual failure rate of ${formatPercent(log.perMachineYear, 3)}`;
+  const rate = log.isTooShort
+    ? `Its annual failure rate of ${formatPercent(log.perMachineYear, 3)} may be chance; --afr 0% takes it anyway`
+    : log.isRateReplaced
+      ? `Its annual failure rate of ${formatPercent(log.perMachineYear, 3)} is replaced by that of --afr or ` +
+        '--age, so that no drive counts twice; only its bursts are added'
+      : log.destructive === 0
+        ? 'The rate is taken as the highest that such a log allows'
+        : `That gives an annual failure rate of ${formatPercent(log.perMachineYear, 3)}`;
   const assumed = log.isShareAssumed
     ? ' The log omits the returns, so this is assumed: it is the share of removals that ' +
       'were final in Google’s cluster trace of 2011.'
@@ -90,13 +97,13 @@ function logNotes(log: Log): readonly string[] {
             'too high: say by --share how many outages destroy data.',
         ]),
     ...guessWarning(log),
-    `Of ${counted(log.outages, 'outage')} in the log, ${formatNumber(log.destructive)} ` +
-      `${log.destructive === 1 ? 'counts' : 'count'} as destroying all data of a ${log.unit} (--each), ` +
+    `Of ${outages} in the log, ${formatNumber(log.destructive)} ` +
+      `${log.destructive === 1 ? 'counts' : 'count'} as destroying all data of a ${unit} (--each), ` +
       `by end, duration or cause (--destroys; ${rules}). The others are ignored.`,
     ...(log.share < 1
       ? [`Each of those destroys data only with a chance of ${formatPercent(log.share, 3)} (--share).${assumed}`]
       : []),
-    `The log is taken to cover ${counted(log.machines, 'machine')} (--machines: ` +
+    `The log is taken to cover ${counted(log.machines, isPart ? unit : 'machine')} (--machines: ` +
       `${MACHINES_FROM[log.machinesFrom]}), all in service for ${formatNumber(log.periodMs / DAY_MS, 4)} days ` +
       `(--period). ${rate}.`,
     burstCount === 0
@@ -124,7 +131,7 @@ function guessWarning({ guessedCauses }: Log): readonly string[] {
   ];
 }
 
-function modelNotes(base: Row, { cluster, copying, drives, outages, log }: Assumptions): readonly string[] {
+function modelNotes(base: Row, { cluster, copying, drives, outages, log, timed }: Assumptions): readonly string[] {
   const kinds = outages.kinds.map(
     ({ scope, perYear, share }) =>
       `each ${scope} has ${formatNumber(perYear)} a year, destroying a host’s data with ` +
@@ -134,8 +141,12 @@ function modelNotes(base: Row, { cluster, copying, drives, outages, log }: Assum
     ? `Repair begins after ${formatMs(copying.detectionMs)}; then all peers of a node copy its ` +
       `${formatBytes(copying.bytes)} at ${formatBytes(base.repairBytesPerS ?? 0)}/s each, and k ` +
       'times as much under a code k+m'
-    : `Repair takes ${formatMs(base.repairMs)} (--repair-time) with any design, which favours ` +
-      'codes and few replica sets (see --repair-speed)';
+    : timed
+      ? `Repair begins after ${formatMs(timed.waitMs)} and takes ${formatMs(base.repairMs - timed.waitMs)}, as in ` +
+        `what-if --lose ${timed.disk}, the disk that holds most, at ${formatBytes(base.repairBytesPerS ?? 0)}/s ` +
+        'a disk (--backfill-rate). That time stands for every design, and for a whole host, which takes longer'
+      : `Repair takes ${formatMs(base.repairMs)} (--repair-time) with any design, which favours ` +
+        'codes and few replica sets (see --backfill-rate)';
   return [
     ...(drives
       ? [
@@ -150,6 +161,9 @@ function modelNotes(base: Row, { cluster, copying, drives, outages, log }: Assum
     `The base design has ${counted(cluster.hosts, 'host')}, ${counted(cluster.racks, 'rack')} ` +
       `and ${counted(cluster.partitions, 'partition')} (--cluster, --nodes, --partitions). Each ` +
       'other row changes one thing.',
+    ...(cluster.system === 'Ceph'
+      ? ['The replica sets are those of evenkeel’s own placement; what-if --lose each:host follows Ceph’s.']
+      : []),
     ...cluster.warnings.map((warning) => `Warning: ${warning}.`),
     `${repair}.`,
   ];

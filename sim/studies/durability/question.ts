@@ -1,17 +1,16 @@
-import { type Code, codeOf } from '../../algorithms/codes/code.ts';
+import { type Code, codeOf, parseCode } from '../../algorithms/codes/code.ts';
 import { readFailures } from '../../experiment/faults/expand.ts';
-import type { Failure } from '../../experiment/faults/failure.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { log2 } from '../../math.ts';
 import { type Design, type Hardware, importedHardware, placementsIn, type Repair, uniformHardware } from './designs.ts';
 import { type DomainOutage, DRIVE_FAILURES_A_YEAR, PUBLISHED_OUTAGES } from './hazards.ts';
-import { fitLog, type LogFit, type LogOptions } from './log-fit.ts';
-import { countDomains, type Hazard } from './model.ts';
+import { type Log, type LogChoice, logsOf } from './logs.ts';
+import { countDomains } from './model.ts';
+import { type RepairOptions, type Repairs, repairsOf } from './repairs.ts';
 import { BACKBLAZE_SURVIVAL, readSurvival, type Survival } from './survival.ts';
 
 /** The options of `evenkeel durability`, with times in ms and sizes in bytes. */
-export interface DurabilityOptions extends LogOptions {
-  readonly cluster?: string;
+export interface DurabilityOptions extends LogChoice, RepairOptions {
   readonly class?: string;
   readonly nodes?: number;
   readonly racks?: number;
@@ -20,25 +19,11 @@ export interface DurabilityOptions extends LogOptions {
   readonly replicas?: readonly Code[];
   readonly code?: readonly Code[];
   readonly placements?: string;
-  readonly repairTime?: readonly number[];
-  readonly repairSpeed?: readonly number[];
-  readonly nodeData?: number;
-  readonly afr?: number;
   /** In years. */
   readonly age?: readonly number[];
   readonly survival?: string;
   readonly model?: string;
   readonly outages?: readonly DomainOutage[];
-  readonly failures?: string;
-  readonly only?: string;
-  readonly each?: 'disk' | 'host';
-}
-
-interface Log extends LogFit {
-  readonly unit: Hazard['unit'];
-  readonly machinesFrom: 'option' | 'cluster' | 'log';
-  /** `--afr` or `--age` gives the rate of the drives that the log covers, so only its bursts count. */
-  readonly isRateReplaced: boolean;
 }
 
 /** The options with their files read and their defaults filled in. */
@@ -51,14 +36,20 @@ export interface Question {
   /** Replaces `afr` for designs with an age. */
   readonly survival: Survival;
   readonly outages: readonly DomainOutage[];
-  readonly log: Log | undefined;
+  readonly logs: readonly Log[];
+  /** On how the log was read. */
+  readonly logWarnings: readonly string[];
+  readonly timed: Repairs['timed'];
+  /** What can overturn the answer. */
+  readonly cautions: readonly string[];
 }
 
-const HOUR_MS = 3_600_000;
 /** Without `--nodes`: the size without a log, and the limits within which it follows the log. */
 const NODES = { usual: 120, least: 3, most: 1_000 };
 /** About 100 replicas on a node, at three a partition. */
 const PARTITIONS_A_NODE = 32;
+/** The causes of a loss grow exponentially with them. */
+export const MAX_PARITY_SHARDS = 4;
 const MAX_COPYSET_NODES = 16;
 const USUAL_CODES = [codeOf(4, 2), codeOf(8, 3)];
 export const MAX_PARTITIONS = 65_536;
@@ -66,57 +57,56 @@ export const MAX_PARTITIONS = 65_536;
 /** @throws UserError for a file that cannot be read, or options that contradict each other. */
 export async function questionOf(options: DurabilityOptions, root: string): Promise<Question> {
   const { cluster, failures, zones = [3, 1], racks = 4, outages = PUBLISHED_OUTAGES } = options;
-  const imported = cluster === undefined ? undefined : await importedHardware(root, cluster, options.class);
-  const log =
+  const hasCode = (options.code ?? options.replicas) !== undefined;
+  const imported = cluster === undefined ? undefined : await importedHardware(root, cluster, options.class, hasCode);
+  const logWarnings: string[] = [];
+  const logged =
     failures === undefined
       ? undefined
-      : logOf(await readFailures({ file: failures }, root, '--failures'), imported, options);
+      : await readFailures({ file: failures }, root, '--failures', (...notes) => logWarnings.push(...notes));
+  const logs = logged ? logsOf(logged, imported, options, Boolean(options.afr || options.age || options.survival)) : [];
+  const [log] = logs;
   const count =
     imported?.nodes.length ??
     options.nodes ??
     Math.min(NODES.most, Math.max(NODES.least, log?.machines ?? NODES.usual));
   const hardwares = imported ? [imported] : zones.map((each) => uniformHardware(count, each, racks));
-  // A log of hosts with several disks does not show the failures of single disks.
-  const logHasDrives = log !== undefined && (!imported || countDomains(imported.nodes, log.unit) === count);
-  const afr = options.afr ?? (logHasDrives ? 0 : DRIVE_FAILURES_A_YEAR);
+  const hasLoggedRate = logs.some(({ hasDrives, isTooShort }) => hasDrives && !isTooShort);
+  const afr = options.afr ?? (hasLoggedRate ? 0 : DRIVE_FAILURES_A_YEAR);
   if (afr === 0 && outages.length === 0 && log === undefined)
     throw new UserError('--afr: found 0 % and no outages, so nothing fails; accepted: a rate above 0');
   const survival =
     options.survival === undefined ? BACKBLAZE_SURVIVAL : await readSurvival(root, options.survival, options.model);
-  const designs = designsOf(hardwares, count, options, root);
-  const isRateReplaced = logHasDrives && (afr > 0 || designs.base.ageYears !== null);
-  return { ...designs, afr, survival, outages, log: log && { ...log, isRateReplaced } };
-}
-
-function logOf(
-  all: readonly Failure[],
-  imported: Hardware | undefined,
-  options: DurabilityOptions,
-): Omit<Log, 'isRateReplaced'> {
-  const { only = '' } = options;
-  if (all[0] === undefined)
-    throw new UserError(`--failures: found no outage in ${options.failures}; accepted: at least one`);
-  const failures = all.filter(({ node }) => node.startsWith(only));
-  if (failures.length === 0)
-    throw new UserError(
-      `--only: found '${only}'; accepted: the beginning of a name in the log, such as '${all[0].node}'`,
-    );
-  const each = options.each ?? (failures.every(({ node }) => /^osd\.\d+$/.test(node)) ? 'disk' : 'host');
-  const hosts = new Set(imported?.nodes.map(({ host }) => host).filter((host) => host.startsWith(only)));
-  const isOfCluster =
-    each === 'host' ? failures.every(({ node }) => hosts.has(node)) : imported !== undefined && only === '';
-  const population = each === 'host' ? hosts.size : imported?.nodes.length;
+  const { codes, caution } = codesOf(options, imported, count);
+  const repairs = await repairsOf(options, imported?.topology, codes[0] ?? codeOf(1, 2), root);
   return {
-    ...fitLog(failures, { ...options, machines: options.machines ?? (isOfCluster ? population : undefined) }),
-    unit: each === 'disk' ? 'node' : 'host',
-    machinesFrom: options.machines ? 'option' : isOfCluster ? 'cluster' : 'log',
+    ...designsOf({ hardwares, codes, repairs: repairs.all }, count, options, root),
+    ...{ afr, survival, outages, logs, logWarnings, timed: repairs.timed },
+    cautions: [imported?.topology?.cautions ?? [], caution ?? [], repairs.caution ?? []].flat(),
   };
 }
 
-function designsOf(hardwares: readonly Hardware[], count: number, options: DurabilityOptions, root: string) {
+/** As given; or else the cluster's own, and the usual numbers of copies. */
+function codesOf(options: DurabilityOptions, imported: Hardware | undefined, count: number) {
   const given = options.code ?? options.replicas;
-  const codes =
-    given ?? [...new Set([3, 2, 4].map((each) => Math.min(each, count)))].map((each) => codeOf(1, each - 1));
+  if (given) return { codes: given };
+  const { replication, code = replication } = imported?.topology?.settings ?? {};
+  const listed = code === undefined ? undefined : parseCode(code);
+  const usual = [...new Set([3, 2, 4].map((each) => Math.min(each, count)))].map((each) => codeOf(1, each - 1));
+  if (listed === undefined) return { codes: usual };
+  if (listed.parityShards > MAX_PARITY_SHARDS || listed.width > count)
+    return { codes: usual, caution: `the cluster keeps ${listed.width} copies or shards, more than can be estimated` };
+  return { codes: [listed, ...usual.filter(({ name }) => name !== listed.name)] };
+}
+
+interface Choices {
+  readonly hardwares: readonly Hardware[];
+  readonly codes: readonly Code[];
+  readonly repairs: readonly Repair[];
+}
+
+function designsOf({ hardwares, codes, repairs }: Choices, count: number, options: DurabilityOptions, root: string) {
+  const given = options.code ?? options.replicas;
   const tooWide = codes.find(({ width }) => width > count);
   if (tooWide)
     throw new UserError(
@@ -125,13 +115,17 @@ function designsOf(hardwares: readonly Hardware[], count: number, options: Durab
     );
   const alternative = (codes[0]?.width ?? 0) <= MAX_COPYSET_NODES ? ',copysets' : '';
   const placements = placementsIn(options.placements ?? `weighted-rendezvous${alternative}`, root);
-  const repairs = repairsOf(options);
   const [[hardware], [code], [placement], [repair]] = [hardwares, codes, placements, repairs];
   if (!hardware || !code || !placement || !repair) throw new RangeError('a list of options is empty');
-  const partitions = options.partitions ?? Math.min(MAX_PARTITIONS, 1 << Math.round(log2(PARTITIONS_A_NODE * count)));
+  const partitions =
+    options.partitions ??
+    hardware.topology?.settings.partitions ??
+    Math.min(MAX_PARTITIONS, 1 << Math.round(log2(PARTITIONS_A_NODE * count)));
   const ages = options.age ?? (options.survival === undefined ? [] : [2, 0, 4]);
   const base: Design = { hardware, partitions, code, placement, repair, ageYears: ages[0] ?? null };
-  const usual = given ? [] : USUAL_CODES.filter(({ width }) => width <= countDomains(hardware.nodes, 'host'));
+  const usual = given
+    ? []
+    : USUAL_CODES.filter(({ name, width }) => name !== code.name && width <= countDomains(hardware.nodes, 'host'));
   const varied = <Key extends keyof Design>(key: Key, values: readonly Design[Key][]) =>
     values.slice(1).map((value): Design => ({ ...base, [key]: value }));
   return {
@@ -145,9 +139,4 @@ function designsOf(hardwares: readonly Hardware[], count: number, options: Durab
       ...varied('code', [code, ...usual]),
     ],
   };
-}
-
-function repairsOf({ repairTime, repairSpeed, nodeData }: DurabilityOptions): readonly Repair[] {
-  if (repairSpeed && nodeData) return repairSpeed.map((bytesPerS) => ({ bytes: nodeData, bytesPerS }));
-  return (repairTime ?? [6 * HOUR_MS, HOUR_MS, 24 * HOUR_MS]).map((ms) => ({ ms }));
 }

@@ -25,9 +25,10 @@ export async function studyDurability(
   await writeWhole(file, stringify(scenario));
   const place = placeOf(root, file);
   // Programs read `replicas` in `durability` as a number of copies, so codes that nobody asked for stand apart.
-  const isAsked = (row: Row) => (options.code ?? options.replicas) !== undefined || row.code === String(row.replicas);
+  const isAsked = (row: Row, i: number) =>
+    i === 0 || (options.code ?? options.replicas) !== undefined || row.code === String(row.replicas);
   const durability = result.durability.filter(isAsked);
-  const codes = result.durability.filter((row) => !isAsked(row));
+  const codes = result.durability.filter((row, i) => !isAsked(row, i));
   return {
     study: durabilityStudy(result, command, commandLine(`run ${quoted(place)}`)),
     figures: { ...result, durability, codes, scenario: place },

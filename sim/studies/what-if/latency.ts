@@ -1,4 +1,5 @@
 import { meanOf } from '../../collections.ts';
+import { UNLIMITED } from '../../experiment/backfill-rate.ts';
 import { deliverableBytes } from '../../experiment/demand.ts';
 import type { Moment } from '../../experiment/long-run/moment.ts';
 import { playWindow } from '../../experiment/long-run/window.ts';
@@ -7,7 +8,7 @@ import { trafficOf } from '../../experiment/trial.ts';
 import { traceFields } from '../../traffic/schema.ts';
 import { type OnStage, type Question, ratesOf, slowProgress } from './question.ts';
 import type { Latency } from './result.ts';
-import { nodeId, storeTrial, UNLIMITED } from './store-trial.ts';
+import { nodeId, storeTrial } from './store-trial.ts';
 
 /** A window costs its length times the number of disks. */
 const MAX_WINDOW_DISK_MS = 2_000_000;

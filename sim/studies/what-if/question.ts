@@ -2,6 +2,7 @@ import { formatSome } from '../../../reports/compare/format.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { InputError } from '../../input/input-error.ts';
 import { didYouMean } from '../../names.ts';
+import { USUAL_BACKFILL_RATES } from '../../topology/systems.ts';
 import type { TraceOptions } from '../compare/options.ts';
 
 /** The options of `evenkeel what-if`. A target is a name such as `osd.5` or `host06`, or `host:host06`. */
@@ -55,7 +56,7 @@ export interface Rates {
 }
 
 /** The slow and the fast case. The defaults are hard disks, Ceph's `osd_max_backfills`, and 10 Gbit/s. */
-export function ratesOf({ backfillRate = [11e6, 60e6], maxBackfills = 1, network = 1.25e9 }: Question) {
+export function ratesOf({ backfillRate = USUAL_BACKFILL_RATES, maxBackfills = 1, network = 1.25e9 }: Question) {
   const at = (diskBytesPerS: number): Rates => ({
     diskBytesPerS,
     hostBytesPerS: network,

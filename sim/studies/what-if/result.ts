@@ -94,6 +94,7 @@ type Counted =
   | 'blocked'
   | 'unordered'
   | 'crowded'
+  | 'crowded-domain'
   | 'unmatched';
 
 /** Reasons to doubt the figures. */
@@ -102,8 +103,8 @@ export type Warning =
   | { readonly kind: 'resizing' | 'splitting' | 'autoscaled' | 'local-code'; readonly pool: string }
   | { readonly kind: 'sizes-disagree'; readonly poolBytes: number; readonly diskBytes: number }
   | { readonly kind: 'paused'; readonly flags: readonly string[] }
-  | { readonly kind: 'listing'; readonly text: string }
-  | { readonly kind: 'no-capacities' | 'no-fsid' | 'mclock' }
+  | { readonly kind: 'listing' | 'caution'; readonly text: string }
+  | { readonly kind: 'no-capacities' | 'no-fsid' | 'mclock' | 'stretched' }
   | { readonly kind: 'not-hdd'; readonly disk: string };
 
 export function counting(kind: Counted, count: number): readonly Warning[] {
@@ -118,6 +119,8 @@ interface Outcome extends Totals, ReturnType<typeof fitOf> {
 
 export interface WhatIf extends Outcome {
   readonly placement: 'ceph' | 'evenkeel';
+  /** On evenkeel's placement: whose limit it is, and of how many seeds this is the worst. */
+  readonly listing?: { readonly system: string; readonly limitName: string; readonly seeds: number };
   readonly pools: readonly (Totals & { readonly name: string })[];
   /** What was pending at the time of the dumps, and the PGs in `backfill_toofull`. */
   readonly underWay?: Totals & { readonly tooFull: number };

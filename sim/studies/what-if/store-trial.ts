@@ -6,9 +6,6 @@ import { readableIssues } from '../../input/readable-issues.ts';
 
 const NAME = 'what-if';
 
-/** Far above any limit of time, latency or count that the store could reach. */
-export const UNLIMITED = 1e9;
-
 /** A trial of evenkeel's own store, from the fields of a scenario. @throws UserError if the store refuses them */
 export function storeTrial(root: string, fields: object): Trial {
   const raw = { name: NAME, question: NAME, hypothesis: NAME, variants: { [NAME]: {} }, ...fields };

@@ -12,6 +12,7 @@ export interface Bucket {
   readonly deviceClass?: string | undefined;
   readonly capacityBytes?: number | undefined;
   readonly usedBytes?: number | undefined;
+  readonly state?: string | undefined;
 }
 
 /** Bucket types of Ceph's default map that count as a rack, not as a zone. */
@@ -23,7 +24,7 @@ interface Leaf {
   readonly above: readonly Bucket[];
 }
 
-/** The devices below all roots. Those without weight or capacity are out of the cluster. */
+/** The devices below all roots. Those without weight or capacity are out of the cluster, and weigh 0. */
 export function devicesIn(buckets: ReadonlyMap<string, Bucket>): Device[] {
   const held = new Set([...buckets.values()].flatMap(({ children }) => children));
   const leaves: Leaf[] = [];
@@ -33,15 +34,18 @@ export function devicesIn(buckets: ReadonlyMap<string, Bucket>): Device[] {
       throw new InputError(`names '${name}' in a bucket and nowhere else; accepted: a whole map`);
     if (above.includes(bucket)) throw new InputError(`has '${name}' within itself; accepted: a tree`);
     for (const child of bucket.children) visit(child, [...above, bucket]);
-    const isIn = (bucket.weight ?? 0) > 0 && bucket.capacityBytes !== 0;
-    if (bucket.type === 'osd' && above.length > 0 && isIn) leaves.push({ device: bucket, above });
+    if (bucket.type === 'osd' && above.length > 0) leaves.push({ device: bucket, above });
   };
   // Ceph keeps a shadow of each root for each class of devices: `default~ssd`.
   for (const name of buckets.keys()) if (!held.has(name) && !name.includes('~')) visit(name, []);
   return [...groupBy(leaves, rootOf).values()].flatMap((tree) => {
-    const skipped = undividedLevels(tree.map(levelsOf));
+    const skipped = undividedLevels(tree.filter(({ device }) => weightOf(device) > 0).map(levelsOf));
     return tree.map((leaf) => deviceOf(leaf, levelsOf(leaf).slice(skipped)));
   });
+}
+
+function weightOf({ weight = 0, capacityBytes }: Bucket): number {
+  return capacityBytes === 0 ? 0 : weight;
 }
 
 /** The output for a single host or room has no root. */
@@ -69,7 +73,7 @@ function deviceOf(leaf: Leaf, [zone, ...inner]: readonly Bucket[]): Device {
   const rack = isRack ? zone : (inner.find(({ type }) => type === 'rack') ?? inner.at(-1));
   return {
     name: device.name,
-    weight: device.weight ?? 0,
+    weight: weightOf(device),
     root: rootOf(leaf)?.name ?? '',
     zone: isRack ? '' : zone.name,
     rack: rack?.name ?? '',
@@ -77,5 +81,6 @@ function deviceOf(leaf: Leaf, [zone, ...inner]: readonly Bucket[]): Device {
     deviceClass: device.deviceClass ?? '',
     capacityBytes: device.capacityBytes,
     usedBytes: device.usedBytes,
+    state: device.state,
   };
 }

@@ -1,8 +1,12 @@
 import { z } from 'zod';
 import { isObject } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
-import type { Bucket } from './bucket-tree.ts';
+import type { Listing } from '../device.ts';
+import { naming } from '../notes.ts';
+import { type Bucket, devicesIn } from './bucket-tree.ts';
 import { parseCephJson } from './json.ts';
+import { mapsInReport } from './osd-map/dumps.ts';
+import { RULES_UNUSED, storageOf } from './pools.ts';
 
 /** A node that `ceph osd tree`, `osd df` and `osd df tree` print with `-f json`. */
 const nodeSchema = z.object({
@@ -15,9 +19,12 @@ const nodeSchema = z.object({
   /** The operator's factor on the CRUSH weight; 0 marks the disk out. */
   reweight: z.number().optional(),
   status: z.string().optional(),
+  primary_affinity: z.number().optional(),
   kb: z.number().optional(),
   kb_used: z.number().optional(),
 });
+
+export type TreeNode = z.infer<typeof nodeSchema>;
 
 /** `ceph osd crush dump`, and within `ceph report`. Weights are fixed point, 65,536 to a TiB. */
 const dumpSchema = z.object({
@@ -35,22 +42,31 @@ const dumpSchema = z.object({
 /** `ceph report`, which includes the reweights. */
 const reportSchema = z.object({
   crushmap: dumpSchema,
-  osdmap: z.object({ osds: z.array(z.object({ osd: z.number(), weight: z.number() })) }).optional(),
+  osdmap: z
+    .object({ osds: z.array(z.object({ osd: z.number(), weight: z.number(), up: z.number().default(1) })) })
+    .optional(),
 });
 
 const ACCEPTED = 'accepted: what ceph osd df tree -f json prints';
 
 /** Parses the hierarchy that Ceph's commands print as JSON. @throws InputError on any other text */
-export function cephJson(text: string): Map<string, Bucket> {
+export function cephJson(text: string): Listing {
   const value = parseCephJson(text);
   const fields = isObject(value) ? value : {};
   const nodes = Array.isArray(value) ? value : fields['nodes'];
-  if (nodes !== undefined) return ofTree(parsed(z.array(nodeSchema).min(1), nodes, 'nodes'));
+  if (nodes !== undefined) {
+    const strays = z.array(nodeSchema).safeParse(fields['stray']).data ?? [];
+    const holders = strays.flatMap(({ name, kb_used }) => (kb_used ? name : []));
+    const cautions = naming('left out with their data, since they are in no bucket', holders);
+    return { ...treeListing(parsed(z.array(nodeSchema).min(1), nodes, 'nodes')), cautions };
+  }
   if (fields['crushmap'] !== undefined) {
     const { crushmap, osdmap } = parsed(reportSchema, value, '');
-    return ofDump(crushmap, new Map(osdmap?.osds.map(({ osd, weight }) => [osd, weight])));
+    const maps = mapsInReport(fields);
+    return { devices: devicesIn(ofDump(crushmap, osdmap)), ...(maps ? storageOf(maps) : RULES_UNUSED) };
   }
-  if (fields['buckets'] !== undefined) return ofDump(parsed(dumpSchema, value, ''), new Map());
+  if (fields['buckets'] !== undefined)
+    return { devices: devicesIn(ofDump(parsed(dumpSchema, value, ''))), ...RULES_UNUSED };
   throw new InputError(`has neither nodes nor buckets; ${ACCEPTED}`);
 }
 
@@ -62,7 +78,17 @@ function parsed<Schema extends z.ZodType>(schema: Schema, value: unknown, place:
   throw new InputError(`has a mistake at ${path}: ${issue?.message}; ${ACCEPTED}`);
 }
 
-function ofTree(nodes: readonly z.infer<typeof nodeSchema>[]): Map<string, Bucket> {
+export function treeListing(nodes: readonly TreeNode[]): Listing {
+  const spared = nodes.flatMap(({ name, primary_affinity = 1 }) => (primary_affinity < 1 ? name : []));
+  return { devices: devicesIn(ofTree(nodes)), warnings: naming('the primary affinity is not used', spared) };
+}
+
+function stateOf(status = 'up', reweight = 1): string | undefined {
+  if (reweight === 0) return 'out';
+  return status === 'up' ? undefined : status;
+}
+
+function ofTree(nodes: readonly TreeNode[]): Map<string, Bucket> {
   const names = new Map(nodes.map(({ id, name }) => [id, name]));
   const buckets = nodes.map((node): [string, Bucket] => [
     node.name,
@@ -72,6 +98,8 @@ function ofTree(nodes: readonly z.infer<typeof nodeSchema>[]): Map<string, Bucke
       type: node.id < 0 ? node.type : 'osd',
       weight: node.status === 'destroyed' ? 0 : (node.crush_weight ?? 0) * (node.reweight ?? 1),
       deviceClass: node.device_class,
+      // Before Nautilus, only its size of 0 shows that a disk is down.
+      state: stateOf(node.status ?? (node.kb === 0 && node.crush_weight ? 'down' : 'up'), node.reweight),
       // In output filtered by class, pool or host, buckets still list all their children.
       children: node.children.flatMap((id) => names.get(id) ?? []),
       capacityBytes: node.kb === undefined ? undefined : node.kb * 1024,
@@ -84,17 +112,19 @@ function ofTree(nodes: readonly z.infer<typeof nodeSchema>[]): Map<string, Bucke
   return new Map(isFlat ? [...buckets, ['default', root]] : buckets);
 }
 
-function ofDump(
+export function ofDump(
   { devices, buckets }: z.infer<typeof dumpSchema>,
-  reweights: ReadonlyMap<number, number>,
+  osdmap?: z.infer<typeof reportSchema>['osdmap'],
 ): Map<string, Bucket> {
   const names = new Map([...devices, ...buckets].map(({ id, name }) => [id, name]));
   const weights = new Map(buckets.flatMap(({ items }) => items.map(({ id, weight }) => [id, weight / 65_536])));
+  const osds = new Map(osdmap?.osds.map((each) => [each.osd, each]));
   return new Map([
-    ...devices.map(({ id, name, class: deviceClass }): [string, Bucket] => [
-      name,
-      { name, type: 'osd', children: [], weight: (weights.get(id) ?? 0) * (reweights.get(id) ?? 1), deviceClass },
-    ]),
+    ...devices.map(({ id, name, class: deviceClass }): [string, Bucket] => {
+      const { weight: reweight = 1, up = 1 } = osds.get(id) ?? {};
+      const state = stateOf(up ? 'up' : 'down', reweight);
+      return [name, { name, type: 'osd', children: [], weight: (weights.get(id) ?? 0) * reweight, deviceClass, state }];
+    }),
     ...buckets.map(({ name, type_name, items }): [string, Bucket] => [
       name,
       { name, type: type_name, children: items.map(({ id }) => names.get(id) ?? String(id)) },

@@ -1,28 +1,109 @@
-import type { Bucket } from './bucket-tree.ts';
+import { sum } from 'simple-statistics';
+import { atLine, InputError } from '../../input/input-error.ts';
+import { type ListingFormat, TIB } from '../device.ts';
+import { naming } from '../notes.ts';
+import { printedBytes } from '../sizes.ts';
+import { SYSTEMS } from '../systems.ts';
+import { type TreeNode, treeListing } from './tree-json.ts';
 
-const DEVICE = /^device \d+ (\S+)(?: class (\S+))?/;
-const BUCKET = /^(\w[\w-]*) (\S+) \{$/;
-const ITEM = /^item (\S+)(?: weight ([\d.]+))?/;
+const HEADER = /^[ \t#]*ID\s+(?:CLASS\s+)?WEIGHT\s+(?:REWEIGHT|TYPE NAME)/im;
+const ACCEPTED = 'accepted: whole lines as ceph prints them, or ceph osd df tree -f json';
+const ROW = /^\s*-?\d+\s+\S/;
+const SIZE_OR_WORD = /[\d.]+ (?:[KMGTPE]i)?B\b|\S+/g;
 
-/** Parses the output of `crushtool -d`. Ignores rules, tunables and choose_args. */
-export function crushMap(text: string): Map<string, Bucket> {
-  const buckets = new Map<string, Bucket>();
-  let open: { readonly name: string; readonly type: string; readonly children: string[] } | undefined;
-  for (const line of text.split('\n').map((each) => each.replace(/#.*/, '').trim())) {
-    const [, device, deviceClass] = DEVICE.exec(line) ?? [];
-    if (device !== undefined) buckets.set(device, { name: device, type: 'osd', children: [], deviceClass });
-    const [, type, name] = BUCKET.exec(line) ?? [];
-    if (type !== undefined && name !== undefined && type !== 'rule' && type !== 'choose_args') {
-      open = { name, type, children: [] };
-      buckets.set(name, open);
-    }
-    const [, item, weight = '0'] = ITEM.exec(line) ?? [];
-    if (item !== undefined && open !== undefined) {
-      open.children.push(item);
-      const held = buckets.get(item);
-      if (held !== undefined) buckets.set(item, { ...held, weight: Number(weight) });
-    }
-    if (line === '}') open = undefined;
+/** Ceph's default types, from the top. They give the tree where a paste has lost its indentation. */
+const TYPES = ['root', 'region', 'zone', 'datacenter', 'room', 'pod', 'pdu', 'row', 'rack', 'chassis', 'host', 'osd'];
+/** A size has as few as two digits. A weight that is this close to it is the same size with more. */
+const SIZE_ROUNDING = 0.05;
+const WEIGHT_ROUNDING = 0.01;
+
+interface Row {
+  readonly node: TreeNode;
+  readonly indent: number;
+}
+
+/** The text of `ceph osd df tree`, `osd df`, `osd tree` and `osd crush tree`, whose columns differ by release. */
+export const cephText: ListingFormat = {
+  name: 'ceph osd df tree',
+  system: SYSTEMS.ceph,
+  signature: HEADER,
+  read(text) {
+    const rows = rowsIn(text.split(/\r\n|\n|\r/));
+    nest(rows);
+    const nodes = rows.map(({ node }) => node);
+    const weights = new Map(nodes.map(({ id, crush_weight = 0 }) => [id, crush_weight]));
+    const short = nodes.filter(
+      ({ id, children, crush_weight = 0 }) =>
+        id < 0 && sum(children.map((child) => weights.get(child) ?? 0)) < (1 - WEIGHT_ROUNDING) * crush_weight,
+    );
+    const names = short.map(({ name }) => name);
+    return { ...treeListing(nodes), cautions: naming('disks may be missing, by the weight of their bucket', names) };
+  },
+};
+
+function rowsIn(lines: readonly string[]): Row[] {
+  const [head = 0, second] = lines.flatMap((line, at) => (HEADER.test(line) ? at : []));
+  if (second !== undefined)
+    throw new InputError('found a second table; accepted: one, best that of ceph osd df tree', { line: second + 1 });
+  const header = (lines[head] ?? '').toUpperCase().replace(/#|RAW |TYPE /g, '');
+  const titles = header.replace('UP/DOWN', 'STATUS').replace('PRIMARY-AFFINITY', 'PRI-AFF').trim().split(/\s+/);
+  const end = lines.findIndex((line, at) => at > head && /^\s*TOTAL\s|^\S*[$#] /.test(line));
+  return lines.flatMap((line, at) =>
+    at > head && (end < 0 || at < end) && ROW.test(line) ? atLine(at + 1, () => rowOf(line, titles)) : [],
+  );
+}
+
+function rowOf(line: string, titles: readonly string[]): Row {
+  const cells: string[] = line.match(SIZE_OR_WORD) ?? [];
+  if (titles[1] === 'CLASS' && /^[\d.]+$/.test(cells[1] ?? '')) cells.splice(1, 0, '');
+  const cell = (title: string) => cells[titles.indexOf(title)];
+  const mistake = () => new InputError(`found '${line.trim()}'; ${ACCEPTED}`);
+  const number = (title: string) => {
+    const written = cell(title)?.replace(/^-?nan$/, '0');
+    if (written !== undefined && !(Number(written) >= 0)) throw mistake();
+    return written === undefined ? undefined : Number(written);
+  };
+  const [id, weight = 0] = [Number(cells[0]), number('WEIGHT')];
+  if (id < 0) {
+    const { 1: type, 2: name, index = 0 } = /(?<=\s)([a-z]\S*)\s+(\S+)\s*$/i.exec(line) ?? { 1: '', 2: '' };
+    if (!type || !name || !titles.includes('NAME')) throw mistake();
+    return { node: { id, name, type, children: [], crush_weight: weight }, indent: index };
   }
-  return buckets;
+  if (cells.length !== titles.length && cell('STATUS') !== 'DNE') throw mistake();
+  const node: TreeNode = {
+    ...{ id, name: `osd.${id}`, type: 'osd', children: [], device_class: cell('CLASS'), crush_weight: weight },
+    ...{ reweight: number('REWEIGHT'), status: cell('STATUS'), primary_affinity: number('PRI-AFF') },
+    ...usageOf(weight, cell('SIZE'), cell('USE'), number('%USE')),
+  };
+  return { node, indent: line.indexOf(node.name) };
+}
+
+function usageOf(weight: number, size?: string, used?: string, percent?: number): Partial<TreeNode> {
+  if (size === undefined) return {};
+  const printed = printedBytes(size, 1024);
+  const isRough = size.replace(/\D/g, '').length <= 2 && Math.abs(weight * TIB - printed) <= SIZE_ROUNDING * printed;
+  const kb = Math.round((isRough ? weight * TIB : printed) / 1024);
+  if (percent) return { kb, kb_used: Math.round((kb * percent) / 100) };
+  return { kb, kb_used: used === undefined ? undefined : printedBytes(used, 1024) / 1024 };
+}
+
+/** Adds each row to the children of the bucket above it. */
+function nest(rows: readonly Row[]): void {
+  const top = rows[0]?.indent ?? 0;
+  const isIndented = rows.every(({ indent, node }) => (indent - top) % 4 === 0 && (indent > top || !isInner(node)));
+  const depthOf = ({ node: { type }, indent }: Row) => {
+    if (isIndented || TYPES.includes(type)) return isIndented ? indent : TYPES.indexOf(type);
+    throw new InputError(`has lost its indentation, which shows where a ${type} belongs; ${ACCEPTED}`);
+  };
+  let above: Row[] = [];
+  for (const row of rows) {
+    above = above.filter((bucket) => depthOf(bucket) < depthOf(row));
+    above.at(-1)?.node.children.push(row.node.id);
+    if (row.node.id < 0) above.push(row);
+  }
+}
+
+/** Only a stray disk, which has no weight, stands at the top. */
+function isInner({ id, crush_weight }: TreeNode): boolean {
+  return id >= 0 && crush_weight !== 0;
 }

@@ -1,34 +1,65 @@
+import { sum } from 'simple-statistics';
 import { groupBy, meanOf } from '../../collections.ts';
 import { InputError } from '../../input/input-error.ts';
-import { type Device, deviceOn, type ListingFormat } from '../device.ts';
+import { copies, type Device, deviceOn, type Listing, type ListingFormat } from '../device.ts';
 import { printedBytes } from '../sizes.ts';
+import { SYSTEMS } from '../systems.ts';
 import { eachLine } from './lines.ts';
 
 const STATE = /^[UDX?][NLJMS]\s/;
-/** Address, load, tokens and rack. A cluster with one token a node has no column of tokens. */
-const NODE = /^\S+\s+(\S+)\s+(\?|[\d.,]+\s?[a-z]+)\s+(?:(\d+)\s)?\s*\S+\s+\S.*\s(\S+)$/i;
+/** Address, load, tokens, ownership and rack. A cluster with one token a node has no column of tokens. */
+const NODE = /^\S+\s+(\S+)\s+(\?|[\d.,]+\s?[a-z]+)\s+(?:(\d+)\s)?\s*(\S+)\s+\S.*\s(\S+)$/i;
+const STATES: Readonly<Record<string, string>> = {
+  ...{ D: 'down', X: 'excluded', '?': 'unknown' },
+  ...{ L: 'leaving', J: 'joining', M: 'moving', S: 'stopped' },
+};
+/** Ownership is printed to a tenth of a percent. */
+const ROUNDING = 0.001;
 
 /** Cassandra and ScyllaDB. A datacenter is a zone, and a node weighs its tokens over the mean of its datacenter. */
 export const cassandra: ListingFormat = {
   name: 'nodetool status',
+  system: SYSTEMS.cassandra,
   signature: /^\s*--\s+Address\s+Load\s/m,
   read(text) {
     const nodes: Device[] = [];
+    const owned = new Map<string, number[]>();
     let zone = '';
     eachLine(text, (line) => {
       zone = /^Datacenter:\s*(.*)/.exec(line)?.[1] ?? zone;
       if (!STATE.test(line)) return;
-      const [, host, load = '?', tokens = '1', rack = ''] = NODE.exec(line) ?? [];
+      const [, host, load = '?', tokens = '1', owns = '', rack = ''] = NODE.exec(line) ?? [];
       if (host === undefined)
         throw new InputError(`found '${line}'; accepted: state, address, load, tokens, owns, host ID and rack`);
       const usedBytes = load === '?' ? undefined : printedBytes(load, 1024);
-      nodes.push(deviceOn(host, { zone, rack, weight: Number(tokens), usedBytes }));
+      const state = [...line.slice(0, 2)].flatMap((letter) => STATES[letter] ?? []).join(', ') || undefined;
+      nodes.push(deviceOn(host, { zone, rack, weight: Number(tokens), usedBytes, state }));
+      const share = Number.parseFloat(owns.replace(',', '.')) / 100;
+      if (share >= 0) owned.set(zone, [...(owned.get(zone) ?? []), share]);
     });
     const devices = [...groupBy(nodes, (node) => node.zone).values()].flatMap((peers) => {
       const tokens = meanOf(peers.map(({ weight }) => weight)) || 1;
       return peers.map((node) => ({ ...node, weight: node.weight / tokens }));
     });
     const unknown = devices.filter(({ usedBytes }) => usedBytes === undefined).map(({ name }) => name);
-    return { devices, warnings: unknown.map((name) => `${name} reports no load, and counts as empty`) };
+    return {
+      devices,
+      warnings: unknown.map((name) => `${name} reports no load, and counts as empty`),
+      ...(/Owns\s+\(effective\)/.test(text) && owned.size > 0 && redundancyOf(owned)),
+    };
   },
 };
+
+/** The effective ownership of a datacenter adds up to its replication factor. Plain `Owns` says nothing of it. */
+function redundancyOf(owned: ReadonlyMap<string, number[]>): Partial<Listing> {
+  const factors = Array.from(owned, ([zone, shares]) => {
+    const factor = Math.round(sum(shares));
+    return { zone, factor, isWhole: Math.abs(sum(shares) - factor) <= ROUNDING * shares.length };
+  });
+  const total = sum(factors.map(({ factor }) => factor));
+  if (total === 0 || factors.some(({ isWhole }) => !isWhole))
+    return { codeCautions: ['the effective ownership adds up to no whole number of copies; give them by --code'] };
+  const each = factors.map(({ zone, factor }) => `${factor} in ${zone}`).join(', ');
+  const caution = `ownership shows the copies of each datacenter (${each}), but a run spreads all ${total} by itself`;
+  return { settings: copies(total), codeCautions: factors.length > 1 ? [caution] : [] };
+}

@@ -2,8 +2,10 @@ import { hasJson, jsonIn } from '../../input/embedded-json.ts';
 import { isObject } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
 import { formatBytes } from '../../units.ts';
-import { type Device, deviceOn, type ListingFormat, leftOut } from '../device.ts';
+import { type Device, deviceOn, type ListingFormat, storedOn } from '../device.ts';
+import { naming } from '../notes.ts';
 import { MIN_UNITLESS_BYTES, printedBytes } from '../sizes.ts';
+import { SYSTEMS } from '../systems.ts';
 import { eachLine } from './lines.ts';
 
 type Row = Readonly<Record<string, unknown>>;
@@ -11,38 +13,78 @@ type Row = Readonly<Record<string, unknown>>;
 /** The columns of output without a header. */
 const DEFAULT_TITLES = 'shards disk.indices disk.used disk.avail disk.total disk.percent host ip node'.split(' ');
 /** Later versions of Elasticsearch 8 add three columns after the first, and one at the end. */
-const NEWER_TITLES = ['shards', 'undesired', 'write load', 'forecast', ...DEFAULT_TITLES.slice(1), 'node.role'];
+const NEWER_TITLES = ['shards', 'shards.undesired', 'write load', 'forecast', ...DEFAULT_TITLES.slice(1), 'node.role'];
+/** The balancer's own estimates. */
+const IRRELEVANT = /forecast$/;
+/** By the letter in `node.role`. Shards stay within their tier. */
+const TIERS = { h: 'hot', w: 'warm', c: 'cold', f: 'frozen' };
 const MAX_SHARD_RATIO = 1.2;
 const FIVE_SIZES = /(?: +[\d.]+[kmgtp]?b){5} /;
 
 /** Elasticsearch and OpenSearch, as text or JSON. They list no zones. */
 export const elasticsearch: ListingFormat = {
   name: '_cat/allocation',
+  system: SYSTEMS.elasticsearch,
   signature: /(?:^|\s)disk\.total\s|"disk\.total"\s*:|^ *\d+(?: +\d+ +\S+ +\S+b)?(?: +[\d.]+[kmgtp]?b){4} +\d+ /m,
   read(text) {
     const devices: Device[] = [];
     const unsized: string[] = [];
     const shardBytes: number[] = [];
+    const titles = new Set<string>();
+    const shards = { unassigned: 0, undesired: 0 };
     const add = (row: Row) => {
       const cell = (title: string) => String(row[title] ?? '');
       const name = cell('node') || cell('host') || cell('ip');
       if (name === '') throw new InputError('names no node; accepted: the columns of _cat/allocation?v');
       if (cell('disk.total') === '') {
-        if (name !== 'UNASSIGNED') unsized.push(name);
+        if (name === 'UNASSIGNED') shards.unassigned += Number(cell('shards'));
+        else unsized.push(name);
         return;
       }
       const capacityBytes = printedBytes(cell('disk.total'), 1024);
       if (capacityBytes < MIN_UNITLESS_BYTES)
         throw new InputError(`has a disk.total of ${cell('disk.total')}; accepted: sizes with units, or bytes=b`);
-      const usedBytes = cell('disk.used') === '' ? undefined : printedBytes(cell('disk.used'), 1024);
-      if (usedBytes !== undefined && Number(cell('shards')) > 0) shardBytes.push(usedBytes / Number(cell('shards')));
-      devices.push(deviceOn(cell('host') || cell('ip') || name, { name, capacityBytes, usedBytes }));
+      const known = { name, capacityBytes, ...usageOf(row, capacityBytes), deviceClass: tierOf(cell('node.role')) };
+      const device = deviceOn(cell('host') || cell('ip') || name, known);
+      if (storedOn(device) > 0 && Number(cell('shards')) > 0)
+        shardBytes.push(storedOn(device) / Number(cell('shards')));
+      shards.undesired += Math.max(0, Number(cell('shards.undesired')));
+      for (const title of Object.keys(row)) titles.add(title);
+      devices.push(device);
     };
     if (hasJson(text)) jsonIn(text).flat().filter(isObject).forEach(add);
     else eachRow(text, add);
-    return { devices, warnings: [...leftOut(unsized, 'they report no disk'), ...unequalShards(shardBytes)] };
+    const unused = [...titles].filter((title) => !NEWER_TITLES.includes(title) && !IRRELEVANT.test(title));
+    return {
+      devices,
+      warnings: [
+        ...naming('left out, since they report no disk', unsized),
+        ...naming('these columns are not used', unused),
+        ...unequalShards(shardBytes),
+      ],
+      cautions: Object.entries(shards).flatMap(([state, count]) =>
+        count > 0 ? `the moves of ${state} shards (${count}) are left out` : [],
+      ),
+      codeCautions: ['the file gives no number of copies; Elasticsearch keeps two by default, which is --code 2'],
+    };
   },
 };
+
+/** Only `disk.indices` moves. */
+function usageOf(row: Row, capacityBytes: number): Partial<Device> {
+  const bytes = (title: string) => (row[title] == null ? undefined : printedBytes(String(row[title]), 1024));
+  const [free, indices, percent] = [bytes('disk.avail'), bytes('disk.indices'), row['disk.percent']];
+  const rough = percent == null ? indices : Math.round((capacityBytes * Number(percent)) / 100);
+  const usedBytes = bytes('disk.used') ?? (free === undefined ? rough : capacityBytes - free);
+  return { usedBytes, otherBytes: usedBytes && Math.max(0, usedBytes - (indices ?? usedBytes)) };
+}
+
+/** A node with the role `d` is in all tiers. */
+function tierOf(roles: string): string {
+  if (roles.includes('d')) return 'data';
+  const tiers = Object.entries(TIERS).flatMap(([letter, tier]) => (roles.includes(letter) ? tier : []));
+  return tiers.join('+') || (roles.includes('s') ? 'content' : '');
+}
 
 /** A run cuts the used bytes into equal partitions, so its counts follow the listed ones only if shards are alike. */
 function unequalShards(meanBytes: readonly number[]): string[] {
@@ -60,7 +102,9 @@ function eachRow(text: string, add: (row: Row) => void): void {
     const cells = line.split(/\s+/);
     if (cells.includes('disk.total')) titles = cells;
     const isRow = titles[0] === 'shards' ? /^\d+\s/ : /(?:^|\s)\d[\d.]*[kmgtp]?b?(?:\s|$)/;
-    if (titles.length === 0 || !isRow.test(line) || cells.includes('UNASSIGNED')) return;
+    if (titles.length === 0 || !isRow.test(line)) return;
+    if (cells.includes('UNASSIGNED'))
+      return add({ node: 'UNASSIGNED', shards: cells.find((cell) => Number(cell) > 0) });
     const [node, spare] = [titles.indexOf('node'), cells.length - titles.length];
     // Empty cells vanish among the blanks, and a node's name may hold blanks.
     if (spare < 0) return add({ node: node === 0 ? cells[0] : cells.at(node - titles.length) });

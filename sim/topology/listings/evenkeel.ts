@@ -2,7 +2,9 @@ import { z } from 'zod';
 import { jsonIn } from '../../input/embedded-json.ts';
 import { accepted, notNegative, positive, text, wholeFromOne } from '../../input/fields.ts';
 import { InputError } from '../../input/input-error.ts';
-import { deviceOn, type ListingFormat, leftOut } from '../device.ts';
+import { deviceOn, type ListingFormat } from '../device.ts';
+import { naming } from '../notes.ts';
+import { SYSTEMS } from '../systems.ts';
 
 const nodeSchema = z.object({
   name: text,
@@ -29,6 +31,7 @@ const statusSchema = z.object({
 /** A cluster that `serve` runs. */
 export const evenkeel: ListingFormat = {
   name: 'evenkeel status --json',
+  system: SYSTEMS.evenkeel,
   signature: /"format"\s*:\s*"evenkeel-status"/,
   read(content) {
     const { data, error } = statusSchema.safeParse(jsonIn(content)[0]);
@@ -36,25 +39,24 @@ export const evenkeel: ListingFormat = {
     const { nodes, replication, code, writeQuorum, partitions } = data;
     const staying = nodes.filter(({ role, membership }) => role === 'data' && membership !== 'left');
     const left = nodes.filter(({ membership }) => membership === 'left').map(({ name }) => name);
-    const unwell = staying.filter(({ state }) => state !== 'up').map(({ name, state }) => `${name} (${state})`);
     const renumbered = staying.flatMap(({ name }, i) =>
       /^data-\d+$/.test(name) && name !== `data-${i + 1}` ? `${name} is data-${i + 1}` : [],
     );
     return {
-      devices: staying.map(({ name, zone, rack, host, weight, usedBytes, capacityBytes }) =>
+      devices: staying.map(({ name, zone, rack, host, weight, usedBytes, capacityBytes, state, membership }) =>
         deviceOn(host, {
           name,
           zone,
           rack,
           weight,
+          state: state !== 'up' ? state : membership === 'draining' ? membership : undefined,
           usedBytes: usedBytes ?? undefined,
           capacityBytes: capacityBytes ?? undefined,
         }),
       ),
       settings: { replication, code: code ?? undefined, writeQuorum, partitions },
       warnings: [
-        ...leftOut(left, 'they have left the cluster'),
-        ...(unwell.length === 0 ? [] : [`simulated as healthy: ${unwell.join(', ')}`]),
+        ...naming('left out, since they have left the cluster', left),
         ...(renumbered.length === 0 ? [] : [`the simulation numbers nodes without gaps: ${renumbered.join(', ')}`]),
       ],
     };

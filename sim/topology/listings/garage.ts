@@ -1,6 +1,8 @@
 import { InputError } from '../../input/input-error.ts';
-import { type Device, deviceOn, type ListingFormat } from '../device.ts';
+import { copies, type Device, deviceOn, type ListingFormat } from '../device.ts';
+import { naming } from '../notes.ts';
 import { printedBytes } from '../sizes.ts';
+import { SYSTEMS } from '../systems.ts';
 import { eachLine } from './lines.ts';
 
 /** Id, tags, zone and capacity. Older versions give a plain weight, and tags without brackets. */
@@ -9,11 +11,15 @@ const NODE = /^([\da-f]{16})\S*\s+(?:\[(.*)\]\s+|(\S+)\s+)??(\S+)\s+(gateway|[\d
 /** Garage. A node is named by its id, and its host by a tag that no other node has. It lists no used bytes. */
 export const garage: ListingFormat = {
   name: 'garage layout show',
+  system: SYSTEMS.garage,
   signature: /^\s*ID\s+Tags\s+Zone\s+Capacity/m,
   read(text) {
-    const [current = '', staged] = text.split('STAGED ROLE CHANGES');
+    const [current = '', staged] = text.split(/STAGED ROLE CHANGES|NEW CLUSTER LAYOUT/);
+    const isPlanned = staged !== undefined && !/^\s*[\da-f]{16}/m.test(current);
+    const replication = Number(/(?:are replicated|replication factor) (\d+)/.exec(text)?.[1]);
+    const zones = /Zone redundancy: (\d+)/.exec(text)?.slice(1) ?? [];
     const nodes: { readonly device: Device; readonly tags: readonly string[] }[] = [];
-    eachLine(current, (line) => {
+    eachLine(isPlanned ? current + staged : current, (line) => {
       if (!/^[\da-f]{16}/.test(line)) return;
       const [, id, bracketed, plain, zone = '', size = ''] = NODE.exec(line) ?? [];
       if (id === undefined) throw new InputError(`found '${line}'; accepted: id, tags, zone and capacity`);
@@ -24,7 +30,9 @@ export const garage: ListingFormat = {
     const isUnique = (tag: string) => nodes.filter(({ tags }) => tags.includes(tag)).length === 1;
     return {
       devices: nodes.map(({ device, tags }) => ({ ...device, host: tags.find(isUnique) ?? device.host })),
-      warnings: staged === undefined ? [] : ['the staged changes are left out'],
+      ...(replication > 0 && { settings: copies(replication) }),
+      warnings: staged === undefined ? [] : [`the staged changes are ${isPlanned ? 'read as the layout' : 'left out'}`],
+      cautions: naming('a run spreads copies over all zones, whatever the zone redundancy', zones),
     };
   },
 };

@@ -1,36 +1,59 @@
 import { InputError } from '../../input/input-error.ts';
-import { type Device, deviceOn, type ListingFormat, leftOut } from '../device.ts';
+import { type Device, deviceOn, type ListingFormat } from '../device.ts';
+import { cutShort, naming } from '../notes.ts';
+import { SYSTEMS } from '../systems.ts';
 import { eachLine } from './lines.ts';
 
-/** Other data on a disk is worth a warning from this share of it on. */
-const MIN_FOREIGN_SHARE = 0.05;
+/** Counts in the report's head that are 0 in a healthy cluster. */
+const DAMAGE = /^\s*((?:Under replicated|Low redundancy|Missing) block[\w ]*|Block[\w ]* corrupt[\w ]*): ([1-9]\d*)/gm;
 
 /** HDFS. In a location such as `/dc1/rack2`, the last part is the rack and the rest the zone. */
 export const hdfs: ListingFormat = {
   name: 'dfsadmin -report',
+  system: SYSTEMS.hdfs,
   signature: /^\s*Configured Capacity:/m,
   read(text) {
     const devices: Device[] = [];
     const gone: string[] = [];
-    let crowded = 0;
-    for (const [address, { fields, isDead }] of datanodesIn(text)) {
+    const nodes = datanodesIn(text);
+    for (const [address, { fields, isDead }] of nodes) {
       const host = fields.get('Hostname') ?? address.replace(/:\d+(?: .*)?$/, '');
       const bytes = (field: string) => Number.parseInt(fields.get(field) ?? '', 10);
       if (isDead || fields.get('Decommission Status') === 'Decommissioned') {
         gone.push(host);
         continue;
       }
-      const [capacityBytes, usedBytes] = [bytes('Configured Capacity'), bytes('DFS Used')];
-      if (Number.isNaN(capacityBytes + usedBytes))
+      const [capacityBytes, storedBytes] = [bytes('Configured Capacity'), bytes('DFS Used')];
+      if (Number.isNaN(capacityBytes + storedBytes))
         throw new InputError(`lacks Configured Capacity or DFS Used for ${host}; accepted: a whole report`);
-      if (bytes('Non DFS Used') > MIN_FOREIGN_SHARE * capacityBytes) crowded++;
+      // Reserved space is neither used nor remaining.
+      const otherBytes = Math.max(
+        0,
+        capacityBytes - storedBytes - bytes('DFS Remaining') || bytes('Non DFS Used') || 0,
+      );
+      const usage = { capacityBytes, usedBytes: Math.min(capacityBytes, storedBytes + otherBytes), otherBytes };
+      const state =
+        fields
+          .get('Decommission Status')
+          ?.toLowerCase()
+          .replace(/^normal$/, '') || undefined;
       const path = (fields.get('Rack') ?? '').split('/').filter((part) => part !== '');
       const place = { zone: path.slice(0, -1).join('-'), rack: path.at(-1) ?? '' };
-      devices.push(deviceOn(host, { ...place, capacityBytes, usedBytes }));
+      devices.push(deviceOn(host, { ...place, ...usage, state }));
     }
-    const warnings = leftOut(gone, 'they are dead or decommissioned');
-    if (crowded > 0) warnings.push(`Non DFS Used is not counted, so ${crowded} of the nodes have less room than shown`);
-    return { devices, warnings };
+    const damage = Array.from(text.matchAll(DAMAGE), ([, what, count]) => `${what} (${count})`);
+    const live = [...nodes.values()].filter(({ isDead }) => !isDead).length;
+    return {
+      devices,
+      warnings: [
+        ...naming('left out, since they are dead or decommissioned', gone),
+        ...naming('these fields are not used', text.match(/Upgrade domain|Safe mode is ON/g) ?? []),
+      ],
+      cautions: [
+        ...naming('a run starts with all blocks whole, unlike the report', damage),
+        ...cutShort(live, Number(/Live datanodes \((\d+)\)/.exec(text)?.[1]), 'live nodes'),
+      ],
+    };
   },
 };
 

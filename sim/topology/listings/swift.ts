@@ -1,27 +1,51 @@
 import { InputError } from '../../input/input-error.ts';
-import { type Device, deviceOn, type ListingFormat } from '../device.ts';
+import { copies, type Device, deviceOn, type ListingFormat } from '../device.ts';
+import { cutShort, naming } from '../notes.ts';
+import { SYSTEMS } from '../systems.ts';
 import { eachLine } from './lines.ts';
 
-/** Region, zone, address, name and weight. Older versions lack the region or the address for replication. */
-const DEVICE = /^\d+\s+(?:(\d+)\s+)?(\d+)\s+(\S+?)(?::|\s+)\d+\s+(?:\S+(?::|\s+)\d+\s+)??(\S+)\s+(\d+\.\d+)\s+\d/;
+/** Region, zone, address, name, weight and partitions. Older versions lack the region or the second address. */
+const DEVICE = /^\d+\s+(?:(\d+)\s+)?(\d+)\s+(\S+?)(?::|\s+)\d+\s+(?:\S+(?::|\s+)\d+\s+)??(\S+)\s+(\d+\.\d+)\s+(\d+)/;
+/** A ring with more replicas is likely that of an erasure code, whose k it does not show. */
+const MAX_COPIES = 4;
+/** Percent by which a device's partitions may differ from its weight in a ring that has settled. */
+const MAX_BALANCE = 10;
 
 /** OpenStack Swift. It keeps replicas apart by region first, so several regions are the zones, and its zones racks. */
 export const swift: ListingFormat = {
   name: 'swift-ring-builder',
+  system: SYSTEMS.swift,
   signature: /^\s*Devices:\s+id\s/m,
   read(text) {
     const devices: Device[] = [];
+    const emptying: string[] = [];
     let rings = 0;
     eachLine(text, (line) => {
       if (line.startsWith('Devices:') && ++rings > 1) throw new InputError('found a second ring; accepted: one');
       if (!/^\d+\s+\d/.test(line)) return;
-      const [, region = '1', zone, host, disk, weight] = DEVICE.exec(line) ?? [];
+      const [, region = '1', zone, host, disk, weight, partitions] = DEVICE.exec(line) ?? [];
       if (host === undefined)
         throw new InputError(`found '${line}'; accepted: id, region, zone, address, name, weight and partitions`);
+      if (Number(weight) === 0 && Number(partitions) > 0) emptying.push(`${host}/${disk}`);
       const place = { zone: `r${region}`, rack: `z${zone}` };
       devices.push(deviceOn(host, { ...place, name: `${host}/${disk}`, weight: Number(weight) }));
     });
     const hasRegions = devices.some(({ zone }) => zone !== devices[0]?.zone);
-    return { devices: hasRegions ? devices : devices.map((device) => ({ ...device, zone: device.rack, rack: '' })) };
+    const total = (what: string) => Number(new RegExp(`, ([\\d.]+) ${what}`).exec(text)?.[1]);
+    const [replicas, balance] = [total('replicas'), total('balance')];
+    const areCopies = Number.isInteger(replicas) && replicas > 0 && replicas <= MAX_COPIES;
+    return {
+      devices: hasRegions ? devices : devices.map((device) => ({ ...device, zone: device.rack, rack: '' })),
+      ...(areCopies && { settings: copies(replicas) }),
+      cautions: [
+        ...naming('left out with their partitions, since their weight is 0', emptying),
+        ...cutShort(devices.length, total('devices'), 'devices'),
+        ...(balance > MAX_BALANCE ? [`the ring's balance is ${balance}, but a run places partitions by weight`] : []),
+      ],
+      codeCautions:
+        replicas > 0 && !areCopies
+          ? [`the ring's ${replicas} replicas are not used; give copies or k+m by --code`]
+          : [],
+    };
   },
 };

@@ -8,9 +8,9 @@ import type { ClientLoad } from './client-load.ts';
 /** Disks serve first come, first served, so transfers get a little even of one that clients overload. */
 const MIN_FREE_SHARE = 0.05;
 
-/** A disk, or one direction of a link. Its unit is a second of its time. */
+/** A disk, its rate of backfill, or one direction of a link. Its unit is a second of its time. */
 export class Device {
-  readonly kind: 'disk' | 'link' | 'uplink';
+  readonly kind: 'disk' | 'link' | 'uplink' | 'backfillRate';
   readonly name: string;
   clientShare = 0;
 
@@ -28,11 +28,16 @@ export class Device {
 export class Hardware {
   readonly #network: ClusterSpec['network'];
   readonly #pieceBytes: number;
+  readonly #backfillRate: number | undefined;
   readonly #devices = new Map<string, Device>();
   readonly #clientLoads = new Map<Disk, readonly Load<Device>[]>();
 
-  /** @param pieceBytes - Transfers pay one seek and one sync for so many bytes. */
-  constructor(network: ClusterSpec['network'], pieceBytes: number) {
+  /**
+   * @param pieceBytes - Transfers pay one seek and one sync for so many bytes.
+   * @param backfillRate - For all that one disk sends and receives. Metadata alone may send many repairs to one source.
+   */
+  constructor(network: ClusterSpec['network'], pieceBytes: number, backfillRate?: number) {
+    this.#backfillRate = backfillRate;
     this.#network = network;
     this.#pieceBytes = pieceBytes;
   }
@@ -50,6 +55,10 @@ export class Hardware {
       if (from.zone !== to.zone || from.rack !== to.rack)
         loads.push(this.#uplink(from, 'out', 1), this.#uplink(to, 'in', 1));
     }
+    if (this.#backfillRate === undefined) return loads;
+    const factor = 1 / this.#backfillRate;
+    for (const { id, name } of [to, ...sources])
+      loads.push({ resource: this.#device(`backfill ${id}`, 'backfillRate', name), factor });
     return loads;
   }
 

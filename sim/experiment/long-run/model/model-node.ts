@@ -26,13 +26,13 @@ export class ModelNode {
     this.process = disk.standby ? 'stopped' : 'serving';
     this.#replicaBytes = replicaBytes;
     this.#initialReplicas = held.length;
-    this.#oddBytes = usedBytes - held.length * replicaBytes;
+    this.#oddBytes = usedBytes - disk.otherBytes - held.length * replicaBytes;
   }
 
   get usedBytes(): number {
     const { size } = this.held;
     const keptShare = size < this.#initialReplicas ? size / this.#initialReplicas : 1;
-    return Math.round(size * this.#replicaBytes + this.#oddBytes * keptShare);
+    return Math.round(this.disk.otherBytes + size * this.#replicaBytes + this.#oddBytes * keptShare);
   }
 
   get fill(): number {

@@ -7,9 +7,12 @@ import type { MemoryMetadata } from '../model/memory-metadata.ts';
 /** Books the time of a long run to what kept it from going faster. */
 export class Bounds {
   readonly #metadata: MemoryMetadata;
+  /** A backfill rate sets the transfers of a node, so the two are one bound. */
+  readonly #perNode: Bound['by'];
   readonly #ms = new Map<Bound['by'], Map<string, number>>();
 
-  constructor(metadata: MemoryMetadata) {
+  constructor(metadata: MemoryMetadata, hasBackfillRate: boolean) {
+    this.#perNode = hasBackfillRate ? 'backfillRate' : 'perNode';
     this.#metadata = metadata;
   }
 
@@ -35,7 +38,7 @@ export class Bounds {
     const pool = order.cause === 'repair' ? 'repairs' : 'moves';
     if (transfers[pool] >= limits[pool]) return [pool];
     const busy = [to, ...sources].find(({ disk }) => transfers.load(disk.id) >= limits.perNode);
-    return busy === undefined ? ['bytesPerSecond'] : ['perNode', busy.disk.name];
+    return busy === undefined ? ['bytesPerSecond'] : [this.#perNode, busy.disk.name];
   }
 
   #book(ms: number, by: Bound['by'], where = ''): void {

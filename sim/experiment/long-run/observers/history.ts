@@ -16,8 +16,11 @@ export class History {
   readonly #points: Point[] = [];
   lastFaultMs = 0;
   lastChangeMs = 0;
+  /** Of the fullest disk, as any fault began or ended. A node that returns takes its data back. */
+  peakFill = 0;
 
-  onFault(nowMs: number): void {
+  onFault(nowMs: number, disks: Iterable<{ readonly fill: number }>): void {
+    for (const { fill } of disks) this.peakFill = Math.max(this.peakFill, fill);
     this.lastFaultMs = nowMs;
     this.lastChangeMs = nowMs;
   }

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../host.ts';
 import type { MetadataState } from '../../../store/metadata/state/state.ts';
 import type { ModelNode } from '../model/model-node.ts';
+import { ClosestCall } from './closest-call.ts';
 import type { Outages } from './outages.ts';
 
 /** The partitions that are in some state, and for how long any was. */
@@ -32,6 +33,7 @@ export class Redundancy {
   readonly underReplicated = new Spell();
   readonly unavailable = new Spell();
   readonly lost = new Spell();
+  readonly closestCall: ClosestCall;
   /** Replicas that are missing and can be rebuilt. */
   missing = 0;
   readonly outages: ReadonlyMap<string | undefined, Outages>;
@@ -47,6 +49,7 @@ export class Redundancy {
     outages: Redundancy['outages'],
   ) {
     this.outages = outages;
+    this.closestCall = new ClosestCall(nodes, state.code.width);
     this.#writeQuorum = writeQuorum;
     this.#state = state;
     this.#nodes = nodes;
@@ -64,6 +67,7 @@ export class Redundancy {
       this.missing += missing - (this.#missingIn[number] ?? 0);
       this.#missingIn[number] = missing;
       this.underReplicated.set(number, good < width);
+      this.closestCall.set(number, good);
       this.unavailable.set(number, good < dataShards);
       this.lost.set(number, partition.distinct(stored).length < dataShards);
       const service = good < dataShards ? 'none' : good < this.#writeQuorum ? 'reads' : 'all';
@@ -71,5 +75,6 @@ export class Redundancy {
     }
     this.underReplicated.tick(nowMs);
     this.unavailable.tick(nowMs);
+    this.closestCall.tick(nowMs, (number) => this.#state.partitions[number]?.replicas ?? []);
   }
 }

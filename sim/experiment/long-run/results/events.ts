@@ -29,7 +29,7 @@ export function eventsOf({ script, start: { disks } }: LongRun): LongRunRecord['
 }
 
 /** The hosts, racks or zones that these disks make up, or else their names or their number. */
-function nameOf(struck: readonly Disk[], all: readonly Disk[]): string {
+export function nameOf(struck: readonly Disk[], all: readonly Disk[]): string {
   const count = `${struck.length} disks`;
   const domains = { host: ({ host }: Disk) => host, rack: rackName, zone: ({ zone }: Disk) => zone };
   const [whole] = Object.entries(domains)

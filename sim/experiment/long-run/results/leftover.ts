@@ -49,7 +49,10 @@ export function workLeftOf({ redundancy }: LongRun, obstacle: Obstacle | undefin
 }
 
 /** @param awaiting - The nodes that lack a replica of their target, if the rebalancer follows the placement. */
-function obstacleTo({ metadata, redundancy, start }: LongRun, awaiting: readonly NodeId[] | undefined): Obstacle {
+function obstacleTo(
+  { metadata, cluster, redundancy, start }: LongRun,
+  awaiting: readonly NodeId[] | undefined,
+): Obstacle {
   const { state, planner, leader } = metadata;
   const { capacity, partitions, replication, transfers } = leader.settings;
   const isRepair = redundancy.missing > 0;
@@ -62,7 +65,8 @@ function obstacleTo({ metadata, redundancy, start }: LongRun, awaiting: readonly
   if (isRepair && blocker !== undefined)
     return { kind: members.length < replication ? 'planner' : 'zoneGuard', why: blocker };
   const remainingBytes = sum(members.map(({ description }) => description.capacityBytes));
-  const neededFill = roundValue((partitions * replication * start.replicaBytes) / remainingBytes);
+  const otherBytes = sum(members.map(({ description }) => cluster.nodes.get(description.id)?.disk.otherBytes ?? 0));
+  const neededFill = roundValue((otherBytes + partitions * replication * start.replicaBytes) / remainingBytes);
   const setting = isRepair ? 'repair' : 'noBackfill';
   const { moves, whyNone } = planner.planNow();
   const receivers = isRepair

@@ -1,9 +1,12 @@
 import { median, sum } from 'simple-statistics';
+import { groupBy } from '../../../collections.ts';
 import { crowdingBetween } from '../../../record/cluster/crowding.ts';
 import { roundTime, roundValue } from '../../../record/round.ts';
 import type { LongRunRecord } from '../../../record/schema.ts';
+import { listed } from '../../../topology/notes.ts';
 import type { LongRun, LongRunInput } from '../long-run.ts';
-import { eventsOf, namer } from './events.ts';
+import { diskRateOf } from '../start/settings.ts';
+import { eventsOf, nameOf, namer } from './events.ts';
 import { leftoverOf } from './leftover.ts';
 
 /** The record's section on a long run that has ended. */
@@ -20,6 +23,7 @@ export function summaryOf(run: LongRun, input: LongRunInput): LongRunRecord {
   return {
     assumed: assumptionsOf(run, input),
     events: eventsOf(run),
+    ...(input.scenario.outages && { outages: outagesOf(run, input.scenario.outages.cautions) }),
     endMs: roundTime(endMs),
     servedMs: roundTime(run.servedMs),
     repairedBytes: Math.round(run.copies.repairedBytes),
@@ -41,6 +45,27 @@ export function summaryOf(run: LongRun, input: LongRunInput): LongRunRecord {
   };
 }
 
+function outagesOf(run: LongRun, cautions: string[] = []): NonNullable<LongRunRecord['outages']> {
+  const { start, script, history, redundancy } = run;
+  const call = redundancy.closestCall.worst;
+  const hosts = [...groupBy(call?.down ?? [], ({ host }) => host).values()];
+  return {
+    count: script.faults.windows().filter(({ kind }) => kind === 'crash').length,
+    replaceAfterMs: start.settings.replaceAfterMs,
+    cautions,
+    peakFill: roundValue(history.peakFill),
+    ...(call && {
+      closestCall: {
+        atMs: roundTime(call.atMs),
+        forMs: roundTime((call.untilMs ?? run.servedMs) - call.atMs),
+        shardsLeft: call.shardsLeft,
+        partitions: call.partitions,
+        down: listed(hosts.map((disks) => nameOf(disks, start.disks))),
+      },
+    }),
+  };
+}
+
 function assumptionsOf({ start, metadata }: LongRun, { scenario, plan }: LongRunInput): LongRunRecord['assumed'] {
   const { replicaBytes, reassigned, settings } = start;
   const { repairs, moves, perNode, bytesPerSecond, clientP99LimitMs } = settings.transfers;
@@ -55,6 +80,8 @@ function assumptionsOf({ start, metadata }: LongRun, { scenario, plan }: LongRun
     requestsPerS: roundValue((1_000 * plan.expectedRequests) / plan.durationMs),
     transfers: { repairs, moves, perNode, bytesPerSecond, clientP99LimitMs },
     capacity: { noBackfill: settings.capacity.noBackfill, repair: settings.capacity.repair },
+    ...(scenario.cluster.backfillRate && { backfillRate: diskRateOf(scenario.cluster) }),
+    ...(scenario.listing && { listing: scenario.listing }),
     reassigned,
     unmatched: start.unmatched.map(({ name }) => name),
   };

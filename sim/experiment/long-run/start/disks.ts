@@ -9,14 +9,20 @@ export interface Disk extends PlacementNode {
   readonly name: string;
   readonly standby: boolean;
   readonly spec: DiskSpec;
+  /** Of an imported fill: what is the store's, and what is not. */
+  readonly storedBytes: number;
+  readonly otherBytes: number;
 }
 
 export function disksOf(cluster: ClusterSpec): readonly Disk[] {
   return layOut(cluster)
     .filter(({ role }) => role === 'data')
     .map((node) => {
-      const { name = node.id, host = node.id } = cluster.data.overrides[node.id] ?? {};
-      return { ...node, name, host, spec: machineFor(node, cluster).disk };
+      const { name = node.id, host = node.id, otherBytes: other = 0 } = cluster.data.overrides[node.id] ?? {};
+      const spec = machineFor(node, cluster).disk;
+      const usedBytes = (cluster.stored ?? 'imported') === 'imported' ? (spec.foreignBytes ?? 0) : 0;
+      const otherBytes = Math.min(other, usedBytes);
+      return { ...node, name, host, spec, storedBytes: usedBytes - otherBytes, otherBytes };
     });
 }
 

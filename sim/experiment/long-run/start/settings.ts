@@ -16,3 +16,10 @@ export function metadataOf(cluster: ClusterSpec): MetadataSettings {
 export function blockBytesOf({ settings }: ClusterSpec): number {
   return clientConfigSchema.shape.blockBytes.parse(settings.client['blockBytes']);
 }
+
+/** The backfill rate of a disk, as a variant's own settings of transfers leave it; undefined without one. */
+export function diskRateOf(cluster: ClusterSpec): number | undefined {
+  if (cluster.backfillRate === undefined) return undefined;
+  const { perNode, bytesPerSecond } = metadataOf(cluster).transfers;
+  return perNode * bytesPerSecond;
+}

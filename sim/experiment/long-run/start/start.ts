@@ -35,7 +35,7 @@ export function replicaBytesOf(cluster: ClusterSpec): number {
   const { stored, partitions, replication } = cluster;
   const disks = disksOf(cluster).filter(({ standby }) => !standby);
   const capacities = disks.map(({ spec }) => spec.capacityBytes);
-  let storedBytes = sum(disks.map(({ spec }) => spec.foreignBytes ?? 0));
+  let storedBytes = sum(disks.map((disk) => disk.storedBytes));
   if (typeof stored === 'number') storedBytes = stored;
   else if (stored?.endsWith('%')) storedBytes = (Number.parseFloat(stored) / 100) * sum(capacities);
   if (storedBytes > sum(capacities))
@@ -80,7 +80,11 @@ export function startOf(cluster: ClusterSpec, seed: number): Start {
   const fills = quotas.map(({ disk, min, max }) => {
     const count = counts.get(disk) ?? 0;
     const isMatched = min <= count && count <= max;
-    return { disk, isMatched, bytes: isImported && isMatched ? (disk.spec.foreignBytes ?? 0) : count * replicaBytes };
+    return {
+      disk,
+      isMatched,
+      bytes: disk.otherBytes + (isImported && isMatched ? disk.storedBytes : count * replicaBytes),
+    };
   });
   const overfull = fills.find(({ disk, bytes }) => bytes > disk.spec.capacityBytes);
   if (overfull !== undefined)
@@ -117,7 +121,7 @@ function computedOwners(
 function importedQuotas(disks: readonly Disk[], replicaBytes: number): Quota[] {
   return disks.map((disk) => {
     // Sizes are whole bytes, so an exact multiple may come out a hair off.
-    const replicas = Number(((disk.spec.foreignBytes ?? 0) / replicaBytes).toFixed(3));
+    const replicas = Number((disk.storedBytes / replicaBytes).toFixed(3));
     return { disk, min: Math.floor(replicas), max: Math.ceil(replicas) };
   });
 }

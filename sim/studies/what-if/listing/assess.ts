@@ -1,16 +1,19 @@
 import { resolve } from 'node:path';
 import { formatPercent } from '../../../../reports/compare/format.ts';
 import { whyStuck } from '../../../../reports/compare/long-run-sentences.ts';
-import { largestClass } from '../../../experiment/cluster/imported-size.ts';
+import { usualSpeed } from '../../../experiment/cluster/imported-system.ts';
 import { LongRun } from '../../../experiment/long-run/long-run.ts';
 import { longRunInput } from '../../../experiment/long-run/long-trial.ts';
 import { summaryOf } from '../../../experiment/long-run/results/summary.ts';
 import type { Start } from '../../../experiment/long-run/start/start.ts';
+import { DEFAULT_SEEDS } from '../../../experiment/scenario.ts';
 import { trafficOf } from '../../../experiment/trial.ts';
 import { UserError } from '../../../experiment/user-error.ts';
-import { readText } from '../../../input/text.ts';
+import { crowdingBetween } from '../../../record/cluster/crowding.ts';
 import type { LongRunRecord, Obstacle } from '../../../record/schema.ts';
-import { readTopology, type Topology } from '../../../topology/read.ts';
+import { storedOn } from '../../../topology/device.ts';
+import { readCluster, type Topology } from '../../../topology/read.ts';
+import { SYSTEMS, type System } from '../../../topology/systems.ts';
 import type { Scene } from '../latency.ts';
 import { blaming, type OnStage, type Question, type Rates, ratesOf, slowProgress } from '../question.ts';
 import { counting, type DiskFill, type Duration, fitOf, type Health, type ShardMove, type WhatIf } from '../result.ts';
@@ -18,42 +21,98 @@ import { changesOn } from './changes.ts';
 import { withFullestFirst } from './fullest-first.ts';
 import { longTrial } from './scenario.ts';
 
-/** Answers the question by long runs on evenkeel's own placement, for a file that lists disks. @throws UserError */
+/** A layout of more disks takes long, and its fullest disk varies little: others are tried only near the limit. */
+const MAX_DISKS_ON_ALL_SEEDS = 200;
+const NEAR_LIMIT_PERCENT = 5;
+
+/**
+ * Answers the question by long runs on evenkeel's own placement, for a file that lists disks. The layout is luck, so
+ * the answer is that of the worst seed.
+ *
+ * @throws UserError
+ */
 export async function assessListing(question: Question, root: string, onStage: OnStage) {
   const topology = await readListing(question, root);
   const changes = changesOn(topology.devices, question);
-  const play = async (pace: 'fast' | 'slow') => {
-    const stage = `moving the data at the ${pace} rate`;
+  const rates = ratesOf(question.backfillRate ? question : { ...usualSpeed(topology.system), ...question });
+  const play = async (pace: 'fast' | 'slow', seed: number) => {
+    const stage = `moving the data at the ${pace} rate, seed ${seed}`;
     await onStage(stage);
-    const rates = ratesOf(question)[pace];
-    const trial = longTrial(topology, changes, question, rates, root);
-    const input = longRunInput(trial, await trafficOf(root, trial.variant, trial.seed));
+    const trial = { ...longTrial(topology, changes, question, rates[pace], root), seed };
+    const input = longRunInput(trial, await trafficOf(root, trial.variant, seed));
     const run = new LongRun({ ...input, start: startFor(input.start, question) }).play(slowProgress(stage, onStage));
     const summary = summaryOf(run, input);
-    return { run, summary, duration: durationOf(run, summary, rates) };
+    const outcome = outcomeOf(run, summary, topology, changes, question);
+    return { seed, run, outcome, duration: durationOf(run, summary, rates[pace]) };
   };
-  const { run, summary, duration: fast } = await play('fast');
-  const slow = fast.diskBytesPerS === ratesOf(question).slow.diskBytesPerS ? fast : (await play('slow')).duration;
+  const isOpen = ({ fits, fullest, limitPercent }: Outcome) =>
+    topology.devices.length <= MAX_DISKS_ON_ALL_SEEDS || (fits && fullest.percent > limitPercent - NEAR_LIMIT_PERCENT);
+  let seeds = 1;
+  let worst = await play('fast', seeds);
+  while (seeds < DEFAULT_SEEDS && isOpen(worst.outcome)) {
+    const next = await play('fast', ++seeds);
+    if ((byHarm(next.outcome, worst.outcome) || next.duration.ms - worst.duration.ms) > 0) worst = next;
+  }
+  const { seed, run, outcome, duration: fast } = worst;
+  const slow = fast.diskBytesPerS === rates.slow.diskBytesPerS ? fast : (await play('slow', seed)).duration;
+  const result: WhatIf = {
+    ...outcome,
+    listing: { system: topology.system.name, limitName: limitOf(run, topology).name, seeds },
+    duration: outcome.bytesToMove > 0 ? { fast, slow } : null,
+  };
+  return { result, scripts: {}, scene: () => sceneOf(run) };
+}
+
+type Outcome = Omit<WhatIf, 'duration'>;
+type Changes = ReturnType<typeof changesOn>;
+
+function byHarm(a: Outcome, b: Outcome): number {
+  const stuck = Number(a.unfinished !== undefined) - Number(b.unfinished !== undefined);
+  return a.health.lost - b.health.lost || stuck || a.fullest.percent - b.fullest.percent;
+}
+
+/** evenkeel's own store keeps a reserve for repairs. */
+function limitOf({ start, copies }: LongRun, { system }: Topology): System['limit'] {
+  if (system.name !== SYSTEMS.evenkeel.name) return system.limit;
+  const setting = copies.repairedBytes > 0 ? 'repair' : 'noBackfill';
+  return { fill: start.settings.capacity[setting], name: `capacity.${setting}` };
+}
+
+function poolOf({ metadata: { state } }: LongRun): string {
+  return `all data, as ${state.code.name}${state.code.striped ? '' : ' copies'}`;
+}
+
+function outcomeOf(
+  run: LongRun,
+  summary: LongRunRecord,
+  topology: Topology,
+  changes: Changes,
+  question: Question,
+): Outcome {
   const { obstacle, leftBytes, crowded, assumed } = summary;
   const bytesToMove = Math.round(run.copies.writtenBytes);
   const totals = { shardsToMove: Math.round(bytesToMove / assumed.replicaBytes), bytesToMove };
   const [disks, health] = [fillsOf(run, summary, changes.remaining), healthOf(run, changes)];
-  const fit = fitOf(disks, 100 * run.start.settings.capacity.noBackfill, health);
+  const limit = limitOf(run, topology).fill;
+  const fit = fitOf(disks, 100 * limit, health);
   // A long run expects new disks to get their full share, but a goal asks for less.
   const meetsGoal = typeof question.balance === 'number' && fit.fullest.percent <= 100 * question.balance;
   const isDone = meetsGoal && fit.fits && obstacle?.kind === 'planner';
-  const pool = `all data, as ${run.metadata.state.code.striped ? assumed.code : `${assumed.code} copies`}`;
-  const result: WhatIf = {
+  return {
     placement: 'evenkeel',
     ...totals,
     ...fit,
-    ...(obstacle && !isDone && { fits: false, unfinished: { leftBytes, why: whyOf(obstacle, summary, question) } }),
-    pools: [{ name: pool, ...totals }],
+    ...(obstacle &&
+      !isDone && { fits: false, unfinished: { leftBytes, why: whyOf(obstacle, summary, limit, question) } }),
+    pools: [{ name: poolOf(run), ...totals }],
     health,
-    duration: bytesToMove > 0 ? { fast, slow } : null,
     plan: null,
     hasRealSizes: false,
     warnings: [
+      ...topology.cautions.map((text) => ({ kind: 'caution', text }) as const),
+      ...crowdingBetween(run.firstMap, run.metadata.state.map)
+        .flatMap(({ level, partitions }) => counting('crowded-domain', level === 'host' ? 0 : partitions))
+        .slice(0, 1),
       ...topology.warnings.map((text) => ({ kind: 'listing', text }) as const),
       ...(topology.devices.some((each) => !each.capacityBytes) ? [{ kind: 'no-capacities' } as const] : []),
       ...counting('crowded', crowded),
@@ -62,17 +121,20 @@ export async function assessListing(question: Question, root: string, onStage: O
     disks,
     moves: movesOf(run),
   };
-  return { result, scripts: {}, scene: () => sceneOf(run, pool) };
 }
 
 async function readListing(question: Question, root: string): Promise<Topology> {
-  const listed = await blaming(
-    '--cluster',
-    question.cluster,
-  )(async () => readTopology(await readText(resolve(root, question.cluster)), { class: question.class }));
-  if (question.stored === undefined && !listed.devices.some(({ usedBytes }) => usedBytes))
+  const { cluster, lose = [], drain = [], reweight = [], add = [] } = question;
+  const named = [...lose, ...drain, ...reweight.map(({ target }) => target), ...add.map(({ like }) => like)];
+  const choice = {
+    class: question.class,
+    hasCode: question.code !== undefined,
+    oneClass: { named, setting: '--class' },
+  };
+  const listed = await blaming('--cluster', cluster)(() => readCluster(resolve(root, cluster), choice));
+  if (question.stored === undefined && !listed.devices.some(storedOn))
     throw new UserError(`--cluster: ${question.cluster} gives no used bytes; accepted: with --stored, such as 70%`);
-  return largestClass(listed, '--class');
+  return listed;
 }
 
 function startFor(start: Start, { balance, reweight }: Question): Start {
@@ -81,9 +143,9 @@ function startFor(start: Start, { balance, reweight }: Question): Start {
   return withFullestFirst(start, balance === true ? 0 : 100 * balance);
 }
 
-function whyOf(obstacle: Obstacle, summary: LongRunRecord, { balance }: Question): string {
+function whyOf(obstacle: Obstacle, summary: LongRunRecord, limit: number, { balance }: Question): string {
   if (obstacle.kind !== 'space') return whyStuck(obstacle, summary);
-  const { limit, neededFill } = obstacle;
+  const { neededFill } = obstacle;
   const advice = neededFill < limit && !balance ? ': try --balance' : '';
   const mean = formatPercent(neededFill, 3);
   return `The rest does not fit below ${formatPercent(limit)}; the mean would be ${mean}${advice}`;
@@ -108,7 +170,7 @@ function fillsOf({ start }: LongRun, { disks }: LongRunRecord, remaining: Readon
   }));
 }
 
-function healthOf({ start, metadata: { state } }: LongRun, { lost, remaining }: ReturnType<typeof changesOn>): Health {
+function healthOf({ start, metadata: { state } }: LongRun, { lost, remaining }: Changes): Health {
   const { dataShards, replication, writeQuorum } = start.settings;
   const alive = state.partitions
     .map(({ number, replicas }) => ({
@@ -136,8 +198,10 @@ function movesOf({ start, metadata: { state } }: LongRun): readonly ShardMove[] 
   );
 }
 
-function sceneOf({ start: { owners, disks }, busiest, metadata }: LongRun, pool: string): Scene | undefined {
+function sceneOf(run: LongRun): Scene | undefined {
+  const { busiest, metadata } = run;
+  const { owners, disks } = run.start;
   const hosts = disks.map(({ host }) => host);
   const before = { owners, down: [], transfers: [] };
-  return busiest.moment && { pool, code: metadata.state.code.name, hosts, before, during: busiest.moment };
+  return busiest.moment && { pool: poolOf(run), code: metadata.state.code.name, hosts, before, during: busiest.moment };
 }

@@ -77,6 +77,7 @@ function newDevices(domains: ReturnType<typeof domainsOf>, { add = [] }: Questio
       host: `new-${i + 1}`,
       name: `new-${i + 1}.${disk}`,
       usedBytes: undefined,
+      otherBytes: undefined,
     })),
   );
 }

@@ -1,10 +1,11 @@
 import { parseCode } from '../../../algorithms/codes/code.ts';
+import { withSystemOf } from '../../../experiment/cluster/imported-system.ts';
 import { layOutDevices } from '../../../experiment/cluster/layout.ts';
 import { partitionsFor } from '../../../experiment/real-size.ts';
 import type { Trial } from '../../../experiment/trial-input.ts';
 import type { Topology } from '../../../topology/read.ts';
 import type { Question, Rates } from '../question.ts';
-import { storeTrial, UNLIMITED } from '../store-trial.ts';
+import { storeTrial } from '../store-trial.ts';
 import type { changesOn } from './changes.ts';
 
 type Changes = ReturnType<typeof changesOn>;
@@ -15,15 +16,11 @@ export function longTrial(topology: Topology, changes: Changes, question: Questi
   const { length: count } = topology.devices;
   const { partitions, ...listed } = topology.settings;
   const code = question.code ?? listed.code ?? listed.replication ?? 3;
-  const transfers = {
-    repairs: UNLIMITED,
-    moves: UNLIMITED,
-    perNode: rates.backfillsPerDisk,
-    bytesPerSecond: rates.diskBytesPerS,
-  };
   const cluster = {
     zones,
     code,
+    ...(question.code === undefined && { writeQuorum: listed.writeQuorum }),
+    backfillRate: rates.diskBytesPerS,
     partitions: partitions ?? partitionsFor(count, parseCode(code)?.width ?? 1),
     stored: question.stored ?? 'imported',
     data: {
@@ -33,9 +30,10 @@ export function longTrial(topology: Topology, changes: Changes, question: Questi
       disk: { bandwidthPerS: rates.diskBytesPerS, seek: 0, sync: 0 },
     },
     network: { bandwidthPerS: rates.hostBytesPerS },
-    settings: { metadata: { transfers } },
+    settings: { metadata: { transfers: { perNode: rates.backfillsPerDisk } } },
   };
   // A scenario needs some traffic. The rates are what the real clients leave.
   const traffic = { rate: 1, keys: { count: 1 }, sizes: { kind: 'fixed', bytes: 1 }, mix: { get: 1 } };
-  return storeTrial(root, { duration: '60s', traffic, faults: changes.faults, cluster });
+  const fields = { duration: '60s', traffic, faults: changes.faults, cluster };
+  return storeTrial(root, withSystemOf(fields, topology, true));
 }

@@ -2,6 +2,7 @@ import { sumSimple } from 'simple-statistics';
 import { ambiguousStraws } from '../../../topology/ceph/osd-map/crush-tree.ts';
 import type { Dumps } from '../../../topology/ceph/osd-map/dumps.ts';
 import { isMerging } from '../../../topology/ceph/osd-map/osd-map.ts';
+import { isStretched } from '../../../topology/ceph/pools.ts';
 import { counting, type Warning } from '../result.ts';
 import { type Cluster, inService } from './cluster.ts';
 import { type Dumped, liveOf } from './dumped-pgs.ts';
@@ -19,6 +20,7 @@ export function dumpWarnings(dumps: Dumps, dumped: Dumped, changed: Cluster): re
   const { map, pgs, mappedOtherwise } = dumped;
   const isUnlisted = (osd: number) => map.osds.has(osd) && !osdDf.get(osd)?.capacityBytes;
   return [
+    ...(isStretched(dumps.osdDump) ? [{ kind: 'stretched' } as const] : []),
     ...counting('mapped-otherwise', mappedOtherwise),
     ...counting('unsized', pgs.filter(({ id }) => pgDump && pgDump.get(id)?.bytes === undefined).length),
     ...counting('recovering', pgs.filter(isRecovering).length),

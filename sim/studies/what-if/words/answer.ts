@@ -11,7 +11,7 @@ import type { Study } from '../../../../reports/page/study.ts';
 import { quoted } from '../../../experiment/sweep/command.ts';
 import type { Question } from '../question.ts';
 import { type Bottleneck, fullestFirst, type Plan, type WhatIf } from '../result.ts';
-import { methodOf, warningNotes } from './caveats.ts';
+import { listingNotes, methodOf, warningNotes } from './caveats.ts';
 import { changesOf, fill, headlineOf, partitions } from './headline.ts';
 import { fillPicture, planPicture } from './pictures.ts';
 
@@ -36,6 +36,7 @@ export function whatIfStudy(result: WhatIf, question: Question, command: string,
     ],
     notes: [
       ...underWayNotes(result),
+      ...listingNotes(result),
       fullestNote(result),
       ...secondWaveNotes(result),
       ...goalNotes(result, question),

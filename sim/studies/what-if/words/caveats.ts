@@ -1,4 +1,5 @@
 import { counted, formatBytes, formatList, formatMs } from '../../../../reports/compare/format.ts';
+import { STRETCH_CAUTION } from '../../../topology/ceph/pools.ts';
 import { GET_BYTES } from '../latency.ts';
 import type { Question } from '../question.ts';
 import type { Warning, WhatIf } from '../result.ts';
@@ -21,14 +22,27 @@ const DOUBTS: readonly Warning['kind'][] = [
   'resizing',
   'local-code',
   'sizes-disagree',
+  'caution',
+  'no-capacities',
+  'crowded',
+  'crowded-domain',
 ];
 
-export function doubtsOf(warnings: readonly Warning[]): readonly string[] {
-  return warnings.filter(({ kind }) => DOUBTS.includes(kind)).map((warning) => `Caution: ${warningText(warning)}`);
+/** These can overturn the bad news too, so they come before all. */
+const PREMISES: readonly Warning['kind'][] = ['stretched'];
+
+export function premisesOf(warnings: readonly Warning[]): readonly string[] {
+  return doubtsOf(warnings, PREMISES);
+}
+
+export function doubtsOf(warnings: readonly Warning[], kinds = DOUBTS): readonly string[] {
+  return warnings.filter(({ kind }) => kinds.includes(kind)).map((warning) => `Caution: ${warningText(warning)}`);
 }
 
 export function warningNotes(warnings: readonly Warning[]): readonly string[] {
-  return warnings.filter(({ kind }) => !DOUBTS.includes(kind)).map((warning) => `Warning: ${warningText(warning)}.`);
+  return warnings
+    .filter(({ kind }) => ![...PREMISES, ...DOUBTS].includes(kind))
+    .map((warning) => `Warning: ${warningText(warning)}.`);
 }
 
 function warningText(warning: Warning): string {
@@ -87,6 +101,11 @@ function warningText(warning: Warning): string {
         `${formatBytes(warning.diskBytes)}; ` +
         'if compression or padding is the cause, fills change by another amount than said'
       );
+    case 'stretched':
+      return STRETCH_CAUTION;
+    case 'crowded-domain':
+      return `shards crowd one rack or zone in ${counted(warning.count, 'partition')}, which your store may refuse`;
+    case 'caution':
     case 'listing':
       return warning.text;
     case 'no-capacities':
@@ -126,4 +145,12 @@ function cephMethod({ hasRealSizes }: WhatIf, { add }: Question): readonly strin
       ? ['New hosts and OSDs get the lowest free ids. With other ids about as much moves, but to other disks.']
       : []),
   ];
+}
+
+export function listingNotes({ listing }: WhatIf): readonly string[] {
+  if (listing === undefined) return [];
+  const { system, limitName, seeds } = listing;
+  const exact =
+    system === 'Ceph' ? ' Ceph picks other disks, and may not keep racks apart: give what-if a folder of dumps.' : '';
+  return [`This is ${seeds > 1 ? `the worst of ${seeds} seeds` : 'one seed'}, judged by ${limitName}.${exact}`];
 }

@@ -10,7 +10,7 @@ import type { Study } from '../../../../reports/page/study.ts';
 import { groupBy } from '../../../collections.ts';
 import type { Question } from '../question.ts';
 import { type EachLoss, type Loss, verdictOf } from '../result.ts';
-import { doubtsOf, warningNotes } from './caveats.ts';
+import { doubtsOf, premisesOf, warningNotes } from './caveats.ts';
 import { changesOf, fill } from './headline.ts';
 import { lossPicture } from './pictures.ts';
 
@@ -33,7 +33,7 @@ export function eachLossStudy(result: EachLoss, question: Question, command: str
   const summary = safe ? `You can lose ${anyOf(safe)}` : `No ${noun} can be lost without harm`;
   return {
     question: `Which ${noun} can be lost${changes && ` while ${changes}`}?`,
-    sentence: [...harms, ...doubtsOf(warnings), summary].join('. '),
+    sentence: [...premisesOf(warnings), ...harms, ...doubtsOf(warnings), summary].join('. '),
     table: {
       head: [noun, 'lost', 'inactive', 'degraded', 'unplaced', 'to move', 'fullest disk', 'fits'],
       rows: losses.map(({ name, health: { lost, inactive, degraded, unplaced }, bytesToMove, fullest, fits }) => [

@@ -8,7 +8,7 @@ import {
 } from '../../../../reports/compare/format.ts';
 import type { Question } from '../question.ts';
 import type { WhatIf } from '../result.ts';
-import { doubtsOf } from './caveats.ts';
+import { doubtsOf, premisesOf } from './caveats.ts';
 
 /** The worst comes first: lost, inactive, does not fit. Doubts come before any good news. */
 export function headlineOf(result: WhatIf, question: Question): string {
@@ -19,6 +19,7 @@ export function headlineOf(result: WhatIf, question: Question): string {
     warnings,
   } = result;
   return [
+    ...premisesOf(warnings),
     lost > 0 && `Data is lost: too few shards are left of ${partitions(lost, result)}`,
     inactive > 0 &&
       `${partitions(inactive, result)} ${inactive === 1 ? 'is' : 'are'} inactive, ` +

@@ -39,6 +39,7 @@ const osdDump = z.object({
   require_min_compat_client: name.default(''),
   full_ratio: ratio(0.95),
   backfillfull_ratio: ratio(0.9),
+  stretch_mode: z.object({ stretch_mode_enabled: z.boolean() }).optional(),
   pools: z.array(
     z.object({
       pool: count,
@@ -52,6 +53,7 @@ const osdDump = z.object({
       pg_placement_num: count.min(1),
       pg_num_target: count.optional(),
       pg_placement_num_target: count.optional(),
+      peering_crush_bucket_count: count.optional(),
       pg_autoscale_mode: name.optional(),
       erasure_code_profile: name.default(''),
     }),
@@ -189,6 +191,12 @@ export async function readDumps(folder: string): Promise<Dumps> {
   if (osdDump && crushDump && osdDf && df) return { ...found, osdDump, crushDump, osdDf, df };
   const missing = (['osdDump', 'crushDump', 'osdDf', 'df'] as const).filter((kind) => !found[kind]);
   throw new InputError(`lacks the output of:${missing.map((kind) => `\n  ${COMMANDS[kind]}`).join('')}`);
+}
+
+/** The maps within `ceph report`; undefined if it is too old or was cut down. */
+export function mapsInReport(report: object): Pick<Dumps, 'osdDump' | 'crushDump'> | undefined {
+  const { data } = z.object({ osdmap: osdDump, crushmap: crushDump }).safeParse(report);
+  return data && { osdDump: data.osdmap, crushDump: data.crushmap };
 }
 
 /** Reads a folder that holds only the maps that have changed. */

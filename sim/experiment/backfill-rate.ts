@@ -1,0 +1,31 @@
+import { isObject } from '../input/fields.ts';
+
+/** Far above any limit of time, latency or count that the store could reach. */
+export const UNLIMITED = 1e9;
+
+/** A disk that backfills at some rate beside its clients is taken to be this much faster, as the default one is. */
+const DISK_HEADROOM = 2.5;
+export const DEFAULT_DISK_BYTES_PER_S = 150e6;
+
+interface Paced {
+  readonly backfillRate?: number | undefined;
+  readonly data: { readonly disk?: { readonly bandwidthPerS?: number | undefined } | undefined };
+  readonly settings: { readonly metadata: Readonly<Record<string, unknown>> };
+}
+
+/**
+ * Turns `backfillRate` into the settings that the scenario leaves open. The rate is what the user's store achieves
+ * beside its clients, so evenkeel's own throttles do not slow it a second time.
+ */
+export function withBackfillRate<Cluster extends Paced>(cluster: Cluster): Cluster {
+  const { backfillRate: bytesPerSecond, data, settings } = cluster;
+  const { transfers: written = {} } = settings.metadata;
+  if (bytesPerSecond === undefined || !isObject(written)) return cluster;
+  const paced = { repairs: UNLIMITED, moves: UNLIMITED, clientP99LimitMs: UNLIMITED, perNode: 1, bytesPerSecond };
+  const bandwidthPerS = data.disk?.bandwidthPerS ?? Math.max(DEFAULT_DISK_BYTES_PER_S, DISK_HEADROOM * bytesPerSecond);
+  return {
+    ...cluster,
+    data: { ...data, disk: { ...data.disk, bandwidthPerS } },
+    settings: { ...settings, metadata: { ...settings.metadata, transfers: { ...paced, ...written } } },
+  };
+}

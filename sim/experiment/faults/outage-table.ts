@@ -1,0 +1,173 @@
+import { atLine, InputError, inField } from '../../input/input-error.ts';
+import { timesLike } from '../../input/moments.ts';
+import { type Row, type Table, tableOf } from '../../input/table.ts';
+import { isDiskName } from '../../topology/node-names.ts';
+import { naming } from '../../topology/notes.ts';
+import { DAY_MS, msPer, TIME_WORDS } from '../../units.ts';
+import { type Failure, lasting, type Warn } from './failure.ts';
+import { machinesIn } from './machine-list.ts';
+import { checkStarts, goesDownAndUp, isDown, isUp, outagesOf, saysDown, withoutRepeats } from './state-changes.ts';
+
+const titles = (...lists: readonly string[]) => lists.flatMap((list) => list.split(', '));
+
+/** Accepted titles of each column. */
+const COLUMNS = {
+  node: titles(
+    'node, host, hostname, machine, server, instance, device, system, name',
+    'node id, node name, host id, machine id, disk, osd, ceph daemon, drive, serial number',
+    'nodes, hosts, machines, servers, node list, affected hosts, affected nodes, server name, monitor, target',
+  ),
+  osd: titles('osd, ceph daemon, osd id, osds'),
+  disk: titles('disk, drive, disk id, device'),
+  start: titles(
+    'start, start time, time start, started, started at, starts at, begin, from, down since, down, down at, failed at',
+    'time, timestamp, event time, datetime, start date, date, at, ts',
+    'outage start, failure time, opened, opened at, created, created at, created on',
+  ),
+  end: titles(
+    'end, end time, time end, ended, ended at, ends at, until, to, up, up since, restored at, resolved at, fixed at',
+    'up at, recovery time, recovered at, resolved on, end date, outage end, closed at',
+  ),
+  /** Times in some files, and yes or no in others. */
+  ended: titles('resolved, recovered, restored, closed'),
+  startDay: titles('start date, date, day'),
+  endDay: titles('end date'),
+  event: titles('event, event type, state, status, action, type'),
+  duration: ['duration', 'downtime', 'outage'].flatMap((name) => [
+    name,
+    ...TIME_WORDS.map((unit) => `${name} ${unit}`),
+  ]),
+  cause: titles(
+    'cause, reason, root cause, problem, description, desc, summary, comment, note',
+    'notes, comments, short description, title, message, details, alert name, alert, issue, failure type',
+  ),
+};
+type Column = keyof typeof COLUMNS;
+
+/** Who handled an outage, and under which number, changes no answer. */
+const IRRELEVANT = /^(?:id|no|number|ticket|user|owner|assignee|ack|acknowledged|actions|.*url|link|fingerprint)$/i;
+/** Values that mean that there is none. Programs in Go write the year 1, and Slurm `Unknown`. */
+const NONE = /^(?:[-–—]+|n\/?a|null|\\n|none|nan|nat|open|ongoing|unknown|0001-01-01T.*)?$/i;
+const TIME_OF_DAY = /^\d\d?:\d\d(?::\d\d)?(?: ?[ap]m)?$/i;
+
+/** A table with a line for each outage, or for each start and each end. @throws InputError */
+export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
+  const table = tableOf(text, COLUMNS, { order: ['node', 'start', 'end', 'cause'], rest: 'cause', hasHints: true });
+  const missing = (['node', 'start'] as const).find((column) => table?.columns[column] === undefined);
+  if (table === undefined || missing !== undefined) {
+    const found = table?.ignored.length ? ` (found ${table.ignored.join(', ')})` : '';
+    throw new InputError(`has no column ${missing}${found}; accepted: node, start, end or duration, cause`);
+  }
+  const { columns, samples } = table;
+  // Slurm lists changes of the whole cluster among those of its nodes.
+  const rows = table.rows.filter(({ cell }) => cell('node') !== '' || !/^Cluster /.test(cell('cause')));
+  const end = columns.end === undefined && samples('ended').some((cell) => /\d\d/.test(cell)) ? 'ended' : 'end';
+  const ignored = [...table.ignored, (end === 'end' && table.title('ended')) || []].flat();
+  const events = rows.map(({ cell }) => cell('event'));
+  // Monitors also list how long a machine was up.
+  const hasEnds = columns[end] !== undefined || (columns.duration !== undefined && !goesDownAndUp(events));
+  if (!hasEnds && !events.some(isUp) && ignored.length > 0)
+    throw new InputError(
+      `has no column end or duration (found ${ignored.join(', ')}); ` +
+        'name one so, and leave it empty where a machine never came back',
+    );
+  const unused = ignored.filter((title) => !IRRELEVANT.test(title));
+  if (unused.length > 0) warn(`these columns are not used: ${unused.join(', ')}`);
+  const clock = clockOf(table, end);
+  const machinesOf = machinesReader(table);
+  const lines = rows.flatMap((row) =>
+    atLine(row.line, () => {
+      const [machines, startMs] = [machinesOf(row), clock.startMs(row)];
+      const outage = { startMs, endMs: hasEnds ? clock.endMs(row, startMs) : null, cause: row.cell('cause') };
+      return machines.map((machine) => ({ row, failure: lasting({ ...machine, ...outage }) }));
+    }),
+  );
+  const spaced = lines.flatMap(({ failure: { node } }) => (/\s\D/.test(node) ? `'${node}'` : []));
+  warn(...naming('each read as one machine; commas separate several', spaced));
+  if (hasEnds || columns.event === undefined) return wholeOutages(lines, table.title('event'), warn);
+  checkStarts(events);
+  if (clock.isUnitAssumed && samples('start').some((time) => /[.,]/.test(time)))
+    throw new InputError('has times without a unit; accepted: dates, Unix times, or whole ms from the start');
+  return outagesOf(
+    lines.map(({ row, failure }) => ({ ...failure, isDown: atLine(row.line, () => isDown(row.cell('event'))) })),
+    warn,
+  );
+}
+
+/** Lines with a start and an end. Their state may say that they are no outage, or contradict the end. */
+function wholeOutages(lines: readonly { row: Row<Column>; failure: Failure }[], title: string | undefined, warn: Warn) {
+  const all = lines.map(({ row, failure }) => ({ failure, state: row.cell('event') }));
+  // If lines that say down have ended, the state is that of the period, and not that of today.
+  const arePeriods = all.some(({ state, failure }) => /^(?:down|offline)/i.test(state) && failure.endMs !== null);
+  const kept = all.filter(({ state }) => !arePeriods || !/^(?:up|online|ok)$/i.test(state));
+  const odd = kept.flatMap(({ state }) => (NONE.test(state) || isUp(state) || saysDown(state) ? [] : state));
+  const unended = kept.flatMap(({ state, failure }) => (isUp(state) && failure.endMs === null ? failure.node : []));
+  warn(
+    ...naming(`lines count as outages whatever their ${title}`, odd),
+    ...naming(`lost for good, since they have no end, though their ${title} says otherwise`, unended),
+  );
+  return withoutRepeats(kept.map(({ failure }) => failure));
+}
+
+function machinesReader({ columns, samples, title }: Table<Column>) {
+  const cells = new Set(samples('node'));
+  return ({ cell }: Row<Column>): Pick<Failure, 'node' | 'disk'>[] => {
+    const namesIn = (column: Column) => (NONE.test(cell(column)) ? [] : machinesIn(cell(column), cells));
+    // The host beside an OSD only says where it is.
+    const osds = namesIn('osd').flatMap((name) => /^(?:osd[.\-_ ]?)?(\d+)$/i.exec(name)?.[1] ?? []);
+    if (osds.length > 0) return osds.map((id) => ({ node: `osd.${id}` }));
+    const nodes = machinesIn(cell('node'), cells);
+    if (nodes.length === 0) throw new InputError('node: found nothing; accepted: a name');
+    // A device may also be a fan or a network card.
+    const isDisk = (name: string) => (/device/i.test(title('disk') ?? '') ? isDiskName(name) : !/^all$/i.test(name));
+    if (columns.disk === columns.node) return nodes.map((node) => (isDisk(node) ? { node, disk: node } : { node }));
+    const disks = namesIn('disk').filter(isDisk);
+    return nodes.flatMap((node) => (disks.length === 0 ? { node } : disks.map((disk) => ({ node, disk }))));
+  };
+}
+
+/** Reads start and end, whose days may have columns of their own. */
+function clockOf({ columns, rows, separator, title }: Table<Column>, end: Column) {
+  const dated = (day: string, time: string) => (TIME_OF_DAY.test(time) ? `${day} ${time}`.trim() : time);
+  const startOf = ({ cell }: Row<Column>) => dated(cell('startDay'), cell('start'));
+  const endOf = ({ cell }: Row<Column>) => dated(cell('endDay') || cell('startDay'), cell(end) || cell('endDay'));
+  const hint = `${title('start')} ${title('startDay')}`.toLowerCase();
+  const example = /(?:dd\Wmm|mm\Wdd)\Wyy/.exec(hint)?.[0].replace('dd', '31').replace('mm', '12').replace('yy', '2005');
+  const written = [...rows.map(startOf), ...rows.map(endOf), example ?? ''].filter((time) => !NONE.test(time));
+  const times = timesLike(written, { fromStart: 'ms', separator });
+  const msIn = (column: Column, time: string) =>
+    times.ms(time) * (times.assumed === undefined ? 1 : msPer(unitIn(title(column))) || 1);
+  return {
+    isUnitAssumed: times.assumed !== undefined && !msPer(unitIn(title('start'))),
+    startMs: (row: Row<Column>) => inField('start', () => msIn('start', startOf(row))),
+    endMs(row: Row<Column>, startMs: number): number | null {
+      const { cell } = row;
+      if (!NONE.test(endOf(row))) {
+        const endMs = inField('end', () => msIn(end, endOf(row)));
+        return endMs < startMs && TIME_OF_DAY.test(cell(end)) && cell('endDay') === '' ? endMs + DAY_MS : endMs;
+      }
+      // Monitors give an open outage its duration so far.
+      const isOpen = columns[end] !== undefined && (cell(end) !== '' || (cell('event') !== '' && !isUp(cell('event'))));
+      if (isOpen || NONE.test(cell('duration'))) return null;
+      return startMs + inField('duration', () => durationMs(cell('duration'), unitIn(title('duration'))));
+    },
+  };
+}
+
+/** The last word of a title such as `Duration (min)`. */
+function unitIn(title = ''): string {
+  return /[a-z]+(?=\W*$)/i.exec(title)?.[0].toLowerCase() ?? '';
+}
+
+/** `85 min`, `1h 25m`, `1:25:00`, `2-01:25:00`, or a number in the unit of the column's title. */
+function durationMs(text: string, titled: string): number {
+  const [, days = 0, hours, minutes, seconds] = /^(?:(\d+)(?:-| days?,? ))?(\d+):([0-5]\d):([0-5]\d)$/.exec(text) ?? [];
+  const parts = hours === undefined ? text.replaceAll(', ', ' ') : `${days}d ${hours}h ${minutes}m ${seconds}s`;
+  let total = 0;
+  const left = parts.replace(/([\d.]+)\s*([a-z]*)/gi, (_all, value: string, unit: string) => {
+    total += Number(value) * msPer(unit || titled);
+    return '';
+  });
+  if (left.trim() === '' && total >= 0) return total;
+  throw new InputError(`found '${text}'; accepted: a time with its unit, such as 85 min or 1h 25m`);
+}

@@ -1,0 +1,110 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { fullestOf, longRecords } from '../../../reports/compare/long-run-case.ts';
+import { longRun } from '../../experiment/long-run/testdata/runs.ts';
+import { readComparison } from '../../record/comparison-file.ts';
+import { evenkeel } from '../../testdata/command-line.ts';
+import { HOUR_MS, MINUTE_MS } from '../../units.ts';
+import { folderWith } from '../what-if/testdata/clusters.ts';
+
+const FOLDER = join(import.meta.dirname, '../../../scenarios/examples/small-24');
+const LISTING = join(FOLDER, 'osd-df-tree.json.gz');
+const OUTAGES = join(FOLDER, '../outages.csv');
+
+async function study(words: string, ...files: string[]) {
+  return JSON.parse(
+    (await evenkeel(...words.split(' '), '--cluster', ...files, '--json', '--out', folderWith())).stdout,
+  );
+}
+
+async function compare(scenario: string, words: string, ...files: string[]) {
+  const out = folderWith();
+  const short = '--variants default --set duration=7s --set traffic.rate=20 --no-cache --jobs 1';
+  const { stdout } = await evenkeel(
+    'compare',
+    scenario,
+    ...`${short} ${words}`.split(' '),
+    '--cluster',
+    ...files,
+    '--out',
+    out,
+  );
+  return { said: stdout.replace(/\s+/g, ' '), records: (await readComparison(join(out, scenario))).records };
+}
+
+function fileOf(text: string): string {
+  const file = join(folderWith(), 'file.txt');
+  writeFileSync(file, text);
+  return file;
+}
+
+describe('the commands agree on small-24', { timeout: 300_000 }, () => {
+  it('that the loss of host05 does not fit', async () => {
+    const exact = await study('what-if --lose host05', FOLDER);
+    const listed = await study('what-if --lose host05 --backfill-rate 60', LISTING);
+    const { said, records } = await compare('rack-loss', '--set faults.0.target=host05', FOLDER);
+    for (const answer of [exact, listed]) expect(answer).toMatchObject({ fits: false, limitPercent: 90 });
+    expect(said).toMatch(/^On evenkeel’s own placement, with host05 \(4 disks\) lost, it does not fit.* what-if/);
+    const fullest = 100 * Math.max(...longRecords(records).map((record) => fullestOf(record.longRun)));
+    expect(listed.fullest.percent).toBeCloseTo(fullest, 1);
+    expect(said).toContain(`ends at ${Number(fullest.toFixed(1))} %`);
+  });
+
+  it('on the time to repair osd.15 at one rate', async () => {
+    const { duration } = await study('what-if --lose osd.15 --backfill-rate 30', LISTING);
+    const { said } = await compare('rack-loss', '--set faults.0.target=osd.15 --backfill-rate 30', LISTING);
+    const hours = Number(/redundancy is back after ([\d.]+) h/.exec(said)?.[1]);
+    expect(Math.abs((hours * HOUR_MS) / duration.fast.ms - 1)).toBeLessThan(0.05);
+  });
+
+  it('on the repair time behind durability, and on what an outage destroys', async () => {
+    const words = 'durability --backfill-rate 30 --code 3 --years 200';
+    const { durability, assumptions } = await study(words, FOLDER, '--failures', OUTAGES);
+    const { duration } = await study(`what-if --lose ${assumptions.timed.disk} --backfill-rate 30`, FOLDER);
+    expect(durability[0].repairMs).toBeCloseTo(10 * MINUTE_MS + duration.fast.ms, -1);
+    expect(assumptions).toMatchObject({
+      log: { unit: 'node', outages: 3, destructive: 1, machines: 24, isTooShort: true },
+      hostLog: { outages: 2, destructive: 0, machines: 6 },
+    });
+  });
+
+  it('and play outages on its real bytes, as arithmetic has it', async () => {
+    // None lasts the ten minutes after which Ceph repairs.
+    const lines = [
+      'host01,2026-01-01 10:00,5m',
+      'host03,2026-01-21 10:00,8m',
+      'osd.17,2026-01-21 10:05,4m',
+      'web1,2026-01-22,1h',
+    ];
+    const log = fileOf(['node,start,duration', ...lines].join('\n'));
+    const { said, records } = await compare('outages', '--seeds 1', FOLDER, '--failures', log);
+    expect(said).toMatch(
+      /^Caution: .* web1\. .* 3 outages in 20 days, data has too few copies for 14 min and no data moves/,
+    );
+    const { owners, disks } = (await longRun('outages', { 'cluster.import': FOLDER })).run.start;
+    const away = disks.filter(({ name, host }) => name === 'osd.17' || host === 'host03');
+    const onBoth = owners.filter((ids) => away.filter(({ id }) => ids.includes(id)).length === 2);
+    expect(records[0]?.longRun?.outages?.closestCall).toEqual({
+      ...{ atMs: 480 * HOUR_MS + 5 * MINUTE_MS, forMs: 3 * MINUTE_MS, shardsLeft: 1, partitions: onBoth.length },
+      down: 'osd.17, host03 (4 disks)',
+    });
+  });
+});
+
+it.each([
+  [700, true],
+  [780, false],
+])(
+  'moves only the indices of Elasticsearch, within its watermark: %i GiB used',
+  { timeout: 120_000 },
+  async (used, fits) => {
+    const nodes = [1, 2, 3, 4].map((n) => `300gb ${used}gb 1000gb es-${n}`);
+    const file = fileOf(['disk.indices disk.used disk.total node', ...nodes].join('\n'));
+    const answer = await study('what-if --lose es-2 --code 2 --backfill-rate 60', file);
+    const run = await longRun('rack-loss', { 'cluster.import': file, 'cluster.code': 2, 'faults.0.target': 'es-2' });
+    expect([answer.fits, answer.limitPercent, run.obstacle === undefined]).toEqual([fits, 85, fits]);
+    expect((Number(run.repairedBytes) + run.leftBytes) / 2 ** 30).toBeCloseTo(300, -1);
+    if (!fits) expect(run.obstacle).toMatchObject({ neededFill: expect.closeTo(0.88, 3) });
+  },
+);

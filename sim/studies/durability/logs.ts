@@ -1,0 +1,111 @@
+import { groupBy } from '../../collections.ts';
+import type { Failure } from '../../experiment/faults/failure.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { isDiskName, NodeNames } from '../../topology/node-names.ts';
+import type { Hardware } from './designs.ts';
+import { DRIVE_FAILURES_A_YEAR } from './hazards.ts';
+import { fitLog, type LogFit, type LogOptions } from './log-fit.ts';
+import { countDomains, type Hazard, YEAR_MS } from './model.ts';
+import { poissonInterval } from './statistics.ts';
+
+/** Fewer failures leave their rate open by a factor of 30 or more, and the risk by a power of that. */
+const MIN_FAILURES = 3;
+/** From here on the log's rate is taken even where the published one would explain it. */
+const ENOUGH_FAILURES = 10;
+
+export interface LogChoice extends LogOptions {
+  readonly failures?: string;
+  /** 0 leaves the rate to the log, however short. */
+  readonly afr?: number;
+  readonly only?: string;
+  readonly each?: 'disk' | 'host';
+}
+
+/** The outages of one kind of unit. */
+export interface Log extends LogFit {
+  readonly unit: Hazard['unit'];
+  readonly machinesFrom: 'option' | 'cluster' | 'log';
+  /** Its units are single drives. A log of hosts with several does not show their failures. */
+  readonly hasDrives: boolean;
+  /** It has too few failures to give a rate. */
+  readonly isTooShort: boolean;
+  /** Another rate stands for its single failures, so only its bursts count. */
+  readonly isRateReplaced: boolean;
+}
+
+/**
+ * Reads each outage as its disk or its host, and fits a rate to each kind, disks first. Where every host has one disk,
+ * the two are one.
+ *
+ * @param hasRate - The user gave the failure rate of drives.
+ */
+export function logsOf(
+  all: readonly Failure[],
+  cluster: Hardware | undefined,
+  options: LogChoice,
+  hasRate: boolean,
+): Log[] {
+  const { only = '' } = options;
+  const failures = chosen(all, options).map(identifier(cluster, options));
+  const nodes = cluster?.nodes ?? [];
+  const areAlike = countDomains(nodes, 'host') === nodes.length;
+  const hasDisks = failures.some(({ isDisk }) => isDisk);
+  const byUnit = groupBy(failures, ({ isDisk }) => ((areAlike ? hasDisks : isDisk) ? 'node' : 'host'));
+  const hosts = new Set(nodes.flatMap(({ host }) => (host.startsWith(only) ? host : []))).size;
+  return (['node', 'host'] as const).flatMap((unit) => {
+    const own = byUnit.get(unit);
+    if (own === undefined) return [];
+    const named = new Set(own.map(({ node }) => node)).size;
+    const population = unit === 'host' ? hosts : nodes.length;
+    const isOfCluster = named <= population && (unit === 'host' ? own.every(({ isKnown }) => isKnown) : only === '');
+    // With both kinds, `--machines` counts the disks.
+    const given =
+      options.machines && unit === 'host' && hasDisks
+        ? Math.max(named, Math.round((options.machines * hosts) / nodes.length))
+        : options.machines;
+    const fit = fitLog(own, { ...options, machines: given ?? (isOfCluster ? population : undefined) }, failures);
+    const hasDrives = areAlike || unit === 'node';
+    const isGiven = hasDrives && hasRate;
+    const isTooShort = !isGiven && options.afr !== 0 && tellsTooLittle(fit, hasDrives ? DRIVE_FAILURES_A_YEAR : 0);
+    const machinesFrom = given ? 'option' : isOfCluster ? 'cluster' : 'log';
+    return { ...fit, unit, machinesFrom, hasDrives, isTooShort, isRateReplaced: isGiven || isTooShort };
+  });
+}
+
+/** Few failures in a large fleet do tell something: that its rate is below the usual one. */
+function tellsTooLittle({ destructive: { length }, machines, periodMs, share }: LogFit, usualRate: number): boolean {
+  const expected = (usualRate * machines * periodMs) / YEAR_MS / share;
+  const { low, high } = poissonInterval(length);
+  return expected <= high && length < (expected >= low ? ENOUGH_FAILURES : MIN_FAILURES);
+}
+
+function chosen(all: readonly Failure[], { only = '', failures: file }: LogChoice): readonly Failure[] {
+  if (all[0] === undefined) throw new UserError(`--failures: found no outage in ${file}; accepted: at least one`);
+  const failures = all.filter(({ node }) => node.startsWith(only));
+  if (failures.length > 0) return failures;
+  throw new UserError(
+    `--only: found '${only}'; accepted: the beginning of a name in the log, such as '${all[0].node}'`,
+  );
+}
+
+/** The cluster says what a name is, and gives it one spelling. Of other names, their form does. */
+function identifier(cluster: Hardware | undefined, { each }: LogChoice) {
+  const names = new NodeNames(
+    cluster?.nodes.map((node, i) => ({ ...node, name: cluster.topology?.devices[i]?.name })) ?? [],
+  );
+  const disks = new Set(
+    cluster?.topology?.devices.flatMap(({ name, host }) => (name === host ? [] : names.targetOf(name))),
+  );
+  return (failure: Failure) => {
+    const name =
+      failure.disk === undefined || failure.disk === failure.node ? failure.node : `${failure.node}/${failure.disk}`;
+    const target = names.targetOf(name);
+    const seemsDisk = target === undefined ? failure.disk !== undefined || isDiskName(name) : disks.has(target);
+    return {
+      ...failure,
+      node: target ?? name,
+      isKnown: target !== undefined,
+      isDisk: each ? each === 'disk' : seemsDisk,
+    };
+  };
+}

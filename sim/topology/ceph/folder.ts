@@ -1,0 +1,23 @@
+import type { Listing } from '../device.ts';
+import { devicesIn } from './bucket-tree.ts';
+import type { Dumps } from './osd-map/dumps.ts';
+import { osdName, realBuckets } from './osd-map/osd-map.ts';
+import { storageOf } from './pools.ts';
+import { ofDump } from './tree-json.ts';
+
+/** A folder of dumps as a listing, for the commands that place data by themselves. */
+export function dumpListing(dumps: Dumps): Listing {
+  const { crushDump, osdDump, osdDf } = dumps;
+  const devices = crushDump.devices.map((device) => ({ ...device, name: osdName(device.id) }));
+  const tree = ofDump({ devices, buckets: [...realBuckets(crushDump)] }, osdDump);
+  for (const { id, name } of devices) {
+    const [disk, { capacityBytes = 0, usedBytes = 0 } = {}] = [tree.get(name), osdDf.get(id)];
+    if (disk === undefined) continue;
+    const isUnsized = capacityBytes === 0 && disk.weight !== 0;
+    tree.set(name, { ...disk, capacityBytes, usedBytes, state: disk.state ?? (isUnsized ? 'no size' : undefined) });
+  }
+  // A layout follows the order of the disks. `osd df tree` alone gives them from the last that it prints.
+  const places = new Map(Array.from(osdDf.keys(), (id, place) => [osdName(id), place]));
+  const ordered = devicesIn(tree).sort((a, b) => (places.get(b.name) ?? 0) - (places.get(a.name) ?? 0));
+  return { devices: ordered, ...storageOf(dumps) };
+}

@@ -1,0 +1,45 @@
+import type { ListedPool, Listing } from '../device.ts';
+import type { Dumps } from './osd-map/dumps.ts';
+import { locationsIn, osdMapOf, osdName } from './osd-map/osd-map.ts';
+
+export const RULES_UNUSED = { warnings: ['the CRUSH rules are not used; a folder of dumps says which pool has which'] };
+
+export const STRETCH_CAUTION =
+  'the cluster is in stretch mode, which is not modelled: a PG needs disks in several sites, and Ceph lowers ' +
+  'min_size when a site is lost, so which PGs serve and what is rebuilt may differ';
+
+/** Single pools can be stretched without the mode. */
+export function isStretched({ stretch_mode, pools }: Dumps['osdDump']): boolean {
+  return stretch_mode?.stretch_mode_enabled || pools.some((pool) => pool.peering_crush_bucket_count);
+}
+
+/** What Ceph's maps say beyond the disks. Without `df`, a pool is as large as its number of shards. */
+export function storageOf(dumps: Pick<Dumps, 'osdDump' | 'crushDump'> & Partial<Dumps>): Partial<Listing> {
+  const { osdDump, crushDump, df } = dumps;
+  const hasData = [...(df?.values() ?? [])].some(({ stored }) => stored > 0);
+  const pools = osdMapOf(dumps).pools.map(({ id, name, size, minSize, dataShards, pgs, rule }): ListedPool => {
+    const steps = crushDump.rules.find(({ rule_id }) => rule_id === rule)?.steps ?? [];
+    const tops = crushDump.buckets.filter((bucket) => steps.some(({ item }) => item === bucket.id));
+    return {
+      name,
+      code: dataShards > 1 ? `${dataShards}+${size - dataShards}` : String(size),
+      minSize,
+      share: size * (hasData ? (df?.get(id)?.stored ?? 0) / dataShards : pgs),
+      disks: new Set(Array.from(locationsIn(crushDump, tops).keys(), osdName)),
+      spreadsOver: [
+        ...(tops.length > 1 ? tops.map(({ type_name }) => type_name).filter((type) => type !== 'root') : []),
+        ...steps.flatMap(({ type }) => type ?? []),
+      ],
+    };
+  });
+  const flags = osdDump.flags.split(',').filter((flag) => /^no(?:out|backfill|rebalance|recover)$/.test(flag));
+  return {
+    pools,
+    limitFill: osdDump.backfillfull_ratio,
+    cautions: [
+      ...(isStretched(osdDump) ? [STRETCH_CAUTION] : []),
+      ...(osdDump.pg_temp.length > 0 ? ['the backfill that is under way is left out'] : []),
+      ...(flags.length > 0 ? [`data moves as if ${flags.join(', ')} were not set`] : []),
+    ],
+  };
+}

@@ -1,0 +1,99 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+import { TIB } from './device.ts';
+import { readCluster, readTopology } from './read.ts';
+
+const GIB = TIB / 1024;
+const listing = (name: string) => readFileSync(new URL(`./testdata/${name}.txt`, import.meta.url), 'utf8');
+const [NODETOOL, SWIFT, HDFS] = [listing('nodetool-status'), listing('swift-ring-builder'), listing('dfsadmin-report')];
+const TIERS = 'disk.indices disk.used disk.total node node.role\n1gb 3gb 9gb a his\n5gb 5gb 9gb b c';
+
+const DF_TREE = `ID  CLASS  WEIGHT   REWEIGHT  SIZE     RAW USE  OMAP  %USE   PGS  STATUS  TYPE NAME
+-1         7.27738         -  7.3 TiB  2.7 TiB   0 B  37.50    -          root default
+-7         7.27738         -  7.3 TiB  2.7 TiB   0 B  37.50    -              rack r1
+-3         3.63869         -  3.6 TiB  1.8 TiB   0 B  50.00    -                  host a
+ 0    hdd  3.63869   1.00000  3.6 TiB  1.8 TiB   0 B  50.00  128      up              osd.0
+-5         3.63869         -  3.6 TiB  931 GiB   0 B  25.00    -                  host b
+ 1         3.63869   0.50000  3.6 TiB  931 GiB   0 B  25.00   64      up              osd.1
+                       TOTAL  7.3 TiB  2.7 TiB   0 B  37.50
+MIN/MAX VAR: 0.67/1.33  STDDEV: 12.5`;
+
+const OLD_TREE = `ID WEIGHT  TYPE NAME    UP/DOWN REWEIGHT PRIMARY-AFFINITY
+-1 2.00000 root default
+-2 2.00000     host a
+ 0 1.00000         osd.0     up  1.00000          0.50000
+ 1 1.00000         osd.1   down  1.00000          1.00000
+ 2       0 osd.2            DNE        0`;
+
+describe('the text that ceph prints', () => {
+  it.each([
+    ['as it is', DF_TREE],
+    ['quoted in a mail', DF_TREE.replace(/^/gm, '>> ')],
+    ['without its indentation', DF_TREE.replace(/ +/g, ' ')],
+    ['with the units of older releases', DF_TREE.replace(/ ([TG])iB/g, '$1   ')],
+  ])('is read %s', (_, text) => {
+    const bytes = (share: number) => expect.closeTo(share * 3.63869 * TIB, -4);
+    expect(readTopology(text)).toMatchObject({
+      cautions: [],
+      devices: [
+        { name: 'osd.0', host: 'a', rack: 'r1', deviceClass: 'hdd', capacityBytes: bytes(1), usedBytes: bytes(0.5) },
+        { name: 'osd.1', host: 'b', rack: 'r1', deviceClass: '', weight: 3.63869 / 2, usedBytes: bytes(0.25) },
+      ],
+    });
+  });
+});
+
+describe('what a listing holds beside its disks', () => {
+  it.each([
+    [1, NODETOOL.replaceAll('75.0%', '25,0%')],
+    [3, NODETOOL],
+    [undefined, NODETOOL.replace(' (effective)', '')],
+    [2, SWIFT.replace('3.000000', '2.000000')],
+    [2, `${listing('garage-layout-show')}Partitions are replicated 2 times on at least 2 distinct zones.`],
+  ])('gives %s copies', (copies, text) => {
+    expect(readTopology(text).settings.replication).toBe(copies);
+  });
+
+  it.each([
+    [{ usedBytes: 3 * GIB, otherBytes: 2 * GIB, deviceClass: 'hot' }, TIERS],
+    [{ usedBytes: 7 * GIB }, 'node disk.total disk.avail\na 9gb 2gb'],
+    [{ usedBytes: 8e11, otherBytes: 3e11 }, HDFS.replace('Remaining: 15', 'Remaining: 12')],
+    [{ capacityBytes: 4e12, usedBytes: 3e12 }, 'Host (short),Size (raw TB),Free TB\na,4,1'],
+    [{ zone: 'z' }, '== STAGED ROLE CHANGES ==\nID  Tags  Zone  Capacity\n1111111111111111  []  z  2.0 TB'],
+  ])('is used: %j', (device, text) => {
+    expect(readTopology(text).devices[0]).toMatchObject(device);
+  });
+
+  it.each([
+    ['healthy: 192.0.2.10 (down, leaving)', NODETOOL.replace('UN ', 'DL ')],
+    ['no whole number of copies', NODETOOL.replace('75.0', '40.0')],
+    ['healthy: osd.1 (down)', OLD_TREE],
+    ['with their data: osd.1 (out)', DF_TREE.replace('0.50000', '      0')],
+    ['by the weight of their bucket: b', DF_TREE.replace(/^ 1 .*/m, '...')],
+    ['healthy: b (failed)', 'host,weight,status\na,1,up\nb,1,failed'],
+    ['unassigned shards (6)', listing('cat-allocation')],
+    ['14 replicas are not used', SWIFT.replace('3.000000', '14.000000')],
+    ['only 4 of its 40 devices', SWIFT.replace('4 devices', '40 devices')],
+    ['worker1 (decommission in progress)', HDFS.replace('Normal', 'Decommission in progress')],
+    ['Missing blocks (7)', `Under replicated blocks: 0\nMissing blocks: 7\n${HDFS}`],
+  ])('is named: %s', (caution, text) => {
+    expect(readTopology(text).cautions.join()).toContain(caution);
+  });
+
+  it('is no caution in a healthy cluster, or once the user has stated the copies', () => {
+    const all = [NODETOOL, SWIFT, HDFS].map((text) => readTopology(text));
+    expect([...all, readTopology(TIERS, { hasCode: true })].flatMap(({ cautions }) => cautions)).toEqual([]);
+  });
+
+  it('keeps a question within the tier that it names', () => {
+    const taken = (...named: string[]) => readTopology(TIERS, { oneClass: { named, setting: '' } }).devices;
+    expect([taken(), taken('a')]).toMatchObject([[{ name: 'b' }], [{ name: 'a' }]]);
+  });
+});
+
+it('a folder of dumps has the disks of its listing, and their pools', async () => {
+  const folder = await readCluster('scenarios/examples/small-24');
+  const { devices } = await readCluster('scenarios/examples/small-24/osd-df-tree.json.gz');
+  expect(folder.devices).toEqual(devices.map((each) => ({ ...each, weight: expect.closeTo(each.weight, 4) })));
+  expect(folder).toMatchObject({ settings: { replication: 3 }, warnings: [expect.stringContaining('(code 2+2)')] });
+});
