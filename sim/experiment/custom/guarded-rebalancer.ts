@@ -27,6 +27,8 @@ export function guardedRebalancer(
 
 class GuardedRebalancer implements Rebalancer {
   readonly restsAtTarget: boolean;
+  /** An erasure code refuses a rebalancer that has this method. */
+  readonly serve?: (view: RebalanceView) => readonly ServingChange[];
   readonly #inner: Rebalancer;
   readonly #watch: CallWatch;
 
@@ -34,6 +36,7 @@ class GuardedRebalancer implements Rebalancer {
     this.restsAtTarget = inner.restsAtTarget === true;
     this.#inner = inner;
     this.#watch = watch;
+    if (inner.serve !== undefined) this.serve = (view) => this.#serve(view);
   }
 
   /** For a debugger, which stops in the author's code. */
@@ -52,8 +55,7 @@ class GuardedRebalancer implements Rebalancer {
     return moves;
   }
 
-  serve(view: RebalanceView): readonly ServingChange[] {
-    if (this.#inner.serve === undefined) return [];
+  #serve(view: RebalanceView): readonly ServingChange[] {
     const changes = this.#listed('serve', 'changes', view, () => this.#inner.serve?.(view) ?? []);
     for (const { kind, partition: number, node } of changes) {
       const partition = view.partitions[number];

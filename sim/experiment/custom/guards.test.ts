@@ -242,7 +242,8 @@ describe('a guarded rebalancer', () => {
       ).serve?.(view());
     expect(serving('a')).toEqual([change('a')]);
     expect(failureOf(() => serving('b'))).toContain('serve found prefer b for partition 0; accepted: prefer one of');
-    expect(guarded(() => []).serve?.(view())).toEqual([]);
+    // Otherwise no custom rebalancer could run under an erasure code.
+    expect(guarded(() => []).serve).toBeUndefined();
   });
 
   it.each<[PlannedMove, string]>([
