@@ -3,11 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { balancerConformance, placementConformance, rebalancerConformance } from '../../conformance.ts';
 import { families } from '../../experiment/scenario.ts';
 import { familyOf } from '../../studies/duel/contestants.ts';
+import { evenkeel } from '../../testdata/command-line.ts';
 import { CHANGES, programFolder } from '../../testdata/programs.ts';
 import { ROOT } from '../../testdata/trials.ts';
 import { algorithmFiles, TWINS } from './init-algorithm.ts';
 
-const { folder, write, records } = programFolder();
+const { folder, write, scenario, records } = programFolder();
 const SUITES = {
   balancer: (path: string) => balancerConformance(path),
   placement: (path: string) => placementConformance(path, { shareWithin: 0.25 }),
@@ -34,6 +35,28 @@ describe.each(families)('the %s that init writes in Python and Go', (family) => 
     expect(twin?.fingerprint).not.toBe(shipped?.fingerprint);
     expect(twin?.checks.filter(({ verdict }) => verdict === 'violated')).toEqual([]);
     expect(ours.map(({ fingerprint }) => fingerprint)).toEqual([twin?.fingerprint, twin?.fingerprint]);
+  });
+
+  it('shows the same moment as its twin under run --at', async () => {
+    const momentOf = async (path: string) => {
+      const file = scenario({ ...CHANGES, variants: { mine: { [family]: { name: path, options: OPTIONS[family] } } } });
+      const { stdout } = await evenkeel(
+        'run',
+        file,
+        '--seed',
+        '2',
+        '--at',
+        '1.5s',
+        '--json',
+        '--out',
+        join(folder, 'out'),
+      );
+      const { algorithm, ...call } = JSON.parse(stdout).moment[family];
+      // The module says "at once" by -Infinity, the program by leaving the field out.
+      return JSON.stringify(call, (_key, value) => value ?? undefined);
+    };
+    const twin = join(ROOT, 'scenarios/examples/twins', TWINS[family]);
+    expect(await momentOf(`${twin}.py`)).toBe(await momentOf(`${twin}.ts`));
   });
 
   it('tells a duel its family', async () => {

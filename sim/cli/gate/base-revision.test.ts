@@ -1,4 +1,5 @@
-import { cp, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { ROOT } from '../../testdata/trials.ts';
@@ -26,4 +27,17 @@ it('asks only a revision that knows it for the fastest fill', async () => {
   const scenario = "{ fill: 'fastest', variants: {} }";
   expect(await placed(scenario, ['sim/scenario.schema.json'])).toHaveProperty('fill', 'fastest');
   expect(await placed(scenario)).not.toHaveProperty('fill');
+});
+
+it('leaves another revision its own programs and their sources', async () => {
+  const there = await mkdtemp(join(tmpdir(), 'evenkeel-base-'));
+  onTestFinished(() => rm(there, { recursive: true }));
+  await mkdir(join(there, 'scenarios/examples/twins'), { recursive: true });
+  const files = ['twins/fewest-open.py', 'twins/fewest-open.go', 'outages.csv'].map((file) =>
+    join(there, 'scenarios/examples', file),
+  );
+  for (const file of files) await writeFile(file, 'old');
+  await placeScenario(ROOT, there, 'scenarios/examples/throttle.yaml');
+  const texts = await Promise.all(files.map((file) => readFile(file, 'utf8')));
+  expect(texts.map((text) => text === 'old')).toEqual([true, true, false]);
 });

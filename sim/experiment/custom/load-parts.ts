@@ -97,6 +97,8 @@ export async function logFormatOf(format: string, root: string, place: string): 
 }
 
 function loaded(definition: object, origin: PartOrigin, code: string): object {
-  const layout = origin.kind === 'placement' && /['"`]data-\d/.test(code) && { namesNodes: true };
+  // A compiled program has its strings without quotes, among the versions of its libraries.
+  const nodeId = code.includes('\0') ? /(?<!meta)data-\d+(?![.\d])/ : /['"`]data-\d/;
+  const layout = origin.kind === 'placement' && nodeId.test(code) && { namesNodes: true };
   return { ...partOf(definition, origin), ...layout };
 }

@@ -97,17 +97,30 @@ function balancerOf(program: Program, context: BalancerContext, options: Options
     for (const id of ids) context.probe?.(named('probe', id, table));
   };
   const seed = wantsSeed ? context.random.below(0x1_0000_0000) : undefined;
-  program.tell('create', { instance, nowMs: context.nowMs(), options, seed, seat: context.seat });
+  program.tell('create', {
+    instance,
+    nowMs: context.nowMs(),
+    reportMs: context.reportMs?.(),
+    options,
+    seed,
+    seat: context.seat,
+  });
   return {
     update(backends) {
       table = backends;
-      program.tell('update', { instance, nowMs: context.nowMs(), backends: backends.map(plain) });
+      program.tell('update', {
+        instance,
+        nowMs: context.nowMs(),
+        reportMs: context.reportMs?.(),
+        backends: backends.map(plain),
+      });
     },
     pick(eligible, { key, keyHash }) {
       if (eligible.length === 0) throw new RangeError('eligible: found none, accepted: at least one backend');
       const { backend, probe } = program.ask('pick', {
         instance,
         nowMs: context.nowMs(),
+        reportMs: context.reportMs?.(),
         key,
         keyHash,
         eligible: eligible.map(plain),
@@ -116,16 +129,30 @@ function balancerOf(program: Program, context: BalancerContext, options: Options
       return named('backend', backend, eligible);
     },
     onDone: (backend, outcome, latencyMs) =>
-      program.tell('onDone', { instance, nowMs: context.nowMs(), backend: plain(backend), outcome, latencyMs }),
+      program.tell('onDone', {
+        instance,
+        nowMs: context.nowMs(),
+        reportMs: context.reportMs?.(),
+        backend: plain(backend),
+        outcome,
+        latencyMs,
+      }),
     ...(methods.includes('onFeedback') && {
       onFeedback: (backend, feedback) =>
-        program.tell('onFeedback', { instance, nowMs: context.nowMs(), backend: plain(backend), feedback }),
+        program.tell('onFeedback', {
+          instance,
+          nowMs: context.nowMs(),
+          reportMs: context.reportMs?.(),
+          backend: plain(backend),
+          feedback,
+        }),
     }),
     ...(methods.includes('refresh') && {
       refresh(healthy) {
         const { pauseMs, probe } = program.ask('refresh', {
           instance,
           nowMs: context.nowMs(),
+          reportMs: context.reportMs?.(),
           healthy: healthy.map(plain),
         });
         sendProbes(probe);

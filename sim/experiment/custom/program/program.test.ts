@@ -1,6 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { seededStream } from '../../../algorithms/balancers/shared/seeded-stream.ts';
 import { balancerProgram, programFolder, survivorsOf } from '../../../testdata/programs.ts';
+import { withCustomParts } from '../load-parts.ts';
 import { definitionOf } from './definitions.ts';
 import { Program } from './program.ts';
 import { isProgram, readProgram } from './program-file.ts';
@@ -15,7 +16,7 @@ function started(source: string, callMs = 30_000) {
   onTestFinished(() => program.stop());
   const pick = (key = 'key', options = {}) =>
     definitionOf('balancer', program)
-      .create({ random: seededStream(1), nowMs: () => 12.5 }, options)
+      .create({ random: seededStream(1), nowMs: () => 12.5, reportMs: () => 2 }, options)
       .pick(BACKENDS, { key, keyHash: 1 }).id;
   return { file, program, pick };
 }
@@ -27,7 +28,7 @@ describe('a program', () => {
     started(balancerProgram('console.error(created)', "options: { d: 2, mode: 'x' }")).pick('key', { d: 3 });
     const seed = seededStream(1).below(2 ** 32);
     expect(printed.mock.calls.map(([line]) => JSON.parse(line))).toEqual([
-      { call: 'create', instance: 0, nowMs: 12.5, options: { d: 3, mode: 'x' }, seed },
+      { call: 'create', instance: 0, nowMs: 12.5, reportMs: 2, options: { d: 3, mode: 'x' }, seed },
     ]);
   });
 
@@ -101,6 +102,16 @@ describe('the file of a program', () => {
   it('includes the source of its name', () => {
     write('launcher.go', 'package main');
     expect(readProgram(write('launcher', '#!/bin/sh\n'), 'here')).toBe('#!/bin/sh\npackage main');
+  });
+
+  it.each([
+    ['\x7fELF\0zonedata-3count', true],
+    ['\x7fELF\0icu_data-1.5.0/metadata-2', false],
+    ["#!/bin/sh\nfirst='data-3'", true],
+    ['#!/bin/sh\n# such as data-3', false],
+  ])('of a placement keeps the ids of nodes if it names one: %j, %s', async (text, names) => {
+    const loaded = await withCustomParts({ cluster: { placement: write(`file-${files++}`, text) } }, '.', '.', 'here');
+    expect('namesNodes' in Object(loaded).cluster.placement).toBe(names);
   });
 
   it('is never TypeScript or JavaScript', () => {

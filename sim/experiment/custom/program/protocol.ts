@@ -45,7 +45,7 @@ const feedback = z.union([
   z.object({ kind: z.literal('answer'), inFlight: whole, serviceMs: number }),
   z.object({ kind: z.literal('probe'), inFlight: whole, latencyMs: number }),
 ]) satisfies z.ZodType<LoadFeedback>;
-const gateway = { instance: whole, nowMs: number };
+const gateway = { instance: whole, nowMs: number, reportMs: number.optional() };
 
 const place = { id: text, weight: number, zone: text, rack: text, host: text } satisfies Fields<PlacementNode>;
 const table = z.object({ nodes: ids, rows: list(list(whole)) } satisfies Fields<PlacementTable>);
