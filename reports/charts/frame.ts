@@ -144,6 +144,11 @@ export const hoverLayer: Layer = {
   encoding: { x: { datum: { expr: 'max(hover, from)' }, type: 'quantitative' } },
 };
 
+/** An expression: whether a row's bin holds the marked instant. On the edge between two, only one does. */
+export function isHovered({ time }: PageData): string {
+  return `floor(datum.t / ${time.width}) === floor(hover / ${time.width})`;
+}
+
 /** Rows for {@link bandLayer}. */
 export function bandRows({ time }: PageData, bands: readonly Band[]): Row[] {
   return [

@@ -12,6 +12,7 @@ import {
   hoverLayer,
   type Layer,
   nominal,
+isHovered,
   ofKind,
   timeParameters,
 } from './frame.ts';
@@ -45,7 +46,7 @@ export function stripsSpec(
         { transform: ofKind('name'), ...CAPTION },
         {
           transform: [
-            { filter: `datum.kind === 'point' && abs(datum.t - hover) <= ${page.time.width / 2}` },
+            { filter: `datum.kind === 'point' && ${isHovered(page)}` },
             { calculate: options.readout, as: 'readout' },
           ],
           mark: { type: 'text', align: 'right', baseline: 'bottom', x: 'width', y: -4, fontSize: 11 },

@@ -38,7 +38,8 @@ export async function body(parts: PageParts, drawings: ReadonlyMap<string, Drawi
     parts,
   )}
 <main>${views.map(([id, contents]) => html`<div class="view" id="${id}">${contents}</div>`)}</main>
-<footer>Written by evenkeel ${parts.comparison.environment.evenkeel}. Figures come from ${basis}.</footer>`;
+<footer>Written by evenkeel ${parts.comparison.environment.evenkeel}. Figures come from ${basis}.
+<a href="#notes">Limitations</a></footer>`;
 }
 
 async function viewsOf(parts: PageParts, drawings: ReadonlyMap<string, Drawing>): Promise<Record<string, Content[]>> {
@@ -55,16 +56,15 @@ async function viewsOf(parts: PageParts, drawings: ReadonlyMap<string, Drawing>)
     content: html`<div id="motion">${stage(pairOf(parts.programme), page.restMs)}</div>`,
     seed: page.seed,
   };
-  const picture = sweep?.picture ?? longRun?.picture ?? motion;
+  const picture = longRun?.picture ?? motion;
   const window = windowNote(parts);
   return {
     answer: [
-      opening(parts, picture),
+      opening(parts, { ...picture, content: html`${sweep?.curves}${picture.content}` }),
       section('asked', asked(parts)),
       section('backends', backendsSection(comparison.backends)),
       resemblanceSection(comparison.resemblance),
       revisionsSection(comparison),
-      section('notes', limitations(shown, page, trials, drawings)),
     ],
     hotspots: [
       window,
@@ -79,7 +79,7 @@ async function viewsOf(parts: PageParts, drawings: ReadonlyMap<string, Drawing>)
       section('phases', phases(shown, page)),
     ],
     moves: [
-      section('long-run', sweep && longRun?.picture.content, longRun?.rest),
+      section('long-run', longRun?.rest),
       section('moved', moves(shown, page, drawings.has('moves') ? charts('moves', rebalancingTable(page)) : null)),
       section('durability', charts('durability')),
     ],
@@ -93,6 +93,7 @@ async function viewsOf(parts: PageParts, drawings: ReadonlyMap<string, Drawing>)
       standings && standingsSection(card, standings),
       section('scorecard', scorecardSection(card, trials.variants, charts('scorecard'))),
       section('curves', sweep?.rest),
+      section('notes', limitations(shown, page, trials, drawings)),
       section('replay', replay(parts)),
     ],
   };
@@ -121,7 +122,7 @@ function navigation(views: readonly string[], { page: { variants }, playground }
   return html`<nav aria-label="Page"><div><b class="brand">evenkeel</b><span class="links">
 ${views.map((id) => html`<a href="#${id}">${id.charAt(0).toUpperCase()}${id.slice(1)}</a>`)}
 ${playground && html`<a class="playground" href="${playground}">Playground ↗</a>`}</span>
-<span class="zoom">${options.length > 1 && html`<select aria-label="Variant">${options}</select>`}
+<span class="zoom">${options.length > 1 && html`<label>Variant<select>${options}</select></label>`}
 <output aria-live="off"></output><button type="button" data-act="undo" disabled title="Undo zoom (Esc)">Undo</button>
 <button type="button" data-act="reset" disabled>All</button>
 <button type="button" data-act="theme" aria-label="Dark or light">◐</button></span></div></nav>`;

@@ -38,11 +38,10 @@ export function partsOf(input: ReportInput) {
   if (record === undefined) throw new Error('records: found none to draw');
 
   const figure = answer.figure ?? '';
-  const op = figure.startsWith('put') ? 'put' : /^(all|worst)P99/.test(figure) ? 'all' : 'get';
   const rival = rivalOf(drawn, answer);
   const programme: Programme = {
     reels: shown.map((each) => ({
-      film: filmOf(each, { films: shown.length, op }),
+      film: filmOf(each, { films: shown.length, figure }),
       role: roleOf(each.variant.name, card, answer),
     })),
     baseline,

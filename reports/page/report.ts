@@ -3,14 +3,13 @@ import { resetSVGDefIds } from 'vega';
 import { writeWhole } from '../../sim/files.ts';
 import { CHARTS } from '../charts/all.ts';
 import { brokenVariants, failures } from '../compare/verdict.ts';
-import { pack, pageScripts } from './bundle.ts';
 import { type Drawing, draw } from './draw.ts';
 import { PATTERNS } from './figure.ts';
-import { escapeHtml } from './html.ts';
+import { html, raw } from './html.ts';
 import type { ReportSummary } from './index-page.ts';
 import { body } from './layout.ts';
 import { partsOf, type ReportInput } from './parts.ts';
-import { digest, pageStyle } from './style.ts';
+import { scriptedPage } from './scripted-page.ts';
 
 /**
  * Writes the report of a comparison: one HTML file that needs nothing else, not even scripts. Written atomically; its folder
@@ -36,7 +35,6 @@ export async function renderReport(input: ReportInput): Promise<string> {
   for (const chart of CHARTS) if (chart.drawable(page)) drawings.set(chart.id, await draw(chart, page));
 
   const content = await body(parts, drawings);
-  const [scripts, style] = await Promise.all([pageScripts(), pageStyle()]);
   const specs = Object.fromEntries([...drawings].map(([id, { spec }]) => [id, spec]));
   const summary: ReportSummary = {
     scenario: comparison.scenario,
@@ -47,34 +45,10 @@ export async function renderReport(input: ReportInput): Promise<string> {
     seeds: card.seeds.length,
     hasDropped: card.dropped.length > 0,
   };
-  // No eval: Vega runs by its interpreter. No network and no inline styles either, whatever a record's strings hold.
-  const policy = [
-    "default-src 'none'",
-    `script-src ${digest(scripts.boot)} ${scripts.application.digest}`,
-    `style-src ${digest(style)}`,
-    'img-src data:',
-    "base-uri 'none'",
-    "form-action 'none'",
-  ].join('; ');
-
-  return `<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${policy}">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="generator" content="evenkeel ${escapeHtml(comparison.environment.evenkeel)}">
-<title>${escapeHtml(comparison.scenario.slice(0, 80))} · evenkeel</title>
-<style>${style}</style>
-<script>${scripts.boot}</script>
-</head>
-<body class="report">
-${PATTERNS.text}
-${content.text}
-<script type="application/json" id="summary">${JSON.stringify(summary).replaceAll('<', '\\u003c')}</script>
-<script type="text/plain" id="payload">${pack(JSON.stringify({ page, programme, specs }))}</script>
-<script type="text/plain" id="application">${scripts.application.packed}</script>
-</body>
-</html>
-`;
+  const listed = raw(JSON.stringify(summary).replaceAll('<', '\\u003c'));
+  return scriptedPage(
+    comparison.scenario,
+    html`${PATTERNS}${content}<script type="application/json" id="summary">${listed}</script>`,
+    { page, programme, specs },
+  );
 }

@@ -71,7 +71,7 @@ export function limitations(
   page: PageData,
   trials: Trials,
   drawings: ReadonlyMap<string, Drawing>,
-): Html | null {
+): Html {
   const [first] = shown;
   // One note that nothing moved is enough.
   const implied = drawings.has('moves') ? [] : CHARTS_BY_SECTION.moves.slice(1).map(({ id }) => id);
@@ -81,13 +81,13 @@ export function limitations(
     first &&
     `No node, partition or key stayed above ${formatNumber(first.scenario.hotspot.factor)} × its fair share for ${formatMs(first.scenario.hotspot.forMs)} in the runs that the charts show.`;
   const notes = [
+    'The picture of the cluster shows the mean load and queue of each step of its clock, and the worst state.',
     ...thinningNotes(page, trials),
     ...new Set(shown.flatMap((record) => record.notes)),
     // The moves and the redundancy of a long run have their own charts.
     ...(page.isProxy || shown.some(({ longRun }) => longRun !== undefined) ? [] : absent),
     ...(calm && hot && !page.isProxy ? [hot] : []),
   ];
-  if (notes.length === 0) return null;
   return html`<h2>Limitations</h2><ul class="notes">${notes.map((note) => html`<li>${note}</li>`)}</ul>`;
 }
 

@@ -23,11 +23,11 @@ export async function sweepParts({ sweep }: Comparison, card: Scorecard) {
     .filter((row, i) => i === 0 || varies(row))
     .slice(0, MAX_LEADING);
   const others = card.rows.filter((row) => !leading.includes(row) && varies(row));
-  const content = html`<div id="sweep">${await grid(leading)}
+  const curves = html`<div id="sweep">${await grid(leading)}
 <p class="look">Means over the seeds, with their 95 % band. A dashed line is an objective, which every seed must meet.
 A triangle is a lower bound.</p></div>`;
   const rest = others.length === 0 ? null : html`<h2>All other figures that change</h2>${await grid(others)}`;
-  return { picture: { content }, rest };
+  return { curves, rest };
 }
 
 function trendOf(sweep: NonNullable<Comparison['sweep']>, row: ScorecardRow, card: Scorecard): Trend {

@@ -47,7 +47,6 @@ export class Application {
   }
 
   async start(specs: Readonly<Record<string, Spec>>): Promise<void> {
-    document.documentElement.classList.add('script');
     this.#listen();
     listenToHeatGrids(this.page);
     this.#events = EventList.on(this);
@@ -67,7 +66,6 @@ export class Application {
     }
     this.#watchWidth();
     this.hover(-1);
-    document.documentElement.dataset['ready'] = 'true';
   }
 
   /** Shows a window of time in all charts; remembers the one before. */
@@ -272,11 +270,19 @@ function systemTheme(): 'dark' | 'light' {
 }
 
 async function main(): Promise<void> {
-  const { page, programme, specs } = JSON.parse(await unpack('payload'));
-  const application = new Application(page, programme);
-  // For the browser's console, and for tests that read back what a chart holds.
-  Object.assign(globalThis, { evenkeel: application });
-  await application.start(specs);
+  const { page, programme, specs, reels, restMs } = JSON.parse(await unpack('payload'));
+  const stage = document.getElementById('motion');
+  document.documentElement.classList.add('script');
+  // The gate's page has the picture of the cluster, and no charts.
+  if (page === undefined) {
+    if (stage) new Player(stage).show(reels, restMs);
+  } else {
+    const application = new Application(page, programme);
+    // For the browser's console, and for tests that read back what a chart holds.
+    Object.assign(globalThis, { evenkeel: application });
+    await application.start(specs);
+  }
+  document.documentElement.dataset['ready'] = 'true';
 }
 
 void main();

@@ -56,8 +56,8 @@ describe('the picture of the answer', () => {
 
   it('draws each seed, their mean and the objective on one scale', () => {
     const [, , ring = ''] = rowsOf(shown);
-    // The axis is logarithmic, from 21 to 950 ms.
-    const read = (pattern: RegExp) => [...ring.matchAll(pattern)].map(([, x]) => 21 * (950 / 21) ** (Number(x) / 100));
+    // The axis is logarithmic, from 10 to 950 ms.
+    const read = (pattern: RegExp) => [...ring.matchAll(pattern)].map(([, x]) => 10 * (950 / 10) ** (Number(x) / 100));
     const near = (ms: number) => expect.closeTo(ms, -0.7);
     expect(read(/cx="([\d.]+)%/g)).toEqual([900, 80, 950, 940, 910].map(near));
     expect(read(/x1="([\d.]+)%/g)).toEqual([100, 756].map(near));

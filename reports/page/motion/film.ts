@@ -17,9 +17,9 @@ export type Film = ReturnType<typeof filmOf>;
 
 /**
  * @param films - How many films share a page. Time and lists are thinned to fit.
- * @param op - The operation whose latency is shown, if the run has any of it.
+ * @param figure - The one that decides. The latency shown is of its operation, or of gets.
  */
-export function filmOf(record: RunRecord, { films = 2, op = 'get' } = {}) {
+export function filmOf(record: RunRecord, { films = 2, figure = '' } = {}) {
   const { scenario, buckets, ledger, longRun } = record;
   const most = (what: keyof typeof MAX_IN_PAGE) => Math.floor(MAX_IN_PAGE[what] / films);
   const nodes = notableNodes(record);
@@ -44,14 +44,15 @@ export function filmOf(record: RunRecord, { films = 2, op = 'get' } = {}) {
     warmupMs: scenario.warmupMs,
     frames: bins.count,
     frameMs: bins.merged * buckets.widthMs,
-    clients: clientsOf(record, op, bins),
-    nodes: nodes.map(({ id, name = id, role, series }) => ({
+    clients: clientsOf(record, figure, bins),
+    nodes: nodes.map(({ id, name = id, role, weight, series }) => ({
       id,
       name,
+      weight,
       isData: role === 'data',
       busyPercent: filled(keepMean(series.utilisation, bins)).map((share) => Math.round(100 * share)),
       queue: filled(keepMean(series.queueMean, bins)).map(Math.round),
-      storedBytes: moves.length === 0 ? [] : rounded(filled(keepMean(series.storedBytes, bins)), 2),
+      storedBytes: rounded(filled(keepMean(series.storedBytes, bins)), 2),
     })),
     ...tilesOf(nodes),
     states: stateSpans(nodes, bins),
@@ -94,7 +95,8 @@ function notableNodes({ nodes, faults }: RunRecord): NodeRecord[] {
   return nodes.filter(({ role }) => role === 'data' || (role !== 'client' && roles.has(role)));
 }
 
-function clientsOf({ operations, scenario }: RunRecord, wanted: string, bins: Bins) {
+function clientsOf({ operations, scenario }: RunRecord, figure: string, bins: Bins) {
+  const wanted = figure.startsWith('put') ? 'put' : /^(all|worst)P99/.test(figure) ? 'all' : 'get';
   const all = operations.find(({ op }) => op === 'all');
   const { op = 'all', series } = operations.find((each) => each.op === wanted && each.requests > 0) ?? all ?? {};
   const { failed = [], unknown = [] } = all?.series ?? {};
@@ -104,7 +106,7 @@ function clientsOf({ operations, scenario }: RunRecord, wanted: string, bins: Bi
     p99Ms: rounded(keepMax(series?.p99Ms ?? [], bins)),
     /** Of all operations, with those whose outcome is unknown. */
     failed: keepSum(lost, bins),
-    objectiveMs: scenario.slo.find(({ figure }) => figure === `${op}P99Ms`)?.max ?? null,
+    objectiveMs: scenario.slo.find((limits) => limits.figure === `${op}P99Ms`)?.max ?? null,
   };
 }
 

@@ -1,7 +1,5 @@
 import type { Block } from './tiles.ts';
 
-/** The height that leaves room for the rest of the first screen. */
-const HEIGHT_PX = 306;
 const LABEL_PX = 22;
 const GAP_PX = 7;
 const BLOCK_GAP_PX = 18;
@@ -15,12 +13,12 @@ export interface Box {
 }
 
 /** Places blocks and their tiles: of all grids, the one with the largest well-shaped tiles. */
-export function floorPlan(blocks: readonly Block[], widthPx: number) {
+export function floorPlan(blocks: readonly Block[], widthPx: number, heightPx: number) {
   const largest = Math.max(1, ...blocks.map(({ tiles }) => tiles.length));
   const grids = upTo(blocks.length).flatMap((across) =>
-    upTo(largest).map((columns) => gridOf(blocks, widthPx, across, columns)),
+    upTo(largest).map((columns) => gridOf(blocks, widthPx, heightPx, across, columns)),
   );
-  const [grid = gridOf(blocks, widthPx, 1, 1)] = grids.sort((a, b) => b.score - a.score);
+  const [grid = gridOf(blocks, widthPx, heightPx, 1, 1)] = grids.sort((a, b) => b.score - a.score);
   const { across, columns, blockPx, width, height, rows } = grid;
   const topOf = (shelf: number) =>
     rows.slice(0, shelf).reduce((y, count) => y + LABEL_PX + count * (height + GAP_PX), 0);
@@ -38,7 +36,7 @@ export function floorPlan(blocks: readonly Block[], widthPx: number) {
 }
 
 /** @param across - Blocks side by side on a shelf. */
-function gridOf(blocks: readonly Block[], widthPx: number, across: number, columns: number) {
+function gridOf(blocks: readonly Block[], widthPx: number, heightPx: number, across: number, columns: number) {
   const blockPx = Math.floor((widthPx + BLOCK_GAP_PX) / across - BLOCK_GAP_PX);
   const width = Math.floor((blockPx + GAP_PX) / columns - GAP_PX);
   const rows = upTo(Math.ceil(blocks.length / across)).map((shelf) =>
@@ -47,7 +45,7 @@ function gridOf(blocks: readonly Block[], widthPx: number, across: number, colum
     ),
   );
   const allRows = rows.reduce((sum, count) => sum + count, 0);
-  const room = Math.min(TILE_PX.maxHeight, Math.floor((HEIGHT_PX - rows.length * LABEL_PX) / allRows - GAP_PX));
+  const room = Math.min(TILE_PX.maxHeight, Math.floor((heightPx - rows.length * LABEL_PX) / allRows - GAP_PX));
   const filledShare = blocks.flatMap(({ tiles }) => tiles).length / (allRows * across * columns);
   // Shelves of one block read most easily, and full rows look tidiest.
   const score = Math.min(width / TILE_PX.aspect, room) * (across === 1 ? 1.1 : 1) * (1 + filledShare);

@@ -52,7 +52,7 @@ describe('the picture of the cluster', () => {
       .filter(({ role }) => role === 'data')
       .map((node, i) => ({ ...node, zone: `z${(i >> 5) % 3}`, rack: `r${Math.floor(i / 96)}`, host: `h${i >> 2}` }));
     const grouped = filmOf({ ...large, nodes });
-    const { blocks, heightPx } = floorPlan(grouped.blocks, 400);
+    const { blocks, heightPx } = floorPlan(grouped.blocks, 400, 306);
     const tiles = blocks.flatMap((block) => block.tiles);
     expect([grouped.tileOf, tiles.length]).toEqual([tileOf, count]);
     expect(tiles.flatMap((tile) => tile.nodes).sort((a, b) => a - b)).toEqual([...nodes.keys()]);
@@ -94,8 +94,8 @@ describe('the moment at which it rests', () => {
   });
 
   it('follows the figure that decides', () => {
-    const figures = ['putP99Ms', 'availability', 'timeToFullRedundancyMs', 'busyPeakToMean'];
-    expect(figures.map(measureOf)).toEqual(['latency', 'failures', 'moves', 'load']);
+    const figures = ['putP99Ms', 'availability', 'timeToFullRedundancyMs', 'busyPeakToMean', 'ownedPeakToMean'];
+    expect(figures.map(measureOf)).toEqual(['latency', 'failures', 'moves', 'load', 'data']);
   });
 });
 

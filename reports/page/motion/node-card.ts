@@ -13,7 +13,7 @@ export function nodeCard(film: Film, index: number, atMs: number): Html | null {
   const { hotspot, storedBytes } = node;
   const facts = [
     describeState(node),
-    storedBytes !== null && storedBytes > 0 && `holds about ${formatBytes(storedBytes)}`,
+    storedBytes > 0 && `holds about ${formatBytes(storedBytes)}`,
     hotspot && `hot${hotspot.cause && ` from ${hotspot.cause}`}`,
     ...node.faults.map(({ line }) => line),
   ];

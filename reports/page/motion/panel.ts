@@ -18,12 +18,13 @@ const CHARACTER_PX = 6.4;
 const DOT_PX = 6;
 const MAX_ARCS = 40;
 /** From here on queues grow fast. */
-const NEARLY_SATURATED_PERCENT = 85;
+export const NEARLY_SATURATED_PERCENT = 85;
 
 export interface PanelOptions {
   readonly atMs: number;
   readonly widthPx: number;
-  /** The most that a node of either panel ever stores. */
+  readonly roomPx: number;
+  /** The most that a node of either panel ever stores; infinite to leave the bars out. */
   readonly maxStoredBytes: number;
 }
 
@@ -32,20 +33,26 @@ export function panel({ film, role }: Reel, side: number, options: PanelOptions)
   const isOver = options.atMs > Math.max(film.durationMs, film.frames * film.frameMs);
   const scene = sceneAt(film, options.atMs);
   return html`<div class="panel side-${side}" data-side="${side}">
-<p class="who"><b>${shorten(film.variant, 40)}</b><span>${role}</span></p>
-<p class="felt">${isOver ? `This run ended at ${formatMs(film.durationMs)}.` : felt(film, scene)}</p>
+<p class="who"><b>${shorten(film.variant, 40)}</b><span>${role}</span>${!isOver && moving(film, scene)}</p>
+<p class="felt">${isOver ? `This run ended at ${formatMs(film.durationMs)}.` : felt(scene)}</p>
 ${!isOver && floor(film, scene, options)}</div>`;
 }
 
-function felt({ movesUntilMs }: Film, { p99Ms, failed, movedBytesPerS, toMs }: Scene): Html {
-  const isPart = movesUntilMs !== null && toMs > movesUntilMs;
+function felt({ p99Ms, failed, nodes }: Scene): Html {
+  const queue = Math.max(0, ...nodes.filter(isRunning).map((node) => node.queue));
   return html`<span>p99 now <b>${p99Ms === null ? '–' : formatMs(p99Ms)}</b></span>
 ${failed > 0 && html`<span class="bad">${formatNumber(failed, 9)} failed</span>`}
-${movedBytesPerS > 0 && html`<span>${formatBytes(movedBytesPerS)}/s moving${isPart && ', not all drawn'}</span>`}`;
+<span>longest queue <b>${queue}</b></span>`;
 }
 
-function floor(film: Film, scene: Scene, { atMs, widthPx, maxStoredBytes }: PanelOptions): Html {
-  const { blocks, heightPx } = floorPlan(film.blocks, widthPx);
+function moving({ movesUntilMs }: Film, { moves, movedBytesPerS, toMs }: Scene): Html | null {
+  if (movedBytesPerS === 0) return null;
+  const isPart = moves.length > MAX_ARCS || (movesUntilMs !== null && toMs > movesUntilMs);
+  return html`<span class="moving">${formatBytes(movedBytesPerS)}/s${isPart ? ', not all drawn' : ' moving'}</span>`;
+}
+
+function floor(film: Film, scene: Scene, { atMs, widthPx, roomPx, maxStoredBytes }: PanelOptions): Html {
+  const { blocks, heightPx } = floorPlan(film.blocks, widthPx, roomPx);
   const tiles = blocks.flatMap((block) => block.tiles);
   const boxes = new Map(tiles.flatMap(({ nodes, box }) => nodes.map((node) => [node, box])));
   const arcs = scene.moves.slice(0, MAX_ARCS).map(({ from, to, startMs, endMs }) => {

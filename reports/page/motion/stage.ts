@@ -1,7 +1,7 @@
 import { formatMs, formatSome } from '../../compare/format.ts';
 import { type Html, html } from '../html.ts';
 import type { Film } from './film.ts';
-import { panel } from './panel.ts';
+import { NEARLY_SATURATED_PERCENT, panel } from './panel.ts';
 import { nameFault, type Reel, sceneAt } from './scene.ts';
 import { timeline } from './timeline.ts';
 
@@ -9,6 +9,8 @@ import { timeline } from './timeline.ts';
 const STATIC_WIDTH_PX = 830;
 const PANEL_GAP_PX = 28;
 const STACKED_BELOW_PX = 560;
+/** The heights of a panel's nodes with which the whole picture fits one screen. */
+const ROOM_PX = { beside: 306, stacked: 240 };
 
 /** The cluster in motion, at rest. It reads without scripts; `browser/player.ts` moves it. */
 export function stage(reels: readonly Reel[], atMs: number, widthPx = STATIC_WIDTH_PX): Html {
@@ -31,7 +33,8 @@ export function movingParts(reels: readonly Reel[], atMs: number, widthPx: numbe
   const options = {
     atMs,
     widthPx: Math.floor((widthPx + PANEL_GAP_PX) / across - PANEL_GAP_PX),
-    maxStoredBytes: maxStored(films),
+    roomPx: across < reels.length ? ROOM_PX.stacked : ROOM_PX.beside,
+    maxStoredBytes: isDataTelling(films) ? maxStored(films) : Number.POSITIVE_INFINITY,
   };
   const faults = new Set(films.flatMap((film) => sceneAt(film, atMs).faults.map((fault) => nameFault(fault, film))));
   return {
@@ -39,6 +42,12 @@ export function movingParts(reels: readonly Reel[], atMs: number, widthPx: numbe
     panels: html`${reels.map((reel, side) => panel(reel, side, options))}`,
     timeline: timeline(films, atMs, widthPx),
   };
+}
+
+/** Whether data moves, or lies differently from the start. */
+function isDataTelling(films: readonly Film[]): boolean {
+  const layouts = films.map(({ nodes }) => nodes.flatMap(({ isData, storedBytes }) => (isData ? storedBytes[0] : [])));
+  return films.some(({ moves }) => moves.length > 0) || new Set(layouts.map(String)).size > 1;
 }
 
 function maxStored(films: readonly Film[]): number {
@@ -54,10 +63,11 @@ function key(films: readonly Film[]): Html | null {
   const grouped = films.find(({ tileOf }) => tileOf !== 'node')?.tileOf;
   const marks = {
     busy: 'how busy',
+    high: `${NEARLY_SATURATED_PERCENT} % or more`,
     queue: 'queued or in service',
     hot: films.some(({ hotspots }) => hotspots.length > 0) && 'hotspot',
     move: hasMoves && 'a replica, from its old owner to its new',
-    stored: hasMoves && 'data held',
+    stored: isDataTelling(films) && 'data held',
     p99: `${clients.op === 'all' ? '' : `${clients.op} `}p99, peak of each ${formatMs(frameMs)}`,
     objective: clients.objectiveMs !== null && 'objective',
     failed: films.some((film) => film.clients.failed.some((count) => count > 0)) && 'below the axis: requests fail',

@@ -40,6 +40,7 @@ ${faults}${times}${objectiveMs !== null && level('objective', objectiveMs)}
 ${ticks.map((ms) => html`${level('grid', ms)}<text x="-7" y="${y(ms) + 4}" text-anchor="end">${formatMs(ms)}</text>`)}
 <svg viewBox="0 0 ${UNITS} ${BOTTOM_PX}" height="${BOTTOM_PX}" preserveAspectRatio="none">
 ${films.map((film, side) => lines(film, side, endMs, y))}</svg>
+<line class="grid" x2="100%" y1="${BOTTOM_PX}" y2="${BOTTOM_PX}"/>
 <line class="now" x1="${x(atMs)}" x2="${x(atMs)}" y1="${TOP_PX}" y2="${BOTTOM_PX}"/>
 <circle class="now" cx="${x(atMs)}" cy="${BOTTOM_PX}" r="5"/></svg>`;
 }
