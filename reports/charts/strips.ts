@@ -10,9 +10,9 @@ import {
   CAPTION,
   config,
   hoverLayer,
+  isHovered,
   type Layer,
   nominal,
-isHovered,
   ofKind,
   timeParameters,
 } from './frame.ts';

@@ -1,9 +1,15 @@
+import { meanOf } from '../../sim/collections.ts';
 import { trendSpec } from '../charts/trend.ts';
-import { counted, inSentence, withWholeQuantities } from '../compare/format.ts';
-import { html } from '../page/html.ts';
+import { counted, formatValue, inSentence, shorten, withWholeQuantities } from '../compare/format.ts';
+import { firstThatFits } from '../compare/headline-length.ts';
+import { dotAxis, dots, scaleOf } from '../page/first-screen/dots.ts';
+import { type Html, html } from '../page/html.ts';
+import { stage } from '../page/motion/stage.ts';
+import { scriptedPage } from '../page/scripted-page.ts';
 import { type Study, studyFigure, studyTable } from '../page/study.ts';
-import { staticPage } from '../page/style.ts';
+import { staticPage, titled } from '../page/style.ts';
 import type { Measurement } from './measurement.ts';
+import { oldAndNew, type Runs } from './old-and-new.ts';
 import type { GateResult, JudgedFigure } from './result.ts';
 import { describeDivergence, describeViolation, type Row, rowsOf } from './words.ts';
 
@@ -11,7 +17,10 @@ import { describeDivergence, describeViolation, type Row, rowsOf } from './words
 interface Sides {
   readonly baseline: Measurement | undefined;
   readonly now: Measurement;
+  readonly runs: Runs;
 }
+
+const MAX_IN_OPENING = 4;
 
 /**
  * The page of a scenario that fails the gate. It compares each variant with its own past; the report that it links
@@ -35,15 +44,53 @@ export async function failurePage(result: GateResult, sides: Sides, reportFile: 
       .map(({ heading, rows }) => html`<p>${heading}</p><pre class="study">${rows.join('\n')}</pre>`),
     ...result.notes.map((text) => html`<p>${text}</p>`),
   ];
-  return staticPage(
-    `${scenario} fails the gate against ${result.against}`,
-    html`<p class="answer">${withWholeQuantities(first)}</p>${others.map((text) => html`<p>${text}</p>`)}
-${judged.length > 0 && studyTable(tableOf(judged))}
-${await Promise.all(regressed.map((row) => studyFigure(seedBySeed(row, sides))))}
+  const checks = new Set(result.violated.filter(isOwn).map(({ id }) => id)).size;
+  const headline = firstThatFits(first, ...briefly(checks, judged.slice(0, regressed.length)));
+  const [worst] = regressed;
+  const motion = worst && oldAndNew(worst, sides.runs, result.against);
+  const charts = await Promise.all(regressed.map((row) => studyFigure(seedBySeed(row, sides))));
+  const picture = motion ? html`<div id="motion">${stage(motion.reels, motion.restMs)}</div>` : charts.shift();
+  const seeds = regressed.slice(0, MAX_IN_OPENING).map((row) => beforeAndNow(row, sides));
+  const hint = html`<code>gate --against REVISION</code> also plays the cluster of both sides.`;
+  const opening = html`<div class="first"><div>${seeds}<p class="key">A dot is a seed, a stroke their mean.
+${sides.runs.before.length === 0 && hint}</p></div><div class="picture">${picture}</div></div>`;
+  const title = `${scenario} fails the gate against ${result.against}`;
+  const body = html`<p class="answer">${withWholeQuantities(headline)}</p>
+${[first, ...others].filter((text) => text !== headline).map((text) => html`<p class="lede">${text}</p>`)}
+${picture && opening}
+<section>${judged.length > 0 && studyTable(tableOf(judged))}${charts}</section>
 <h2>Find the cause</h2>${causes}
 <p>The <a href="${reportFile}">report of this run</a> shows its nodes and requests. It ranks the variants against each
-other, not against the baseline.</p>`,
+other, not against the baseline.</p>`;
+  return motion ? scriptedPage(title, titled(title, body), motion) : staticPage(title, body);
+}
+
+function briefly(violatedChecks: number, regressions: readonly Row[]): string[] {
+  if (violatedChecks > 0) return [`The store violated ${counted(violatedChecks, 'check')}`];
+  const [row] = regressions;
+  if (row === undefined) return ['The gate cannot judge this scenario'];
+  const more = regressions.length > 1 ? ` (1 of ${regressions.length} regressions)` : '';
+  const what = `${row.variant} regressed in ${inSentence(row.figure)}`;
+  const all = `${counted(regressions.length, 'figure')} regressed`;
+  return [`${what}: from ${row.before} to ${row.now}${more}`, what + more, all];
+}
+
+function beforeAndNow({ variant, figure, label, unit }: JudgedFigure, sides: Sides): Html {
+  const [before, now] = [sides.baseline, sides.now].map((side) => side?.variants[variant]?.figures[figure]);
+  const axis = dotAxis(
+    [before, now].flatMap((side) => side?.values ?? []),
+    unit ?? 'count',
   );
+  const format = (value: number | null, atLeast = false) => formatValue(value, unit ?? 'count', atLeast);
+  const rows = Object.entries({ before, now }).map(([name, side]) => {
+    const [values, atLeast] = [side?.values ?? [], Boolean(side?.cutShort?.length)];
+    return html`<tr><th scope="row">${name}</th>
+<td class="dots">${dots(values, axis, (value) => format(value, atLeast))}</td>
+<td class="value">${format(meanOf(values), atLeast)}</td></tr>`;
+  });
+  return html`<table class="ranking sides"><caption>${label}
+<small>${shorten(variant)}${axis.isLog && ', log scale'}</small></caption>
+<tbody>${rows}</tbody><tfoot><tr><td></td><td>${scaleOf(axis, format)}</td></tr></tfoot></table>`;
 }
 
 function describeRegression({ variant, figure, before, now, change, allowed, note }: Row, others: number): string {

@@ -20,7 +20,9 @@ export function asProxyRecord(record: RunRecord): RunRecord {
       ...variant,
       timeouts: variant.timeouts.filter(({ op }) => op === 'get').map((each) => ({ ...each, what: 'one backend' })),
     },
-    nodes: record.nodes.filter(({ role }) => role === 'data').map((node) => ({ ...node, series: { ...node.series, storedBytes: [] } })),
+    nodes: record.nodes
+      .filter(({ role }) => role === 'data')
+      .map((node) => ({ ...node, series: { ...node.series, storedBytes: [] } })),
     faults: record.faults.map((fault) => ({
       ...fault,
       kind: SPELLS[fault.kind] ?? fault.kind,

@@ -26,7 +26,7 @@ export async function scriptedPage(title: string, body: Html, payload: object): 
 <style>${style}</style>
 <script>${scripts.boot}</script>
 </head>
-<body class="report">
+<body>
 ${body.text}
 <script type="text/plain" id="payload">${pack(JSON.stringify(payload))}</script>
 <script type="text/plain" id="application">${scripts.application.packed}</script>

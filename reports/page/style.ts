@@ -32,7 +32,10 @@ export async function staticPage(title: string, body: Html): Promise<string> {
   return html`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta http-equiv="Content-Security-Policy" content="${raw(policy)}">
 <meta name="viewport" content="width=device-width, initial-scale=1"><title>${title} · evenkeel</title><style>${raw(styles)}</style></head>
-<body><main><p class="eyebrow">evenkeel</p><h1>${title}</h1>
-${body}</main></body></html>
+<body>${titled(title, body)}</body></html>
 `.text;
+}
+
+export function titled(title: string, body: Html): Html {
+  return html`<main><p class="eyebrow">evenkeel</p><h1>${title}</h1>${body}</main>`;
 }

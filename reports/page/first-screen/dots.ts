@@ -20,7 +20,12 @@ export function dotAxis(samples: Gappy, unit: Figure['unit'], objective: number 
   if (unit === 'fraction' && lowest >= NEARLY_ALL && lowest < 1)
     return { from: lowest, to: Math.max(1, highest), limit, isLog: false };
   const isLog = lowest > 0 && highest > MAX_LINEAR_RATIO * lowest;
-  return { from: isLog ? 10 ** Math.floor(Math.log10(lowest)) : Math.min(0, lowest), to: highest > 0 ? highest : 1, limit, isLog };
+  return {
+    from: isLog ? 10 ** Math.floor(Math.log10(lowest)) : Math.min(0, lowest),
+    to: highest > 0 ? highest : 1,
+    limit,
+    isLog,
+  };
 }
 
 /** A dot for each value, and a stroke at their mean. Each has its own height, so that equal ones stay countable. */

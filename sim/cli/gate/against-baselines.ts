@@ -5,6 +5,7 @@ import { judgeSuite } from '../../../reports/gate/suite.ts';
 import { acceptHint } from '../../../reports/gate/words.ts';
 import { quoted } from '../../experiment/sweep/command.ts';
 import { UserError } from '../../experiment/user-error.ts';
+import type { RunRecord } from '../../record/schema.ts';
 import { type Bases, explain } from './first-divergence.ts';
 import { DEFAULT_FOLDERS, runSuite, type Suite, type SuiteOptions, type SuiteTrials, suiteRun } from './suite.ts';
 import { git, withWorktree } from './worktree.ts';
@@ -12,6 +13,8 @@ import { git, withWorktree } from './worktree.ts';
 export interface Judged {
   readonly runs: readonly SuiteTrials[];
   readonly bases: Bases;
+  /** By scenario, if another revision was run. */
+  readonly oldRecords?: ReadonlyMap<string, readonly RunRecord[]>;
   readonly result: GateResult;
 }
 

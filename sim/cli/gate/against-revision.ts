@@ -3,6 +3,7 @@ import type { Measurement } from '../../../reports/gate/measurement.ts';
 import { resultOf } from '../../../reports/gate/result.ts';
 import { judgeSuite } from '../../../reports/gate/suite.ts';
 import { isCheckout } from '../../installation.ts';
+import type { RunRecord } from '../../record/schema.ts';
 import { progressLines } from '../output/progress.ts';
 import type { Judged } from './against-baselines.ts';
 import { measureBase } from './base-revision.ts';
@@ -24,10 +25,13 @@ export async function againstRevision(
     const runs = await runSuite(root, suite, options);
     if (runs === undefined) return undefined;
     const bases = new Map<string, ReturnType<typeof baseOf>>();
+    const oldRecords = new Map<string, readonly RunRecord[]>();
     for (const run of runs) {
       const { scenario } = run.measurement;
       note(`${scenario} by the code of ${tree.commit}`);
-      bases.set(scenario, baseOf(await measureBase(root, tree, run.session, options.jobs), suiteRun(run)));
+      const base = await measureBase(root, tree, run.session, options.jobs);
+      bases.set(scenario, baseOf(base?.measurement, suiteRun(run)));
+      oldRecords.set(scenario, base?.records ?? []);
     }
     const { figures, notes } = judgeSuite(bases, suite.names, runs.map(suiteRun));
     // In a user's project both sides run the same evenkeel, so there is nothing to race.
@@ -37,6 +41,7 @@ export async function againstRevision(
     return {
       runs,
       bases,
+      oldRecords,
       result: resultOf({
         against: `${revision} (${tree.commit})`,
         figures,

@@ -14,6 +14,7 @@ import { readScenario } from '../../experiment/scenario-file/read.ts';
 import { settingText } from '../../experiment/scenario-file/set-path.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { isCheckout, nodeArguments } from '../../installation.ts';
+import { type RunRecord, recordSchema } from '../../record/schema.ts';
 import type { PlannedSession } from '../../studies/compare/plan.ts';
 import type { Worktree } from './worktree.ts';
 
@@ -33,14 +34,19 @@ export async function measureBase(
   tree: Worktree,
   session: PlannedSession,
   jobs: number | undefined,
-): Promise<Measurement | undefined> {
+): Promise<{ measurement: Measurement; records: RunRecord[] } | undefined> {
   if (!isCheckout(root) && !existsSync(join(tree.root, pathWithin(root, session.loaded.file)))) return undefined;
   const folder = await runBase(root, tree, session, jobs);
-  const records = (await readdir(folder)).filter((entry) => entry.endsWith('.json') && entry !== 'comparison.json');
+  const files = (await readdir(folder)).filter((entry) => entry.endsWith('.json') && entry !== 'comparison.json');
   const trials = await Promise.all(
-    records.map(async (entry) => measuredTrialSchema.parse(JSON.parse(await readFile(join(folder, entry), 'utf8')))),
+    files.map(async (entry): Promise<unknown> => JSON.parse(await readFile(join(folder, entry), 'utf8'))),
   );
-  return measure(trials, Object.keys(session.loaded.scenario.gate));
+  const measured = trials.map((trial) => measuredTrialSchema.parse(trial));
+  return {
+    measurement: measure(measured, Object.keys(session.loaded.scenario.gate)),
+    // Only the page's picture needs whole records, so those of another format are no error.
+    records: trials.flatMap((trial) => recordSchema.safeParse(trial).data ?? []),
+  };
 }
 
 /** The part of {@link measureBase} that writes records. Returns their folder, which is removed with the worktree. */

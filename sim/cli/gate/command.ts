@@ -79,7 +79,7 @@ async function writeOutputs(root: string, { runs, result }: Judged, options: Gat
 /** Reports take a second each, so unchanged scenarios get none by default. */
 async function reportsOf(
   root: string,
-  { runs, bases, result }: Judged,
+  { runs, bases, oldRecords, result }: Judged,
   options: GateOptions,
 ): Promise<readonly string[]> {
   const failed = new Set([...failing(result), ...result.violated].map(({ scenario }) => scenario));
@@ -89,7 +89,8 @@ async function reportsOf(
     if (options.report !== true && !failed.has(scenario)) continue;
     const report = await writeReports(root, trials, options);
     const page = failed.has(scenario) ? join(dirname(report), 'gate.html') : report;
-    const sides = { baseline: bases.get(scenario)?.measurement, now: measurement };
+    const records = { before: oldRecords?.get(scenario) ?? [], now: trials.records };
+    const sides = { baseline: bases.get(scenario)?.measurement, now: measurement, runs: records };
     if (page !== report) await writeWhole(page, await failurePage(result, sides, basename(report)));
     paths.push(placeOf(root, page));
   }

@@ -1,6 +1,7 @@
 import { join, resolve } from 'node:path';
 import type { SweepPlan } from '../../experiment/sweep/sweep-plan.ts';
 import { type SweepProgress, type SweepResult, sweep } from '../../experiment/sweep.ts';
+import { writeWhole } from '../../files.ts';
 import { readComparison } from '../../record/comparison-file.ts';
 import type { RunRecord } from '../../record/schema.ts';
 import type { SessionOptions } from './options.ts';
@@ -48,13 +49,12 @@ export function trialLimits(root: string, { jobs, cache }: Pick<SessionOptions, 
 export async function writeReports(
   root: string,
   { folder, comparison, records }: SessionTrials,
-  { out }: Pick<SessionOptions, 'out'>,
+  { out, cache }: Pick<SessionOptions, 'out'> & Partial<Pick<SessionOptions, 'cache'>>,
 ): Promise<string> {
-  // The chart libraries take half a second to load, which must not delay the first line of a run.
-  const { writeReport } = await import('../../../reports/page/report.ts');
+  const { cachedPage } = await import('./cached-page.ts');
   const { writeIndex } = await import('../../../reports/page/index-page.ts');
   const report = join(folder, 'report.html');
-  await writeReport({ comparison, records }, report);
+  await writeWhole(report, await cachedPage({ comparison, records }, cache ? resolve(root, cache) : undefined));
   await writeIndex(resolve(root, out));
   return report;
 }

@@ -1,0 +1,24 @@
+import { mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { syntheticComparison } from '../../../reports/testdata/synthetic.ts';
+import { TrialCache } from '../../experiment/sweep/trial-cache.ts';
+import { cachedPage } from './cached-page.ts';
+
+it('draws a page again only if its input or the program has changed', async () => {
+  const program = await mkdtemp(join(tmpdir(), 'page-'));
+  onTestFinished(() => rm(program, { recursive: true }));
+  const cache = join(program, 'cache');
+  const input = syntheticComparison({ variants: ['a'], seeds: 1, dataNodes: 3, buckets: 2, calm: true });
+  const drawn = await cachedPage(input, cache, program);
+  const [entry = ''] = await readdir(cache);
+  await new TrialCache(cache, () => {}).keep([[entry.replace('.gz', ''), 'kept']]);
+  expect(await cachedPage(structuredClone(input), cache, program)).toBe('kept');
+
+  const records = input.records.map((record) => ({ ...record, notes: ['a new note'] }));
+  expect(await cachedPage({ ...input, records }, cache, program)).toContain('a new note');
+  expect(await cachedPage({ ...input, playground: 'p.html' }, cache, program)).toContain('href="p.html"');
+  await writeFile(join(program, 'chunk-NEW.mjs'), '');
+  expect(await cachedPage(input, cache, program)).toBe(drawn);
+}, 60_000);

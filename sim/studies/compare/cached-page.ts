@@ -1,0 +1,35 @@
+import { createHash } from 'node:crypto';
+import { readdir } from 'node:fs/promises';
+import { pageScripts } from '../../../reports/page/bundle.ts';
+import type { ReportInput } from '../../../reports/page/parts.ts';
+import { pageStyle } from '../../../reports/page/style.ts';
+import { TrialCache } from '../../experiment/sweep/trial-cache.ts';
+import { programFolder } from '../../installation.ts';
+
+/**
+ * The text of a report. Like a trial it is a pure function of input and program, so it is kept among the trials.
+ *
+ * @param program - The folder of the built program. Sources that run as they are have no digest, and no cache.
+ */
+export async function cachedPage(input: ReportInput, folder?: string, program = programFolder): Promise<string> {
+  // The chart libraries take half a second to load.
+  const render = async () => (await import('../../../reports/page/report.ts')).renderReport(input);
+  if (folder === undefined || program === undefined) return render();
+  // The trials have already warned of a cache that cannot be written.
+  const cache = new TrialCache(folder, () => {});
+  const key = await keyOf(input, program);
+  const known = await cache.find(key);
+  if (known !== undefined) return known;
+  const page = await render();
+  await cache.keep([[key, page]]);
+  return page;
+}
+
+async function keyOf({ records, ...rest }: ReportInput, program: string): Promise<string> {
+  // The build names its chunks by their content.
+  const chunks = (await readdir(program)).filter((name) => name.endsWith('.mjs')).sort();
+  const hash = createHash('sha256');
+  for (const part of [chunks, await pageScripts(), await pageStyle(), rest, ...records])
+    hash.update(JSON.stringify(part));
+  return hash.digest('hex');
+}
