@@ -8,7 +8,7 @@ import { tilesOf } from './tiles.ts';
 const MAX_FRAMES = 100;
 const MIN_FRAMES = 25;
 /** What all films of a page may hold together. */
-const MAX_IN_PAGE = { nodeFrames: 36_000, moves: 6_000, decisions: 1_800, nodesWithKeys: 144 };
+const MAX_IN_PAGE = { nodeFrames: 21_000, moves: 6_000, decisions: 1_800, nodesWithKeys: 144 };
 /** Gateways and metadata nodes are drawn if a fault strikes one, or one gets this busy. */
 const MIN_NOTABLE_BUSY = 0.8;
 
