@@ -89,3 +89,7 @@ export function formatSeeds(seeds: readonly number[]): string {
 export function withWholeQuantities(text: string): string {
   return text.replace(/(?<=\d) (?=(?:ms|s|min|h|[kMGTP]?i?B)\b|[%×])/g, '\u00a0');
 }
+
+export function capitalised(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}

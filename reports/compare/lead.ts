@@ -21,6 +21,8 @@ export interface Lead {
   readonly kind: string;
   /** For the page: at most 100 characters, and no surer than the sentences. */
   readonly headline?: string;
+  /** Its headline tells of harm or a failed assumption, and so comes before that of a decision. */
+  readonly isUrgent?: boolean;
   /** Without full stops, the most important first. */
   readonly sentences: readonly string[];
   /** Stands on the page below the sentences, and in the terminal in place of the table of variants. */

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { longRecord } from '../testdata/long-record.ts';
 import { describedRun } from './long-run-case.ts';
+import { longRunHeadline } from './long-run-headline.ts';
 import { assumptions, fill, outcome, saturation, speed, whyStuck } from './long-run-sentences.ts';
 
 const healed = await longRecord('heal-a-terabyte.yaml', 'a', 1);
@@ -13,6 +14,20 @@ describe('the answer of a long run', () => {
     expect(speed(healed.longRun)[0]).toContain('transfers.perNode (4 at once on osd.0, 33.6 MB/s each)');
     expect(fill(healed.longRun)[0]).toMatch(/^It fits .* osd.0 on store1, ends at 30 %.* 0 of 8 disks end over 90 %/);
     expect(assumptions(healed.longRun)).toContain('9.6 TB on the disks, as 3 replicas of 50 GB');
+  });
+
+  it('has a headline of the worst seed, which keeps premise and caution', () => {
+    const headline = (...seeds: (typeof healed)[]) => longRunHeadline(seeds[0] ?? healed, seeds).headline;
+    const changed = (change: Partial<typeof healed.longRun>) => ({
+      ...healed,
+      longRun: { ...healed.longRun, ...change },
+    });
+    const full = changed({ disks: [{ id: 'a', name: 'a', host: 'a', before: 0.8, after: 0.93 }] });
+    const listing = { system: '', cautions: ['two pools differ'] };
+    expect(headline(healed)).toMatch(/^On evenkeel’s own placement, redundancy is back after .* 30 % full$/);
+    expect(headline(healed, full)).toMatch(/it may not fit: a disk gets 93 % full$/);
+    expect(headline(stuck)).toMatch(/it does not fit: 4 TB are left to move$/);
+    expect(headline(changed({ assumed: { ...healed.longRun.assumed, listing } }))).toBe('Caution: two pools differ');
   });
 
   it('tells repair from the moves beside it', () => {

@@ -3,7 +3,7 @@ import { answerOf } from './answer.ts';
 import { formatBytes, formatSome, shorten } from './format.ts';
 import type { Compared, Lead } from './lead.ts';
 import { describedRun, fullestOf, isOverfull, type LongRecord, longRecords } from './long-run-case.ts';
-import { longRunHeadline } from './long-run-headline.ts';
+import { cautionsOf, longRunHeadline } from './long-run-headline.ts';
 import { closestCall } from './long-run-outages.ts';
 import {
   assumptions,
@@ -54,7 +54,7 @@ export function longRunLead({ records, card }: Compared): Lead | undefined {
   );
   const others = [...new Set(stuck.map((other) => shorten(other.variant.name)))];
   const isCeph = listing?.system === 'Ceph';
-  const cautions = [...(listing?.cautions ?? []), ...(longRun.outages?.cautions ?? [])];
+  const cautions = cautionsOf(longRun);
   const said = isCeph ? `On evenkeel’s own placement, ${lowered(outcome(record))}` : outcome(record);
   const fills =
     fullest === record || hasFailed
@@ -62,7 +62,7 @@ export function longRunLead({ records, card }: Compared): Lead | undefined {
       : fill(fullest.longRun).map((text) => `${text}; that is the fullest seed, ${lowered(causes(fullest.longRun))}`);
   return {
     kind: 'long-run',
-    headline: longRunHeadline(record, longRecords(records)),
+    ...longRunHeadline(record, longRecords(records)),
     sentences: [
       [...cautions.map((text) => `Caution: ${text}`), said].join('. ') +
         (which.length === 0 ? '' : ` (${which.join(', ')})`),

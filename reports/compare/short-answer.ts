@@ -44,7 +44,7 @@ export function shortAnswer(
   }
   if (card.interrupted !== null)
     return `Interrupted after ${card.interrupted.finished} of ${card.interrupted.planned} trials: no final answer`;
-  const warning = leads.find(isWarning);
+  const warning = leads.find(({ isUrgent }) => isUrgent) ?? leads.find(isWarning);
   if (warning !== undefined) return ofLead(warning);
   if (card.broken.length > 0) {
     const names = formatList(card.broken.map(({ variant }) => variant));

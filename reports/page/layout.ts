@@ -1,5 +1,5 @@
 import { CHARTS_BY_SECTION } from '../charts/all.ts';
-import { formatMs, shorten } from '../compare/format.ts';
+import { capitalised, formatMs, shorten } from '../compare/format.ts';
 import { backendsSection } from './backends.ts';
 import type { Drawing } from './draw.ts';
 import { expected } from './expected.ts';
@@ -120,7 +120,7 @@ is not yet detected.</p>`;
 function navigation(views: readonly string[], { page: { variants }, playground }: PageParts): Html {
   const options = variants.map(({ name }, i) => html`<option value="${i}">${shorten(name, 32)}</option>`);
   return html`<nav aria-label="Page"><div><b class="brand">evenkeel</b><span class="links">
-${views.map((id) => html`<a href="#${id}">${id.charAt(0).toUpperCase()}${id.slice(1)}</a>`)}
+${views.map((id) => html`<a href="#${id}">${capitalised(id)}</a>`)}
 ${playground && html`<a class="playground" href="${playground}">Playground ↗</a>`}</span>
 <span class="zoom">${options.length > 1 && html`<label>Variant<select>${options}</select></label>`}
 <output aria-live="off"></output><button type="button" data-act="undo" disabled title="Undo zoom (Esc)">Undo</button>

@@ -6,6 +6,8 @@ import { staticPage } from './style.ts';
 /** The result of a command that answers one question by a search: `capacity`, `durability`, `duel`. */
 export interface Study {
   readonly question: string;
+  /** For the page: at most 100 characters, and no surer than the sentence. */
+  readonly headline: string;
   /** The answer, without a full stop. */
   readonly sentence: string;
   /** The first cell of each row names it. */
@@ -35,13 +37,15 @@ const WIDTHS_PX = { desktop: 900, phone: 368 };
 
 /** A study as a self-contained page, without scripts. */
 export async function studyPage(study: Study): Promise<string> {
-  const { question, sentence, table, picture, details = [], notes, method, next = [], command } = study;
-  const parts = [picture, ...details].map((part) =>
+  const { question, headline, sentence, table, picture, details = [], notes, method, next = [], command } = study;
+  const parts = details.map((part) =>
     'spec' in part ? studyFigure(part) : html`<h2>${part.title}</h2>${studyTable(part)}`,
   );
   return staticPage(
     question,
-    html`<p class="answer">${withWholeQuantities(sentence)}.</p>
+    html`<p class="answer">${withWholeQuantities(headline)}</p>
+${sentence !== headline && html`<p class="lede">${withWholeQuantities(sentence)}.</p>`}
+${await studyFigure(picture)}
 ${studyTable(table)}
 ${method && html`<ul>${notes.map((note) => html`<li>${note}</li>`)}</ul>`}
 ${study.steps?.map(({ title, lines }) => html`<h2>${title}</h2><pre class="study">${lines.join('\n')}</pre>`)}

@@ -18,19 +18,22 @@ export function fills(runs: readonly { readonly record: LongRecord; readonly rol
   const isGrouped = runs.some(({ record }) => record.longRun.disks.length > MAX_COLUMNS);
   const panels = runs.map(({ record: { variant, longRun }, role }, side) => {
     const fullest = fullestOf(longRun.disks);
-    return html`<div class="panel side-${side}"><p class="who"><b>${shorten(variant.name, 40)}</b><span>${role}</span></p>
-<p class="felt"><span>fullest disk <b>${percent(fullest?.after ?? null)}</b></span>${shorten(fullest?.name ?? '', 24)}</p>
+    return html`<div class="panel side-${side}">
+<p class="who"><b>${shorten(variant.name, 40)}</b><span>${role}</span></p>
+<p class="felt"><span>fullest disk <b>${percent(fullest?.after ?? null)}</b></span>
+${shorten(fullest?.name ?? '', 24)}</p>
 ${columns(longRun)}</div>`;
   });
   const marks = { kept: 'held before', gained: 'gained', shed: 'lost or moved away', objective: 'limit' };
-  return html`<div class="stage fills"><div class="clock"><p><b>Disks at the end</b> of seed ${runs[0]?.record.seed}</p></div>
+  return html`<div class="stage fills">
+<div class="clock"><p><b>Disks at the end</b> of seed ${runs[0]?.record.seed}</p></div>
 <div class="panels">${panels}</div><p class="marks">
 ${Object.entries(marks).map(([mark, text]) => html`<span><i class="mark-${mark}"></i>${text}</span>`)}
 <span>A column is ${isGrouped ? 'the fullest disk of a host, or of a few' : 'a disk'}.</span></p></div>`;
 }
 
-function columns({ disks, assumed: { capacity }, repairedBytes = 0, obstacle }: LongRunRecord): Html {
-  const groups = groupsOf(disks);
+function columns(run: LongRunRecord): Html {
+  const groups = groupsOf(run.disks);
   const gap = groups.some((group) => group.disks.length > 1) ? 0.6 : 0;
   const slots = groups.reduce((sum, group) => sum + group.disks.length + gap, -gap);
   const x = (slot: number) => `${((100 * slot) / slots).toFixed(2)}%`;
@@ -38,7 +41,8 @@ function columns({ disks, assumed: { capacity }, repairedBytes = 0, obstacle }: 
   const column = ({ name, before, after }: Disk, slot: number) => {
     const part = (kind: string, low: number, high: number) =>
       high > low &&
-      html`<rect class="${kind}" x="${x(slot)}" width="${x(0.84)}" y="${y(high)}" height="${(y(low) - y(high)).toFixed(1)}"/>`;
+      html`<rect class="${kind}" x="${x(slot)}" width="${x(0.84)}"
+ y="${y(high)}" height="${(y(low) - y(high)).toFixed(1)}"/>`;
     const [from, to] = [before ?? 0, after ?? 0];
     return html`<g><title>${shorten(name)}: ${percent(before)} → ${percent(after)}</title>${part('ground', 0, 1)}
 ${part('kept', 0, Math.min(from, to))}${part('gained', from, to)}${part('shed', to, from)}</g>`;
@@ -52,10 +56,18 @@ ${part('kept', 0, Math.min(from, to))}${part('gained', from, to)}${part('shed', 
     const label = isNamed && html`<text class="zone" x="${x(first)}" y="${y(0) + 15}">${name}</text>`;
     return html`${disks.map((disk, n) => column(disk, first + n))}${label}`;
   });
-  const limit = obstacle?.kind === 'space' ? obstacle.limit : capacity[repairedBytes > 0 ? 'repair' : 'noBackfill'];
+  const limit = limitOf(run);
   return html`<svg height="${y(0) + 20}" role="img" aria-label="The fill of each disk, before and after">${drawn}
 <line class="objective" x2="100%" y1="${y(limit)}" y2="${y(limit)}"/>
 <text class="limit" x="100%" y="${y(limit) - 4}">${formatPercent(limit)}</text></svg>`;
+}
+
+/** The limit that the answer names. Only evenkeel's own repair may fill a disk beyond `noBackfill`. */
+function limitOf({ disks, obstacle, assumed: { capacity, listing } }: LongRunRecord): number {
+  if (listing?.limitName) return capacity.noBackfill;
+  if (obstacle?.kind === 'space') return obstacle.limit;
+  const isPassed = disks.some(({ before, after }) => (after ?? 0) > Math.max(before ?? 0, capacity.noBackfill));
+  return isPassed ? capacity.repair : capacity.noBackfill;
 }
 
 function groupsOf(disks: readonly Disk[]) {

@@ -22,7 +22,8 @@ export function opening(parts: PageParts, picture?: Picture): Html {
   const headline = shortAnswer(card, statement, comparison);
   const warnings = leads.filter(isWarning).flatMap((lead) => lead.sentences);
   const said = sentences.filter((sentence) => !warnings.includes(sentence));
-  const lede = said.filter((sentence, i) => i === 0 || sentence === answer.sentence);
+  const urgent = leads.find(({ isUrgent }) => isUrgent)?.sentences[0];
+  const lede = said.filter((sentence, i) => i === 0 || [answer.sentence, urgent].includes(sentence));
   const rest = lede.filter((sentence) => sentence !== headline);
   const details = [...said.filter((sentence) => !lede.includes(sentence)).map(prose), ...remarks(parts)];
   return html`<header class="page"><p class="eyebrow"><b>${record.scenario.name}</b> · ${size(parts)}</p>

@@ -52,7 +52,8 @@ export function filmOf(record: RunRecord, { films = 2, figure = '' } = {}) {
       isData: role === 'data',
       busyPercent: filled(keepMean(series.utilisation, bins)).map((share) => Math.round(100 * share)),
       queue: filled(keepMean(series.queueMean, bins)).map(Math.round),
-      storedBytes: rounded(filled(keepMean(series.storedBytes, bins)), 2),
+      // The few bytes that stand in for a real cluster's would mislead.
+      storedBytes: longRun || record.standIn ? [] : rounded(filled(keepMean(series.storedBytes, bins)), 2),
     })),
     ...tilesOf(nodes),
     states: stateSpans(nodes, bins),

@@ -34,7 +34,8 @@ export function measureOf(figure: string): Measure {
  * The moment after warm-up at which the run with more of the measure is furthest above the other; of one run, its
  * peak. If the measure shows nothing, latency stands in.
  */
-export function tellingMoment([film, other]: readonly Film[], measure: Measure = 'latency'): number {
+export function tellingMoment(films: readonly Film[], measure: Measure = 'latency'): number {
+  const [film, other] = films;
   if (film === undefined) return 0;
   const endMs = Math.min(film.durationMs, other?.durationMs ?? Number.POSITIVE_INFINITY);
   const times = Array.from({ length: film.frames }, (_, frame) => (frame + 0.5) * film.frameMs).filter(
@@ -45,8 +46,9 @@ export function tellingMoment([film, other]: readonly Film[], measure: Measure =
     return ours == null || theirs == null ? 0 : ours - theirs;
   });
   if (gaps.every((gap) => gap === 0)) {
+    const isAbsent = times.every((atMs) => !MEASURES[measure](film, frameAt(film, atMs)));
+    if (isAbsent && measure !== 'latency') return tellingMoment(films);
     if (other !== undefined) return tellingMoment([film], measure);
-    if (measure !== 'latency') return tellingMoment([film]);
   }
   const sign = Math.sign(meanOf(gaps) ?? 0) || 1;
   const scores = gaps.map((gap, i) => {

@@ -1,3 +1,4 @@
+import { momentWord } from '../../../sim/units.ts';
 import { counted, formatBytes, formatMs, formatPercent, shorten } from '../../compare/format.ts';
 import { type Html, html } from '../html.ts';
 import type { Film } from './film.ts';
@@ -19,7 +20,7 @@ export function nodeCard(film: Film, index: number, atMs: number): Html | null {
   ];
   return html`<p><b>${shorten(node.name)}</b> under ${shorten(film.variant)}: ${facts.filter(Boolean).join('; ')}.</p>
 <div class="columns">${film.nodes[index]?.isData && film.keys.length > 0 && keys(film, node, atMs)}${decisions(film, node, scene.toMs)}</div>
-<pre>${film.command} --at ${Math.round(film.windowAtMs ?? atMs) / 1_000}s</pre>`;
+<pre>${film.command} --at ${momentWord(film.windowAtMs ?? atMs)}</pre>`;
 }
 
 function keys(film: Film, { id }: SceneNode, atMs: number): Html {

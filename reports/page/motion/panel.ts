@@ -17,6 +17,8 @@ import {
 const CHARACTER_PX = 6.4;
 const DOT_PX = 6;
 const MAX_ARCS = 40;
+/** A node may be far over its share and still have room. It must not outshine a saturated one. */
+const MILD_BELOW_PERCENT = 60;
 /** From here on queues grow fast. */
 export const NEARLY_SATURATED_PERCENT = 85;
 
@@ -60,7 +62,7 @@ function floor(film: Film, scene: Scene, { atMs, widthPx, roomPx, maxStoredBytes
     return arc(boxes.get(from), boxes.get(to), Math.max(0.15, Math.min(0.9, done)));
   });
   return html`<svg viewBox="0 0 ${widthPx} ${heightPx}" role="group" aria-label="Nodes under ${shorten(film.variant)}">
-${blocks.map(({ name, x, y, width }) => html`<text class="zone" x="${x}" y="${y + 14}">${fitted(name, width)}</text>`)}
+${blocks.map(({ name, x, y, width }) => html`<text class="zone" x="${x}" y="${y + 11}">${fitted(name, width)}</text>`)}
 ${tiles.map((each) => tile(each.name, membersOf(each, scene), each.box, maxStoredBytes))}
 <g class="arcs">${arcs}</g></svg>`;
 }
@@ -73,8 +75,10 @@ function tile(name: string, members: readonly SceneNode[], box: Box, maxStoredBy
   const fault = members.flatMap(({ faults }) => faults).at(-1)?.kind;
   const label = [`${shorten(name)}: ${describeState(lead)}`, isHot && 'hotspot', fault].filter(Boolean).join(', ');
   const storedPx = (width * (meanOf(members.map(({ storedBytes }) => storedBytes)) ?? 0)) / maxStoredBytes;
+  const heat = lead.busyPercent < MILD_BELOW_PERCENT ? 'hot mild' : 'hot';
+  const kind = isRunning(lead) ? isHot && heat : `off ${lead.state}`;
   const inset = width < 64 ? 3 : 7;
-  return html`<g class="tile${isHot && ' hot'}${!isRunning(lead) && ` off ${lead.state}`}" data-node="${lead.index}"
+  return html`<g class="tile ${kind}" data-node="${lead.index}"
  transform="translate(${x},${y})"><title>${label}</title>
 <rect class="ground" width="${width}" height="${height}" rx="3"/>${levels(members, box)}
 <rect class="edge" width="${width}" height="${height}" rx="3"/>
@@ -88,18 +92,21 @@ function levels(members: readonly SceneNode[], { width, height }: Box): Html[] {
   const step = width / members.length;
   const columnPx = step - (members.length > 1 && step > 4 ? 1 : 0);
   return members.map((node, i) => {
-    const isGap = members.length > 1 && node.state === 'down';
-    const px = isGap ? height : isRunning(node) ? Math.round((height * node.busyPercent) / 100) : 0;
+    const isGap = node.state === 'down' && members.some(isRunning);
+    const px = isGap ? height / 2 : isRunning(node) ? Math.round((height * node.busyPercent) / 100) : 0;
     const kind = isGap ? 'gap' : node.hotspot ? 'hot' : node.busyPercent >= NEARLY_SATURATED_PERCENT ? 'high' : 'low';
-    return html`<path class="level ${kind}" d="M${(i * step).toFixed(1)},${height}v${-px}h${columnPx.toFixed(1)}v${px}"/>`;
+    const outline = `M${(i * step).toFixed(1)},${height}v${-px}h${columnPx.toFixed(1)}v${px}`;
+    return html`<path class="level ${kind}" d="${outline}"/>`;
   });
 }
 
 /** Load and queue in numbers where there is room, and a dot for each request in the queue as far as they fit. */
 function figures(node: SceneNode, { width, height }: Box, inset: number): Html {
   const hasLine = height >= 48;
-  if (!isRunning(node))
-    return html`${height >= 34 && html`<text x="${inset}" y="${hasLine ? 35 : 29}">${fitted(describeState(node), width)}</text>`}`;
+  if (!isRunning(node)) {
+    const state = height >= 34 && fitted(describeState(node), width);
+    return html`<text x="${inset}" y="${hasLine ? 35 : 30}">${state}</text>`;
+  }
   const perRow = Math.max(1, Math.floor((width - 2 * inset) / DOT_PX));
   const maxRows = Math.max(1, Math.floor((height - (hasLine ? 43 : 22)) / DOT_PX));
   const rows = Array.from({ length: Math.min(maxRows, Math.ceil(node.queue / perRow)) }, (_, row) => {

@@ -65,9 +65,9 @@ export function describeState(node: SceneNode): string {
   return `${node.state === 'up' ? '' : `${node.state}, `}${node.busyPercent} % busy, queue ${node.queue}`;
 }
 
-/** `crash data-3`, or `crash, 4 nodes`. */
+/** `crash data-3`, or `crash (4 nodes)`. */
 export function nameFault({ kind, nodes }: Film['faults'][number], film: Film): string {
   const [first] = nodes;
   if (first === undefined) return kind;
-  return nodes.length > 1 ? `${kind}, ${nodes.length} nodes` : `${kind} ${shorten(film.nodes[first]?.name ?? '', 24)}`;
+  return nodes.length > 1 ? `${kind} (${nodes.length} nodes)` : `${kind} ${shorten(film.nodes[first]?.name ?? '', 24)}`;
 }

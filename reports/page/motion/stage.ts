@@ -46,6 +46,7 @@ export function movingParts(reels: readonly Reel[], atMs: number, widthPx: numbe
 
 /** Whether data moves, or lies differently from the start. */
 function isDataTelling(films: readonly Film[]): boolean {
+  if (maxStored(films) <= 1) return false;
   const layouts = films.map(({ nodes }) => nodes.flatMap(({ isData, storedBytes }) => (isData ? storedBytes[0] : [])));
   return films.some(({ moves }) => moves.length > 0) || new Set(layouts.map(String)).size > 1;
 }

@@ -27,7 +27,8 @@ export function timeline(films: readonly Film[], atMs: number, widthPx: number):
   const level = (kind: string, ms: number) => html`<line class="${kind}" x2="100%" y1="${y(ms)}" y2="${y(ms)}"/>`;
   const faults = faultsOf(films, widthPx).map(
     ({ startMs, endMs: untilMs, label, labelMs }) => html`
-<rect class="band" x="${x(startMs)}" width="${x(Math.min(untilMs, endMs) - startMs)}" y="${TOP_PX}" height="${PLOT_PX}"/>
+<rect class="band" x="${x(startMs)}" width="${x(Math.min(untilMs, endMs) - startMs)}"
+ y="${TOP_PX}" height="${PLOT_PX}"/>
 <line class="strike" x1="${x(startMs)}" x2="${x(startMs)}" y1="${TOP_PX}" y2="${BOTTOM_PX}"/>
 <text class="fault" x="${x(labelMs)}" y="12">${label}</text>`,
   );

@@ -9,6 +9,7 @@ import {
   inSentence,
   shorten,
 } from '../../../reports/compare/format.ts';
+import { firstThatFits } from '../../../reports/compare/headline-length.ts';
 import type { Study } from '../../../reports/page/study.ts';
 import { type Capacity, type Growth, monthsUntil, type Probe, type Reading, type Sought } from './estimate.ts';
 
@@ -53,6 +54,7 @@ export function capacityStudy(result: CapacityResult, command: string): Study {
       sought === 'rate'
         ? `How much load does ${scenario} carry?`
         : `How many data nodes does ${scenario} need for ${formatNumber(given(capacities[0]?.variant ?? ''))} requests/s?`,
+    headline: headlineOf(result),
     sentence: sentenceOf(result),
     table: {
       head: [
@@ -96,6 +98,23 @@ export function capacityFigures({ sought, given, capacities, saturation, growth 
     ...more,
   }));
   return { capacity, saturation };
+}
+
+/** Gives the interval, since about half of all runs miss the objectives at the mean. */
+function headlineOf({ sought, given, condition, capacities: [leader], easiest }: CapacityResult): string {
+  if (!leader?.estimate)
+    return `No variant keeps the objectives on every seed, even at ${formatNumber(easiest)} ${UNITS[sought]}`;
+  const { variant, estimate, isOpen } = leader;
+  const range = [...new Set([estimate.low, estimate.high].map((end) => formatNumber(end)))].join(' to ');
+  const answer =
+    sought === 'rate'
+      ? `${given(variant)} nodes carry ${isOpen ? 'at least ' : ''}a mean of ${range} requests/s`
+      : `a mean of ${formatNumber(given(variant))} requests/s takes ${isOpen ? 'at most ' : ''}${range} nodes`;
+  return firstThatFits(
+    `With ${variant}, ${answer} ${condition}`,
+    `At best, ${answer} ${condition}`,
+    `At best, ${answer}`,
+  );
 }
 
 function sentenceOf({ sought, given, condition, capacities, easiest, curves, growth }: CapacityResult): string {

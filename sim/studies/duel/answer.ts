@@ -2,6 +2,7 @@ import type { TopLevelSpec } from 'vega-lite';
 import { describeSize } from '../../../reports/compare/cell-text.ts';
 import { ERROR } from '../../../reports/compare/certainty.ts';
 import { formatList, formatValue, inSentence, NO_SAMPLE, shorten } from '../../../reports/compare/format.ts';
+import { firstThatFits } from '../../../reports/compare/headline-length.ts';
 import { failsMore } from '../../../reports/compare/margins.ts';
 import { type PairedDifference, pairedDifference, withBounds } from '../../../reports/compare/paired.ts';
 import type { Study } from '../../../reports/page/study.ts';
@@ -113,6 +114,7 @@ export function duelStudy(figures: DuelFigures, command: string): Study {
   );
   return {
     question: `Where does ${names[0]} lose to ${names[1]}, and the reverse?`,
+    headline: headlineOf(figures),
     sentence: sentenceOf(figures),
     table: {
       head: [figure.label, ...names, 'difference [95 %]', 'confirmed'],
@@ -133,6 +135,16 @@ export function duelStudy(figures: DuelFigures, command: string): Study {
     notes: notesOf(figures),
     command,
   };
+}
+
+function headlineOf({ worst, cases, violation }: DuelFigures): string {
+  if (violation !== null) return `A check was violated under ${shorten(violation.variant)}`;
+  const [loss, reverse] = worst.filter(({ confirmed }) => confirmed);
+  if (loss === undefined) return `No difference was confirmed in a search of ${cases} cases`;
+  const [loser, winner] = [loss.subject, loss.opponent].map(({ variant }) => shorten(variant, 30));
+  if (reverse !== undefined) return `${loser} and ${winner} each lose in some case`;
+  const loses = `${loser} loses to ${winner}`;
+  return firstThatFits(`${loses} ${circumstances(loss.ingredients)}`, `${loses} in one confirmed case`);
 }
 
 function sentenceOf({ worst, figure, cases }: DuelFigures): string {

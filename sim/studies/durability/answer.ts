@@ -1,5 +1,6 @@
 import { sumSimple } from 'simple-statistics';
 import { counted, formatBytes, formatMs, formatNumber, formatPercent } from '../../../reports/compare/format.ts';
+import { cautionHeadline, firstThatFits } from '../../../reports/compare/headline-length.ts';
 import type { Study } from '../../../reports/page/study.ts';
 import type { DurabilityResult, Row } from './durability.ts';
 import { ageOf, assumptionNotes, methodNotes } from './notes.ts';
@@ -12,6 +13,7 @@ export function durabilityStudy(result: DurabilityResult, command: string, repla
   const least = Math.min(...rows.map(leastOf));
   return {
     question: 'How likely is a loss of data within a year?',
+    headline: headlineOf(result),
     sentence: [...result.assumptions.cautions.map((text) => `Caution: ${text}`), sentenceOf(result)].join('. '),
     table: {
       head: ['design', 'loss in a year', 'ratio to base', 'size of a loss', 'storage', 'repair reads'],
@@ -55,6 +57,20 @@ export function durabilityStudy(result: DurabilityResult, command: string, repla
 }
 
 type Risk = Pick<Row, 'probability' | 'low' | 'high'>;
+
+/** The interval in place of the estimate, after the premise that it rests on most. */
+function headlineOf({ durability: [base], assumptions: { cautions, log, hostLog } }: DurabilityResult): string {
+  if (cautions[0] !== undefined) return cautionHeadline(cautions[0]);
+  const logs = [log, hostLog].filter((each) => each !== null);
+  const premise = [
+    logs.some((each) => each.isTooShort && each.isRateReplaced) && 'Too few failures to tell; at the default rate',
+    logs.some(({ isTooShort }) => isTooShort) && 'Too few failures to tell; by the rates below',
+    log?.machinesFrom === 'log' && 'If the log names all your machines',
+    logs.some(({ closePairs }) => closePairs.isTooMany) && 'Failures cluster more than modelled; by the model',
+  ].find(Boolean);
+  const risk = `the yearly risk of loss is ${intervalOf(base, leastOf(base))}`;
+  return firstThatFits(`${premise || 'If the assumed failure rates hold'}, ${risk}`);
+}
 
 function sentenceOf({ durability: [base], atLogRate, assumptions }: DurabilityResult): string {
   const { cluster, log, hostLog } = assumptions;

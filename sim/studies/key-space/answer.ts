@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 import { formatMs, formatNumber, formatPercent } from '../../../reports/compare/format.ts';
+import { firstThatFits } from '../../../reports/compare/headline-length.ts';
 import { describePattern, formatKey, keysOf } from '../../../reports/compare/hotspot-words.ts';
 import { keyMapPicture } from '../../../reports/page/key-map.ts';
 import type { Study } from '../../../reports/page/study.ts';
@@ -34,11 +35,16 @@ export function keySpaceStudy(mapped: Mapped, remedies: readonly string[], comma
     requests < MIN_REQUESTS
       ? `Too few requests to tell, ${requests}: no hot key, hot prefix or sequential writes stand out`
       : 'No hot key, hot prefix or sequential writes stand out over the whole log; brief ones would show in the picture';
+  const found = [
+    leading.map(describePattern).join('. '),
+    `Found: ${leading.map(({ kind }) => KINDS[kind].label).join(', ')}`,
+  ];
   const rows = patterns.map((each) => [keysOf(each), KINDS[each.kind].label, formatPercent(each.share)]);
   const sampled = sampledShare < 1 ? `; shares are estimated from one in ${1 / sampledShare}` : '';
   const skipped = origin.badLines > 0 ? `; ${origin.badLines} malformed lines were skipped` : '';
   return {
     question: `Which keys of ${formatKey(basename(origin.path))} are hot?`,
+    headline: firstThatFits(...(leading.length === 0 ? [none, 'No hot keys stand out over the whole log'] : found)),
     sentence: leading.map(describePattern).join('. ') || none,
     table: {
       head: ['keys', 'pattern', 'requests'],

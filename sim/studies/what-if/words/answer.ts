@@ -14,6 +14,7 @@ import { type Bottleneck, fullestFirst, type Plan, type WhatIf } from '../result
 import { listingNotes, methodOf, warningNotes } from './caveats.ts';
 import { changesOf, fill, headlineOf, partitions } from './headline.ts';
 import { fillPicture, planPicture } from './pictures.ts';
+import { shortAnswer } from './short-answer.ts';
 
 const MAX_POOL_ROWS = 6;
 const MAX_DISKS_NAMED = 4;
@@ -26,6 +27,7 @@ export function whatIfStudy(result: WhatIf, question: Question, command: string,
   const [group = '', ...otherGroups] = new Set(fullestFirst(disks).map((disk) => disk.group));
   return {
     question: changes === '' ? 'How does the running backfill end?' : `What is the effect of ${changes}?`,
+    headline: shortAnswer(result),
     sentence: headlineOf(result, question),
     table: poolTable(result),
     picture: fillPicture(result, group),

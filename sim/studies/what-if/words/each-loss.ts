@@ -13,6 +13,7 @@ import { type EachLoss, type Loss, verdictOf } from '../result.ts';
 import { doubtsOf, premisesOf, warningNotes } from './caveats.ts';
 import { changesOf, fill } from './headline.ts';
 import { lossPicture } from './pictures.ts';
+import { shortAnswerOfEach } from './short-answer.ts';
 
 const MAX_NAMED = 6;
 const HARMS = { lost: 'Data is lost', inactive: 'PGs are inactive', 'no fit': 'It does not fit' };
@@ -33,6 +34,7 @@ export function eachLossStudy(result: EachLoss, question: Question, command: str
   const summary = safe ? `You can lose ${anyOf(safe)}` : `No ${noun} can be lost without harm`;
   return {
     question: `Which ${noun} can be lost${changes && ` while ${changes}`}?`,
+    headline: shortAnswerOfEach(result, noun),
     sentence: [...premisesOf(warnings), ...harms, ...doubtsOf(warnings), summary].join('. '),
     table: {
       head: [noun, 'lost', 'inactive', 'degraded', 'unplaced', 'to move', 'fullest disk', 'fits'],
