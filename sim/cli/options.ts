@@ -1,3 +1,4 @@
+import { parseSweep, type Sweep } from '../experiment/scenario-file/set-path.ts';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { z } from 'zod';
 import { ACCEPTED_CODES, parseCode } from '../algorithms/codes/code.ts';
@@ -198,6 +199,16 @@ export function requireKnown(option: string, names: readonly string[] | undefine
   const unknown = names?.find((name) => !known.includes(name));
   if (unknown !== undefined)
     throw new UserError(`${option}: found '${unknown}'; accepted: ${known.join(', ')}${didYouMean(unknown, known)}`);
+}
+
+export function sweepOption(): Option {
+  const about = 'run each value of a setting, such as cluster.partitions=16,64,1024';
+  return new Option('--sweep <path=values>', about).argParser(onlyOnce);
+}
+
+function onlyOnce(text: string, earlier: Sweep | undefined): Sweep {
+  if (earlier !== undefined) throw new InvalidArgumentError('accepted: one sweep; vary a second setting by variants');
+  return parseSweep(text);
 }
 
 export function verboseOption(): Option {

@@ -1,8 +1,8 @@
-import { Command, InvalidArgumentError, Option } from 'commander';
+import { sweepOption } from '../options.ts';
+import { Command, Option } from 'commander';
 import { judge } from '../../../reports/compare/lead.ts';
 import { comparisonMarkdown } from '../../../reports/export/markdown.ts';
 import { placeOf } from '../../experiment/scenario-file/find.ts';
-import { parseSweep, type Sweep } from '../../experiment/scenario-file/set-path.ts';
 import { asksForBackends, type BackendsOptions, planBackends } from '../../studies/backends/plan.ts';
 import { planSession } from '../../studies/compare/plan.ts';
 import type { SessionResult } from '../../studies/compare/run.ts';
@@ -24,7 +24,7 @@ export function compareCommand(): Command {
     .argument('<scenario>', "a name that `list` shows, the path of a file, or `backends` for those in a proxy's log")
     .option('--pool <name>', 'with `backends`: the pool of the log, or one of its backends; by default the busiest')
     .option('--save <file>', 'with `backends`: keep the fit as a scenario in this YAML file')
-    .option('--sweep <path=values>', 'run each value of a setting, such as cluster.partitions=16,64,1024', onlyOnce)
+    .addOption(sweepOption())
     .addOption(verboseOption())
     .addOption(shardOption().conflicts(['watch', 'open']))
     .addOption(
@@ -36,10 +36,6 @@ export function compareCommand(): Command {
   return withResultFiles(withRunOptions(command, 'reports/out')).action(compare);
 }
 
-function onlyOnce(text: string, earlier: Sweep | undefined): Sweep {
-  if (earlier !== undefined) throw new InvalidArgumentError('accepted: one sweep; vary a second setting by variants');
-  return parseSweep(text);
-}
 
 async function compare(reference: string, options: CompareOptions): Promise<void> {
   const root = process.cwd();

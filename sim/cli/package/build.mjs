@@ -7,7 +7,8 @@ import { build } from 'esbuild';
 /** Where processes and threads begin. `builtEntry` in sim/installation.ts finds their files. */
 const ENTRIES = [
   'sim/cli/main.ts',
-  'sim/cli/api.ts',
+  'sim/cli/api/compare.ts',
+  'sim/cli/api/studies.ts',
   'sim/cli/gate/event-log.ts',
   'sim/experiment/sweep/worker-entry.mjs',
   'sim/live/fidelity/entry.ts',

@@ -50,11 +50,18 @@ async function newProject(type: 'commonjs' | 'module', address: string) {
     'program.ts',
     "import { compare } from 'evenkeel/compare';\ncompare('two', { jobs: 1 }).then(({ answer }) => console.log(answer.sentence));",
   );
+  write(
+    'study.ts',
+    `import { whatIf } from 'evenkeel/studies';
+    whatIf({ cluster: 'node_modules/evenkeel/scenarios/examples/small-24', drain: 'osd.5' })
+      .then(({ bytesToMove }) => console.log(bytesToMove > 0));`,
+  );
   write('tsconfig.json', JSON.stringify({ compilerOptions: { strict: true, module: 'node16', declaration: true } }));
   await run(join(HOME, 'node_modules/.bin/tsc'));
   await run(`${EVENKEEL} run two three four scenarios/two.js --jobs 1`);
   expect(await run('node program.js')).toMatch(/^a: /);
   expect(await run('npx --no-install tsx program.ts')).toMatch(/^a: /);
+  expect(await run('node study.js')).toMatch(/^true/);
   await run('rm scenarios/two.* scenarios/three.* scenarios/four.*');
   return { root, run, write };
 }
@@ -64,7 +71,7 @@ it.concurrent('works from a packed file, in a CommonJS project', async () => {
   const [{ filename, unpackedSize, files }] = JSON.parse(packed.stdout);
   expect(unpackedSize).toBeLessThan(4_000_000);
   expect(files.filter(({ path }: { path: string }) => /\.test\.|testdata|\.(png|svg)$/.test(path))).toEqual([]);
-  expect(['.built', 'sim/index.js', 'sim/cli/api.js'].filter((path) => existsSync(path))).toEqual([]);
+  expect(['.built', 'sim/index.js', 'sim/cli/api/compare.js'].filter((path) => existsSync(path))).toEqual([]);
   const { run, write } = await newProject('commonjs', join(scratch, filename));
 
   await run(`${EVENKEEL} gate accept --reason first && ${COMMIT}`);

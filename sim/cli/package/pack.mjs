@@ -11,11 +11,11 @@ import { HOME, PACKAGED_PROGRAM } from '../../installation.ts';
 import { MUTANTS } from '../../mutants/mutants.ts';
 import { buildProgram } from './build.mjs';
 
-/** What `exports` in package.json names, without the ending. The last two share their code with the program. */
+/** What `exports` in package.json names, without the ending. All but the first share their code with the program. */
 const INDEX = 'sim/index';
 const CONFORMANCE = 'sim/conformance';
-const COMPARE = 'sim/cli/api';
-const EXPORTS = [INDEX, CONFORMANCE, COMPARE];
+const API = ['sim/cli/api/compare', 'sim/cli/api/studies'];
+const EXPORTS = [INDEX, CONFORMANCE, ...API];
 
 const LIBRARY = { absWorkingDir: HOME, bundle: true, packages: 'external', platform: 'node', format: 'esm' };
 
@@ -51,7 +51,8 @@ async function add() {
     plugins: [mathFrom('../.built')],
   });
   writeFileSync(join(HOME, `${CONFORMANCE}.js`), "export * from '../.built/sim-conformance.mjs';\n");
-  writeFileSync(join(HOME, `${COMPARE}.js`), "export * from '../../.built/sim-cli-api.mjs';\n");
+  for (const name of API)
+    writeFileSync(join(HOME, `${name}.js`), `export * from '../../../.built/${name.replaceAll('/', '-')}.mjs';\n`);
 }
 
 function remove() {
@@ -81,6 +82,8 @@ function writeDeclarations() {
   const compilerOptions = {
     noEmit: false,
     declaration: true,
+    // Keeps the types of pages and charts out, where they share a file with a study's result.
+    stripInternal: true,
     emitDeclarationOnly: true,
     rootDir: HOME,
     outDir: folder,

@@ -44,6 +44,7 @@ const TITLES = { rate: 'mean requests/s', nodes: 'data nodes' };
 /** As many lines as there are colours. */
 const MAX_LINES = 8;
 
+/** @internal */
 export function capacityStudy(result: CapacityResult, command: string): Study {
   const { scenario, sought, given, capacities, saturation, growth, curves } = result;
   const drawn = curves[0]?.readings[0];
@@ -88,10 +89,11 @@ export function capacityStudy(result: CapacityResult, command: string): Study {
 }
 
 /** What `--json` holds. `low` and `high` are the interval of what was sought. */
-export function capacityFigures({ sought, given, capacities, saturation, growth }: CapacityResult): object {
+export function capacityFigures({ sought, given, capacities, saturation, growth }: CapacityResult) {
   const capacity = capacities.map(({ variant, estimate, ...more }) => ({
     variant,
-    ...{ rate: given(variant), nodes: given(variant), [sought]: estimate?.value ?? null },
+    rate: sought === 'rate' ? (estimate?.value ?? null) : given(variant),
+    nodes: sought === 'nodes' ? (estimate?.value ?? null) : given(variant),
     low: estimate?.low ?? null,
     high: estimate?.high ?? null,
     ...(growth ? { fullInMonths: monthsUntil(estimate?.value ?? 0, growth) } : {}),

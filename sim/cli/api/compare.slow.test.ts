@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { compare } from 'evenkeel/compare';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { evenkeel } from '../testdata/command-line.ts';
+import { evenkeel } from '../../testdata/command-line.ts';
 
 const TIMEOUT_MS = 240_000;
 
@@ -52,9 +52,25 @@ it('gives the exit code of the command if a custom balancer throws', { timeout: 
   expect([exitCode, comparison.failures.length]).toEqual([2, 1]);
 });
 
+it('takes a trace, a cluster, algorithms and a sweep', { timeout: TIMEOUT_MS }, async () => {
+  const [trace, cluster] = [join(out, 'log.csv'), join(out, 'disks.csv')];
+  const rows = Array.from({ length: 400 }, (_, i) => `${10 * i},${'long'.repeat(300)}${i % 20},get,100`);
+  await writeFile(trace, ['time_ms,key,op,size', ...rows].join('\n'));
+  await writeFile(cluster, 'name,weight\na,1\nb,1\nc,1\nd,1\n');
+  const { comparison, answer, exitCode } = await compare({ ...scenario, answeredBy: ['getP50Ms'] }, {
+    ...{ seeds: 1, jobs: 1, out, cache: false, trace, cluster, timeScale: 1, slo: { getP50Ms: '5ms' } },
+    balancers: [{ name: 'ewma', options: { decayMs: '2s' } }],
+    sweep: { 'cluster.data.disk.seek': [1, '8ms'] },
+  });
+  expect([exitCode, comparison.replay?.requestsPerS]).toEqual([0, 100]);
+  expect(comparison.command).toMatch(/ewma.*cluster\.import=/);
+  expect(answer.sentence).toContain('seek=1 (1 ms) is best within the objectives');
+});
+
 it('rejects with the first mistake', async () => {
   await expect(compare('web-dya')).rejects.toThrow(/found 'web-dya'; accepted: .*did you mean 'web-day'\?/);
   await expect(compare(scenario, { out, seeds: 0 })).rejects.toThrow('seeds: found 0; accepted: 1 or more');
+  await expect(compare('web-day', { balancers: 'c3', placements: 'ring' })).rejects.toThrow('cannot be used with');
   const inline = { ...scenario, variants: { mine: { balancer: { name: 'a', create: () => ({}) } } } };
   await expect(compare(inline as never, { out })).rejects.toThrow(/function in 'create'; accepted: plain data/);
 });

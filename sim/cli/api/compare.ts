@@ -1,0 +1,80 @@
+import { type SessionOptions } from '../../studies/compare/options.ts';
+import { sweepOption, withRunOptions } from '../options.ts';
+import { referenceTo, type ScenarioChoice } from './scenario-reference.ts';
+import { wordsOf } from './words.ts';
+import { type CompareOptions } from './options.ts';
+import { Command } from 'commander';
+import { DEFAULT_OUT, readConfig } from '../../experiment/scenario-file/config.ts';
+import { overrides } from '../../experiment/scenario-file/override.ts';
+import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import { planSession } from '../../studies/compare/plan.ts';
+import { sweepSession, writeReports } from '../../studies/compare/run.ts';
+import { exitCodeOf, outcomeOf } from '../failure.ts';
+import { plainResult } from '../output/comparison.ts';
+
+export type { CompareOptions };
+
+/**
+ * The output of `evenkeel compare --json`, and the exit code that the command would have.
+ *
+ * @example `const headline = ({ answer }: CompareResult) => answer?.sentence`
+ */
+export type CompareResult = ReturnType<typeof plainResult> & { readonly exitCode: number };
+
+/**
+ * Runs the variants of a scenario and writes the report, as `evenkeel compare` does.
+ *
+ * @throws Error that names the first mistake in scenario or options
+ *
+ * @example
+ * ```ts
+ * import { compare } from 'evenkeel/compare';
+ *
+ * const { answer } = await compare('web-day', { variants: ['random', 'power-of-two'], seeds: 3 });
+ * console.log(answer.sentence, answer.best);
+ * ```
+ */
+export async function compare(scenario: ScenarioChoice, options: CompareOptions = {}): Promise<CompareResult> {
+  const root = process.cwd();
+  const config = await readConfig(root);
+  const { out = config.out ?? DEFAULT_OUT, cache = config.cache ?? '.evenkeel', jobs = config.jobs, ...asked } = options;
+  const { seeds, variants, set = {}, signal, onTrial, ...others } = asked;
+  const run = {
+    ...parsed(others),
+    out,
+    cache,
+    set: overrides('--set', set),
+    ...(seeds === undefined ? {} : { seeds: typeof seeds === 'number' ? checkedSeeds(seeds) : seeds }),
+    ...(variants === undefined ? {} : { variants }),
+    ...(jobs === undefined ? {} : { jobs }),
+  };
+  const reference = await referenceTo(scenario, out);
+  const session = await planSession(root, reference, run);
+  let planned = 0;
+  const progress = {
+    onStart: (trials: number) => {
+      planned = trials;
+    },
+    onTrial: (_: unknown, finished: number) => onTrial?.(finished, planned),
+  };
+  const trials = await sweepSession(root, session, run, progress, signal ?? new AbortController().signal);
+  const report = await writeReports(root, trials, run);
+  return { ...plainResult(root, { ...trials, report }), exitCode: exitCodeOf(outcomeOf(trials)) };
+}
+
+/** Reads options as the command does. */
+function parsed(options: object): SessionOptions {
+  const command = withRunOptions(new Command(), DEFAULT_OUT).addOption(sweepOption());
+  command.configureOutput({ writeErr: () => {} }).exitOverride(({ message }) => {
+    throw new UserError(message.replace(/^error: /, ''));
+  });
+  return command.action(() => {}).parse(wordsOf(options), { from: 'user' }).opts();
+}
+
+function checkedSeeds(count: number): readonly number[] {
+  if (!Number.isInteger(count) || count < 1)
+    throw new UserError(`seeds: found ${count}; accepted: 1 or more, or a list`);
+  return firstSeeds(count);
+}
+

@@ -1,0 +1,187 @@
+/** Each field is the command's option of that name, and takes what `--help` says of it. */
+
+type List<T> = T | readonly T[];
+/** Such as `'90s'` or `'6h'`. */
+type Time = string;
+/** Such as `'64kb'` or `'8TiB'`. */
+type Size = string;
+type Percent = `${number}%`;
+/** A number of copies, or data and parity shards. */
+type Code = number | `${number}` | `${number}+${number}`;
+/** MB/s of one disk, or a range such as `'11-60'`. */
+type Rate = number | string;
+/** In the figure's unit, or such as `'50ms'` or `'99.9%'`. */
+type Limit = number | string;
+
+/** The name of a shipped algorithm or the path of a file, alone or with options. */
+export type Algorithm = string | { readonly name: string; readonly options?: object };
+
+export interface CommonOptions {
+  /** Folder for records and reports. */
+  readonly out?: string;
+  /** Ends the work. The call rejects, unless a comparison has finished trials to give. */
+  readonly signal?: AbortSignal;
+}
+
+interface TrialOptions extends CommonOptions {
+  /** Maximum number of worker threads; one per core by default. */
+  readonly jobs?: number;
+  /** Folder that keeps the records of trials, so that only what changed is run; false to run all. */
+  readonly cache?: string | false;
+}
+
+interface TraceOptions {
+  /** The path of a log. */
+  readonly trace?: string;
+  /** `'90m'` after its first request, or `'14:05'` on its clock. */
+  readonly from?: string;
+  readonly until?: string;
+  readonly format?: string;
+  readonly maxBadLines?: number;
+  readonly timeUnit?: 's' | 'ms' | 'us' | 'ns';
+  readonly unknownSize?: Size;
+}
+
+interface VariantOptions extends TrialOptions, TraceOptions {
+  /** A number of seeds, or the seeds themselves; by default what the scenario says. */
+  readonly seeds?: number | readonly number[] | 'auto';
+  /** Names of variants; by default all. */
+  readonly variants?: readonly string[];
+  /** Other values for paths of the scenario: `{ 'traffic.rate': 500 }`. */
+  readonly set?: Readonly<Record<string, unknown>>;
+  /** Objectives by figure: `{ getP99Ms: '50ms' }`. */
+  readonly slo?: Readonly<Record<string, Limit | { readonly max?: Limit; readonly min?: Limit }>>;
+  /** One variant for each; `'all'` stands for the shipped ones. */
+  readonly balancers?: List<Algorithm>;
+}
+
+interface ScenarioOptions extends VariantOptions {
+  readonly placements?: List<Algorithm>;
+  readonly rebalancers?: List<Algorithm>;
+  /** The path of a listing, or of a folder with Ceph's dumps. */
+  readonly cluster?: string;
+  /** The path of a table of outages. */
+  readonly failures?: string;
+  /** The path of what `calibrate` wrote. */
+  readonly machine?: string;
+  readonly code?: List<Code>;
+  readonly backfillRate?: Rate;
+  /** Requests per second. */
+  readonly rate?: number;
+}
+
+/** @example `const options: CompareOptions = { seeds: 5, set: { 'traffic.rate': 2_000 } }` */
+export interface CompareOptions extends ScenarioOptions {
+  /** One setting with its values: `{ 'cluster.partitions': [16, 64] }`. */
+  readonly sweep?: Readonly<Record<string, readonly unknown[]>>;
+  readonly timeScale?: number;
+  /** The variant that the logged cluster runs. */
+  readonly current?: string;
+  /** Called after each trial. */
+  readonly onTrial?: (finished: number, planned: number) => void;
+}
+
+export interface CapacityOptions extends ScenarioOptions {
+  /** Such as `'zone:a'`. */
+  readonly lose?: string;
+  readonly withFaults?: boolean;
+  /** Such as `'5%/month'`. */
+  readonly growth?: string;
+  readonly currentRate?: number;
+}
+
+export interface BackendsOptions extends VariantOptions {
+  readonly trace: string;
+  /** The policy that the proxy runs. */
+  readonly current?: string;
+  readonly pool?: string;
+  /** A YAML file that gets the fit as a scenario. */
+  readonly save?: string;
+}
+
+export interface WhatIfOptions extends CommonOptions, TraceOptions {
+  /** The path of a folder with Ceph's dumps, or of a listing. */
+  readonly cluster: string;
+  /** Such as `'osd.5'` or `'host:host06'`. */
+  readonly drain?: List<string>;
+  readonly remove?: List<string>;
+  readonly lose?: List<string>;
+  /** Such as `'osd.50=0.8'`. */
+  readonly reweight?: List<string>;
+  /** Such as `'host06=3@rack2'`. */
+  readonly add?: List<string>;
+  /** Such as `'volumes=1024'`. */
+  readonly pgNum?: List<string>;
+  readonly after?: string;
+  readonly balance?: boolean | Percent;
+  readonly pool?: List<string>;
+  readonly maxBytes?: Size | number;
+  readonly backfillRate?: Rate;
+  readonly maxBackfills?: number;
+  /** Gbit/s. */
+  readonly network?: number;
+  readonly code?: Code;
+  readonly class?: string;
+  readonly stored?: Size;
+  readonly rate?: number;
+}
+
+export interface DurabilityOptions extends CommonOptions {
+  readonly cluster?: string;
+  readonly class?: string;
+  readonly nodes?: number;
+  /** The first value of each list is the base design, and each further one adds a row. */
+  readonly zones?: List<number>;
+  readonly racks?: number;
+  readonly partitions?: number;
+  readonly code?: List<Code>;
+  readonly placements?: List<Algorithm>;
+  readonly repairTime?: List<Time>;
+  readonly backfillRate?: Rate;
+  readonly repairSpeed?: List<Size>;
+  readonly nodeData?: Size;
+  readonly afr?: Percent;
+  /** Years. */
+  readonly age?: List<number>;
+  readonly survival?: string;
+  readonly model?: string;
+  /** Such as `'rack:0.44:1%'`, or `'none'`. */
+  readonly outages?: List<string>;
+  readonly failures?: string;
+  readonly destroys?: List<string>;
+  readonly share?: Percent;
+  readonly machines?: number;
+  readonly period?: Time;
+  readonly only?: string;
+  readonly each?: 'disk' | 'host';
+  readonly years?: number;
+  readonly seed?: number;
+}
+
+export interface DuelOptions extends CommonOptions {
+  readonly family?: 'balancer' | 'placement' | 'rebalancer';
+  readonly figure?: string;
+  readonly cases?: number;
+  readonly seed?: number;
+  readonly confirm?: number;
+  readonly jobs?: number;
+}
+
+export interface GateOptions extends TrialOptions {
+  readonly suite?: string;
+  readonly baselines?: string;
+  readonly only?: List<string>;
+  /** A revision to run in place of the baselines. */
+  readonly against?: string;
+  readonly wallClock?: boolean;
+  readonly report?: boolean;
+  /** Output folders of shards. */
+  readonly merge?: readonly string[];
+  /** This and the following are files to write. */
+  readonly junit?: string;
+  readonly markdown?: string;
+  readonly bencher?: string;
+  readonly bencherV0?: string;
+  readonly githubBenchmark?: string;
+}
+

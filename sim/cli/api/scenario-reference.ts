@@ -1,0 +1,30 @@
+import { join, resolve } from 'node:path';
+import type { ScenarioDefinition } from '../../experiment/define-scenario.ts';
+import { DEFAULT_OUT, readConfig } from '../../experiment/scenario-file/config.ts';
+import { UserError } from '../../experiment/user-error.ts';
+import type { WithUnits } from '../../experiment/with-units.ts';
+import { writeWhole } from '../../files.ts';
+
+/** A name in the catalogue, the path of a file, or the scenario itself as plain data. */
+export type ScenarioChoice = string | ScenarioDefinition | WithUnits<ScenarioDefinition>;
+
+/** A scenario without a file is written beside the results, so that the commands in the report repeat its runs. */
+export async function referenceTo(scenario: ScenarioChoice, folder: string | undefined): Promise<string> {
+  if (typeof scenario === 'string') return scenario;
+  const root = process.cwd();
+  const out = folder ?? (await readConfig(root)).out ?? DEFAULT_OUT;
+  const text = JSON.stringify(
+    scenario,
+    (field, value) => {
+      if (typeof value === 'function')
+        throw new UserError(
+          `scenario: found a function in '${field}'; accepted: plain data, and algorithms by the path of their file`,
+        );
+      return typeof value === 'string' && /^\.\.?\//.test(value) ? resolve(root, value) : value;
+    },
+    2,
+  );
+  const file = join(out, `${/^[\w-]+$/.test(scenario.name) ? scenario.name : 'scenario'}.json`);
+  await writeWhole(resolve(root, file), text);
+  return file;
+}

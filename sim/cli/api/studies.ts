@@ -1,0 +1,68 @@
+import type { GateResult as Gate } from '../../../reports/gate/result.ts';
+import type { capacityFigures } from '../../studies/capacity/answer.ts';
+import type { DuelFigures } from '../../studies/duel/answer.ts';
+import type { DurabilityResult as Durability, Row } from '../../studies/durability/durability.ts';
+import type { EachLoss, WhatIf } from '../../studies/what-if/result.ts';
+import { ask } from './ask.ts';
+import type { CompareResult } from './compare.ts';
+import type { Algorithm, BackendsOptions, CapacityOptions, DuelOptions, DurabilityOptions, GateOptions, WhatIfOptions } from './options.ts';
+import { referenceTo, type ScenarioChoice } from './scenario-reference.ts';
+
+/** `evenkeel/studies`. Each function gives what its command prints with `--json`, and rejects where that gives none. */
+
+export type { Algorithm, BackendsOptions, CapacityOptions, DuelOptions, DurabilityOptions, GateOptions, WhatIfOptions };
+
+export interface StudyResult {
+  /** The answer in words. */
+  readonly sentence: string;
+  /** Its assumptions and warnings. */
+  readonly notes: readonly string[];
+  /** The command line that repeats it. */
+  readonly command: string;
+  /** The path of its page. */
+  readonly report: string;
+  readonly exitCode: number;
+}
+
+export type WhatIfResult = StudyResult & WhatIf & { readonly scripts: readonly string[] };
+export type EachLossResult = StudyResult & EachLoss;
+export type DurabilityResult = StudyResult & Durability & { readonly codes: readonly Row[]; readonly scenario: string };
+export type CapacityResult = StudyResult & ReturnType<typeof capacityFigures>;
+export type DuelResult = StudyResult & DuelFigures;
+export type BackendsResult = CompareResult;
+export type GateResult = Gate & Pick<StudyResult, 'exitCode'>;
+
+type Each = `each:${string}`;
+
+/** Compares the loss of each host, OSD or rack: `whatIf({ cluster: 'dumps', lose: 'each:host' })`. */
+export function whatIf(options: WhatIfOptions & { readonly lose: Each | readonly [Each, ...string[]] | readonly [...string[], Each] }): Promise<EachLossResult>;
+/** What a change moves, whether it fits, and how long it takes: `whatIf({ cluster: 'dumps', drain: 'osd.5' })`. */
+export function whatIf(options: WhatIfOptions): Promise<WhatIfResult>;
+export function whatIf(options: WhatIfOptions): Promise<StudyResult> {
+  return ask(['what-if'], options);
+}
+
+/** The probability to lose data within a year: `durability({ nodes: 60, code: [3, '4+2'] })`. */
+export function durability(options: DurabilityOptions = {}): Promise<DurabilityResult> {
+  return ask(['durability'], options);
+}
+
+/** The load that a cluster carries, or the nodes for a `rate`: `capacity('web-day', { slo: { getP99Ms: 50 } })`. */
+export async function capacity(scenario: ScenarioChoice, options: CapacityOptions = {}): Promise<CapacityResult> {
+  return ask(['capacity', await referenceTo(scenario, options.out)], options);
+}
+
+/** The cases in which each of two algorithms does worst against the other: `duel('./mine.ts', 'power-of-two')`. */
+export function duel(a: Algorithm, b: Algorithm, options: DuelOptions = {}): Promise<DuelResult> {
+  return ask(['duel', ...[a, b].map((each) => (typeof each === 'string' ? each : JSON.stringify(each)))], options);
+}
+
+/** Compares a proxy's policies on the backends in its log: `backends({ trace: 'access.log' })`. */
+export function backends(options: BackendsOptions): Promise<BackendsResult> {
+  return ask(['compare', 'backends'], options);
+}
+
+/** Runs the gate. A regression is a result, with its `verdict`: `gate({ against: 'main' })`. */
+export function gate(options: GateOptions = {}): Promise<GateResult> {
+  return ask(['gate'], options);
+}
