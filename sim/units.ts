@@ -69,8 +69,7 @@ export function binaryReading(text: string): string | undefined {
   const bytes = parseByteSize(size);
   if (!bytes || !/^([MG]B|[tpTP][bB])$/.test(unit)) return undefined;
   const binary = `${count} ${unit.charAt(0).toUpperCase()}iB`;
-  const decimal = `${count}e${3 + 3 * PREFIXES.indexOf(unit.charAt(0).toLowerCase())}`;
-  return `${size} is read as ${binary}, which is ${formatBytes(bytes)}; write ${binary.replace(' ', '')} or ${decimal}`;
+  return `${size} is read as ${binary}, which is ${formatBytes(bytes)}`;
 }
 
 /** Printed for a figure without a sample; the page never shows NaN. */

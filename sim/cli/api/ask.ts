@@ -31,7 +31,9 @@ export async function ask<Result>(
     // Custom code may print before the result, which is the last object that begins a line.
     if (result.endsWith('\n}\n')) return { ...JSON.parse(result.slice(result.lastIndexOf('\n{\n') + 1)), exitCode };
     signal?.throwIfAborted();
-    const message = stripVTControlCharacters(said).replace(/^error:? |^\(add --help.*/gm, '').trim();
+    const message = stripVTControlCharacters(said)
+      .replace(/^error:? |^\(add --help.*/gm, '')
+      .trim();
     throw Object.assign(new Error(message || `${command[0]} ended with ${killer ?? exitCode}`), { exitCode });
   } finally {
     signal?.removeEventListener('abort', stop);

@@ -57,11 +57,14 @@ it('takes a trace, a cluster, algorithms and a sweep', { timeout: TIMEOUT_MS }, 
   const rows = Array.from({ length: 400 }, (_, i) => `${10 * i},${'long'.repeat(300)}${i % 20},get,100`);
   await writeFile(trace, ['time_ms,key,op,size', ...rows].join('\n'));
   await writeFile(cluster, 'name,weight\na,1\nb,1\nc,1\nd,1\n');
-  const { comparison, answer, exitCode } = await compare({ ...scenario, answeredBy: ['getP50Ms'] }, {
-    ...{ seeds: 1, jobs: 1, out, cache: false, trace, cluster, timeScale: 1, slo: { getP50Ms: '5ms' } },
-    balancers: [{ name: 'ewma', options: { decayMs: '2s' } }],
-    sweep: { 'cluster.data.disk.seek': [1, '8ms'] },
-  });
+  const { comparison, answer, exitCode } = await compare(
+    { ...scenario, answeredBy: ['getP50Ms'] },
+    {
+      ...{ seeds: 1, jobs: 1, out, cache: false, trace, cluster, timeScale: 1, slo: { getP50Ms: '5ms' } },
+      balancers: [{ name: 'ewma', options: { decayMs: '2s' } }],
+      sweep: { 'cluster.data.disk.seek': [1, '8ms'] },
+    },
+  );
   expect([exitCode, comparison.replay?.requestsPerS]).toEqual([0, 100]);
   expect(comparison.command).toMatch(/ewma.*cluster\.import=/);
   expect(answer.sentence).toContain('seek=1 (1 ms) is best within the objectives');

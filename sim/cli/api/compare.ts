@@ -1,17 +1,17 @@
-import { type SessionOptions } from '../../studies/compare/options.ts';
-import { sweepOption, withRunOptions } from '../options.ts';
-import { referenceTo, type ScenarioChoice } from './scenario-reference.ts';
-import { wordsOf } from './words.ts';
-import { type CompareOptions } from './options.ts';
 import { Command } from 'commander';
 import { DEFAULT_OUT, readConfig } from '../../experiment/scenario-file/config.ts';
 import { overrides } from '../../experiment/scenario-file/override.ts';
 import { firstSeeds } from '../../experiment/sweep/sweep-plan.ts';
 import { UserError } from '../../experiment/user-error.ts';
+import type { SessionOptions } from '../../studies/compare/options.ts';
 import { planSession } from '../../studies/compare/plan.ts';
 import { sweepSession, writeReports } from '../../studies/compare/run.ts';
 import { exitCodeOf, outcomeOf } from '../failure.ts';
+import { sweepOption, withRunOptions } from '../options.ts';
 import { plainResult } from '../output/comparison.ts';
+import type { CompareOptions } from './options.ts';
+import { referenceTo, type ScenarioChoice } from './scenario-reference.ts';
+import { wordsOf } from './words.ts';
 
 export type { CompareOptions };
 
@@ -38,7 +38,12 @@ export type CompareResult = ReturnType<typeof plainResult> & { readonly exitCode
 export async function compare(scenario: ScenarioChoice, options: CompareOptions = {}): Promise<CompareResult> {
   const root = process.cwd();
   const config = await readConfig(root);
-  const { out = config.out ?? DEFAULT_OUT, cache = config.cache ?? '.evenkeel', jobs = config.jobs, ...asked } = options;
+  const {
+    out = config.out ?? DEFAULT_OUT,
+    cache = config.cache ?? '.evenkeel',
+    jobs = config.jobs,
+    ...asked
+  } = options;
   const { seeds, variants, set = {}, signal, onTrial, ...others } = asked;
   const run = {
     ...parsed(others),
@@ -69,7 +74,10 @@ function parsed(options: object): SessionOptions {
   command.configureOutput({ writeErr: () => {} }).exitOverride(({ message }) => {
     throw new UserError(message.replace(/^error: /, ''));
   });
-  return command.action(() => {}).parse(wordsOf(options), { from: 'user' }).opts();
+  return command
+    .action(() => {})
+    .parse(wordsOf(options), { from: 'user' })
+    .opts();
 }
 
 function checkedSeeds(count: number): readonly number[] {
@@ -77,4 +85,3 @@ function checkedSeeds(count: number): readonly number[] {
     throw new UserError(`seeds: found ${count}; accepted: 1 or more, or a list`);
   return firstSeeds(count);
 }
-

@@ -184,4 +184,3 @@ export interface GateOptions extends TrialOptions {
   readonly bencherV0?: string;
   readonly githubBenchmark?: string;
 }
-

@@ -44,15 +44,32 @@ it('gives a regression as a result', async () => {
   const [suite, baselines] = [join(out, 'suite'), join(out, 'baselines')];
   mkdirSync(suite);
   const budget = (max: string) =>
-    writeFileSync(join(suite, 'small.json'), JSON.stringify({ ...scenario, gate: { getP50Ms: { kind: 'budget', max } } }));
+    writeFileSync(
+      join(suite, 'small.json'),
+      JSON.stringify({ ...scenario, gate: { getP50Ms: { kind: 'budget', max } } }),
+    );
   budget('1s');
-  await evenkeel('gate', 'accept', '--reason=first', '--suite', suite, '--baselines', baselines, '--out', out, '--jobs=1');
+  await evenkeel(
+    'gate',
+    'accept',
+    '--reason=first',
+    '--suite',
+    suite,
+    '--baselines',
+    baselines,
+    '--out',
+    out,
+    '--jobs=1',
+  );
   budget('1ms');
   expect(await gate({ ...trials, suite, baselines })).toMatchObject({ verdict: 'regressed', exitCode: 1 });
 });
 
 it("rejects with the command's message, or when it is aborted", async () => {
-  await expect(backends({ trace: 'none.log', out })).rejects.toMatchObject({ exitCode: 2, message: expect.stringContaining('none.log') });
+  await expect(backends({ trace: 'none.log', out })).rejects.toMatchObject({
+    exitCode: 2,
+    message: expect.stringContaining('none.log'),
+  });
   await expect(duel('random', { name: 'ewma' }, { cases: 1 })).rejects.toThrow(/^option '--cases.*1000$/);
   const abort = new AbortController();
   const asked = duel('random', 'ewma', { out, signal: abort.signal });

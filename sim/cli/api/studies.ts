@@ -5,7 +5,15 @@ import type { DurabilityResult as Durability, Row } from '../../studies/durabili
 import type { EachLoss, WhatIf } from '../../studies/what-if/result.ts';
 import { ask } from './ask.ts';
 import type { CompareResult } from './compare.ts';
-import type { Algorithm, BackendsOptions, CapacityOptions, DuelOptions, DurabilityOptions, GateOptions, WhatIfOptions } from './options.ts';
+import type {
+  Algorithm,
+  BackendsOptions,
+  CapacityOptions,
+  DuelOptions,
+  DurabilityOptions,
+  GateOptions,
+  WhatIfOptions,
+} from './options.ts';
 import { referenceTo, type ScenarioChoice } from './scenario-reference.ts';
 
 /** `evenkeel/studies`. Each function gives what its command prints with `--json`, and rejects where that gives none. */
@@ -35,7 +43,9 @@ export type GateResult = Gate & Pick<StudyResult, 'exitCode'>;
 type Each = `each:${string}`;
 
 /** Compares the loss of each host, OSD or rack: `whatIf({ cluster: 'dumps', lose: 'each:host' })`. */
-export function whatIf(options: WhatIfOptions & { readonly lose: Each | readonly [Each, ...string[]] | readonly [...string[], Each] }): Promise<EachLossResult>;
+export function whatIf(
+  options: WhatIfOptions & { readonly lose: Each | readonly [Each, ...string[]] | readonly [...string[], Each] },
+): Promise<EachLossResult>;
 /** What a change moves, whether it fits, and how long it takes: `whatIf({ cluster: 'dumps', drain: 'osd.5' })`. */
 export function whatIf(options: WhatIfOptions): Promise<WhatIfResult>;
 export function whatIf(options: WhatIfOptions): Promise<StudyResult> {

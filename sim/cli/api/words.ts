@@ -28,5 +28,7 @@ function textsOf(name: string, value: unknown): readonly string[] {
 
 function objectives(figure: string, limit: unknown): readonly string[] {
   if (typeof limit !== 'object' || limit === null) return [`${figure}=${limit}`];
-  return Object.entries(limit).map(([bound, value]) => `${figure}${{ max: '<=', min: '>=' }[bound] ?? `.${bound}:`}${value}`);
+  return Object.entries(limit).map(
+    ([bound, value]) => `${figure}${{ max: '<=', min: '>=' }[bound] ?? `.${bound}:`}${value}`,
+  );
 }

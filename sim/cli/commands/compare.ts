@@ -1,4 +1,3 @@
-import { sweepOption } from '../options.ts';
 import { Command, Option } from 'commander';
 import { judge } from '../../../reports/compare/lead.ts';
 import { comparisonMarkdown } from '../../../reports/export/markdown.ts';
@@ -6,7 +5,7 @@ import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { asksForBackends, type BackendsOptions, planBackends } from '../../studies/backends/plan.ts';
 import { planSession } from '../../studies/compare/plan.ts';
 import type { SessionResult } from '../../studies/compare/run.ts';
-import { type RunOptions, verboseOption, withRunOptions } from '../options.ts';
+import { type RunOptions, sweepOption, verboseOption, withRunOptions } from '../options.ts';
 import { comparisonText, printJson, printShard } from '../output/comparison.ts';
 import { openReport } from '../output/open-report.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../output/result-files.ts';
@@ -35,7 +34,6 @@ export function compareCommand(): Command {
     );
   return withResultFiles(withRunOptions(command, 'reports/out')).action(compare);
 }
-
 
 async function compare(reference: string, options: CompareOptions): Promise<void> {
   const root = process.cwd();

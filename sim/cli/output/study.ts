@@ -8,6 +8,7 @@ import { placeOf } from '../../experiment/scenario-file/find.ts';
 import { quoted } from '../../experiment/sweep/command.ts';
 import { writeWhole } from '../../files.ts';
 import { commandLine } from '../../installation.ts';
+import { binaryReading } from '../../units.ts';
 import { openOption, openReport } from './open-report.ts';
 import { progressLines } from './progress.ts';
 
@@ -16,10 +17,24 @@ export interface StudyOptions {
   readonly json?: true;
   readonly open?: true;
   readonly quiet?: true;
+  /** How sizes such as `8TB` were read. */
+  readonly sizeNotes?: readonly string[];
 }
 
+/** These read a size as settings do, in 1,024s. */
+const BINARY_OPTIONS = ['stored', 'node-data', 'repair-speed'];
+
 export function withStudyOptions(command: Command): Command {
+  const sizeNotes: string[] = [];
+  for (const name of BINARY_OPTIONS)
+    command.on(`option:${name}`, (list: string) => {
+      for (const size of list.split(',')) {
+        const reading = binaryReading(size.trim());
+        if (reading !== undefined) sizeNotes.push(`--${name}: ${reading}.`);
+      }
+    });
   return command
+    .setOptionValue('sizeNotes', sizeNotes)
     .option('--out <dir>', 'folder for the page and its files', `reports/out/${command.name()}`)
     .option('--json', 'print the result as JSON')
     .addOption(openOption())
@@ -58,10 +73,11 @@ export function repeatCommand(command: Command): string {
 export async function presentStudy(
   root: string,
   name: string,
-  study: Study,
+  answered: Study,
   figures: object,
   options: StudyOptions,
 ): Promise<void> {
+  const study = { ...answered, notes: [...answered.notes, ...(options.sizeNotes ?? [])] };
   const { sentence, notes, method = [], command } = study;
   const folder = resolve(root, options.out, name);
   const page = join(folder, 'report.html');

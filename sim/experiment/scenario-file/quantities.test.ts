@@ -71,7 +71,7 @@ it('takes texts in a typed scenario', () => {
 
 it('says that 100TB is read as TiB', async () => {
   const path = 'cluster.data.disk.capacity';
-  const message = '100TB is read as 100 TiB, which is 110 TB; write 100TiB or 100e12';
+  const message = '100TB is read as 100 TiB, which is 110 TB; a plain number, such as 4e12, is bytes';
   expect((await load({ [path]: '100TB' })).warnings).toEqual([{ path, message }]);
   expect((await load({ [path]: '100TiB', question: '4TB' })).warnings).toEqual([]);
 });

@@ -127,7 +127,9 @@ export function binaryWarnings(raw: unknown): Warning[] {
     return text;
   });
   const more = found.length > 1 ? `. The same holds for ${found.length - 1} more, such as ${found[1]?.path}` : '';
-  return found.slice(0, 1).map(({ path, message }) => ({ path, message: message + more }));
+  return found
+    .slice(0, 1)
+    .map(({ path, message }) => ({ path, message: `${message}; a plain number, such as 4e12, is bytes${more}` }));
 }
 
 function withTexts(value: unknown, path: string, change: (text: string, path: string) => unknown): unknown {
