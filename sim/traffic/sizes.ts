@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { fraction, notNegative, numberField, positive, strict } from '../input/fields.ts';
 import { byteSize } from '../input/units.ts';
 import { cos, exp, ln } from '../math.ts';
-import { formatBytes } from '../units.ts';
+import { formatBytes, percent } from '../units.ts';
 import { mix32, mixPair, toUnit } from './hash.ts';
 import { kindsFor } from './kinds.ts';
 
@@ -75,7 +75,7 @@ function bimodal({ smallBytes, largeBytes, largeShare, sigma }: z.output<typeof 
   return {
     sizeBytes: (hash, rank) => (toUnit(mix32(hash ^ 0x2545f491)) < largeShare ? large : small).sizeBytes(hash, rank),
     describe: () =>
-      `${formatBytes(smallBytes, 1024)}, or ${formatBytes(largeBytes, 1024)} of ${Number((largeShare * 100).toPrecision(3))} %`,
+      `${formatBytes(smallBytes, 1024)}, or ${formatBytes(largeBytes, 1024)} of ${percent(largeShare, { digits: 3 })}`,
   };
 }
 

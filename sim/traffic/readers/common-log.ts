@@ -20,6 +20,8 @@ export const commonLog = accessLog({
 const FIELDS = fieldsOf('writtenTime request status sent');
 /** Two processes that write into one file can run their lines into each other. */
 const SECOND_LINE = /\d\/[A-Z][a-z]{2}\/\d{4}:.*\[\d+\/[A-Z][a-z]{2}\/\d{4}:/;
+/** A duration, range or cache status where Combined has referrer and agent. */
+const NO_AGENT = /\d (?:"[^"]*" )?"(?:HIT|MISS|\d+\.\d{3}|bytes=[^"]*)"(?: "[^"]*")?$/;
 const MAX_SAMPLES = 200;
 const COUNT = /^\d+$/;
 const SITE = /^[\w.-]+(?::\d+)?$/;
@@ -27,19 +29,21 @@ const SITE = /^[\w.-]+(?::\d+)?$/;
 class CommonLineReader implements LineReader {
   /** The first lines, and each later one that showed a new field. */
   readonly #first: string[];
+  readonly #hasAgent: boolean;
   readonly #tokens = new Tokens();
   /** The appended fields, by their number. */
   readonly #tails = new Map<number, Tail>();
 
   constructor(first: readonly string[]) {
     this.#first = [...first];
+    this.#hasAgent = !first.some((line) => NO_AGENT.test(line));
   }
 
   take(line: string, request: LoggedRequest): boolean {
     const tokens = this.#tokens;
     const end = this.#takeFixed(line, request);
     // Most logs end with referrer and agent, which are not used.
-    if (end === tokens.count || (end + 2 === tokens.count && tokens.isQuoted(end + 1))) return true;
+    if (end === tokens.count || (this.#hasAgent && end + 2 === tokens.count && tokens.isQuoted(end + 1))) return true;
     const count = tokens.count - end;
     let tail = this.#tails.get(count);
     if (

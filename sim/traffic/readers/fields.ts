@@ -17,7 +17,7 @@ const BYTES = "a whole number or '-'";
 const UNKNOWN_MS = Number.NEGATIVE_INFINITY;
 
 const WITH_UNIT = /^(?:[a-z_]+=)?"?([\d.]+)([mµun]?s)?"?$/;
-const HIT = /hit(?![a-z])|^(?:true|1|stale|updating|revalidated)$/i;
+const HIT = /hit(?![a-z])|^(?:true|yes|1|stale|updating|revalidated)$/i;
 
 /** The fields of all log formats. A format lists its fields by these names, in their order. */
 const FIELDS = {
@@ -187,6 +187,12 @@ const FIELDS = {
   milliseconds: duration(1),
   microseconds: duration(1e-3),
   nanoseconds: duration(1e-6),
+  /** W3C's `time-taken` is seconds with a fraction; IIS writes whole ms. */
+  timeTaken: field('duration', 'a number', (request, text, from, to) => {
+    const value = text.slice(from, to);
+    if (value !== '-') request.tookMs = Number(value) * (value.includes('.') ? 1000 : 1);
+    return !Number.isNaN(request.tookMs);
+  }),
   /** HAProxy's `0/0/1/8/10`, in ms: the last one is the whole; with a plus sign the answer was still under way. */
   timers: field('timers', 'such as 0/0/1/8/10', (request, text, _from, to) => {
     const last = Number(text.slice(text.lastIndexOf('/', to - 1) + 1, to));

@@ -169,7 +169,8 @@ class NamedReader implements LineReader {
       header,
       samples: [first = []],
     } = this.#rows;
-    const unused = (['key', 'name'] as const).filter((column) => column !== this.#key);
+    const unused: Column[] = (['key', 'name'] as const).filter((column) => column !== this.#key);
+    if (this.#key !== undefined && this.#columns.bucket === undefined) unused.push('host');
     // Beside a date, a `time` of 12 is no second clock.
     const isSmall = (text = '') => Number(text) < 1e9;
     const isUnlike = (at: number) => isSmall(first[at]) !== isSmall(cellOf(first, this.#time));
@@ -200,7 +201,7 @@ class NamedReader implements LineReader {
   #takeOperation(cells: Cells, request: LoggedRequest): boolean {
     const { method, operation, request: line } = this.#columns;
     const [verb, name] = [cellOf(cells, method), cellOf(cells, operation)];
-    const text = verb || name;
+    const text = verb === '' || (verb === 'POST' && methodCalled(name)) ? name : verb;
     request.method = methodCalled(text) ?? (OTHER_METHODS.test(text) ? text : request.method);
     const call = name.replace(/^s3[.:]/, '');
     // Method and URL together show what an unknown call does.
@@ -228,10 +229,12 @@ class NamedReader implements LineReader {
     if (request.sentBytes < 0) request.sentBytes = size;
     if (size > 0 && request.receivedBytes < 0) request.receivedBytes = size;
     if (columns.status !== undefined) return;
+    const [, first, last] = /(\d+)-(\d+)$/.exec(cellOf(cells, columns.range)) ?? [];
+    if (last !== undefined && columns.sent === undefined) request.sentBytes = Number(last) - Number(first) + 1;
     // Without a status, a range shows by its start, or by being less than the object.
     const isRange = request.firstByte >= 0 || (request.sentBytes > 0 && request.sentBytes < request.objectBytes);
     if (isRange) request.status = 206;
-    if (request.objectBytes < 0 && (!isRange || columns.sent !== undefined)) request.objectBytes = size;
+    if (request.objectBytes < 0 && (!isRange || size > request.sentBytes)) request.objectBytes = size;
   }
 
   /** Log shippers add an `offset`, which is the line's place in its file. */

@@ -27,9 +27,12 @@ const LOOKS: readonly (readonly [field: string, look: RegExp])[] = [
 ];
 const REMEDY = "--format with the server's own log format identifies it";
 const NAMED = /^([a-z][\w.-]*)=/i;
-/** A backend's address, times and statuses after a retry, the id of a request, its protocol, nginx's `$pipe`. */
-const IRRELEVANT =
-  /^(?:\S*:\d+|unix:\S+|(?:\d+\.\d{3}|[1-5]\d\d(?=[,"])|[-,: ])+|[\da-f-]{32,36}|(?:TLS|ECDHE|HTTP\/)\S*|https?|[.p:]?)[,"]?$/;
+const IRRELEVANT = [
+  // A backend's address, and times and statuses after a retry.
+  /^(?:\S*:\d+|unix:\S+|(?:\d+\.\d{3}|[1-5]\d\d(?=[,"])|[-,: ])*)[,"]?$/,
+  // The id of a request, its protocol, nginx's `$pipe`.
+  /^(?:[\da-f-]{32,36}|(?:TLS|ECDHE|HTTP\/)\S*|https?|[.p])$/,
+];
 
 /**
  * Recognises the fields at the end of lines by their form.
@@ -72,7 +75,10 @@ export function tailOf(rows: readonly (readonly string[])[]): Tail {
     if (title && added) return added === '-' ? undefined : afterName(title, fieldNamed(added));
     const isOfCombined = at < 2 && columns.length > 1 && name === '-';
     const isStatus = names.includes('longest') && texts.every((text) => /^([1-5]0\d|-)$/.test(text));
-    const sample = isKnown || isOfCombined || isStatus ? undefined : texts.find((text) => !IRRELEVANT.test(text));
+    const sample =
+      isKnown || isOfCombined || isStatus
+        ? undefined
+        : texts.find((text) => !IRRELEVANT.some((form) => form.test(text)));
     if (title ?? sample) unread.push(title ?? `one such as ${JSON.stringify(sample)}`);
     return undefined;
   });

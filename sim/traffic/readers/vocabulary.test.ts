@@ -30,7 +30,8 @@ const get = { time, method: 'GET', uri: '/a', status: 200 };
 const many = (line: Line) => Array<Line>(60).fill(line);
 const cloudFront = '2024-05-13 12:00:00 FRA2 50 192.0.2.7 PUT d.example /a 200 - - - - Miss id h https 900 0.012';
 const haproxy = (server: string, headers = '') =>
-  `192.0.2.7:1 [13/May/2024:12:00:00.000] f p/${server} 0/0/1/8/10 200 50 - - ---- 1/1/0/0/0 0/0 ${headers}"GET /a HTTP/1.1"`;
+  `192.0.2.7:1 [13/May/2024:12:00:00.000] f p/${server} 0/0/1/8/10 200 50 - - ---- 1/1/0/0/0 0/0 ` +
+  `${headers}"GET /a HTTP/1.1"`;
 const rgw = { time, bucket: 'b', operation: 'get_obj', http_status: '200', object_size: 50, total_time: 12 };
 const trail = {
   eventTime: time,
@@ -97,6 +98,14 @@ it.each<[string, Line[], Partial<TraceRecord>, string?]>([
   ['CloudFront without its header', [cloudFront.replaceAll(' ', '\t')], { sizeBytes: 900, tookMs: 12 }],
   ['a range that comes late', [...many(web(' "-"')), web(' "bytes=100-149"', 206)], { firstByte: 100 }],
   ["Apache's combinedio", [web(' 900 350', 200, 'PUT')], { sizeBytes: 900 }],
+  ['a range beside the size', ['time,key,op,size,range', `${time},a,get,900,0-49`], { sizeBytes: 900, rangeBytes: 50 }],
+  ['what a POST does', ['time,key,method,op', `${time},a,POST,delete`], { op: 'delete' }],
+  ['a duration in place of the agent', [web('').replace('curl', '0.012')], { tookMs: 12 }],
+  [
+    "W3C's seconds",
+    ['#Fields: date time cs-method cs-uri-stem time-taken', '2024-05-13 12:00:00 GET /a 0.25'],
+    { tookMs: 250 },
+  ],
   ['a content range', [web(' 0.012 "bytes 100-149/900"', 206)], { firstByte: 100, sizeBytes: 900 }],
   ["Apache's path and query", [`${stamp} GET /a?v=1 200`], { key: '/a?v=1' }, '%t %m %U%q %>s'],
   [
@@ -125,6 +134,7 @@ it.each<[string, Line[], string?]>([
   ['not read: time_ms', ['timestamp,key,op,time_ms', `${time},a,get,12`]],
   ['not read: pool', ['time,key,op,pool', `${time},a,get,cold`]],
   ['writes at an offset', ['time,key,op,offset,size', `${time},a,put,9,5`]],
+  ['not read: host', ['time,key,op,host', `${time},a,get,h`]],
   ['not read: rw', ['time,lbn,rw', '1,2,w']],
   ['not read: tenant', [web(' rt=0.012 tenant=x')]],
   ['not read: one such as "b.example"', [web(' 0.012 b.example')]],

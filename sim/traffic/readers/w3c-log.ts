@@ -78,8 +78,8 @@ class W3cLineReader implements LineReader {
   }
 
   #fieldsOf(columns: readonly string[]) {
-    // CloudFront's durations are s, those of IIS are ms.
-    const duration = columns.includes('x-edge-location') ? 'seconds' : 'milliseconds';
+    // CloudFront's durations are always s.
+    const duration = columns.includes('x-edge-location') ? 'seconds' : 'timeTaken';
     return columns.flatMap((column) => {
       const name = column === 'time-taken' ? duration : (FIELDS[column] ?? addedField(column.replace(/^\w+\(/, '')));
       if (name === undefined) this.#unread.add(column);
