@@ -16,6 +16,7 @@ export { defineScenario, type ScenarioDefinition } from './experiment/define-sce
 export type { Scenario, ScenarioInput } from './experiment/scenario.ts';
 export type { Config } from './experiment/scenario-file/config.ts';
 export { at, clients, dataNodes, gateways, metadataNodes, some } from './experiment/time-line.ts';
+export type { WithUnits } from './experiment/with-units.ts';
 export type { NodeId, RandomStream } from './host.ts';
 export { atan, cbrt, cos, exp, expm1, ln, log1p, log2, pow, sin } from './math.ts';
 export type { RunRecord } from './record/schema.ts';

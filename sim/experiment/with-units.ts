@@ -2,7 +2,11 @@ type UnitName = `${string}${'Ms' | 'Bytes' | 'ytesPerS'}` | 'max' | 'min' | 'wor
 
 type Code = { readonly create: unknown } | ((...values: never) => unknown);
 
-/** Settings as people write them: a number whose name has a unit may be a text, such as `'1s'` or `'16mb'`. */
+/**
+ * Settings as people write them: a number whose name has a unit may be a text, such as `'1s'` or `'16mb'`.
+ *
+ * @example `const limit: WithUnits<{ timeoutMs: number }> = { timeoutMs: '1s' }`
+ */
 export type WithUnits<T> = T extends Code
   ? T
   : T extends object
