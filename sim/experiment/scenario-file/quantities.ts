@@ -59,7 +59,7 @@ type Names = readonly (readonly [RegExp, Unit])[];
 const PLAIN: Names = [
   [/(Ms|\bms)$/, MS],
   [/Seconds$/, time('seconds', SECOND_MS)],
-  [/([bB]ytes|bandwidth|Uplink)PerS(econd)?$/, BYTES_PER_S],
+  [/([bB]ytes|bandwidth|Uplink)PerS(econd)?$|backfillRate$/, BYTES_PER_S],
   [/[bB]ytes(Entering|Leaving|PerNode|Read|Moved|MovedWithoutFault)?$/, BYTES],
 ];
 
