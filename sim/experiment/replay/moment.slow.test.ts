@@ -106,6 +106,18 @@ describe('a replay', () => {
     expect([fingerprint, 'longRun' in record]).toEqual([record.fingerprint, 'stored' in cluster]);
   });
 
+  it('follows the second playing of a long run that the latency limit slows', async () => {
+    const settings = { metadata: { settleMs: 200, transfers: { clientP99LimitMs: 1 } } };
+    const traffic = { rate: 150, keys: { count: 100 }, mix: { get: 1 } };
+    const trial = growing({ stored: '10gb', gateways: { count: 1 }, settings }, { traffic, duration: '8s' });
+    const { longRun } = await runTrial(trial);
+    const atMs = 1.5 * (longRun?.throttled?.unthrottledEndMs ?? Infinity);
+    expect(longRun?.endMs).toBeGreaterThan(atMs);
+    const { end, rebalancer } = await momentOf(trial, atMs);
+    expect(end).toBeNull();
+    expect(rebalancer?.view.partitions.some(({ joining }) => joining.length > 0)).toBe(true);
+  });
+
   it('shows the last pick, and the ids that a placement really gets on this seed', async () => {
     const picks: { atMs: number; picked: string; request: object }[] = [];
     let given: readonly PlacementNode[] = [];

@@ -25,7 +25,7 @@ export function momentText(subject: Subject, moment: Moment): string {
   };
   const sentence = (each: Family) => {
     const call = moment[each];
-    if (call === null) return `had not been asked ${when(moment.end ? moment.end.atMs : moment.atMs)}`;
+    if (call === null) return `had not yet been asked ${when(moment.end ? moment.end.atMs : moment.atMs)}`;
     const failure = call.failure === moment.end?.failure ? 'failed' : `failed: ${call.failure}`;
     return `${call.algorithm}, ${when(call.atMs)}, ${call.failure === undefined ? brief[each] : failure}`;
   };
@@ -40,16 +40,16 @@ export function momentText(subject: Subject, moment: Moment): string {
   ].join('\n');
 }
 
+const IN_LONG_RUNS: Readonly<Record<Family, string>> = {
+  balancer: "A long run plays requests only in the report's window, so these times count from its start.",
+  placement: 'Replicas that a long run has shifted, to start with the right fills, overrule this answer.',
+  rebalancer: 'A long run keeps a plan for many rounds. Each move has its latest verdict up to --at.',
+};
+
 function provisos({ end, family }: Moment, isLong: boolean): string[] {
-  const isWindow = isLong && family === 'balancer';
-  const ended = `The ${isWindow ? 'window' : 'trial'} ended`;
+  const ended = `The ${isLong && family === 'balancer' ? 'window' : 'trial'} ended`;
   return [
-    ...(isWindow
-      ? ["A long run plays requests only in the report's window, so these times count from its start."]
-      : []),
     ...(end ? [`${ended} ${when(end.atMs)}${end.failure === null ? '.' : `: ${end.failure}`}`] : []),
-    ...(isLong && family === 'placement'
-      ? ['Replicas that a long run has shifted, to start with the right fills, overrule this answer.']
-      : []),
+    ...(isLong ? [IN_LONG_RUNS[family]] : []),
   ];
 }

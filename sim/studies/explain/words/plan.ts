@@ -7,7 +7,7 @@ import { line, nodeName, nodeTable, someLines } from './screen.ts';
 
 type Move = PlanCall['moves'][number];
 
-const MAX_ANSWER_LINES = 11;
+const MAX_ANSWER_LINES = 10;
 
 const verdictWords = (isDryRun: boolean) =>
   Object.entries({ refused: 'refused', started: isDryRun ? 'would start' : 'started', waits: 'waiting' });
@@ -28,7 +28,7 @@ export function planInFull(call: PlanCall, cluster: ClusterSpec): string[] {
   const given = `${counted(nodes.length, 'node')} and ${counted(partitions.length, 'partition')}`;
   return [
     `Given ${given}, ${moving} of them moving; view.nowMs is ${nowMs}${call.isDryRun ? '; a dry run' : ''}`,
-    nodeTable(effectOfPlan(call), ({ share }) => share, {
+    nodeTable(effectOfPlan(call), furthestFromFair, {
       node: ({ id }) => nodeName(id, cluster),
       state: ({ membership, accepts }) => (accepts ? membership : `${membership}, takes none`),
       usedBytes: ({ usedBytes }) => formatBytes(usedBytes),
@@ -40,6 +40,11 @@ export function planInFull(call: PlanCall, cluster: ClusterSpec): string[] {
     }),
     ...answerOf(call),
   ];
+}
+
+/** A node that the plan overfills matters as much as one that is too full now. */
+function furthestFromFair({ share, shareAfter }: { readonly share: number; readonly shareAfter: number }): number {
+  return Math.abs(shareAfter - 1) > Math.abs(share - 1) ? shareAfter : share;
 }
 
 /** Every rule gets its line, the refusals first. Examples share the room that is left. */
@@ -67,7 +72,7 @@ function answerOf({ moves, serving, whyNone, view, isDryRun }: PlanCall): string
       head: ['Asked for reads:'],
       items: serving.map(({ kind, partition, node, why }) => `partition ${partition}: ${kind} ${node} (${why})`),
     });
-  if (whyNone !== undefined)
+  if (whyNone !== undefined && moves.length === 0)
     groups.push({
       head: [`Its reason: ${whyNone.rule}`],
       items: whyNone.nodes.map(({ node, why }) => `${node}: ${why}`),
