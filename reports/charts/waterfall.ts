@@ -21,7 +21,10 @@ export const waterfall: Chart = {
   absent: 'No request was followed; a scenario asks for it with followRequests: 500.',
   title: () => 'Where did sampled requests lose their time?',
   look: (page, choice) =>
-    `The ${SLOWEST} slowest of a sample${choice.from > 0 || choice.to < page.time.end ? ' in the chosen window' : ''}, and a typical one. Each step stands below its caller. The innermost long bar is where the time went. The run may have had far slower ones: run --request slowest follows the slowest.`,
+    `The ${SLOWEST} slowest of a sample` +
+    `${choice.from > 0 || choice.to < page.time.end ? ' in the chosen window' : ''}, and a typical one. ` +
+    'Each step stands below its caller. The innermost long bar is where the time went. ' +
+    'The run may have had far slower ones: run --request slowest follows the slowest.',
   legend: () => [
     ['area', 'quiet', 'request'],
     ['area', 'accent', 'step'],

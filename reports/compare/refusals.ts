@@ -25,7 +25,8 @@ export function refusalsIn(records: readonly RunRecord[]): RefusalFinding[] {
 
 export function describeRefusals({ record, total, commonest: { count, rule } }: RefusalFinding): string {
   const share = count === total ? '' : `, ${formatNumber(count)} of them by one rule`;
-  return `Metadata refused ${counted(total, 'move')} of ${shorten(record.variant.name)} on seed ${record.seed}${share}: ${rule}`;
+  const whose = `${shorten(record.variant.name)} on seed ${record.seed}`;
+  return `Metadata refused ${counted(total, 'move')} of ${whose}${share}: ${rule}`;
 }
 
 /** The command that shows the first plan which broke the commonest rule. */

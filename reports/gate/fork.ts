@@ -1,4 +1,4 @@
-import { formatNumber } from '../compare/format.ts';
+import { momentWord } from '../../sim/units.ts';
 import { firstDifference, type LoggedEvent } from './divergence.ts';
 
 /** Where two revisions part, as one short row for each. */
@@ -59,11 +59,8 @@ function rowOf(logged: LoggedEvent | undefined, other: LoggedEvent | undefined):
     event[name] === undefined ? [] : `${name === 'subject' ? '' : `${name} `}${event[name]}`,
   );
   const differing = isAlike ? differingField(event, other.event, []) : undefined;
-  const row =
-    `${formatNumber(atMs / 1_000, 9)} s, ${node} ${event.kind}: ${(differing ? [...fields.slice(0, 1), differing] : fields).join(', ')}`.replace(
-      /: $/,
-      '',
-    );
+  const what = (differing ? [...fields.slice(0, 1), differing] : fields).join(', ');
+  const row = `${atMs < 0 ? '−' : ''}${momentWord(Math.abs(atMs), ' ')}, ${node} ${event.kind}${what && `: ${what}`}`;
   return row.length > MAX_ROW ? `${row.slice(0, MAX_ROW - 1)}…` : row;
 }
 

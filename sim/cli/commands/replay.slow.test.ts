@@ -78,6 +78,14 @@ describe('run as a debugger', { timeout: 120_000 }, () => {
     expect((await client)?.stdout).toBe(`${JSON.parse(stdout).moment.rebalancer.atMs}\n`);
   });
 
+  it('shows the waits of the slowest request apart from its services', async () => {
+    const { stdout } = await evenkeel(...SHORT, '--request', 'slowest');
+    const [took, wait, service] = /took (\S+) ms.*in all +│ (\S+) ms +│ (\S+) ms/s.exec(stdout)?.slice(1) ?? [];
+    expect(Number(wait) + Number(service)).toBeCloseTo(Number(took), 0);
+    const picked = /picked (data-\d+) of/.exec(stdout)?.[1];
+    expect(stdout).toMatch(new RegExp(`${picked} +│ read: queue of the disk +│ \\S+ ms +│ +│`));
+  });
+
   it.each([
     ['--at 12', 'with its unit'],
     ['--at 1s --seeds 3', 'such as --seed 3'],

@@ -32,7 +32,7 @@ export function subjectOf(session: PlannedSession): Subject {
 
 const LIKELIEST_FIRST = ['rebalancer', 'placement', 'balancer'] as const;
 
-/** The algorithm that a variant is about: the one that it sets or the author wrote, or else what the faults exercise. */
+/** The algorithm that a variant is about: the author's, the one that it sets, or else what the faults exercise. */
 export function familyOf({ scenario, settings }: ResolvedVariant): Family {
   const isSet = (family: Family) => Object.keys(settings).some((path) => path.startsWith(`cluster.${family}`));
   const own = LIKELIEST_FIRST.filter((family) => typeof scenario.cluster[family].name !== 'string');

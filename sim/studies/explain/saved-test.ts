@@ -108,7 +108,7 @@ function placementTest(
   );
   const body = `it(${literal(`${failure === undefined ? 'places as in' : 'answers in'} ${title}`)}, () => {
   const placement = placementOf(algorithm, options, nodes()${before ? `, ${literal(before)}` : ''});
-  const partitions = Array.from({ length: ${cluster.partitions} }, (_, i) => ${salt.partitions ? `${salt.partitions} + ` : ''}i);
+  const partitions = Array.from({ length: ${cluster.partitions} }, (_, i) => ${salt.partitions} + i);
   const owners = partitions.map((partition) => placement.replicas(partition, ${cluster.replication}).nodes);
   expect(owners).${failure === undefined ? `toEqual(${owners})` : `toHaveLength(${cluster.partitions})`};
 });

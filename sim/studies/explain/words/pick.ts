@@ -8,15 +8,14 @@ export function pickInBrief({ picked, gateway, eligible }: PickCall): string {
 }
 
 export function pickInFull({ request, eligible, backends, picked, atMs }: PickCall, cluster: ClusterSpec): string[] {
+  const { key, keyHash } = request;
   const lastAnswer = ({ done }: KnownBackend) => {
     if (done === undefined) return 'none yet';
     const age = done.atMs === null || atMs === null ? 'before 0 s' : `${formatMs(atMs - done.atMs)} ago`;
     return `${done.outcome} in ${formatMs(done.latencyMs)}, ${age}`;
   };
   return [
-    line(
-      `Given ${eligible.length} eligible of ${backends.length} backends, keyHash ${request.keyHash}, key ${request.key}`,
-    ),
+    line(`Given ${eligible.length} eligible of ${backends.length} backends, keyHash ${keyHash}, key ${key}`),
     nodeTable(eligible, ({ id, inFlight }) => (id === picked ? Infinity : inFlight), {
       backend: ({ id }) => `${nodeName(id, cluster)}${id === picked ? ', picked' : ''}`,
       zone: ({ zone }) => zone,

@@ -21,7 +21,8 @@ export function placementInFull(call: PlacementCall, cluster: ClusterSpec): stri
   const ids = (aliases: readonly string[]) => aliases.map((alias) => unsalted(alias, salt)).join(', ');
   const named = (partition: number) => `partition ${partition - salt.partitions}`;
   const describe = ({ partition, nodes: owners, earlier, degraded }: PlacedPartition) =>
-    `${named(partition)}: ${ids(owners)}${earlier ? `; was ${ids(earlier)}` : ''}${degraded ? `; they share a ${degraded}` : ''}`;
+    `${named(partition)}: ${ids(owners)}${earlier ? `; was ${ids(earlier)}` : ''}` +
+    (degraded ? `; they share a ${degraded}` : '');
   const alias = nodes[0]?.id ?? '';
   const renamed = [
     ...(salt.ids === '' ? [] : [`${ids([alias])} as ${alias}`]),
@@ -46,7 +47,8 @@ export function placementInFull(call: PlacementCall, cluster: ClusterSpec): stri
     ),
     ...(limit && refused.length > 0
       ? [
-          `${counted(refused.length, 'owner')} refused: a ${limit.level} holds at most ${counted(limit.maxShards, 'shard')} of a stripe`,
+          `${counted(refused.length, 'owner')} refused: ` +
+            `a ${limit.level} holds at most ${counted(limit.maxShards, 'shard')} of a stripe`,
         ]
       : []),
     ...someLines(

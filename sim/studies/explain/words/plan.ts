@@ -49,8 +49,9 @@ function furthestFromFair({ share, shareAfter }: { readonly share: number; reado
 
 /** Every rule gets its line, the refusals first. Examples share the room that is left. */
 function answerOf({ moves, serving, whyNone, view, isDryRun }: PlanCall): string[] {
+  const sizeOf = (partition: number) => formatBytes(view.partitions[partition]?.bytes ?? 0);
   const describe = ({ partition, from, to, cause, why }: Move) =>
-    `partition ${partition}, ${formatBytes(view.partitions[partition]?.bytes ?? 0)}, ${from} → ${to} (${cause}: ${why})`;
+    `partition ${partition}, ${sizeOf(partition)}, ${from} → ${to} (${cause}: ${why})`;
   const groups = verdictWords(isDryRun).flatMap(([kind, word]) =>
     [
       ...groupBy(

@@ -91,5 +91,6 @@ function times(steps: readonly Step[]): string[] {
 }
 
 function describePick({ atMs, gateway, picked, eligible }: PickCall): string {
-  return `${when(atMs)}, ${gateway} picked ${picked} of ${eligible.map(({ id, inFlight }) => `${id} (${inFlight})`).join(', ')}`;
+  const open = eligible.map(({ id, inFlight }) => `${id} (${inFlight})`);
+  return `${when(atMs)}, ${gateway} picked ${picked} of ${open.join(', ')}`;
 }
