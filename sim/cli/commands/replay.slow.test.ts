@@ -60,6 +60,7 @@ describe('run as a debugger', { timeout: 120_000 }, () => {
       expect(text.split('\n').length).toBeLessThanOrEqual(30);
       expect(text.split('\n').filter((line) => line.length > 100)).toEqual([]);
     }
+    expect(readFileSync(join(folder, 'plan.test.ts'), 'utf8')).not.toMatch(/traffic: .*partition:/);
     const alias = { 'evenkeel/conformance': resolve('sim/conformance.ts') };
     writeFileSync(join(folder, 'vitest.config.mjs'), `export default ${JSON.stringify({ resolve: { alias } })}`);
     const tested = await shell(`npx --no-install vitest run --maxWorkers=1 --no-isolate --root ${folder}`);

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, relative, resolve, sep } from 'node:path';
 import { inspect } from 'node:util';
+import type { RebalancePartition } from '../../algorithms/rebalancers/rebalancer.ts';
 import { risingMoves } from '../../algorithms/rebalancers/shared/rising-moves.ts';
 import { customParts } from '../../experiment/custom/parts.ts';
 import type { Moment, PlacementCall, PlanCall } from '../../experiment/replay/findings.ts';
@@ -91,10 +92,21 @@ function view(): RebalanceView {
   return {
     ${literal(rest).slice(2, -2)},
     nodes: ${rows(nodes, '    ')},
-    partitions: ${rows(partitions, '    ')},
+    partitions: ${rows(partitions.map(asDeclared), '    ')},
   };
 }`;
   return { type: 'RebalanceView', helpers: 'rebalancerOf, risingMoves', body };
+}
+
+/** Heartbeats bring more fields than the type has, which TypeScript refuses in a literal. */
+function asDeclared(partition: RebalancePartition): RebalancePartition {
+  const traffic = partition.traffic?.map(({ requestsPerS, bytesPerS, writtenBytesPerS, topKeyPerS }) => ({
+    requestsPerS,
+    bytesPerS,
+    writtenBytesPerS,
+    topKeyPerS,
+  }));
+  return { ...partition, traffic };
 }
 
 function placementTest(
