@@ -31,7 +31,7 @@ export function outcome(record: LongRecord): string {
   const { longRun, figures, scenario } = record;
   const { events, obstacle, leftBytes, repairedBytes = 0, outages } = longRun;
   const read = (name: string) => figures[name]?.value ?? 0;
-  const unchargedBytes = events.length > 0 ? read('bytesMovedWithoutFault') : 0;
+  const unchargedBytes = events.length > 0 && !outages ? read('bytesMovedWithoutFault') : 0;
   const bytes = read('bytesMoved') - unchargedBytes;
   const moved = formatBytes(bytes);
   const [repairMs, balanceMs] = [read('timeToFullRedundancyMs'), read('timeToBalanceMs')];

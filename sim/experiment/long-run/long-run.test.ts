@@ -60,6 +60,7 @@ describe('a long run on an imported cluster', () => {
 describe('the time of a long run is its bytes over', () => {
   it.each([
     ['moves', '', RATE, { [`${TRANSFERS}.moves`]: 1 }],
+    ['backfillRate', 'data-13', 20e6, { 'cluster.backfillRate': 20e6 }],
     ['link', 'data-13', 20e6, { 'cluster.network.bandwidthPerS': 20e6 }],
     ['uplink', 'a/r2', 10e6, { 'cluster.network.rackUplinkPerS': 10e6, 'cluster.data.overrides.data-13.rack': 'r2' }],
     ['disk', 'data-13', 20e6, { 'cluster.data.overrides.data-13.disk.bandwidthPerS': 20e6 }],
@@ -67,6 +68,14 @@ describe('the time of a long run is its bytes over', () => {
     const run = await twelve([JOIN], settings);
     expect(ratio(run.timeToBalanceMs.value, run.bytesMoved.value, bytesPerS)).toBeCloseTo(1, 1);
     expect(run.bounds[0]).toMatchObject({ by, where });
+  });
+
+  it('no more than the backfill rates of sources and targets', async () => {
+    const settings = { 'cluster.data.count': 5, 'cluster.partitions': 32, 'cluster.backfillRate': 20e6 };
+    const { run, bytesMoved, endMs } = await twelve([lose('data-1')], { ...settings, 'cluster.zones': ['a'] });
+    // Each byte takes two of the four disks.
+    expect(ratio(endMs, bytesMoved.value, 2 * 20e6)).toBeGreaterThanOrEqual(1);
+    expect(run.busiest.moment?.transfers.reduce((sum, { bytesPerS }) => sum + bytesPerS, 0)).toBeLessThan(40.1e6);
   });
 
   it('what clients leave of the disks', async () => {

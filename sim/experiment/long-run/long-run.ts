@@ -130,7 +130,7 @@ export class LongRun {
     const total = replicaBytes * settings.partitions;
     this.membership = new MembershipBytes({ total, meanBytes: replicaBytes, bytes: () => replicaBytes });
     this.bounds = new Bounds(this.metadata, cluster.backfillRate !== undefined);
-    this.busiest = new BusiestMoment(this.metadata.state, this.cluster.nodes);
+    this.busiest = new BusiestMoment(this.metadata.state, this.cluster.nodes, diskRateOf(cluster));
     this.#rounds = new RoundSchedule(this.metadata, this.cluster, transferMs);
     this.#timesCopied = new Uint32Array(settings.partitions);
     this.#maxTimesCopied =

@@ -1,4 +1,3 @@
-import { mean } from 'simple-statistics';
 import { z } from 'zod';
 import { blockName, partitionOf } from '../../algorithms/hashes/hash.ts';
 import type { PlannedMove, Rebalancer } from '../../algorithms/rebalancers/rebalancer.ts';
@@ -142,9 +141,8 @@ function frozen(cluster: ClusterSpec, { owners, down, transfers }: Moment): Clus
     disk: { ...node.disk, used: 0, capacity: Number.MAX_SAFE_INTEGER },
   });
   const open = transfers.length + 1;
-  // The store cannot limit a disk's transfers together, so each gets the mean of what that limit left them.
-  const pace = cluster.backfillRate !== undefined &&
-    transfers.length > 0 && { bytesPerSecond: mean(transfers.map(({ bytesPerS }) => bytesPerS)) };
+  // Under a backfill rate, the moment's transfers all have one pace.
+  const pace = cluster.backfillRate !== undefined && transfers[0] && { bytesPerSecond: transfers[0].bytesPerS };
   const metadata = {
     ...settings.metadata,
     ...{ replaceAfterMs: NEVER_MS, replanEveryMs: NEVER_MS, settleMs: 1 },

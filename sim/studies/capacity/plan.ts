@@ -98,6 +98,7 @@ export async function planCapacity(
     notes.push(
       'A higher rate plays a longer part of the log faster, which evens out its short bursts. The mean is that of the part played, by default the busiest.',
     );
+  if (session.loaded.clusterReading !== undefined) notes.push(`${session.loaded.clusterReading}.`);
   if (asked.cluster !== undefined && asked.machine === undefined)
     notes.push(
       "The cluster's file gives no speeds, so its disks are as fast as the scenario's; see --set cluster.data.disk.seek and --machine.",

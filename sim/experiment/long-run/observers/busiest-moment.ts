@@ -13,11 +13,13 @@ export class BusiestMoment {
   atMs = 0;
   readonly #state: MetadataState;
   readonly #nodes: ReadonlyMap<NodeId, ModelNode>;
+  readonly #diskRate: number | undefined;
   #bytesPerS = 0;
   #underReplicated = 0;
   #kept: (Omit<Moment, 'owners'> & { readonly partitions: readonly PartitionEntry[] }) | undefined;
 
-  constructor(state: MetadataState, nodes: ReadonlyMap<NodeId, ModelNode>) {
+  constructor(state: MetadataState, nodes: ReadonlyMap<NodeId, ModelNode>, diskRate: number | undefined) {
+    this.#diskRate = diskRate;
     this.#state = state;
     this.#nodes = nodes;
   }
@@ -34,12 +36,30 @@ export class BusiestMoment {
     this.atMs = nowMs;
     this.#bytesPerS = total;
     this.#underReplicated = underReplicated;
+    const staged = this.#diskRate === undefined ? running : withinRate(running, this.#diskRate, total);
     this.#kept = {
       partitions: this.#state.map.partitions,
       down: [...this.#nodes.values()].filter(({ process }) => process !== 'serving').map(({ disk }) => disk.id),
-      transfers: running.map(({ order: { partition, transferId }, to, bytesPerS }) => {
+      transfers: staged.map(({ order: { partition, transferId }, to, bytesPerS }) => {
         return { partition, from: this.#state.moves.get(transferId)?.from, to: to.disk.id, bytesPerS };
       }),
     };
   }
+}
+
+/**
+ * The full store paces all transfers alike, and cannot limit those of a disk together. So a window gets fewer and
+ * faster ones: as many as keep each disk within its rate, and no more than carry the total.
+ */
+function withinRate(running: readonly Copy[], diskRate: number, total: number): Copy[] {
+  const bytesPerS = running.reduce((most, copy) => Math.max(most, copy.bytesPerS), 0);
+  const open = new Map<ModelNode, number>();
+  const kept: Copy[] = [];
+  for (const copy of running) {
+    const disks = [copy.to, ...copy.sources];
+    if (disks.some((disk) => (open.get(disk) ?? 0) >= Math.round(diskRate / bytesPerS))) continue;
+    for (const disk of disks) open.set(disk, (open.get(disk) ?? 0) + 1);
+    kept.push(copy);
+  }
+  return kept.map((copy) => ({ ...copy, bytesPerS: Math.min(bytesPerS, total / kept.length) }));
 }
