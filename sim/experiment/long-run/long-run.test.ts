@@ -105,6 +105,12 @@ describe('the faults of a long run', () => {
     expect(run.disks.map(({ after }) => after)).toEqual(run.disks.map(({ before }) => before));
   });
 
+  it('wipe no disk in the window, if none was wiped', async () => {
+    const faults = ['host01', 'host02', 'host03'].map((host) => ({ ...lose(host), duration: '150m' }));
+    const { run } = await longRun('outages', { 'cluster.import': '../../../../scenarios/examples/small-24', faults });
+    expect(new Set(run.busiest.moment?.transfers.map(({ from }) => typeof from))).toEqual(new Set(['string']));
+  });
+
   it('wait as long as the settings say', async () => {
     const run = await twelve([lose('data-1')], { 'cluster.settings.metadata.replaceAfterMs': 24 * HOUR_MS });
     expect(Number(run.balanceWaitingMs.value) / HOUR_MS).toBeCloseTo(24, 1);

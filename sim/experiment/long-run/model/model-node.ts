@@ -35,6 +35,10 @@ export class ModelNode {
     return Math.round(this.disk.otherBytes + size * this.#replicaBytes + this.#oddBytes * keptShare);
   }
 
+  get wasWiped(): boolean {
+    return this.#wipes > 0;
+  }
+
   get fill(): number {
     return this.usedBytes / this.disk.spec.capacityBytes;
   }

@@ -29,7 +29,9 @@ export class BusiestMoment {
     return this.#kept && { ...this.#kept, owners: this.#kept.partitions.map(({ replicas }) => replicas) };
   }
 
-  consider(nowMs: number, running: readonly Copy[], underReplicated: number): void {
+  consider(nowMs: number, copies: readonly Copy[], underReplicated: number): void {
+    // A window stages a refill by wiping the disk, which is far too much for one that lacks a few partitions.
+    const running = copies.filter(({ order, to }) => to.wasWiped || this.#state.moves.has(order.transferId));
     const total = running.reduce((sum, { bytesPerS }) => sum + bytesPerS, 0);
     const isWorse = this.#bytesPerS === 0 && underReplicated > this.#underReplicated;
     if (total <= this.#bytesPerS * MIN_GAIN && !isWorse) return;
