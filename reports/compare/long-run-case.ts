@@ -26,11 +26,15 @@ export function describedRun(records: readonly LongRecord[], variants: readonly 
   const lost = ({ figures }: LongRecord) => figures['lostPartitions']?.value ?? 0;
   const left = ({ longRun }: LongRecord) => longRun.outages?.closestCall?.shardsLeft ?? 0;
   const full = ({ longRun }: LongRecord) => (longRun.assumed.listing ? fullestOf(longRun) : 0);
+  const exposed = ({ longRun, figures }: LongRecord) =>
+    (longRun.outages && figures['underReplicatedSeconds']?.value) || 0;
   const worstFirst = records.toSorted(
     (a, b) =>
       lost(b) - lost(a) ||
       isStuck(b) - isStuck(a) ||
       left(a) - left(b) ||
+      Number(isOverfull(b.longRun)) - Number(isOverfull(a.longRun)) ||
+      exposed(b) - exposed(a) ||
       full(b) - full(a) ||
       b.longRun.endMs - a.longRun.endMs ||
       a.seed - b.seed,
