@@ -1,4 +1,4 @@
-import { type FaultRecord, isRefusedDeparture } from '../record/schema.ts';
+import type { FaultRecord } from '../record/schema.ts';
 import { Check } from './check.ts';
 
 /** A fault without effect proves nothing, and the run would look better than it is. */
@@ -9,7 +9,7 @@ export class FaultsFiredCheck extends Check {
   close(planned: number, faults: readonly FaultRecord[], mayBeIdle = false): void {
     for (const { line, effects, startMs, kind, targets, refused } of faults) {
       const fate = refused === undefined ? 'touched nothing' : `was refused: ${refused}`;
-      if (effects > 0 || isRefusedDeparture({ kind, refused })) this.tally.pass();
+      if (effects > 0) this.tally.pass();
       else if (!mayBeIdle) this.tally.fail(`"${line}" ${fate}`, { timeMs: startMs, node: targets[0], event: kind });
     }
     if (faults.length < planned)

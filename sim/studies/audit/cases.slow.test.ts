@@ -126,7 +126,7 @@ it.each(['drain', 'leave'])('says first why a %s is refused', async (kind) => {
   const { all, violated, sentences } = await compared('drain-one-of-three', { 'faults.0.kind': kind });
   expect(all('timeToBalanceMs')).toMatchObject([{ value: 7_000, atLeast: true }]);
   expect(sentences[0]).toMatch(/never finishes: metadata refused .*: .*3/);
-  expect(violated).toEqual([]);
+  expect(violated).toMatchObject([{ id: 'faults-fired', detail: expect.stringContaining('was refused') }]);
 });
 
 it('times several changes from the first to the end, and exports them', async () => {
