@@ -1,6 +1,6 @@
 import type { ClusterMap } from '../algorithms/cluster-map.ts';
 import type { NodeId } from '../host.ts';
-import type { FaultRecord } from '../record/schema.ts';
+import { type FaultRecord, HINDRANCES } from '../record/schema.ts';
 
 /** The nodes without which the store cannot answer. */
 export interface Services {
@@ -16,13 +16,6 @@ const CUTS: ReadonlySet<string> = new Set([
   'bridge',
   'majority-ring',
   'flap',
-]);
-/** Faults under which a node takes part, but may fail requests or never answer them. */
-const HINDRANCES: ReadonlySet<string> = new Set([
-  ...['packet-loss', 'delay', 'reorder', 'slow-cpu', 'slow-disk'],
-  ...['full-disk', 'read-errors', 'write-errors', 'sync-failure', 'clock-drift'],
-  ...['disk-stalls', 'iops-limit', 'disk-bandwidth-limit'],
-  ...['bandwidth-limit', 'corrupt-messages', 'fast-errors'],
 ]);
 
 /** Faults under which a node can't write. */

@@ -158,6 +158,9 @@ export class Recorder {
         if (nowMs >= this.#nextRestCheckMs) this.#checkRest(nowMs);
         this.#onOperation(nodeId, event, nowMs);
         return;
+      case 'lease':
+        if (nowMs >= this.#nextRestCheckMs) this.#checkRest(nowMs);
+        return;
       case 'stripe-read':
         if (nowMs < this.#warmupMs || nowMs >= this.#endMs) return;
         this.#stripeReads.all++;
@@ -275,7 +278,7 @@ export class Recorder {
     return codeFigures(code, { repairBytesRead, stripeReads: this.#stripeReads });
   }
 
-  /** Operations set the pace, since the ticks of buckets would differ in a longer run. */
+  /** Operations and heartbeats set the pace, since the ticks of buckets would differ in a longer run. */
   #checkRest(nowMs: number): void {
     this.#nextRestCheckMs = nowMs + REST_CHECK_MS;
     const isRebalancing = this.#gauges.isRebalancing ? this.#gauges.isRebalancing() : this.#history.isMigrating;

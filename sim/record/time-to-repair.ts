@@ -3,7 +3,7 @@ import type { Buckets } from './buckets.ts';
 import type { ReducedTimes } from './cluster/durability.ts';
 import type { MoveTimeline } from './moves/timeline.ts';
 import { absent, type Reading, soFar } from './reading.ts';
-import type { FaultRecord, NodeRecord, WorkLeft } from './schema.ts';
+import { type FaultRecord, HINDRANCES, type NodeRecord, type WorkLeft } from './schema.ts';
 
 interface Repair {
   readonly redundancy: ReducedTimes;
@@ -23,15 +23,20 @@ const MAX_STRETCH = 0.05;
 export function timeToRepair(repair: Repair): Reading {
   const { longestUnderReplicatedMs, longestInTrafficMs, endedUnderReplicated } = repair.redundancy;
   if (longestUnderReplicatedMs === null) return absent('no partition was under-replicated');
-  // How soon metadata recovers hangs on races of messages, which may go either way with more traffic.
-  if (endedUnderReplicated && hasLateMetadataFault(repair))
-    return soFar(longestInTrafficMs, 'both the repair and a fault of metadata outlasted the traffic');
+  const late = endedUnderReplicated ? unsteadyFaultAfterTraffic(repair) : undefined;
+  if (late !== undefined) return soFar(longestInTrafficMs, `both the repair and "${late.line}" outlasted the traffic`);
   return soFar(longestUnderReplicatedMs, whyOpen(repair));
 }
 
-function hasLateMetadataFault({ faults, nodes, durationMs }: Repair): boolean {
-  const struck = faults.flatMap(({ endMs, targets }) => ((endMs ?? 0) > durationMs ? targets : []));
-  return nodes.some(({ id, role }) => role === 'metadata' && struck.includes(id));
+/** Elections, lost messages and timeouts are races, which may go either way with more traffic. */
+function unsteadyFaultAfterTraffic({ faults, nodes, durationMs, timeline }: Repair): FaultRecord | undefined {
+  const isMetadata = (target: string) => nodes.some(({ id, role }) => id === target && role === 'metadata');
+  const hasCopied = timeline.steps.totalMs(durationMs) > 0;
+  return faults.find(({ kind, endMs, targets }) =>
+    hasCopied && HINDRANCES.has(kind)
+      ? (endMs ?? Infinity) > durationMs
+      : (endMs ?? 0) > durationMs && targets.some(isMetadata),
+  );
 }
 
 function whyOpen(repair: Repair): string | undefined {

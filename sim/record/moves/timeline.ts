@@ -32,8 +32,8 @@ export interface Transfer {
   readonly startMs: number;
   /** Of a repair: when the fault struck that made it necessary, or null if none did. Undefined for other moves. */
   readonly faultMs: number | null | undefined;
-  /** Whether it restores a replica on its owner. */
-  readonly isRefill?: true;
+  /** Whether it restores a replica that its owner had before. */
+  readonly isRefill?: boolean;
   bytes: number;
 }
 
@@ -73,6 +73,9 @@ export class MoveTimeline {
   readonly #incomplete = new Map<string, number | null>();
   /** Nodes whose replicas go to others because they are down. */
   readonly #replaced = new Set<NodeId>();
+  /** By partition and node: replicas that were moved to their owner. */
+  readonly #moved = new Set<string>();
+  #firstMap: ClusterMap | undefined;
   #map: ClusterMap | undefined;
   #changeMs: number | undefined;
   #isAtRest = true;
@@ -114,6 +117,7 @@ export class MoveTimeline {
   /** Maps must come in the order of their epochs. */
   setMap(map: ClusterMap, nowMs: number): void {
     this.#map = map;
+    if (nowMs === 0) this.#firstMap = map;
     for (const { id, liveness } of map.nodes) {
       if (liveness === this.#liveness.get(id)) continue;
       if (liveness !== 'up') this.#onOutage(id, nowMs);
@@ -140,8 +144,12 @@ export class MoveTimeline {
 
   begin({ cause, partition, from, to }: TransferStart, nowMs: number): Transfer {
     const transfer = { startMs: nowMs, bytes: 0 };
-    if (cause === 'repair' && this.#map?.partitions[partition]?.replicas.includes(to))
-      return { ...transfer, isRefill: true, faultMs: this.#whyIncomplete(partition, to, nowMs) };
+    const isOwnerIn = (map: ClusterMap | undefined) => map?.partitions[partition]?.replicas.includes(to) === true;
+    // A partition without a source changes its owners at once, and their copies follow when a source returns.
+    const isRefill = isOwnerIn(this.#firstMap ?? this.#map) || this.#moved.has(`${partition} ${to}`);
+    this.#moved.add(`${partition} ${to}`);
+    if (cause === 'repair' && isOwnerIn(this.#map))
+      return { ...transfer, isRefill, faultMs: this.#whyIncomplete(partition, to, nowMs) };
     if (this.#liveness.get(from) === 'down') {
       this.#replaced.add(from);
       this.#change(this.#outages.get(from) ?? nowMs, nowMs);

@@ -16,10 +16,18 @@ export function isQuestion({ kind = '' }: { readonly kind?: string }): boolean {
   return kind.startsWith('ask-');
 }
 
-/** Whether a node was not allowed to go. That answers the scenario's question, and is no mistake in its script. */
+/** Whether a node was not allowed to go. */
 export function isRefusedDeparture({ kind, refused }: Pick<FaultRecord, 'kind' | 'refused'>): boolean {
   return refused !== undefined && (kind === 'drain' || kind === 'leave');
 }
+
+/** Faults under which a node takes part, but may fail requests or never answer them. */
+export const HINDRANCES: ReadonlySet<string> = new Set([
+  ...['packet-loss', 'delay', 'reorder', 'slow-cpu', 'slow-disk'],
+  ...['full-disk', 'read-errors', 'write-errors', 'sync-failure', 'clock-drift'],
+  ...['disk-stalls', 'iops-limit', 'disk-bandwidth-limit'],
+  ...['bandwidth-limit', 'corrupt-messages', 'fast-errors'],
+]);
 
 /** `by` of the answers to an operator's queries: status, plan, trace of a key. */
 export const OPERATOR = 'operator';

@@ -88,6 +88,10 @@ export const LAWS_OF_TWINS: readonly Law[] = [
       // A long run has no end but that of its work.
       if (run.record.longRun || hasWrites(run) || FOLLOW_HEAT.includes(cluster.rebalancer.name)) return undefined;
       const twin = await run.twin({ duration: duration + run.draws.pick([15_000, 30_000, 80_000]) });
+      // The latency limit follows the requests too, and moves that it delays never happen if their drain is called off.
+      const isCalledOff = run.record.faults.some(({ kind, endMs }) => kind === 'drain' && (endMs ?? 0) > duration);
+      const limits = twin.record.decisions.entries.filter(({ why }) => why.startsWith('p99 of client gets'));
+      if (isCalledOff && limits.some(({ atMs }) => atMs > duration)) return undefined;
       return OF_MOVES.map((name) => {
         const [short, long] = [figure(run, name), figure(twin, name)];
         if (short.value === null || (short.atLeast && !isExact(twin, name))) return false;

@@ -118,7 +118,10 @@ it.each([
   ['a long run that the latency limit slows', 700_702, 'warm-up'],
   ['a repaired node that its peers suspect late', 700_923, 'longer-run'],
   ['a run that ends before metadata has a leader again', 701_163, 'longer-run'],
-])('keeps the figures of %s in its twin', async (_, seed, law) => {
+  ['a rest after the traffic', 711_033, 'longer-run'],
+  ['a repair that loses messages after the traffic', 711_275, 'longer-run'],
+  ['a drain whose sources return later', 711_774, 'over-least'],
+])('keeps the figures of %s lawful', async (_, seed, law) => {
   const verdict = await auditTask({ root: ROOT, trial: drawAudit(seed) });
   expect(verdict).toMatchObject({ failures: [], checks: { [law]: 'held' } });
 });
