@@ -38,6 +38,16 @@ it.each([
   expect(times()).toEqual(expected);
 });
 
+it('remembers the rest before a replacement, which the planner begins before its first transfer', () => {
+  const { timeline, down, copy, times } = stage(fault('add-nodes', 10, 'c'), fault('crash', 50));
+  copy(15, 25);
+  timeline.setAtRest(true, 40);
+  down('a', 55);
+  timeline.setAtRest(false, 58);
+  copy(60, 70, { cause: 'repair' });
+  expect(times()).toEqual([60, 20, 20, 40]);
+});
+
 it('charges levelling to no fault, and a harmless fault for nothing', () => {
   const { copy, figures } = stage(fault('slow-cpu', 1), fault('drain', 50), fault('slow-disk', 55));
   copy(0, 20);

@@ -126,7 +126,8 @@ it.each(['drain', 'leave'])('says first why a %s is refused', async (kind) => {
   const { all, violated, sentences } = await compared('drain-one-of-three', { 'faults.0.kind': kind });
   expect(all('timeToBalanceMs')).toMatchObject([{ value: 7_000, atLeast: true }]);
   expect(sentences[0]).toMatch(/never finishes: metadata refused .*: .*3/);
-  expect(violated).toMatchObject([{ id: 'faults-fired', detail: expect.stringContaining('was refused') }]);
+  // A node that asks to leave keeps asking, so that fault has struck.
+  expect(violated.map(({ id }) => id)).toEqual(kind === 'drain' ? ['faults-fired'] : []);
 });
 
 it('times several changes from the first to the end, and exports them', async () => {
