@@ -147,7 +147,10 @@ describe('the architecture', () => {
   });
 
   it('plays a trial without Node, so that a browser can', () => {
-    const reached = new Set(['sim/index.ts', 'sim/experiment/play.ts', 'sim/experiment/variant.ts']);
+    const reached = new Set([
+      'sim/experiment/play.ts',
+      ...under('sim/studies/playground/browser').map(({ file }) => file),
+    ]);
     const strays: string[] = [];
     for (const name of reached) {
       const [source] = under(name);

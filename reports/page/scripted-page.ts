@@ -1,15 +1,25 @@
-import { pack, pageScripts } from './bundle.ts';
+import { type PageScripts, pack, pageScripts } from './bundle.ts';
 import { escapeHtml, type Html } from './html.ts';
 import { digest, pageStyle } from './style.ts';
 
+/** An application in place of the report's, with more style. It may start workers, which inherit the page's policy. */
+type OtherApplication = PageScripts['application'] & { readonly style: string };
+
 /** A self-contained page that `browser/app.ts` brings to life with this payload. */
-export async function scriptedPage(title: string, body: Html, payload: object): Promise<string> {
-  const [scripts, style] = await Promise.all([pageScripts(), pageStyle()]);
+export async function scriptedPage(
+  title: string,
+  body: Html,
+  payload: object,
+  other?: OtherApplication,
+): Promise<string> {
+  const scripts = { ...(await pageScripts()), ...(other && { application: other }) };
+  const style = (await pageStyle()) + (other?.style ?? '');
   // No eval: Vega runs by its interpreter. No network and no inline styles either, whatever a record's strings hold.
   const policy = [
     "default-src 'none'",
     `script-src ${digest(scripts.boot)} ${scripts.application.digest}`,
     `style-src ${digest(style)}`,
+    ...(other ? ['worker-src blob:'] : []),
     'img-src data:',
     "base-uri 'none'",
     "form-action 'none'",

@@ -3,15 +3,34 @@ import { describeReplay } from '../../reports/compare/load.ts';
 import { bullet } from '../../reports/export/terminal.ts';
 import type { PlannedSession } from '../studies/compare/plan.ts';
 import { type SessionResult, type SessionTrials, sweepSession, writeReports } from '../studies/compare/run.ts';
+import { describeObstacle, type Obstacle } from '../studies/playground/obstacle.ts';
 import { outcomeOf, setExitCode } from './failure.ts';
 import { interruptible } from './interrupt.ts';
 import type { RunOptions } from './options.ts';
 import { progressLines, progressOf } from './output/progress.ts';
 
+export interface PlaygroundOption {
+  readonly playground?: boolean;
+}
+
 /** Runs what was planned, with progress, and writes the report. An interrupt keeps the finished trials. */
-export async function runSession(root: string, session: PlannedSession, options: RunOptions): Promise<SessionResult> {
+export async function runSession(
+  root: string,
+  session: PlannedSession,
+  options: RunOptions & PlaygroundOption,
+): Promise<SessionResult> {
   const trials = await runTrials(root, session, options);
-  return { ...trials, report: await writeReports(root, trials, options) };
+  // It comes first, since the report links to it.
+  const playground = options.playground
+    ? await (await import('../studies/playground/playground.ts')).writePlayground(root, session, trials, options)
+    : undefined;
+  if (typeof playground === 'object') sayNoPlayground(playground);
+  const report = await writeReports(root, trials, options);
+  return { ...trials, report, ...(typeof playground === 'string' && { playground }) };
+}
+
+export function sayNoPlayground(obstacle: Obstacle): void {
+  process.stderr.write(`no playground: ${describeObstacle(obstacle)}\n`);
 }
 
 /** The part of {@link runSession} that leaves records and no page. */

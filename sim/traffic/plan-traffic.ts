@@ -4,7 +4,7 @@ import { withHotterKey } from './hottest-key.ts';
 import { checkRequests } from './limits.ts';
 import type { LoadPlan } from './load-plan.ts';
 import { TrafficPlan } from './plan.ts';
-import { ProfilePlan } from './profile/profile-plan.ts';
+import { ProfilePlan, recordedRate } from './profile/profile-plan.ts';
 import type { Profile } from './profile/schema.ts';
 import { withSalt } from './salt.ts';
 import type { LoadSpec, TraceSpec, TrafficSpec } from './schema.ts';
@@ -71,6 +71,6 @@ async function tracePlan(spec: TraceSpec, recordings: Recordings, limitMs: numbe
   const { trace, elseProfile, timeScale, sample, clients } = spec;
   if (elseProfile === undefined || recordings.hasLog(trace)) return recordings.replay(spec, limitMs);
   const profile = await recordings.profile(elseProfile);
-  const rate = spec.rate ?? (profile.requests / profile.durationMs) * 1000 * timeScale * sample;
+  const rate = spec.rate ?? recordedRate(profile, spec) * sample;
   return new ProfilePlan(profile, { profile: elseProfile, rate, timeScale, clients }, limitMs, seed);
 }

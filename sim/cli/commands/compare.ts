@@ -9,11 +9,11 @@ import { type RunOptions, sweepOption, verboseOption, withRunOptions } from '../
 import { comparisonText, printJson, printShard } from '../output/comparison.ts';
 import { openReport } from '../output/open-report.ts';
 import { claimResultFiles, type ResultFiles, withResultFiles, writeResultFiles } from '../output/result-files.ts';
-import { runSession, runTrials } from '../session.ts';
+import { type PlaygroundOption, runSession, runTrials, sayNoPlayground } from '../session.ts';
 import { shardOption } from '../shard-option.ts';
 import { reportInputFiles, watch } from './watch.ts';
 
-interface CompareOptions extends RunOptions, ResultFiles, Pick<BackendsOptions, 'pool' | 'save'> {
+interface CompareOptions extends RunOptions, PlaygroundOption, ResultFiles, Pick<BackendsOptions, 'pool' | 'save'> {
   readonly against?: string;
 }
 
@@ -24,6 +24,7 @@ export function compareCommand(): Command {
     .option('--pool <name>', 'with `backends`: the pool of the log, or one of its backends; by default the busiest')
     .option('--save <file>', 'with `backends`: keep the fit as a scenario in this YAML file')
     .addOption(sweepOption())
+    .option('--playground', 'also write playground.html, in which the reader changes the scenario and runs it')
     .addOption(verboseOption())
     .addOption(shardOption().conflicts(['watch', 'open']))
     .addOption(
@@ -45,6 +46,7 @@ async function compare(reference: string, options: CompareOptions): Promise<void
     ? await planBackends(root, options, (usual, out) => runTrials(root, usual, { ...unsharded, out }))
     : await planSession(root, reference, { ...options, isFixed: options.against !== undefined });
   if (session === undefined) return;
+  if (options.playground && (shard ?? options.against)) sayNoPlayground({ kind: shard ? 'shard' : 'revision' });
   if (shard !== undefined) return printShard(root, await runTrials(root, session, options));
   const result =
     options.against === undefined

@@ -63,7 +63,8 @@ export function comparisonText(
     .concat(refusals.filter((found) => !ofAuthor.includes(found)).map(describeRefusals))
     .filter((note) => !answer.sentence.includes(note))
     .map((note) => bullet(note));
-  const report = `report  ${placeOf(root, result.report)}`;
+  const playground = result.playground === undefined ? '' : `try it  ${placeOf(root, result.playground)}\n`;
+  const report = `${playground}report  ${placeOf(root, result.report)}`;
   const room =
     MAX_LINES + Math.max(0, card.variants.length - MAX_VARIANTS_ON_SCREEN) - lineCount([...essentials, report]);
   const rest = verbose
@@ -150,6 +151,7 @@ export function plainResult(root: string, result: SessionResult) {
     complete: result.complete,
     folder: placeOf(root, result.folder),
     report: placeOf(root, result.report),
+    ...(result.playground !== undefined && { playground: placeOf(root, result.playground) }),
     scorecard: card,
     answers: answersIn(result),
   };

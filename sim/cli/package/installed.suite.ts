@@ -85,6 +85,7 @@ it.concurrent('works from a packed file, in a CommonJS project', async () => {
 
   await run(`${EVENKEEL} init --placement --rebalancer && ${join(HOME, 'node_modules/.bin/tsc')} --noEmit`);
   await run('npx --no-install vitest run my-placement my-rebalancer');
+  expect(await run(`${EVENKEEL} compare my-layout --variants mine --seed 1 --playground`)).toContain('playground.html');
   await run(`${EVENKEEL} run my-layout my-moves --variants mine --jobs 1`);
 });
 

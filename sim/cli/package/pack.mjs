@@ -1,4 +1,5 @@
 // Adds what a package needs in place of the sources, and removes it again. npm runs this as prepack, postpack and prepare.
+
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
@@ -9,6 +10,7 @@ import { PACKED_SOURCES } from '../../experiment/sweep/packed-sources.ts';
 import { WORKER } from '../../experiment/sweep/worker-pool.ts';
 import { HOME, PACKAGED_PROGRAM } from '../../installation.ts';
 import { MUTANTS } from '../../mutants/mutants.ts';
+import { PLAYGROUND_SOURCES } from '../../studies/playground/bundle.ts';
 import { buildProgram } from './build.mjs';
 
 /** What `exports` in package.json names, without the ending. All but the first share their code with the program. */
@@ -62,7 +64,8 @@ function remove() {
 
 /** Shipped incidents plant their defects in the text of the store, so the files that they edit stay as they are. */
 async function writeSources() {
-  const { metafile } = await build({ ...LIBRARY, entryPoints: [WORKER], write: false, metafile: true });
+  const entryPoints = [WORKER, ...Object.values(PLAYGROUND_SOURCES)];
+  const { metafile } = await build({ ...LIBRARY, entryPoints, outdir: PACKAGED_PROGRAM, write: false, metafile: true });
   const files = [...Object.keys(metafile.inputs), 'tsconfig.json'].sort();
   const edited = new Set(MUTANTS.flatMap(({ edits }) => edits.map(({ file }) => file))).add('sim/mutants/planted.ts');
   const texts = await Promise.all(

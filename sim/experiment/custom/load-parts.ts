@@ -82,7 +82,7 @@ function fieldAt(path: readonly string[]): string {
   return (path[2] === 'set' ? path.slice(3) : ['variant', ...path.slice(2)]).join('.');
 }
 
-function isPlain(value: unknown): value is object {
+export function isPlain(value: unknown): value is object {
   return Array.isArray(value) || (isObject(value) && [Object.prototype, null].includes(Object.getPrototypeOf(value)));
 }
 

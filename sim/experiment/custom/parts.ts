@@ -64,7 +64,7 @@ export function customParts({ cluster, figures = [], checks, traffic }: TrialSce
   ].flatMap((part) => (isLoaded(part) ? [part.origin] : []));
 }
 
-function isLoaded(part: unknown): part is { readonly origin: PartOrigin } {
+export function isLoaded(part: unknown): part is { readonly origin: PartOrigin } {
   return isObject(part) && 'origin' in part;
 }
 

@@ -14,7 +14,7 @@ import { dirname, join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
 import { HOME, isPackaged, PACKAGED_PROGRAM } from '../../installation.ts';
 
-/** The sources of a trial in a package: pairs of path and text, as compressed JSON. */
+/** The sources of a trial and of the playground in a package: pairs of path and text, as compressed JSON. */
 export const PACKED_SOURCES = join(PACKAGED_PROGRAM, 'sources.json.br');
 
 let unpacked: string | undefined;

@@ -1,4 +1,5 @@
 import { join, resolve } from 'node:path';
+import { playgroundIn } from '../../../reports/page/playground-link.ts';
 import type { SweepPlan } from '../../experiment/sweep/sweep-plan.ts';
 import { type SweepProgress, type SweepResult, sweep } from '../../experiment/sweep.ts';
 import { writeWhole } from '../../files.ts';
@@ -14,6 +15,7 @@ export interface SessionTrials extends SweepResult {
 
 export interface SessionResult extends SessionTrials {
   readonly report: string;
+  readonly playground?: string;
 }
 
 /** The trials of a session with their records. */
@@ -54,7 +56,8 @@ export async function writeReports(
   const { cachedPage } = await import('./cached-page.ts');
   const { writeIndex } = await import('../../../reports/page/index-page.ts');
   const report = join(folder, 'report.html');
-  await writeWhole(report, await cachedPage({ comparison, records }, cache ? resolve(root, cache) : undefined));
+  const input = { comparison, records, playground: playgroundIn(folder) };
+  await writeWhole(report, await cachedPage(input, cache ? resolve(root, cache) : undefined));
   await writeIndex(resolve(root, out));
   return report;
 }

@@ -88,7 +88,7 @@ export class ProfilePlan implements LoadPlan {
   readonly #rateFactor: number;
 
   constructor(profile: Profile, spec: ProfileSpec, limitMs: number, seed: number) {
-    const recordedPerSecond = (profile.requests / profile.durationMs) * 1000 * spec.timeScale;
+    const recordedPerSecond = recordedRate(profile, spec);
     this.#profile = profile;
     this.#spec = spec;
     this.#seed = seed;
@@ -174,4 +174,9 @@ function* stored(names: KeySpace, keys: ProfileKeys): Generator<StoredObject> {
   for (let rank = 0; rank < names.count; rank++) {
     if (!keys.isBornByPut(rank)) yield { key: names.name(rank), sizeBytes: names.sizeBytes(rank) };
   }
+}
+
+/** The mean requests per second of a profile that is played without a `rate`. */
+export function recordedRate({ requests, durationMs }: Profile, { timeScale }: Pick<ProfileSpec, 'timeScale'>): number {
+  return (requests / durationMs) * 1000 * timeScale;
 }

@@ -1,0 +1,36 @@
+import { type Html, html } from '../../../../reports/page/html.ts';
+import type { RunRecord } from '../../../record/schema.ts';
+import type { AddedFault } from '../model/kit.ts';
+import { outcomeOf } from '../model/outcome.ts';
+import type { TrialState } from '../model/simulator.ts';
+
+export function trialLine(side: string, state: TrialState): Html {
+  return html`<li class="${state.kind}"><b>${side}</b> ${describeState(state)}</li>`;
+}
+
+function describeState(state: TrialState): Html | string {
+  switch (state.kind) {
+    case 'running': {
+      const value = state.share !== undefined && html`value="${state.share}"`;
+      return html`<progress aria-label="Progress" ${value}></progress> ${state.activity}`;
+    }
+    case 'done':
+      return html`seed ${state.record.seed}, fingerprint <code>${state.record.fingerprint}</code>`;
+    case 'failed':
+      return `failed: ${state.why}`;
+    case 'stopped':
+      return 'stopped';
+  }
+}
+
+/** Warnings stand before the figures that they qualify. */
+export function figures(records: readonly RunRecord[], added: readonly AddedFault[]): Html {
+  const { warnings, rows } = outcomeOf(records, added);
+  const items = warnings.map((warning) => html`<li>${warning}.</li>`);
+  const lines = rows.map(
+    ({ label, cells }) => html`<tr><th>${label}</th>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`,
+  );
+  return html`${items.length > 0 && html`<div class="warnings"><ul>${items}</ul></div>`}
+<table><thead><tr><th>Seed ${records[0]?.seed}</th>${records.map(({ variant }) => html`<th>${variant.name}</th>`)}</tr>
+</thead><tbody>${lines}</tbody></table>`;
+}

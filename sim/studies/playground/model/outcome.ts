@@ -1,0 +1,68 @@
+import { formatCell } from '../../../../reports/compare/cell-text.ts';
+import { closedLoopWarning, switchedOff } from '../../../../reports/compare/explanations.ts';
+import { standInLead } from '../../../../reports/compare/long-run.ts';
+import { provisoLeads } from '../../../../reports/compare/proviso-lead.ts';
+import { cellOf, type ScorecardRow, scorecard } from '../../../../reports/compare/scorecard.ts';
+import {
+  expectedViolations,
+  malfunctions,
+  missedInBrief,
+  qualifications,
+} from '../../../../reports/compare/verdict.ts';
+import { type Comparison, RECORD_VERSION, type RunRecord } from '../../../record/schema.ts';
+import { formatMs } from '../../../units.ts';
+import type { AddedFault } from './kit.ts';
+
+/** The figures of the runs on show, with what a report would warn of. It names no winner. */
+export function outcomeOf(records: readonly RunRecord[], added: readonly AddedFault[]) {
+  const comparison = comparisonOf(records);
+  const card = scorecard(comparison, records);
+  const rows = card.rows.filter(isShown).map((row, headline) => ({ ...row, headline }));
+  // Provisos cover only the figures that are asked for.
+  const fitness = { ...card.fitness, asked: rows.map(({ figure }) => figure) };
+  const compared = { comparison, records, card: { ...card, rows, fitness } };
+  const warmupMs = Math.max(...records.map(({ scenario }) => scenario.warmupMs));
+  const early = `A fault begins in the warm-up: the figures of requests leave out the first ${formatMs(warmupMs)}`;
+  return {
+    warnings: [
+      added.some(({ at }) => at < warmupMs) ? early : [],
+      [standInLead(compared) ?? [], provisoLeads(compared)].flat().flatMap(({ sentences }) => sentences),
+      malfunctions(card).map(({ sentence }) => sentence),
+      expectedViolations(card),
+      closedLoopWarning(records) ?? [],
+      switchedOff(records),
+      qualifications(card),
+      missedInBrief(card),
+    ].flat(),
+    rows: rows.map((row) => ({
+      label: row.label,
+      cells: comparison.variants.map((variant) => formatCell(cellOf(row, variant), row)),
+    })),
+  };
+}
+
+/** What the scenario asks for, and what the reader's faults may change. */
+function isShown({ headline, figure, cells }: ScorecardRow): boolean {
+  if (headline !== null || figure === 'availability') return true;
+  return (
+    ['timeToFullRedundancyMs', 'bytesMoved'].includes(figure) && cells.some(({ mean, atLeast }) => mean || atLeast)
+  );
+}
+
+function comparisonOf(records: readonly RunRecord[]): Comparison {
+  const variants = records.map(({ variant }) => variant.name);
+  return {
+    version: RECORD_VERSION,
+    scenario: records[0]?.scenario.name ?? '',
+    digest: '',
+    command: '',
+    variants,
+    baseline: variants[0] ?? '',
+    own: [],
+    seeds: [...new Set(records.map(({ seed }) => seed))],
+    trials: records.map(({ variant, seed, fingerprint }) => ({ variant: variant.name, seed, fingerprint, file: '' })),
+    failures: [],
+    warnings: [],
+    environment: { evenkeel: '', node: '', revision: null },
+  };
+}

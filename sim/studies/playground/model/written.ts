@@ -1,0 +1,50 @@
+import { parse, stringify } from 'yaml';
+import { mapValues } from '../../../collections.ts';
+import type { ResolvedVariant } from '../../../experiment/load.ts';
+import type { ScenarioInput } from '../../../experiment/scenario.ts';
+import { isAt } from '../../../experiment/scenario-file/override.ts';
+import { parseScenario, parseVariant, withScout } from '../../../experiment/variant.ts';
+import { isObject } from '../../../input/fields.ts';
+
+/** Scenarios as plain data, in which custom parts are paths. */
+
+export type WrittenVariant = ScenarioInput['variants'][string];
+export type Written = Readonly<Record<string, unknown>> & Pick<ScenarioInput, 'name' | 'variants'>;
+
+/** Loaded custom parts by path. */
+export type Parts = ReadonlyMap<string, object>;
+
+export function toYaml(scenario: Written): string {
+  return stringify(scenario, { aliasDuplicateObjects: false, lineWidth: 100 });
+}
+
+/** Resolves the variants of a YAML text as the loader does. @throws UserError */
+export function variantsIn(yaml: string, parts: Parts): (name: string) => ResolvedVariant {
+  const withParts = (value: unknown): unknown => {
+    if (typeof value === 'string') return parts.get(value) ?? value;
+    if (Array.isArray(value)) return value.map(withParts);
+    return isObject(value) ? mapValues(value, withParts) : value;
+  };
+  const [file, raw] = ['scenario', withParts(parse(yaml))];
+  const loaded = { file, raw, scenario: parseScenario(file, raw, []), overrides: [] };
+  const known = new Map<string, ResolvedVariant>();
+  const variantOf = (name: string) => {
+    // Only stored records need a digest.
+    const variant = known.get(name) ?? { ...parseVariant(loaded, name), digest: '' };
+    known.set(name, variant);
+    return variant;
+  };
+  return (name) => withScout(loaded, name, variantOf);
+}
+
+/** Equal for two variants only if their trials take the same course. */
+export function courseOf({ scenario, defect, scout }: ResolvedVariant): string {
+  const { name, predictions, ...played } = scenario;
+  return JSON.stringify([played, defect?.id, scout && courseOf(scout)]);
+}
+
+/** The variant with a value in place of all that it sets at this path and below. */
+export function withValue(variant: WrittenVariant, path: string, value: unknown): WrittenVariant {
+  const others = Object.entries(variant.set ?? {}).filter(([each]) => !isAt({ path: each }, path));
+  return { ...variant, set: Object.fromEntries([...others, [path, value]]) };
+}

@@ -1,0 +1,40 @@
+import type { ResolvedVariant } from '../../experiment/load.ts';
+import { isLongRun } from '../../experiment/real-size.ts';
+import { loadsByPath } from '../../traffic/schema.ts';
+
+/** Why a comparison has no playground, or a variant is not in it. */
+export type Obstacle =
+  | { readonly kind: 'log' | 'long-run' | 'defect' | 'not-yaml' | 'no-trial' | 'shard' | 'revision' }
+  | { readonly kind: 'program'; readonly name: string }
+  | { readonly kind: 'needs-node' | 'not-bundled'; readonly what: string };
+
+/** What keeps a browser from playing this variant, whatever its code. */
+export function obstacleIn({ scenario }: ResolvedVariant): Obstacle | undefined {
+  if (loadsByPath(scenario.traffic).some(([, load]) => 'trace' in load)) return { kind: 'log' };
+  return isLongRun(scenario) ? { kind: 'long-run' } : undefined;
+}
+
+export function describeObstacle(obstacle: Obstacle): string {
+  switch (obstacle.kind) {
+    case 'log':
+      return 'the traffic comes from a log, which is never embedded; `trace fit` makes a profile of it';
+    case 'long-run':
+      return 'this is a long run; --set cluster.stored=none gives ordinary trials';
+    case 'program':
+      return `${obstacle.name} is an external program, which a browser cannot start`;
+    case 'needs-node':
+      return `custom code uses ${obstacle.what}, which a browser does not have`;
+    case 'not-bundled':
+      return `custom code cannot be bundled for a browser: ${obstacle.what}`;
+    case 'defect':
+      return 'a planted defect needs another copy of the store';
+    case 'not-yaml':
+      return 'the settings cannot be written as one YAML file';
+    case 'no-trial':
+      return 'no trial has finished';
+    case 'shard':
+      return 'a shard has no report';
+    case 'revision':
+      return 'it cannot hold the code of two revisions';
+  }
+}

@@ -1,0 +1,120 @@
+import { balancers } from '../../algorithms/balancers/registry.ts';
+import { placements } from '../../algorithms/placements/registry.ts';
+import { rebalancers } from '../../algorithms/rebalancers/registry.ts';
+import { holdsCode } from '../../experiment/import-module.ts';
+import { type LoadedScenario, type ResolvedVariant, resolveVariant } from '../../experiment/load.ts';
+import { importedBytes } from '../../experiment/real-size.ts';
+import { families } from '../../experiment/scenario.ts';
+import { isAt } from '../../experiment/scenario-file/override.ts';
+import { valueAt } from '../../experiment/scenario-file/set-path.ts';
+import { quoted } from '../../experiment/sweep/command.ts';
+import { isUserError } from '../../experiment/user-error.ts';
+import { commandLine } from '../../installation.ts';
+import { loadProfile } from '../../traffic/profile/profile-file.ts';
+import { loadsByPath } from '../../traffic/schema.ts';
+import type { Choice, Kit } from './model/kit.ts';
+import { courseOf, toYaml, variantsIn, type Written, withValue } from './model/written.ts';
+import { type Obstacle, obstacleIn } from './obstacle.ts';
+import { PartFiles } from './part-files.ts';
+
+const SHIPPED = { balancer: balancers, placement: placements, rebalancer: rebalancers };
+
+export interface Question {
+  readonly root: string;
+  /** The report's folder. */
+  readonly folder: string;
+  readonly loaded: LoadedScenario;
+  /** The page opens with the first two that it can play. */
+  readonly variants: readonly string[];
+  readonly seed: number;
+  readonly figure?: string | null;
+}
+
+export interface Plan {
+  readonly kit: Kit;
+  readonly files: PartFiles;
+  readonly leftOut: readonly { readonly variant: string; readonly obstacle: Obstacle }[];
+}
+
+/** Gathers what a page needs to play these variants. */
+export async function planPlayground(question: Question): Promise<Plan | Obstacle> {
+  const { root, folder, loaded, variants, seed, figure } = question;
+  const compared = variants.map((name) => resolveVariant(loaded, name));
+  const [scout] = compared.flatMap((variant) => variant.scout ?? []);
+  const needed = scout === undefined ? compared : [scout, ...compared];
+  const [obstacle] = needed.flatMap((variant) => obstacleIn(variant) ?? []);
+  if (obstacle !== undefined) return obstacle;
+
+  const files = new PartFiles(root, folder);
+  const written = writtenOut(loaded, needed, files);
+  const external = [...files.parts.values()].find(({ origin }) => origin.program !== undefined);
+  if (external !== undefined) return { kind: 'program', name: external.origin.name };
+  if (holdsCode(written)) return { kind: 'not-yaml' };
+  const yaml = toYaml(written);
+  const readBack = variantsIn(yaml, files.parts);
+  const leftOut = compared.flatMap((variant): Plan['leftOut'] => {
+    if (variant.defect ?? variant.scout?.defect) return [{ variant: variant.name, obstacle: { kind: 'defect' } }];
+    return isSame(variant, readBack) ? [] : [{ variant: variant.name, obstacle: { kind: 'not-yaml' } }];
+  });
+  const offered = variants.filter((name) => !leftOut.some(({ variant }) => variant === name));
+  const [first] = offered;
+  if (first === undefined) return leftOut[0]?.obstacle ?? { kind: 'no-trial' };
+  const others = otherAlgorithms(first).filter(({ name }) => !(name in written.variants));
+  const kit: Kit = {
+    name: written.name,
+    yaml,
+    profiles: await profilesOf(needed, root),
+    parts: files.kitParts,
+    choices: [...offered.map((name) => ({ name, word: quoted(name), variant: name })), ...others],
+    scout: scout?.name,
+    hasImportedBytes: needed.some(({ scenario }) => importedBytes(scenario.cluster) > 0),
+    opening: { sides: offered.slice(0, 2), seed, loadFactor: 1, faults: [] },
+    figure: figure ?? '',
+    run: commandLine('run'),
+  };
+  return { kit, files, leftOut };
+}
+
+/** The scenario with these variants only. Each value of a sweep becomes an ordinary variant. */
+function writtenOut(loaded: LoadedScenario, variants: readonly ResolvedVariant[], files: PartFiles): Written {
+  const { variants: own, sweep, predictions, ...rest } = Object(loaded.raw);
+  const top = Object(files.written(rest));
+  const variantOf = ({ name, scenario }: ResolvedVariant) => {
+    const axis = loaded.sweep?.axis;
+    const line = axis?.lines.find((each) => each.variants.includes(name));
+    const base = line?.name ?? name;
+    const variant = Object(files.written(own[base], ['variants', base]));
+    if (axis === undefined || line === undefined) return variant;
+    // An option needs the long form of its algorithm.
+    const algorithm = families.map((family) => `cluster.${family}`).find((path) => isAt(axis, path));
+    if (algorithm !== undefined) return withValue(variant, algorithm, files.written(valueAt(scenario, algorithm)));
+    return withValue(variant, axis.path, sweep[axis.path][line.variants.indexOf(name)]);
+  };
+  const entries = variants.map((variant) => [variant.name, variantOf(variant)]);
+  return { ...top, variants: Object.fromEntries(entries), baseline: variants[0]?.name };
+}
+
+/** A variant is offered only if the YAML gives back what the comparison ran. */
+function isSame(variant: ResolvedVariant, readBack: (name: string) => ResolvedVariant): boolean {
+  try {
+    return courseOf(readBack(variant.name)) === courseOf(variant);
+  } catch (error) {
+    if (isUserError(error)) return false;
+    throw error;
+  }
+}
+
+function otherAlgorithms(variant: string): Choice[] {
+  return families.flatMap((family) =>
+    [...SHIPPED[family].keys()].sort().map((name) => {
+      const word = `${family}=${name}`;
+      return { name: word, word, variant, algorithm: { family, name } };
+    }),
+  );
+}
+
+async function profilesOf(variants: readonly ResolvedVariant[], root: string): Promise<Kit['profiles']> {
+  const loads = variants.flatMap(({ scenario }) => loadsByPath(scenario.traffic));
+  const names = new Set(loads.flatMap(([, load]) => ('profile' in load ? load.profile : [])));
+  return Object.fromEntries(await Promise.all([...names].map(async (name) => [name, await loadProfile(name, root)])));
+}

@@ -1,0 +1,157 @@
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import type { AxeResults } from 'axe-core';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { HAS_CHROMIUM, launch, open, type Reader } from '../../../reports/testdata/chromium.ts';
+import type { Comparison } from '../../record/schema.ts';
+import { evenkeel, shell } from '../../testdata/command-line.ts';
+
+const OWN_PARTS = 'sim/studies/playground/testdata/own-parts.ts';
+const sets = (...settings: string[]) => settings.flatMap((setting) => ['--set', setting]);
+const SHORT = sets('duration=4s', 'warmup=1s', 'faults.0.at=1s');
+
+describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
+  let browser: Browser;
+  let out = '';
+  beforeAll(async () => {
+    out = await mkdtemp(join(tmpdir(), 'playground-'));
+    browser = await launch();
+  });
+  afterEach(() => Promise.all(browser.contexts().map((context) => context.close())));
+  afterAll(async () => {
+    await browser?.close();
+    await rm(out, { recursive: true, force: true });
+  });
+
+  const compare = (words: readonly string[]) =>
+    evenkeel('compare', ...words, '--playground', '--seeds', '3,', '--jobs', '1', '--out', out, '--json');
+
+  async function opened(words: readonly string[], reader?: Reader) {
+    const { stdout, stderr } = await compare(words);
+    expect(stderr).toBe('');
+    const { playground, report } = JSON.parse(stdout);
+    const { page, complaints } = await open(browser, resolve(playground), reader);
+    page.setDefaultTimeout(150_000);
+    return { page, complaints, playground, report, inNode: fingerprintsIn(stdout) };
+  }
+
+  it.each([
+    ['web-day', '--variants', 'random,power-of-two', ...SHORT, ...sets('faults.1.at=2s')],
+    ['node-loss', '--variants', 'default', ...SHORT, ...sets('traffic.keys.count=200')],
+    [
+      'flash-crowd',
+      '--balancers',
+      'c3,peak-ewma',
+      ...sets(
+        'duration=3s',
+        'warmup=1s',
+        'traffic.keys.count=200',
+        'traffic.phases=[{"kind":"diurnal","period":"2s"}]',
+      ),
+    ],
+  ])("computes Node's fingerprints of %s, and stores none", async (...words) => {
+    const { page, complaints, playground, report, inNode } = await opened(words);
+    expect(await fingerprintsOn(page)).toEqual(inNode);
+    expect(complaints).toEqual([]);
+    const text = await readFile(playground, 'utf8');
+    const blocks = Array.from(text.matchAll(/H4sI[\w+/=]+/g), ([block]) => gunzipSync(Buffer.from(block, 'base64')));
+    expect(blocks).toHaveLength(4);
+    expect(Object.values(inNode).filter((each) => [text, ...blocks].join().includes(each))).toEqual([]);
+    expect(text.length).toBeLessThan(3_000_000);
+    expect((await readFile(report, 'utf8')).includes('href="playground.html"')).toBe(true);
+  });
+
+  it('runs custom parts, and copies a scenario whose command repeats the edited runs', async () => {
+    const { page, complaints, inNode } = await opened([OWN_PARTS], { width: 400, dark: true });
+    expect(await fingerprintsOn(page)).toEqual(inNode);
+    expect(await page.innerText('h1')).toBe('Does </script><b>text</b> stay text?');
+
+    const strike = (verb: string, tile: number) => async () => {
+      await page.locator('.tile').nth(tile).click();
+      await page.getByRole('button', { name: `${verb} data-` }).click();
+    };
+    const edits = [
+      () => page.locator('select').nth(1).selectOption('balancer=ring-hash'),
+      () => enter(page, 'load', '150'),
+      () => enter(page, 'seed', '7'),
+      strike('Slow', 0),
+      () => enter(page, 'for', '0.25'),
+      strike('Crash', 2),
+      strike('Drain', 4),
+    ];
+    let shown = inNode;
+    for (const edit of edits) {
+      const before = Object.values(shown);
+      await edit();
+      shown = await fingerprintsOn(page);
+      expect(before).not.toContain(shown['balancer=ring-hash']);
+    }
+
+    await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+    await page.getByRole('button', { name: 'Copy scenario' }).click();
+    await page.getByText('Copied.').waitFor();
+    const file = join(out, 'own-parts-edited.yaml');
+    await writeFile(file, await page.evaluate<string>('navigator.clipboard.readText()'));
+    const command = (await page.innerText('#command')).replace('own-parts-edited.yaml', file);
+    const { stdout } = await shell(`npm_config_loglevel=silent ${command} --json --no-cache --jobs 1 --out ${out}`);
+    expect(fingerprintsIn(stdout)).toEqual(shown);
+
+    expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(400);
+    await page.evaluate(createRequire(import.meta.url)('axe-core').source);
+    const { violations }: AxeResults = await page.evaluate('axe.run(document)');
+    const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
+    expect(serious.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+    expect(complaints).toEqual([]);
+  });
+
+  it('stops a trial that hangs, says why one fails, and marks the picture as outdated meanwhile', async () => {
+    const file = join(out, 'fragile.mjs');
+    const pick = "pick([first]) { if (++picks > 2000) { while (hangs); throw new Error('too many'); } return first; }";
+    const create = `create() { let picks = Math.log(1); return { update() {}, onDone() {}, ${pick} }; }`;
+    const hanging = join(out, 'hanging.mjs');
+    for (const each of [file, hanging])
+      await writeFile(each, `const hangs = ${each === hanging}; export default { name: 'fragile', ${create} };`);
+    const { page, inNode } = await opened([OWN_PARTS, '--balancers', `${file},${hanging}`, ...sets('faults=[]')]);
+    expect(await page.innerText('p.warnings')).toContain('uses Math.log');
+    await fingerprintsOn(page);
+    await enter(page, 'load', '1500');
+    expect(await page.innerText('#trials .failed')).toContain('pick threw: too many');
+    await page.getByRole('progressbar').waitFor();
+    await page.getByRole('button', { name: 'Stop' }).click();
+    expect(await page.innerText('#trials .stopped')).toBe('hanging stopped');
+    expect(await page.getByText('those of an earlier run').isVisible()).toBe(true);
+    expect(await page.textContent('#yaml')).toContain('rate: 2250');
+    await enter(page, 'load', '-5');
+    expect(await fingerprintsOn(page)).toEqual({});
+    await enter(page, 'load', '100');
+    expect(await fingerprintsOn(page)).toEqual(inNode);
+    expect(await page.getByText('those of an earlier run').isVisible()).toBe(false);
+  });
+
+  it('is left out with a log, in one line', async () => {
+    const log = sets('traffic={"trace":"scenarios/examples/nginx.log.gz","rate":100}', 'faults=[]');
+    const { code, stdout, stderr } = await compare([OWN_PARTS, '--balancers', 'random', ...log]);
+    expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringMatching(/^no playground: .*trace fit.*\n$/) });
+    expect((await readFile(JSON.parse(stdout).report, 'utf8')).includes('playground.html')).toBe(false);
+  });
+});
+
+async function enter(page: Page, name: string, value: string): Promise<void> {
+  await page.fill(`[name="${name}"]`, value);
+  await page.press(`[name="${name}"]`, 'Enter');
+}
+
+function fingerprintsIn(json: string): Record<string, string> {
+  const { trials }: Comparison = JSON.parse(json).comparison;
+  return Object.fromEntries(trials.map(({ variant, fingerprint }) => [variant, fingerprint]));
+}
+
+async function fingerprintsOn(page: Page): Promise<Record<string, string>> {
+  await page.waitForSelector('#trials[aria-busy="false"]', { state: 'attached' });
+  const lines = await page.locator('#trials li').allInnerTexts();
+  return Object.fromEntries(lines.map((line) => line.split(/ seed \d+, fingerprint /)));
+}

@@ -1,0 +1,120 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { loadScenario, resolveVariant } from '../../experiment/load.ts';
+import { isLongRun } from '../../experiment/real-size.ts';
+import { overrides } from '../../experiment/scenario-file/override.ts';
+import { runTrial, trafficOf } from '../../experiment/trial.ts';
+import { HOME } from '../../installation.ts';
+import { customCode } from './bundle.ts';
+import { copyOf } from './model/edit.ts';
+import type { Edits } from './model/kit.ts';
+import { outcomeOf } from './model/outcome.ts';
+import { courseOf } from './model/written.ts';
+import { planPlayground } from './plan.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'playground-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const keys = { count: 30 };
+const IMPORTED = { 'cluster.import': 'scenarios/examples/small-24/osd-df-tree.json.gz' };
+const SMALL = { duration: '3s', warmup: '1s', traffic: { rate: 50, keys }, faults: [], 'cluster.partitions': 16 };
+
+async function planned(reference: string, values: object = {}) {
+  const loaded = await loadScenario(HOME, reference, overrides('--set', values));
+  const variants = Object.keys(loaded.scenario.variants);
+  return { loaded, variants, plan: await planPlayground({ root: HOME, folder, loaded, variants, seed: 1 }) };
+}
+
+/** A side, by default the last variant, as compared and as the real loader reads it from the copy. */
+async function copied(reference: string, values: object, edits: Partial<Edits> = {}) {
+  const { loaded, variants, plan } = await planned(reference, values);
+  if ('kind' in plan) throw new Error(plan.kind);
+  const last = variants.at(-1) ?? '';
+  const { file, yaml } = copyOf(plan.kit, { ...plan.kit.opening, sides: [last], ...edits });
+  writeFileSync(join(folder, file), yaml);
+  const copy = await loadScenario(HOME, join(folder, file), []);
+  return { before: resolveVariant(loaded, last), after: resolveVariant(copy, edits.sides?.[0] ?? last) };
+}
+
+describe('the copied scenario', () => {
+  it.each([
+    ['an imported cluster', IMPORTED],
+    ['outages', { faults: [{ kind: 'failure-log', file: 'scenarios/examples/outages.csv', timeScale: 'fit' }] }],
+    ['a fault on the hottest node', { 'faults.0.target': 'hottest' }],
+    ['a sweep', { sweep: { 'cluster.partitions': [16, 64] } }],
+    ['a sweep of an option', { sweep: { 'cluster.balancer.options.choices': [2, 3] } }],
+  ])('is the compared one, with %s', async (_what, values) => {
+    const { before, after } = await copied('web-day', values);
+    expect(after.digest).toBe(before.digest);
+    expect(courseOf(after)).toBe(courseOf(before));
+  });
+
+  it.each([
+    ['a profile', {}],
+    ['a phase with its own rate', { traffic: { rate: 50, keys, phases: [{ kind: 'step', at: '5s', rate: 400 }] } }],
+    ['a closed loop', { traffic: { keys, arrivals: { kind: 'closed-loop', users: 10, thinkTime: '1s' } } }],
+    ['several loads', { traffic: { loads: { 'a.b': { rate: 50, keys }, c: { workload: 'ycsb-a', rate: 9, keys } } } }],
+    ['a variant that sets the rate', { 'variants.power-of-two.set': { 'traffic.rate': 70 } }],
+  ])('has the requests that the load asks for, with %s', async (_what, values) => {
+    const { before, after } = await copied('web-day', values, { loadFactor: 2.5 });
+    const [was, is] = await Promise.all([trafficOf(HOME, before, 1), trafficOf(HOME, after, 1)]);
+    expect(is.expectedRequests / was.expectedRequests).toBeCloseTo(2.5, 4);
+  });
+
+  it("adds a fault to a variant's own", async () => {
+    const faults = [{ kind: 'crash', target: 'data-1', at: 5 }] as const;
+    const own = { 'variants.power-of-two.set': { 'faults.2': { kind: 'crash', target: 'data-2', at: 9 } } };
+    const { before, after } = await copied('web-day', own, { faults });
+    expect(after.scenario.faults).toEqual([...before.scenario.faults, ...faults]);
+  });
+
+  it('gives another algorithm none of the options of the first', async () => {
+    const set = { 'cluster.balancer.options.choices': 3 };
+    const values = { 'variants.random': { balancer: { name: 'power-of-two' }, set } };
+    const { after } = await copied('web-day', values, { sides: ['balancer=maglev'] });
+    expect(after.scenario.cluster.balancer).toEqual({ name: 'maglev', options: {} });
+  });
+});
+
+it('says that a drain of an imported disk moves a stand-in, and that it begins in the warm-up', async () => {
+  const faults = [{ kind: 'drain', target: 'data-1', at: 500 }] as const;
+  const { after } = await copied('web-day', { ...SMALL, ...IMPORTED }, { faults });
+  expect(isLongRun(after.scenario)).toBe(false);
+  const { warnings } = outcomeOf([await runTrial({ root: HOME, variant: after, seed: 1, command: '' })], faults);
+  expect(warnings.join('\n')).toMatch(/warm-up.*\n.*cluster\.stored is none/);
+});
+
+it.each([
+  ['program', { 'cluster.balancer': 'scenarios/examples/twins/fewest-open.py' }],
+  ['long-run', { 'cluster.stored': '1gb' }],
+  ['log', { 'variants.hurried.set': { traffic: { trace: 'scenarios/examples/nginx.log.gz' } } }],
+])('has no playground for a %s', async (kind, values) => {
+  expect((await planned('node-loss', values)).plan).toMatchObject({ kind });
+});
+
+it('leaves out a variant with a planted defect', async () => {
+  expect((await planned('lost-registrations')).plan).toMatchObject({ leftOut: [{ obstacle: { kind: 'defect' } }] });
+});
+
+it('leaves out a variant that YAML would change', async () => {
+  const { loaded } = await planned('web-day');
+  const variants = { random: {}, reset: { set: { 'cluster.layout': undefined } } };
+  const scenario = { ...loaded.scenario, variants: { ...variants, random: { set: {} } } };
+  const changed = { ...loaded, scenario, raw: { ...Object(loaded.raw), variants } };
+  const plan = await planPlayground({ root: HOME, folder, loaded: changed, variants: Object.keys(variants), seed: 1 });
+  expect(plan).toMatchObject({ leftOut: [{ variant: 'reset', obstacle: { kind: 'not-yaml' } }] });
+});
+
+it.each([
+  ["export { readFileSync } from 'node:fs';", { kind: 'needs-node', what: 'node:fs' }],
+  ['export default process.env.BIAS;', { kind: 'needs-node', what: 'process' }],
+  ["export default Buffer.from('a');", { kind: 'needs-node', what: 'Buffer' }],
+  ['export default await 1;', { kind: 'not-bundled' }],
+  ['export default (x) => Math.exp(x) ** x;', { unportable: ['Math.exp', '**'] }],
+  ["/** Math.log */ import { ln } from 'evenkeel'; export default (x) => Math.sqrt(ln(x));", { unportable: [] }],
+])('judges the custom code %s', async (code, expected) => {
+  writeFileSync(join(folder, 'part.ts'), code);
+  expect(await customCode([join(folder, 'part.ts')], folder)).toMatchObject(expected);
+});

@@ -1,0 +1,42 @@
+import { rm } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { judge, statementOf } from '../../../reports/compare/lead.ts';
+import { rivalOf } from '../../../reports/page/pair.ts';
+import { PLAYGROUND } from '../../../reports/page/playground-link.ts';
+import { writeWhole } from '../../files.ts';
+import type { SessionOptions } from '../compare/options.ts';
+import type { PlannedSession } from '../compare/plan.ts';
+import { type SessionTrials, trialLimits } from '../compare/run.ts';
+import { customCode, sharedBundle } from './bundle.ts';
+import type { Obstacle } from './obstacle.ts';
+import { playgroundPage } from './page.ts';
+import { planPlayground } from './plan.ts';
+
+/** Writes the playground of a comparison into its folder. Gives its path, or why there is none. */
+export async function writePlayground(
+  root: string,
+  { loaded }: Pick<PlannedSession, 'loaded'>,
+  trials: SessionTrials,
+  options: Pick<SessionOptions, 'cache'>,
+): Promise<string | Obstacle> {
+  const { folder, comparison, records } = trials;
+  if (comparison.backends !== undefined) return { kind: 'log' };
+  const [seed] = comparison.seeds;
+  if (records.length === 0 || seed === undefined) return { kind: 'no-trial' };
+  const { card, leads } = judge(trials);
+  const { answer } = statementOf(card, leads);
+  const variants = [...new Set([card.baseline, rivalOf(card, answer) ?? card.baseline, ...card.variants])];
+  const plan = await planPlayground({ root, folder, loaded, variants, seed, figure: answer.figure });
+  if ('kind' in plan) return plan;
+  for (const [file, text] of plan.files.extracts) await writeWhole(file, text);
+  const parts = plan.kit.parts.map(({ file }) => resolve(root, file));
+  const custom = await customCode(parts, root);
+  if ('kind' in custom) {
+    for (const file of plan.files.extracts.keys()) await rm(file);
+    return custom;
+  }
+  const bundle = await sharedBundle(trialLimits(root, options).cache);
+  const file = join(folder, PLAYGROUND);
+  await writeWhole(file, await playgroundPage(loaded.scenario, plan, bundle, custom));
+  return file;
+}
