@@ -110,6 +110,7 @@ export class Durability {
       return one.closed;
     }
     one.openSinceMs = nowMs;
+    one.outlastsTraffic ||= nowMs >= this.#durationMs && this.#truth.hasOwnerOut;
     const span: Span = { level, startMs: roundTime(nowMs), endMs: null, peakPartitions: 0 };
     this.spans.add(span);
     return span;

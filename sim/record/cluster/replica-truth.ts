@@ -43,6 +43,11 @@ export class ReplicaTruth {
     return new Set([...this.#destroyed, ...this.#reportedLost]).size;
   }
 
+  /** Whether a node that is stopped or cut off owns a replica. */
+  get hasOwnerOut(): boolean {
+    return this.#partitions.some(({ replicas }) => replicas.some((node) => this.#isOut(node)));
+  }
+
   get partitions(): readonly PartitionEntry[] {
     return this.#partitions;
   }
@@ -135,6 +140,10 @@ export class ReplicaTruth {
     return found;
   }
 
+  #isOut(node: NodeId): boolean {
+    return this.#down.has(node) || this.#cutOff.has(node);
+  }
+
   #flaw(partition: number, node: NodeId, flaw: Flaw): void {
     const flaws = this.#flaws.get(partition) ?? new Map<NodeId, Flaw>();
     if (flaws.get(node) !== 'destroyed') flaws.set(node, flaw);
@@ -170,7 +179,7 @@ export class ReplicaTruth {
     for (const node of replicas) {
       const flaw = flaws?.get(node);
       if (flaw === 'destroyed') destroyed++;
-      else if (flaw === undefined && !this.#down.has(node) && !this.#cutOff.has(node)) whole++;
+      else if (flaw === undefined && !this.#isOut(node)) whole++;
     }
     if (whole >= this.#replication) return 0;
     if (whole >= this.#dataShards) return 1;
