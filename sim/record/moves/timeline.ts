@@ -29,11 +29,13 @@ interface TransferStart {
 }
 
 export interface Transfer {
+  /** Its partition and receiver. */
+  readonly replica: string;
   readonly startMs: number;
   /** Of a repair: when the fault struck that made it necessary, or null if none did. Undefined for other moves. */
   readonly faultMs: number | null | undefined;
   /** Whether it restores a replica that its owner had before. */
-  readonly isRefill?: boolean;
+  readonly isRefill?: true;
   bytes: number;
 }
 
@@ -73,7 +75,7 @@ export class MoveTimeline {
   readonly #incomplete = new Map<string, number | null>();
   /** Nodes whose replicas go to others because they are down. */
   readonly #replaced = new Set<NodeId>();
-  /** By partition and node: replicas that were moved to their owner. */
+  /** By partition and node: replicas that a transfer has reached. */
   readonly #moved = new Set<string>();
   #firstMap: ClusterMap | undefined;
   #map: ClusterMap | undefined;
@@ -143,13 +145,15 @@ export class MoveTimeline {
   }
 
   begin({ cause, partition, from, to }: TransferStart, nowMs: number): Transfer {
-    const transfer = { startMs: nowMs, bytes: 0 };
+    const transfer = { replica: `${partition} ${to}`, startMs: nowMs, bytes: 0 };
     const isOwnerIn = (map: ClusterMap | undefined) => map?.partitions[partition]?.replicas.includes(to) === true;
-    // A partition without a source changes its owners at once, and their copies follow when a source returns.
-    const isRefill = isOwnerIn(this.#firstMap ?? this.#map) || this.#moved.has(`${partition} ${to}`);
-    this.#moved.add(`${partition} ${to}`);
-    if (cause === 'repair' && isOwnerIn(this.#map))
-      return { ...transfer, isRefill, faultMs: this.#whyIncomplete(partition, to, nowMs) };
+    if (cause === 'repair' && isOwnerIn(this.#map)) {
+      const faultMs = this.#whyIncomplete(partition, to, nowMs);
+      if (isOwnerIn(this.#firstMap ?? this.#map) || this.#moved.has(transfer.replica))
+        return { ...transfer, isRefill: true, faultMs };
+      // A partition without a source changes its owners at once, and their copies follow when a source returns.
+      return { ...transfer, faultMs: faultMs ?? this.#outages.get(from) ?? null };
+    }
     if (this.#liveness.get(from) === 'down') {
       this.#replaced.add(from);
       this.#change(this.#outages.get(from) ?? nowMs, nowMs);
@@ -161,6 +165,7 @@ export class MoveTimeline {
   carry(transfer: Transfer, bytes: number, nowMs: number): void {
     if (bytes === 0) return;
     this.#passTo(nowMs);
+    if (transfer.bytes === 0) this.#moved.add(transfer.replica);
     transfer.bytes += bytes;
     this.copying.add(transfer.startMs, nowMs);
     const { faultMs = this.#changeMs } = transfer;

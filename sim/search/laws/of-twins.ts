@@ -1,4 +1,5 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
+import { HINDRANCES } from '../../record/schema.ts';
 import { DAY_MS, drawRebalancer } from './draw.ts';
 import {
   atLeast,
@@ -87,11 +88,12 @@ export const LAWS_OF_TWINS: readonly Law[] = [
       const { duration, cluster } = run.scenario;
       // A long run has no end but that of its work.
       if (run.record.longRun || hasWrites(run) || FOLLOW_HEAT.includes(cluster.rebalancer.name)) return undefined;
+      // Under a gray failure further requests delay moves, by the latency limit or by making nodes suspect. Moves for a
+      // fault that ends meanwhile then never happen, so the longer run may truly move less.
+      const late = run.record.faults.filter(({ endMs }) => (endMs ?? Infinity) > duration);
+      const endsLate = late.some(({ kind, endMs }) => endMs !== null && !HINDRANCES.has(kind));
+      if (endsLate && late.some(({ kind }) => HINDRANCES.has(kind))) return undefined;
       const twin = await run.twin({ duration: duration + run.draws.pick([15_000, 30_000, 80_000]) });
-      // The latency limit follows the requests too, and moves that it delays never happen if their drain is called off.
-      const isCalledOff = run.record.faults.some(({ kind, endMs }) => kind === 'drain' && (endMs ?? 0) > duration);
-      const limits = twin.record.decisions.entries.filter(({ why }) => why.startsWith('p99 of client gets'));
-      if (isCalledOff && limits.some(({ atMs }) => atMs > duration)) return undefined;
       return OF_MOVES.map((name) => {
         const [short, long] = [figure(run, name), figure(twin, name)];
         if (short.value === null || (short.atLeast && !isExact(twin, name))) return false;
