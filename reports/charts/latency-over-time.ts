@@ -46,7 +46,8 @@ export const latencyOverTime: Chart = {
       { transform: ofKind('point'), mark: lineMark('base', 1.2), encoding: { x, y: y('base') } },
       { transform: ofKind('point'), mark: lineMark('accent', 1.6), encoding: { x, y: y('p99') } },
     ];
-    const readout = "'p50 ' + format(datum.p50, '.3~g') + ' ms   p99 ' + format(datum.p99, '.3~g') + ' ms'";
+    const both = "'p50 ' + format(datum.p50, '.3~r') + ' ms, p99 ' + format(datum.p99, '.3~r') + ' ms'";
+    const readout = `isValid(datum.p99) ? ${both} : 'no sample'`;
     return stripsSpec(page, layers, { readout, extra: { references: [] } });
   },
   data: (page, choice) => {

@@ -47,8 +47,7 @@ export function pageData(trials: Trials, card: Scorecard, { restMs = 0, isProxy 
     isProxy,
     /** An index of `variants`. */
     baseline: trials.variants.indexOf(trials.baseline),
-    // With one kind of operation, `all` would repeat it.
-    operations: operations.length === 2 ? operations.filter((op) => op !== 'all') : operations,
+    operations: isProxy ? ['get'] : operations,
     roles,
     /** Rows and columns of the transfer matrix, the same for all variants. */
     senders: senders.names,

@@ -18,6 +18,9 @@ import {
 } from './frame.ts';
 import type { Choice, PageData, VariantData } from './model.ts';
 
+/** In a narrower strip the values at the marked instant would cover its caption. */
+const MIN_READOUT_PX = 500;
+
 /**
  * Small multiples: one strip for each variant, with shared axes, each named above its plot, with the fault bands shaded in all and
  * named above the first. Rows of the data set `strips` carry `variant` and a `kind`: 'point' for what a chart draws,
@@ -46,7 +49,7 @@ export function stripsSpec(
         { transform: ofKind('name'), ...CAPTION },
         {
           transform: [
-            { filter: `datum.kind === 'point' && ${isHovered(page)}` },
+            { filter: `datum.kind === 'point' && ${isHovered(page)} && child_width >= ${MIN_READOUT_PX}` },
             { calculate: options.readout, as: 'readout' },
           ],
           mark: { type: 'text', align: 'right', baseline: 'bottom', x: 'width', y: -4, fontSize: 11 },

@@ -54,8 +54,9 @@ export function hotNodesLead(compared: Compared): Lead | undefined {
 
 function headlineOf({ overload, hot, pattern, remedies, variant }: HotNodesFinding): string {
   const remedy = remedies?.tried.find(({ effect }) => effect !== 'none');
-  const helps = `${remedy?.effect === 'helps' ? 'helps' : 'may help'}${remedy?.failing.length ? ', but requests fail' : ''}`;
-  const cure = remedy === undefined ? '' : `; ${shorten(remedy.variant)} ${helps}`;
+  const helps = remedy?.effect === 'helps' ? 'helps' : 'may help';
+  const but = remedy?.failing.length ? ', but requests fail' : '';
+  const cure = remedy === undefined ? '' : `; ${shorten(remedy.variant)} ${helps}${but}`;
   const cured = (...findings: string[]) => firstThatFits(...findings.map((found) => found + cure), ...findings);
   if (overload?.variants.includes(variant))
     return cured(`The cluster is ${describeOverload(overload)} under ${shorten(variant)}`);

@@ -6,7 +6,16 @@ import { type Decision, FEW, isSplit } from './decide.ts';
 import { directedHeadlines } from './deciding-figure.ts';
 import { hasUnequalObjective } from './evenness.ts';
 import { metThroughout, sloKey } from './failures.ts';
-import { formatList, formatNumber, formatPercent, formatSome, formatValue, inSentence, shorten } from './format.ts';
+import {
+  capitalised,
+  formatList,
+  formatNumber,
+  formatPercent,
+  formatSome,
+  formatValue,
+  inSentence,
+  shorten,
+} from './format.ts';
 import { cellOf, ranked, type Scorecard, type ScorecardRow, worstOf } from './scorecard.ts';
 import { standingOfBaseline } from './standings.ts';
 import { describeIdentical } from './verdict.ts';
@@ -17,6 +26,13 @@ export function phrase(decision: Decision, card: Scorecard): string {
   if (row === undefined) return 'No run gave a figure to compare';
   const clauses = decision.caveats.flatMap((caveat) => clause(caveat, decision, row, card));
   return [conclusion(decision, row, card), ...clauses].join('; ');
+}
+
+/** What {@link phrase} says of a single winner beyond its name and the two means. */
+export function phraseRest(decision: Decision, row: ScorecardRow, card: Scorecard): string {
+  const reason = isSplit(card) && card.fitness.fit.length === 1 ? [`only it ${job(1, card)}`] : [];
+  const clauses = decision.caveats.flatMap((caveat) => clause(caveat, decision, row, card));
+  return capitalised([worstSeeds(decision.leaders, row), ...reason, ...clauses].join('; '));
 }
 
 function conclusion(decision: Decision, row: ScorecardRow, card: Scorecard): string {
@@ -122,14 +138,19 @@ function margin({ leaders, against }: Decision, row: ScorecardRow): string {
     ({ mean }) => mean,
     (cell) => formatMean(cell, row.unit),
   );
+  const loser =
+    against === null ? '' : ` against ${formatMean(cellOf(row, against), row.unit)} for ${shorten(against)}`;
+  return `${inSentence(row.label)} ${means} (${worstSeeds(leaders, row)})${loser}`;
+}
+
+function worstSeeds(leaders: readonly string[], row: ScorecardRow): string {
+  const cells = leaders.flatMap((name) => cellOf(row, name) ?? []);
   const worst = summarise(
     cells,
     (cell) => worstOf(cell, row),
     (cell) => formatValue(worstOf(cell, row), row.unit, cell.atLeast),
   );
-  const loser =
-    against === null ? '' : ` against ${formatMean(cellOf(row, against), row.unit)} for ${shorten(against)}`;
-  return `${inSentence(row.label)} ${means} (worst seed${cells.length === 1 ? '' : 's'} ${worst})${loser}`;
+  return `worst seed${cells.length === 1 ? '' : 's'} ${worst}`;
 }
 
 /** One value if all read the same, each of a few, and the range of many. */

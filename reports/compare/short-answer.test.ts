@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { comparing, cutShort, type Values } from '../testdata/comparing.ts';
 import type { Caveat } from './caveats.ts';
 import { judge, type Lead, statementOf } from './lead.ts';
-import { shortAnswer } from './short-answer.ts';
+import { restOfAnswer, shortAnswer } from './short-answer.ts';
 
 const around = (ms: number) => [1, 1.02, 0.97, 1.03, 0.98].map((factor, i) => ms * factor + (i - 2) / 10);
 const clear = comparing({ getP99Ms: { random: around(800), least: around(20) } });
@@ -26,6 +26,13 @@ describe('the headline', () => {
     expect(headline(comparing({ getP99Ms }))).toBe(text);
   });
 
+  it('is followed by what it leaves out', () => {
+    const { card } = judge(clear);
+    const statement = statementOf(card, []);
+    expect(restOfAnswer(headline(clear), statement, card)).toBe('Worst seed 20.7 ms');
+    expect(restOfAnswer('Use least', statement, card)).toBe(statement.answer.sentence);
+  });
+
   it('keeps the mark of a lower bound', () => {
     expect(headline({ ...clear, records: cutShort(clear.records, 'random') })).toContain('≥\u202f800 ms');
   });
@@ -46,10 +53,10 @@ describe('the headline', () => {
     expect(headline(long, doubts)).toBe('1 variant leads, but more requests fail and its worst seed is far worse');
   });
 
-  it('counts only significant differences for a custom algorithm', () => {
+  it('says how much of a custom algorithm’s place may be chance', () => {
     const getP99Ms = { mine: around(100), a: around(900), b: around(10), c: around(101).toReversed() };
     expect(headline(comparing({ getP99Ms }, { own: ['mine'] }))).toBe(
-      'In get p99, mine surely beats 1 of 3 rivals and loses to 1',
+      'mine takes place 2 of 4 in get p99; against 1 rival that may be chance',
     );
   });
 

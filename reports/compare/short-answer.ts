@@ -5,6 +5,7 @@ import type { Decision } from './decide.ts';
 import { counted, formatList, inSentence, shorten } from './format.ts';
 import { firstThatFits } from './headline-length.ts';
 import type { Lead, Statement } from './lead.ts';
+import { phraseRest } from './phrase.ts';
 import { cellOf, ranked, type Scorecard, type ScorecardRow } from './scorecard.ts';
 import { placeOf } from './standings.ts';
 
@@ -57,6 +58,13 @@ export function shortAnswer(
   return firstThatFits(answer.sentence, ofDecision(answer, card));
 }
 
+/** The answer as it follows this headline: whole, unless the headline has given the winner and its margin. */
+export function restOfAnswer(headline: string, { answer }: Statement, card: Scorecard): string {
+  const row = card.rows.find(({ figure }) => figure === answer.figure);
+  const isTold = row !== undefined && headline === `Use ${answer.best[0]}: ${margin(answer, row)}`;
+  return isTold ? phraseRest(answer, row, card) : answer.sentence;
+}
+
 function ofLead({ headline, sentences }: Lead): string {
   return headline ?? firstThatFits(...sentences.slice(0, 1));
 }
@@ -86,7 +94,8 @@ function ofDecision(decision: Decision, card: Scorecard): string {
   }
 }
 
-function ofWinner({ best, against, caveats }: Decision, row: ScorecardRow): string {
+function ofWinner(decision: Decision, row: ScorecardRow): string {
+  const { best, caveats } = decision;
   const names = best.map((name) => shorten(name));
   const many = counted(best.length, 'variant');
   const doubts = caveats.flatMap(({ kind }) => DOUBTS[kind] ?? []);
@@ -100,27 +109,32 @@ function ofWinner({ best, against, caveats }: Decision, row: ScorecardRow): stri
       `${many} ${verb}, but with ${counted(doubts.length, 'caveat')}`,
     );
   }
-  const loser =
-    against === null ? '' : ` against ${formatMean(cellOf(row, against), row.unit)} for ${shorten(against)}`;
   const uses = [`Use ${formatList(names, 'or')}`, `Use one of ${many}`];
   return firstThatFits(
-    ...uses.flatMap((use) => [`${use}: ${span(row, best)}${loser}`, `${use}: ${span(row, best)}`, use]),
+    ...uses.flatMap((use) => [`${use}: ${margin(decision, row)}`, `${use}: ${span(row, best)}`, use]),
   );
 }
 
-/** A place alone would pass for a sure one, so the counts of significant differences stay. */
+function margin({ best, against }: Decision, row: ScorecardRow): string {
+  if (against === null) return span(row, best);
+  return `${span(row, best)} against ${formatMean(cellOf(row, against), row.unit)} for ${shorten(against)}`;
+}
+
+/** A place alone would pass for a sure one, so the count of open differences stays. */
 function ofRanking({ caveats }: Decision, row: ScorecardRow, { baseline, fitness }: Scorecard): string {
   const [name, what] = [shorten(baseline, 28), inSentence(row.label)];
   const own = cellOf(row, baseline);
   const place = own === undefined ? null : placeOf(own, row);
   if (place === null) return firstThatFits(`${name} has no known place in ${what}`);
-  const count = (wanted: string) => row.cells.filter(({ judgement }) => judgement === wanted).length || 'none';
   const failsMore = caveats.some((each) => each.kind === 'fast-by-failing' && each.variants.includes(baseline));
   const flaw = fitness.unfit.find(({ variant }) => variant === baseline)?.why ?? (failsMore && 'fails more requests');
   const but = flaw ? `, but ${flaw}` : caveats.some(({ kind }) => DOUBTS[kind] !== null) ? ', with caveats' : '';
-  const rivals = counted(row.cells.length - 1, 'rival');
-  const tally = `${name} surely beats ${count('worse')} of ${rivals} and loses to ${count('better')}`;
-  return firstThatFits(`In ${what}, ${tally}${but}`, ...(flaw ? [`${name} ${flaw}`] : []));
+  const rivals = row.cells.filter((cell) => cell !== own && cell.mean !== null);
+  const open = rivals.filter(({ judgement }) => judgement === 'unsure').length;
+  const chance = open === 0 ? '' : `; against ${counted(open, 'rival')} that may be chance`;
+  const verb = rivals.some((cell) => placeOf(cell, row) === place) ? 'shares' : 'takes';
+  const stands = `${name} ${verb} place ${place} of ${rivals.length + 1}`;
+  return firstThatFits(`${stands} in ${what}${chance}${but}`, flaw ? `${name} ${flaw}` : stands + chance + but);
 }
 
 /** `get p99 21 ms to 24 ms`, of variants in their order. */

@@ -18,7 +18,7 @@ export function backendsSection(log: LoggedBackends | undefined): Html | null {
   return html`<h2>What does the log say about your backends?</h2>
 <p class="look">Each backend is fitted as a queue before slots, which serve one request each.
 Every request counts as a get.
-${log.usual !== undefined && 'Pictures, and the other views, are of the worst stretch.'}</p>
+${log.usual !== undefined && 'The ranking and the charts are of the worst stretch.'}</p>
 ${studyTable({ head, rows })}
 <ul>${eventsOf(log).map(({ sentence }) => html`<li>${sentence}.</li>`)}
 <li>${log.proxy} is replayed with a time-out of ${formatMs(timeoutMs)}.

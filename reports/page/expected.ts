@@ -19,11 +19,13 @@ function outcomes({ expectations }: Scorecard): Html | null {
         : cameTrue
           ? ` on ${seeds === 2 ? 'both' : `all ${seeds}`} seeds`
           : ` on ${seeds - trueOn} of ${seeds} seeds`;
-    return html`<li><b class="${cameTrue ? 'good' : 'bad'}">${cameTrue ? '✓ came true' : '✗ did not come true'}</b>${howOften}: ${expected}</li>`;
+    const [kind, outcome] = cameTrue ? ['good', '✓ came true'] : ['bad', '✗ did not come true'];
+    return html`<li><b class="${kind}">${outcome}</b>${howOften}: ${expected}</li>`;
   })}</ul>`;
 }
 
 /** The published incident behind the scenario, and its source. */
 function incident({ story, source, url }: NonNullable<RunRecord['scenario']['incident']>): Html {
-  return html`<p class="incident"><b>What happened.</b> ${story} <span class="muted">Source: ${url === undefined ? source : html`<a href="${url}">${source}</a>`}.</span></p>`;
+  return html`<p class="incident"><b>What happened.</b> ${story}
+<span class="muted">Source: ${url === undefined ? source : html`<a href="${url}">${source}</a>`}.</span></p>`;
 }

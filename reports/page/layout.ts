@@ -62,10 +62,10 @@ async function viewsOf(parts: PageParts, drawings: ReadonlyMap<string, Drawing>)
     answer: [
       opening(parts, { ...picture, content: html`${sweep?.curves}${picture.content}` }),
       section('asked', asked(parts)),
-      section('backends', backendsSection(comparison.backends)),
       resemblanceSection(comparison.resemblance),
       revisionsSection(comparison),
     ],
+    backends: [section('fit', backendsSection(comparison.backends))],
     hotspots: [
       window,
       section('cluster', picture === motion ? null : motion.content),
@@ -91,7 +91,10 @@ async function viewsOf(parts: PageParts, drawings: ReadonlyMap<string, Drawing>)
     statistics: [
       section('live', liveSection(comparison.live)),
       standings && standingsSection(card, standings),
-      section('scorecard', scorecardSection(card, trials.variants, charts('scorecard'))),
+      section(
+        'scorecard',
+        scorecardSection(card, parts.statement.answer.sentence, trials.variants, charts('scorecard')),
+      ),
       section('curves', sweep?.rest),
       section('notes', limitations(shown, page, trials, drawings)),
       section('replay', replay(parts)),

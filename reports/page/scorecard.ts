@@ -19,7 +19,12 @@ import { type Html, html } from './html.ts';
 const OPEN_FIGURES = 5;
 
 /** The verdict speaks of all variants; the tables show only `columns`. */
-export function scorecardSection(whole: Scorecard, columns: readonly string[], chart: Html | null): Html {
+export function scorecardSection(
+  whole: Scorecard,
+  answer: string,
+  columns: readonly string[],
+  chart: Html | null,
+): Html {
   const card = withColumns(whole, columns);
   const answering = answeringRow(whole)?.figure;
   const informative = whole.rows.filter(isInformative).map(({ figure }) => figure);
@@ -27,7 +32,7 @@ export function scorecardSection(whole: Scorecard, columns: readonly string[], c
     .filter(({ figure }) => informative.includes(figure))
     .sort((a, b) => Number(b.figure === answering) - Number(a.figure === answering));
   const folded = rows.slice(OPEN_FIGURES);
-  return html`<h2>Scorecard</h2>
+  return html`<h2>Scorecard</h2><p class="look">${answer}.</p>
 ${card.variants.length === 1 ? null : html`<ul class="verdict" aria-label="Verdict">${[...verdict(whole), ...describeUndecided(whole)].map((text) => html`<li>${text}.</li>`)}</ul>`}
 ${figureTable('Scorecard', html`${stateRow(card)}${rows.slice(0, OPEN_FIGURES).map((row) => figureRow(row, card))}`, card)}
 ${

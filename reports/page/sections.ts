@@ -42,14 +42,16 @@ export function hotspots(shown: readonly RunRecord[], page: PageData): Html | nu
   const grids = heatGridsFigure(page);
   const first = shown.find(hasHeat);
   if (first === undefined) return grids;
-  return html`${grids}<h2>What was hot, why, and whom did it hurt?</h2><p class="look">${hotspotRule(first, page.isProxy)}</p>
+  return html`${grids}<h2>What was hot, why, and whom did it hurt?</h2>
+<p class="look">${hotspotRule(first, page.isProxy)}</p>
 ${eachVariant(shown, whatWasHot, hotspotTable, shown.indexOf(first))}`;
 }
 
 export function phases(shown: readonly RunRecord[], page: PageData): Html | null {
   if (shown.every(({ phases, faults }) => phases.length === 0 || faults.length === 0)) return null;
   return html`<h2>Before, during and after each fault</h2>
-<p class="look">The p99 of all operations on seed ${page.seed}. A variant that is slow in one phase only does not cope with that fault.</p>
+<p class="look">The p99 of all operations on seed ${page.seed}.
+A variant that is slow in one phase only does not cope with that fault.</p>
 ${phaseMatrix(shown, page)}
 <details><summary>All figures by phase</summary>${eachVariant(shown, () => '', phaseTable)}</details>`;
 }
@@ -95,15 +97,15 @@ export function limitations(
 export function faultButtons(page: PageData): Html | null {
   const bands = page.variants[page.baseline]?.bands ?? [];
   if (bands.length === 0) return null;
-  return html`<div class="switches faults" role="group" aria-label="Zoom to a fault"><div class="switch"><span>Zoom to</span>${bands
-    .slice(0, 8)
-    .map((band) => {
-      const around = Math.max((band.end - band.start) * 0.4, page.time.width * 6);
-      return html`<button type="button" data-act="window" data-from="${Math.max(0, band.start - around)}" data-to="${Math.min(page.time.end, band.end + around)}">${shorten(band.label, 36)}</button>`;
-    })}</div></div>`;
+  return html`<div class="switches faults" role="group" aria-label="Zoom to a fault">
+<div class="switch"><span>Zoom to</span>${bands.slice(0, 8).map((band) => {
+    const around = Math.max((band.end - band.start) * 0.4, page.time.width * 6);
+    return html`<button type="button" data-act="window" data-from="${Math.max(0, band.start - around)}"
+ data-to="${Math.min(page.time.end, band.end + around)}">${shorten(band.label, 36)}</button>`;
+  })}</div></div>`;
 }
 
-/** A folded list for each variant; variants with the same list share it. `open` is the index of the one that starts unfolded. */
+/** A folded list for each variant; equal ones are merged. `open` is the index of the one that starts unfolded. */
 function eachVariant(
   shown: readonly RunRecord[],
   summary: (record: RunRecord) => string,
@@ -130,6 +132,8 @@ export function eventList(page: PageData): Html | null {
 <code>node:NAME</code>, <code>kind:fault</code> or <code>"any words"</code>.
 Click a time to see the cluster at that instant.</p>
 <p class="plain muted">This list needs scripts; the others don’t.</p>
-<div class="filter"><input type="search" aria-label="Filter events" placeholder="node:… kind:… words" spellcheck="false" autocomplete="off"><output aria-live="polite"></output></div>
-<div class="scroll events" tabindex="0" role="region" aria-label="Events"><table><thead><tr><th>At</th><th class="text">Kind</th><th class="text">What</th></tr></thead><tbody></tbody></table></div>`;
+<div class="filter"><input type="search" aria-label="Filter events" placeholder="node:… kind:… words"
+ spellcheck="false" autocomplete="off"><output aria-live="polite"></output></div>
+<div class="scroll events" tabindex="0" role="region" aria-label="Events">
+<table><thead><tr><th>At</th><th class="text">Kind</th><th class="text">What</th></tr></thead><tbody></tbody></table></div>`;
 }

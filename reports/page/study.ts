@@ -38,13 +38,15 @@ const WIDTHS_PX = { desktop: 900, phone: 368 };
 /** A study as a self-contained page, without scripts. */
 export async function studyPage(study: Study): Promise<string> {
   const { question, headline, sentence, table, picture, details = [], notes, method, next = [], command } = study;
+  const whole = `${sentence}. `;
+  const rest = (whole.startsWith(`${headline}. `) ? whole.slice(headline.length + 2) : whole).trim();
   const parts = details.map((part) =>
     'spec' in part ? studyFigure(part) : html`<h2>${part.title}</h2>${studyTable(part)}`,
   );
   return staticPage(
     question,
     html`<p class="answer">${withWholeQuantities(headline)}</p>
-${sentence !== headline && html`<p class="lede">${withWholeQuantities(sentence)}.</p>`}
+${rest && html`<p class="lede">${withWholeQuantities(rest)}</p>`}
 ${await studyFigure(picture)}
 ${studyTable(table)}
 ${method && html`<ul>${notes.map((note) => html`<li>${note}</li>`)}</ul>`}

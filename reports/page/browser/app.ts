@@ -187,9 +187,11 @@ export class Application {
       if (event.key === 'Escape') this.undo();
     });
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.#showControls());
-    addEventListener('hashchange', () => {
-      if (this.#follow(location.hash.slice(1))) return;
-      this.#view = fromFragment(this.page, location.hash, this.choice.widthPx);
+    addEventListener('hashchange', ({ newURL }) => {
+      // A pending update may have replaced the address since.
+      const { hash } = new URL(newURL);
+      if (this.#follow(hash.slice(1))) return;
+      this.change(fromFragment(this.page, hash, this.choice.widthPx));
       this.#showAll();
     });
   }

@@ -6,7 +6,7 @@ import type { LiveChart } from './live-chart.ts';
 /** Shorter drags are clicks. */
 const MIN_DRAG_PX = 6;
 
-/** Dragging over a time chart chooses a window, and a click an instant; moving over it marks the same instant in all. */
+/** Dragging over a time chart chooses a window, and a click an instant; the pointer is marked in all. */
 export function listenToPointer(live: LiveChart, app: Application): void {
   const { plot } = live;
   const selection = document.createElement('div');

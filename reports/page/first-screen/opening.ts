@@ -1,10 +1,10 @@
-import { grayNodes, switchedOff } from '../../compare/explanations.ts';
+import { closedLoopWarning, grayNodes, switchedOff } from '../../compare/explanations.ts';
 import { counted, formatList, formatMs, withWholeQuantities } from '../../compare/format.ts';
 import { liveSummary } from '../../compare/live.ts';
 import { consequence } from '../../compare/resemblance.ts';
 import type { Scorecard } from '../../compare/scorecard.ts';
-import { isWarning, shortAnswer } from '../../compare/short-answer.ts';
-import { brokenVariants, describeMetastable, malfunctions } from '../../compare/verdict.ts';
+import { isWarning, restOfAnswer, shortAnswer } from '../../compare/short-answer.ts';
+import { brokenVariants, describeMetastable, malfunctions, qualifications } from '../../compare/verdict.ts';
 import { type Html, html } from '../html.ts';
 import type { PageParts } from '../parts.ts';
 import { ranking } from './ranking.ts';
@@ -22,9 +22,12 @@ export function opening(parts: PageParts, picture?: Picture): Html {
   const headline = shortAnswer(card, statement, comparison);
   const warnings = leads.filter(isWarning).flatMap((lead) => lead.sentences);
   const said = sentences.filter((sentence) => !warnings.includes(sentence));
-  const urgent = leads.find(({ isUrgent }) => isUrgent)?.sentences[0];
-  const lede = said.filter((sentence, i) => i === 0 || [answer.sentence, urgent].includes(sentence));
-  const rest = lede.filter((sentence) => sentence !== headline);
+  // The sentences about hot nodes refer to each other, so they stay together among the details.
+  const opens = leads.filter((lead) => lead.isUrgent || (lead.sentences[0] === said[0] && lead.kind !== 'hot-nodes'));
+  const lede = said.filter((text) => text === answer.sentence || opens.some((lead) => lead.sentences[0] === text));
+  const rest = lede
+    .filter((sentence) => sentence !== headline)
+    .map((sentence) => (sentence === answer.sentence ? restOfAnswer(headline, statement, card) : sentence));
   const details = [...said.filter((sentence) => !lede.includes(sentence)).map(prose), ...remarks(parts)];
   return html`<header class="page"><p class="eyebrow"><b>${record.scenario.name}</b> · ${size(parts)}</p>
 <h1>${record.scenario.question}</h1>
@@ -48,7 +51,9 @@ function size({ card, record, page }: PageParts): string {
   const nodes = `${from}${counted(Math.max(...card.dataNodes), page.isProxy ? 'backend' : 'data node')}`;
   const seeds = `${card.dropped.length > 0 ? 'up to ' : ''}${counted(card.seeds.length, 'seed')}`;
   const time = formatMs(record.longRun?.endMs ?? record.scenario.durationMs);
-  return `${counted(card.variants.length, 'variant')} × ${seeds}, ${nodes}, ${time} of virtual time`;
+  return withWholeQuantities(
+    `${counted(card.variants.length, 'variant')} × ${seeds}, ${nodes}, ${time} of virtual time`,
+  );
 }
 
 function selection(shown: Scorecard, { variants, fitness }: Scorecard): Html {
@@ -58,14 +63,19 @@ function selection(shown: Scorecard, { variants, fitness }: Scorecard): Html {
 }
 
 /** What else a reader must know before acting on the answer. */
-function remarks({ card, shown, page, comparison: { live, resemblance } }: PageParts): Html[] {
+function remarks({ card, shown, page, standings, comparison: { live, resemblance, backends } }: PageParts): Html[] {
   const { load, parting } = card;
+  const closedLoop = closedLoopWarning(shown);
+  // Among many variants these are mostly about those that the first screen leaves out.
+  const qualified = standings === null && !page.isProxy ? qualifications(card) : [];
   return [
+    backends?.usual && html`Ranking and picture are of the worst stretch.`,
+    closedLoop && html`${closedLoop}`,
     live && html`${liveSummary(live).answer}. <a href="#live">Simulated and live figures</a>`,
     resemblance && html`${consequence(resemblance)}. <a href="#resemblance">How long answers take</a>`,
     load && html`<b>Load.</b> ${load.replayed}. The results hold ${load.holds}.`,
     parting && html`${brief(parting)}. <a href="#revisions">Details</a>`,
-    ...[...describeMetastable(card, true), ...switchedOff(shown), ...grayNodes(shown)].map(prose),
+    ...[...describeMetastable(card, true), ...switchedOff(shown), ...grayNodes(shown), ...qualified].map(prose),
     !page.isProxy && failures(card) === null && html`<a class="allheld" href="#checks">${held(card)}</a>`,
   ].flatMap((remark) => remark || []);
 }

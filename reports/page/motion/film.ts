@@ -45,10 +45,9 @@ export function filmOf(record: RunRecord, { films = 2, figure = '' } = {}) {
     frames: bins.count,
     frameMs: bins.merged * buckets.widthMs,
     clients: clientsOf(record, figure, bins),
-    nodes: nodes.map(({ id, name = id, role, weight, series }) => ({
+    nodes: nodes.map(({ id, name = id, role, series }) => ({
       id,
       name,
-      weight,
       isData: role === 'data',
       busyPercent: filled(keepMean(series.utilisation, bins)).map((share) => Math.round(100 * share)),
       queue: filled(keepMean(series.queueMean, bins)).map(Math.round),

@@ -48,7 +48,7 @@ function gridOf(blocks: readonly Block[], widthPx: number, heightPx: number, acr
   const room = Math.min(TILE_PX.maxHeight, Math.floor((heightPx - rows.length * LABEL_PX) / allRows - GAP_PX));
   const filledShare = blocks.flatMap(({ tiles }) => tiles).length / (allRows * across * columns);
   // Shelves of one block read most easily, and full rows look tidiest.
-  const score = Math.min(width / TILE_PX.aspect, room) * (across === 1 ? 1.1 : 1) * (1 + filledShare);
+  const score = Math.min(width / TILE_PX.aspect, room) * (across === 1 ? 1.1 : 1) * filledShare;
   return { across, columns, blockPx, width, height: Math.max(TILE_PX.minHeight, room), rows, score };
 }
 

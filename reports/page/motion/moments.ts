@@ -10,11 +10,6 @@ const MEASURES = {
     const busy = nodes.filter(({ isData }) => isData).map(({ busyPercent }) => busyPercent[frame] ?? 0);
     return Math.max(0, ...busy) - (meanOf(busy) ?? 0);
   },
-  data: ({ nodes }, frame) => {
-    const holding = nodes.filter(({ isData, weight }) => isData && weight > 0);
-    const fills = holding.map(({ storedBytes, weight }) => (storedBytes[frame] ?? 0) / weight);
-    return Math.max(0, ...fills) / (meanOf(fills) || 1);
-  },
 } satisfies Record<string, (film: Film, frame: number) => number | null>;
 
 /** What the picture can show of a figure. */
@@ -24,8 +19,7 @@ export type Measure = keyof typeof MEASURES;
 const NEIGHBOURS = 2;
 
 export function measureOf(figure: string): Measure {
-  if (/^(owned|stored)/.test(figure)) return 'data';
-  if (/moved|balance|redundancy|repair|replicated/i.test(figure)) return 'moves';
+  if (/moved|balance|redundancy|repair|replicated|owned|stored/i.test(figure)) return 'moves';
   if (/availab|goodput|fail|lost/i.test(figure)) return 'failures';
   return /peakToMean|cov$|jain|gini|busy|hotspot/i.test(figure) ? 'load' : 'latency';
 }

@@ -95,7 +95,7 @@ describe('the moment at which it rests', () => {
 
   it('follows the figure that decides', () => {
     const figures = ['putP99Ms', 'availability', 'timeToFullRedundancyMs', 'busyPeakToMean', 'ownedPeakToMean'];
-    expect(figures.map(measureOf)).toEqual(['latency', 'failures', 'moves', 'load', 'data']);
+    expect(figures.map(measureOf)).toEqual(['latency', 'failures', 'moves', 'load', 'moves']);
   });
 });
 

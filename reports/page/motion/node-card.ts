@@ -12,6 +12,7 @@ export function nodeCard(film: Film, index: number, atMs: number): Html | null {
   const node = scene.nodes[index];
   if (node === undefined) return null;
   const { hotspot, storedBytes } = node;
+  const hasKeys = film.nodes[index]?.isData && film.keys.length > 0;
   const facts = [
     describeState(node),
     storedBytes > 0 && `holds about ${formatBytes(storedBytes)}`,
@@ -19,7 +20,7 @@ export function nodeCard(film: Film, index: number, atMs: number): Html | null {
     ...node.faults.map(({ line }) => line),
   ];
   return html`<p><b>${shorten(node.name)}</b> under ${shorten(film.variant)}: ${facts.filter(Boolean).join('; ')}.</p>
-<div class="columns">${film.nodes[index]?.isData && film.keys.length > 0 && keys(film, node, atMs)}${decisions(film, node, scene.toMs)}</div>
+<div class="columns">${hasKeys && keys(film, node, atMs)}${decisions(film, node, atMs)}</div>
 <pre>${film.command} --at ${momentWord(film.windowAtMs ?? atMs)}</pre>`;
 }
 
@@ -40,8 +41,8 @@ function decisions(film: Film, { index }: SceneNode, untilMs: number): Html | nu
   if (film.decisions.length === 0) return null;
   const own = film.decisions.filter(({ nodes }) => nodes.includes(index));
   const line = ({ atMs, text }: (typeof own)[number]) => `${formatMs(atMs)}: ${text}`;
-  const past = own.filter(({ atMs }) => atMs < untilMs).slice(-MAX_DECISIONS);
-  const next = own.find(({ atMs }) => atMs >= untilMs);
+  const past = own.filter(({ atMs }) => atMs <= untilMs).slice(-MAX_DECISIONS);
+  const next = own.find(({ atMs }) => atMs > untilMs);
   const { decisionsUntilMs } = film;
   const isCut = decisionsUntilMs !== null && decisionsUntilMs < untilMs;
   return list('Decisions about it', [

@@ -75,5 +75,5 @@ function key(films: readonly Film[]): Html | null {
   };
   return html`<p class="marks">${Object.entries(marks).map(
     ([mark, text]) => text && html`<span><i class="mark-${mark}"></i>${text}</span>`,
-  )}${grouped && html`<span>A tile is a ${grouped}: a column for each node, and the figures of the busiest.</span>`}</p>`;
+  )}${grouped && html`<span>A tile is a ${grouped}: a column a node, figures of the busiest.</span>`}</p>`;
 }
