@@ -101,7 +101,7 @@ export const imbalance: Chart = {
           encoding: { x: timeX(page, 't'), y: quantity('drawn'), text: nominal('label') },
         },
       ],
-      { readout: "format(datum.value, '.3~g')", extra: { references: [] } },
+      { readout: "isValid(datum.value) ? format(datum.value, '.3~r') : 'no sample'", extra: { references: [] } },
     ),
   data: (page, choice) => {
     const metric = choice.imbalance;

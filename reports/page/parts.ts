@@ -41,7 +41,8 @@ export function partsOf(input: ReportInput) {
   const rival = rivalOf(drawn, answer);
   const programme: Programme = {
     reels: shown.map((each) => ({
-      film: filmOf(each, { films: shown.length, figure }),
+      // The records of two revisions are repeated by `compare`.
+      film: { ...filmOf(each, { films: shown.length, figure }), canStop: comparison.revisions === undefined },
       role: roleOf(each.variant.name, card, answer),
     })),
     baseline,

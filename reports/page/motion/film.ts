@@ -38,6 +38,8 @@ export function filmOf(record: RunRecord, { films = 2, figure = '' } = {}) {
     variant: record.variant.name,
     seed: record.seed,
     command: record.command,
+    /** Whether the command takes `--at`. */
+    canStop: true,
     /** The moment of a long run that the whole film shows. */
     windowAtMs: longRun?.windowAtMs ?? null,
     durationMs: scenario.durationMs,

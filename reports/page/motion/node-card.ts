@@ -21,7 +21,7 @@ export function nodeCard(film: Film, index: number, atMs: number): Html | null {
   ];
   return html`<p><b>${shorten(node.name)}</b> under ${shorten(film.variant)}: ${facts.filter(Boolean).join('; ')}.</p>
 <div class="columns">${hasKeys && keys(film, node, atMs)}${decisions(film, node, atMs)}</div>
-<pre>${film.command} --at ${momentWord(film.windowAtMs ?? atMs)}</pre>`;
+<pre>${film.command}${film.canStop && ` --at ${momentWord(film.windowAtMs ?? atMs)}`}</pre>`;
 }
 
 function keys(film: Film, { id }: SceneNode, atMs: number): Html {
