@@ -54,7 +54,8 @@ const LOG = `## A recorded failure log
 const PACE = `
 ### Weeks in a minute
 
-\`repairTime\` is how long your cluster takes to copy what a lost machine held. The store then keeps pace with the log: heartbeats, waits and copies are sped up as much as the outages. So redundancy is
+A short run plays a log faster; a [long run](your-cluster.md) plays it at its real pace, unless you set \`repairTime\`.
+That is how long your cluster takes to copy what a lost machine held. The store then keeps pace with the log: heartbeats, waits and copies are sped up as much as the outages. So redundancy is
 restored before the next outage, or not, as in your cluster. With \`--failures\` it is set by \`--set faults.0.repairTime=3h\`, and is 6 hours by default. An entry without \`fit\` and \`repairTime\` repairs at real speed, while days of
 the log pass; evenkeel warns of it.
 

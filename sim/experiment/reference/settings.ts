@@ -156,12 +156,12 @@ function unitOf(layers: readonly Schema[], path: string): string {
 
 function typesOf(schema: Schema, path: string): readonly string[] {
   const named = UNITS_OF_DEFINITIONS[definitionOf(schema)];
-  if (named !== undefined) return [path.endsWith('PerS') ? `${named}/s` : named];
+  if (named !== undefined) return [/(PerS|Rate)$/.test(path) ? `${named}/s` : named];
   const unit = Array.isArray(schema.type) ? plainUnit(path)?.name : undefined;
   if (unit !== undefined) return [unit === 'share' ? 'as the figure' : unit];
   return [schema.type ?? []].flat().flatMap((type) => {
     if (type !== 'number' && type !== 'integer')
-      return { string: 'text', boolean: 'true, false', array: 'list', object: [], null: 'null' }[type];
+      return { string: 'text', boolean: 'true, false', array: 'list', object: [], null: path === 'sweep' ? [] : 'null' }[type];
     const plain =
       type === 'integer' ? 'whole number' : (schema.maximum ?? schema.exclusiveMaximum) === 1 ? '0 to 1' : 'number';
     return UNITS_OF_NAMES.find(([ending]) => ending.test(path))?.[1] ?? plain;
