@@ -156,11 +156,7 @@ interface ClosedLoopInput extends Omit<GeneratedInput, 'rate' | 'arrivals'> {
 
 /** One load, as its author writes it. */
 type LoadInput =
-  | GeneratedInput
-  | ClosedLoopInput
-  | WorkloadInput
-  | z.input<typeof traceSchema>
-  | z.input<typeof profileTrafficSchema>;
+  GeneratedInput | ClosedLoopInput | WorkloadInput | z.input<typeof traceSchema> | z.input<typeof profileTrafficSchema>;
 
 /** The traffic of a scenario, as its author writes it. */
 export type TrafficInput = LoadInput | { readonly loads: Readonly<Record<string, LoadInput>> };

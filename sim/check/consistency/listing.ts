@@ -158,7 +158,7 @@ export class ListingCheck extends Check {
     const last = lastOf(page.listing);
     const groups = new Set<string>();
     let looked = 0;
-    for (const key of this.#sortedKeys().from(prefix > after ? prefix : after)) {
+    for (const key of this.#sortedKeys().from(laterKey(prefix, after))) {
       if (!key.startsWith(prefix)) {
         if (key > prefix) break;
         continue;
@@ -244,7 +244,7 @@ function groupOf(key: string, prefix: string, delimiter: string): string | undef
 function lastOf({ entries, prefixes }: Listing): string {
   const key = entries.at(-1)?.key ?? '';
   const group = prefixes.at(-1) ?? '';
-  return key > group ? key : group;
+  return laterKey(key, group);
 }
 
 function placeOf({ prefix, delimiter }: Listing, last: string): string {
@@ -282,4 +282,8 @@ class RevisionClock {
     }
     return 0;
   }
+}
+
+function laterKey(a: string, b: string): string {
+  return a > b ? a : b;
 }

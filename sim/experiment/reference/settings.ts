@@ -161,7 +161,13 @@ function typesOf(schema: Schema, path: string): readonly string[] {
   if (unit !== undefined) return [unit === 'share' ? 'as the figure' : unit];
   return [schema.type ?? []].flat().flatMap((type) => {
     if (type !== 'number' && type !== 'integer')
-      return { string: 'text', boolean: 'true, false', array: 'list', object: [], null: path === 'sweep' ? [] : 'null' }[type];
+      return {
+        string: 'text',
+        boolean: 'true, false',
+        array: 'list',
+        object: [],
+        null: path === 'sweep' ? [] : 'null',
+      }[type];
     const plain =
       type === 'integer' ? 'whole number' : (schema.maximum ?? schema.exclusiveMaximum) === 1 ? '0 to 1' : 'number';
     return UNITS_OF_NAMES.find(([ending]) => ending.test(path))?.[1] ?? plain;

@@ -143,8 +143,7 @@ function refusals(choose: () => unknown): string[] {
 }
 
 type Measures =
-  | readonly { readonly name: string | CustomFigure | CustomCheck; readonly options: unknown }[]
-  | undefined;
+  readonly { readonly name: string | CustomFigure | CustomCheck; readonly options: unknown }[] | undefined;
 
 function namesOf(measures: Measures = []): string[] {
   return measures.map(({ name }) => (typeof name === 'string' ? name : name.name));

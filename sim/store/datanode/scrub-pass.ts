@@ -59,7 +59,7 @@ export class ScrubPass {
     };
     const entries = inOrder(log).filter(left);
     const first = entries.findIndex((entry) => comparePositions(positionOf(entry), upTo) >= 0);
-    const split = first < 0 ? 0 : first;
+    const split = Math.max(0, first);
     const pass = new ScrubPass(log, [...entries.slice(split), ...entries.slice(0, split)], from);
     pass.#upTo = upTo;
     pass.blocks = blocks;

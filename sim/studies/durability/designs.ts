@@ -32,8 +32,7 @@ type PlacementChoice = z.output<typeof choiceSchema> & { readonly label: string 
 
 /** A fixed time, or the bytes of a node and the rate at which each of its peers copies them. */
 export type Repair =
-  | { readonly ms: number; readonly bytesPerS?: number }
-  | { readonly bytes: number; readonly bytesPerS: number };
+  { readonly ms: number; readonly bytesPerS?: number } | { readonly bytes: number; readonly bytesPerS: number };
 
 /** One way to build the cluster: a row of the answer. */
 export interface Design {
