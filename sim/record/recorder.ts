@@ -20,7 +20,6 @@ import { moveFigures } from './moves/figures.ts';
 import { type FaultScript, MoveTimeline } from './moves/timeline.ts';
 import { type EndedOperation, type OperationEvent, Operations, type Unanswered } from './operations.ts';
 import { Phases } from './phases.ts';
-import { soFar } from './reading.ts';
 import { Refusals } from './refusals.ts';
 import { runStateOf } from './run-state.ts';
 import {
@@ -274,7 +273,7 @@ export class Recorder {
   #codeFigures(whyMoreRepairs: string | undefined): RunRecord['figures'] {
     const code = parseCode(this.#input.scenario.code ?? '');
     if (code === undefined) return {};
-    const repairBytesRead = soFar(this.#ledger.repairBytesRead, whyMoreRepairs);
+    const repairBytesRead = this.#ledger.repairBytesRead(whyMoreRepairs);
     return codeFigures(code, { repairBytesRead, stripeReads: this.#stripeReads });
   }
 

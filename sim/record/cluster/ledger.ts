@@ -2,6 +2,7 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
+import { type Reading, soFar } from '../reading.ts';
 import { roundTime, roundValue } from '../round.ts';
 import { type LedgerEntry, MOVE_CAUSES, type MoveCause, type RunRecord } from '../schema.ts';
 import { CappedList } from './capped-list.ts';
@@ -24,7 +25,8 @@ export class Ledger {
   readonly #movedBytes = new Map<MoveCause, number[]>();
   readonly #flows = new Flows();
   /** A rebuilt shard counts with all its sources. */
-  repairBytesRead = 0;
+  readonly #repairReads = { inTraffic: 0, later: 0 };
+  #hasLateMoves = false;
 
   /** `measureImbalance` returns the current data imbalance, to show whether a move helped. */
   constructor(buckets: Buckets, measureImbalance: () => number | null) {
@@ -57,13 +59,24 @@ export class Ledger {
     for (const move of this.#justDone.splice(0)) if (move.entry.endMs === roundTime(nowMs)) this.#judge(move, nowMs);
   }
 
+  repairBytesRead(whyMore: string | undefined): Reading {
+    const { inTraffic, later } = this.#repairReads;
+    // A move may restore a replica before its repair does, and more traffic changes which comes first.
+    return later > 0 && this.#hasLateMoves
+      ? soFar(inTraffic, 'both repairs and moves outlasted the traffic')
+      : soFar(inTraffic + later, whyMore);
+  }
+
   /** Body bytes arrived at node `to`. */
   copied(event: Copied, to: NodeId, nowMs: number): void {
     this.#flows.copied(event, to);
-    if (event.cause === 'repair') this.repairBytesRead += event.readBytes ?? event.sizeBytes;
+    const isLate = nowMs >= this.#buckets.count * this.#buckets.widthMs;
+    if (event.cause === 'repair')
+      this.#repairReads[isLate ? 'later' : 'inTraffic'] += event.readBytes ?? event.sizeBytes;
+    else this.#hasLateMoves ||= isLate;
     const open = this.#open.get(event.transferId);
     if (open !== undefined) open.entry.bytes += event.sizeBytes;
-    if (nowMs >= this.#buckets.count * this.#buckets.widthMs) return;
+    if (isLate) return;
     const series = this.#movedBytes.get(event.cause) ?? this.#buckets.zeros();
     const bucket = this.#buckets.at(nowMs);
     series[bucket] = (series[bucket] ?? 0) + event.sizeBytes;

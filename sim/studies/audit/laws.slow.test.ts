@@ -121,6 +121,7 @@ it.each([
   ['a rest after the traffic', 711_033, 'longer-run'],
   ['a repair that loses messages after the traffic', 711_275, 'longer-run'],
   ['a drain whose sources return later', 711_774, 'over-least'],
+  ['repairs that race with moves after the traffic', 722_433, 'longer-run'],
   ['a move whose sources return later', 720_431, 'over-least'],
   ['a move to a crashed node after the traffic', 720_052, 'longer-run'],
 ])('keeps the figures of %s lawful', async (_, seed, law) => {
