@@ -81,8 +81,8 @@ export const REGRESSIONS: readonly Regression[] = [
     edits: [
       {
         file: 'sim/experiment/cluster/machines.ts',
-        find: 'capacityBytes: 64 * GIB, seekMs: 4,',
-        replace: 'capacityBytes: 64 * GIB, seekMs: 4.14,',
+        find: 'seekMs: 4,',
+        replace: 'seekMs: 4.14,',
       },
     ],
   },
