@@ -2,11 +2,14 @@ import { isViolated } from '../../sim/record/schema.ts';
 import { isComparable } from './evenness.ts';
 import type { SloOutcome } from './failures.ts';
 import { askedFigures } from './headline.ts';
+import { fullestOf, isOverfull } from './long-run-case.ts';
 import { onlyOf, type Trials } from './trials.ts';
 import { yardsticksOf } from './yardsticks.ts';
 
 /** The part of a verdict's error rate that is spent on the claim that only some variants did their job. */
 export const FITNESS_ERROR = 0.01;
+
+export const OVERFILLED = 'left a disk too full';
 
 /** Which variants did what was asked of them. */
 export interface Fitness {
@@ -53,7 +56,8 @@ export function fitnessOf(all: Trials, slos: readonly SloOutcome[]): Fitness {
       const open = [...unjudged, ...asked].find(
         (figure) => isCutShort(figure) || isMissing(trials, figure, variant, i),
       );
-      return open === undefined ? '' : 'did not finish';
+      if (open !== undefined) return 'did not finish';
+      return leftTooFull(trials, variant, i) ? OVERFILLED : '';
     });
     const missed = own.filter(({ failedSeeds }) => failedSeeds.length > 0).map(({ figure }) => figure);
     return { variant, missed, reasons, failedShare: reasons.filter(Boolean).length / records.filter(Boolean).length };
@@ -86,6 +90,15 @@ function movedNothing(trials: Trials, variant: string, seed: number): boolean {
   if (record?.ledger.leastBytes == null || record.scenario.answeredBy !== undefined) return false;
   const hasBegun = (name: string) => (trials.of(name)[seed]?.figures['bytesMovedOverLeast']?.value ?? 0) >= BEGUN;
   return record.figures['bytesMoved']?.value === 0 && trials.variants.some(hasBegun);
+}
+
+/** Where the moves of one variant do not fit, another must not win by leaving a disk as full without any. */
+function leftTooFull(trials: Trials, variant: string, seed: number): boolean {
+  const runsOf = (names: readonly string[]) => names.flatMap((name) => trials.of(name)[seed]?.longRun ?? []);
+  return (
+    runsOf([variant]).some((run) => fullestOf(run) > run.assumed.capacity.noBackfill) &&
+    runsOf(trials.variants).some(isOverfull)
+  );
 }
 
 /** A figure that only others have: nothing moved, so nothing ended. */

@@ -1,8 +1,12 @@
 import { describe, expect, it } from 'vitest';
+import { comparing } from '../testdata/comparing.ts';
 import { longRecord } from '../testdata/long-record.ts';
+import { answerOf } from './answer.ts';
 import { describedRun } from './long-run-case.ts';
 import { longRunHeadline } from './long-run-headline.ts';
 import { assumptions, fill, outcome, saturation, speed, whyStuck } from './long-run-sentences.ts';
+import { describeRefusals, refusalsIn } from './refusals.ts';
+import { scorecard } from './scorecard.ts';
 
 const healed = await longRecord('heal-a-terabyte.yaml', 'a', 1);
 const stuck = await longRecord('drain-does-not-fit.yaml', 'a', 2);
@@ -28,6 +32,28 @@ describe('the answer of a long run', () => {
     expect(headline(healed, full)).toMatch(/it may not fit: a disk gets 93 % full$/);
     expect(headline(stuck)).toMatch(/it does not fit: 4 TB are left to move$/);
     expect(headline(changed({ assumed: { ...healed.longRun.assumed, listing } }))).toBe('Caution: two pools differ');
+  });
+
+  it('recommends no variant that does not fit, nor one that is as full without a move', () => {
+    const { comparison, records } = comparing({ getP99Ms: { a: [20, 21, 22, 20], b: [90, 92, 91, 93] } });
+    const ending = (after: number, bounds = healed.longRun.bounds) => ({
+      ...healed.longRun,
+      bounds,
+      disks: [{ id: 'd', name: 'd', host: 'h', before: 0.8, after }],
+    });
+    const answer = (a: typeof healed.longRun, b = a) => {
+      const long = records.map((record) => ({ ...record, longRun: record.variant.name === 'a' ? a : b }));
+      return answerOf(scorecard(comparison, long));
+    };
+    expect(answer(ending(0.85)).best).toEqual(['a']);
+    expect(answer(ending(0.95)).sentence).toMatch(/^No variant fits on every seed; given room, a would lead: /);
+    expect(answer(ending(0.95), ending(0.85)).best).not.toContain('a');
+    expect(answer(ending(0.95, []), ending(0.93)).best).toEqual([]);
+  });
+
+  it('does not blame the rebalancer for a plan that was kept', () => {
+    const refused = { ...healed, refusals: [{ rule: 'a rule', count: 1, firstAtMs: 0 }] };
+    expect(refusalsIn([refused]).map(describeRefusals)).toEqual([expect.stringContaining('out of date')]);
   });
 
   it('tells repair from the moves beside it', () => {

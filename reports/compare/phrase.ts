@@ -6,6 +6,7 @@ import { type Decision, FEW, isSplit } from './decide.ts';
 import { directedHeadlines } from './deciding-figure.ts';
 import { hasUnequalObjective } from './evenness.ts';
 import { metThroughout, sloKey } from './failures.ts';
+import { OVERFILLED } from './fitness.ts';
 import {
   capitalised,
   formatList,
@@ -54,7 +55,9 @@ function conclusion(decision: Decision, row: ScorecardRow, card: Scorecard): str
       return `No clear winner over ${seeds.length} seeds: ${range(row, variants)}${noneFit}`;
     }
     case 'nearest': {
-      const nearest = `nearest ${isOne ? 'comes' : 'come'} ${namesOf(leaders, 'and')}`;
+      const nearest = lacksOnlyRoom(card)
+        ? `given room, ${namesOf(leaders, 'and')} would lead`
+        : `nearest ${isOne ? 'comes' : 'come'} ${namesOf(leaders, 'and')}`;
       return `No variant ${job(1, card)}; ${nearest}: ${margin(decision, row)}`;
     }
     case 'winner': {
@@ -189,11 +192,16 @@ function alone(rows: readonly ScorecardRow[], card: Scorecard): string {
   return `${shorten(name)}: ${formatList(figures.slice(0, FEW))}${objectives}`;
 }
 
+function lacksOnlyRoom({ fitness: { unfit } }: Scorecard): boolean {
+  return unfit.length > 0 && unfit.every(({ why, missed }) => why === OVERFILLED && missed.length === 0);
+}
+
 /** `meet both objectives`, or what else the others failed to do. */
 function job(subjects: number, card: Scorecard): string {
   const { slos, fitness } = card;
   const objectives = new Set(slos.map(sloKey)).size;
   const load = fitness.yardsticks.length > 0 ? ' under the load in question' : '';
+  if (lacksOnlyRoom(card)) return `${subjects === 1 ? 'fits' : 'fit'} on every seed${load}`;
   // A variant that met every objective but violated a check must not be said to miss an objective.
   if (!fitness.unfit.every(({ missed }) => missed.length > 0)) return `did what was asked${load}`;
   const what =

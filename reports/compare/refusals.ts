@@ -26,7 +26,8 @@ export function refusalsIn(records: readonly RunRecord[]): RefusalFinding[] {
 export function describeRefusals({ record, total, commonest: { count, rule } }: RefusalFinding): string {
   const share = count === total ? '' : `, ${formatNumber(count)} of them by one rule`;
   const whose = `${shorten(record.variant.name)} on seed ${record.seed}`;
-  return `Metadata refused ${counted(total, 'move')} of ${whose}${share}: ${rule}`;
+  const kept = record.longRun ? '. A long run keeps plans, so a move may only have gone out of date' : '';
+  return `Metadata refused ${counted(total, 'move')} of ${whose}${share}: ${rule}${kept}`;
 }
 
 /** The command that shows the first plan which broke the commonest rule. */
