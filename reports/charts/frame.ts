@@ -195,6 +195,14 @@ export function variantColour(i: number): string {
   return `var(--v${i % 8})`;
 }
 
+const LEGEND_PX = { axis: 50, symbol: 40, letter: 7 };
+
+/** As many columns as the longest name leaves room for. */
+export function legendColumns(names: readonly string[], widthPx: number): number {
+  const entryPx = LEGEND_PX.symbol + LEGEND_PX.letter * Math.max(0, ...names.map(({ length }) => length));
+  return Math.max(1, Math.floor((widthPx - LEGEND_PX.axis) / entryPx));
+}
+
 /** Vega-Lite gives the width of a faceted chart another name. */
 export function widthSignal({ signals }: Spec): string {
   return signals?.some(({ name }) => name === 'child_width') ? 'child_width' : 'width';

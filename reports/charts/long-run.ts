@@ -1,7 +1,7 @@
 import type { TopLevelSpec } from 'vega-lite';
 import type { LongRunRecord } from '../../sim/record/schema.ts';
 import { formatBytes } from '../compare/format.ts';
-import { variantColour } from './frame.ts';
+import { legendColumns, variantColour } from './frame.ts';
 
 export interface DrawnRun {
   readonly variant: string;
@@ -30,10 +30,11 @@ export function courseSpec(
   const faults = runs[0]?.run.events.map(({ atMs }) => ({ time: atMs / unitMs })) ?? [];
   const x = { field: 'time', type: 'quantitative', title: timeUnit, axis: { tickCount: 6 } } as const;
   const y = { field: 'value', type: 'quantitative', title, axis: { tickCount: 5 } } as const;
+  const names = runs.map(({ variant }) => variant);
   const color = {
     field: 'variant',
-    scale: { domain: runs.map(({ variant }) => variant), range: runs.map(({ index }) => variantColour(index)) },
-    legend: runs.length === 1 ? null : { columns: Math.floor(widthPx / 150), title: null },
+    scale: { domain: names, range: runs.map(({ index }) => variantColour(index)) },
+    legend: runs.length === 1 ? null : { columns: legendColumns(names, widthPx), title: null },
   };
   return {
     height: 170,

@@ -31,11 +31,17 @@ function objectives(shown: ScorecardRow, order: readonly ScorecardCell[], card: 
     const missed = found.failedSeeds.length;
     const isPartly = missed > 0 && judged > 1;
     const open = found.unjudgedSeeds.length > 0 ? noSample(found) : '';
-    return html`<td class="${missed > 0 ? 'bad' : metThroughout(found) ? 'good' : ''}">${missed > 0 ? `missed ${formatMiss(found)}` : `met ${formatValue(found.worst, found.unit, found.atLeast)}`}${isPartly ? html` <small>${shareMissed(found)}</small>` : null}${open === '' ? null : html`<br><small>${open}</small>`}</td>`;
+    const tone = missed > 0 ? 'bad' : metThroughout(found) ? 'good' : '';
+    const text =
+      missed > 0 ? `missed ${formatMiss(found)}` : `met ${formatValue(found.worst, found.unit, found.atLeast)}`;
+    const share = isPartly && html` <small>${shareMissed(found)}</small>`;
+    return html`<td class="${tone}">${text}${share}${open && html`<br><small>${open}</small>`}</td>`;
   };
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="Objectives"><table class="objectives"><thead><tr><th class="text">Objective</th>${columns.map((slo) => html`<th>${shorten(slo.label, 60)}<small>${formatLimits(slo.max, slo.min, slo.unit)}</small></th>`)}</tr></thead><tbody>
-${order.map(({ variant }) => html`<tr><th class="text" scope="row">${shorten(variant, 28)}</th>${columns.map((column) => outcome(column, variant))}</tr>`)}</tbody></table>
-${card.seeds.length > 1 ? html`<p class="key">Figures of the worst seed${partly === undefined ? '' : `; ${partly}: missed on ${partly.replace('/', ' of ')} seeds`}.</p>` : null}</div>`;
+  const heads = columns.map((slo) => head(slo.label, formatLimits(slo.max, slo.min, slo.unit)));
+  const legend = partly && `; ${partly}: missed on ${partly.replace('/', ' of ')} seeds`;
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="Objectives">
+${table('Objective', heads, order, (variant) => columns.map((column) => outcome(column, variant)))}
+${card.seeds.length > 1 && html`<p class="key">Figures of the worst seed${legend}.</p>`}</div>`;
 }
 
 /** The other figures that answer the question; shown if the scenario has no objective. */
@@ -44,6 +50,19 @@ function otherFigures(shown: ScorecardRow, order: readonly ScorecardCell[], card
   if (columns.length === 0) return null;
   const value = (row: ScorecardRow, variant: string) =>
     html`<td>${formatCell(cellOf(row, variant), row)}${isBest(row, variant, card) ? ' ★' : ''}</td>`;
-  return html`<div class="scroll" tabindex="0" role="region" aria-label="Other figures"><table class="objectives"><thead><tr><th class="text">Also asked</th>${columns.map((row) => html`<th>${shorten(row.label, 60)}<small>${row.better === 'neither' ? '' : `${row.better} is better`}</small></th>`)}</tr></thead><tbody>
-${order.map(({ variant }) => html`<tr><th class="text" scope="row">${shorten(variant, 28)}</th>${columns.map((row) => value(row, variant))}</tr>`)}</tbody></table></div>`;
+  const heads = columns.map(({ label, better }) => head(label, better === 'neither' ? '' : `${better} is better`));
+  return html`<div class="scroll" tabindex="0" role="region" aria-label="Other figures">
+${table('Also asked', heads, order, (variant) => columns.map((row) => value(row, variant)))}</div>`;
+}
+
+function head(label: string, hint: string): Html {
+  return html`<th>${shorten(label, 60)}<small>${hint}</small></th>`;
+}
+
+function table(title: string, heads: Html[], order: readonly ScorecardCell[], cellsOf: (variant: string) => Html[]) {
+  const rows = order.map(
+    ({ variant }) => html`<tr><th class="text" scope="row">${shorten(variant, 28)}</th>${cellsOf(variant)}</tr>`,
+  );
+  return html`<table class="objectives"><thead><tr><th class="text">${title}</th>${heads}</tr></thead><tbody>
+${rows}</tbody></table>`;
 }

@@ -46,7 +46,8 @@ ${checks(card)}`;
 }
 
 function figureTable(label: string, rows: Html, { variants, baseline }: Scorecard): Html {
-  return html`<div class="scroll sticky" tabindex="0" role="region" aria-label="${label}"><table class="scorecard stacks"><thead><tr><th class="text">Figure</th>
+  return html`<div class="scroll sticky" tabindex="0" role="region" aria-label="${label}">
+<table class="scorecard stacks"><thead><tr><th class="text">Figure</th>
 ${variants.map((name) => html`<th title="${shorten(name, 200)}">${shorten(name, 28)}${variants.length > 1 && name === baseline ? html`<br><span class="muted">baseline</span>` : null}</th>`)}
 </tr></thead><tbody>${rows}</tbody></table></div>`;
 }

@@ -18,7 +18,8 @@ export function moves(shown: readonly RunRecord[], page: PageData, charts: Html 
   if (charts === null && !isIdle) return null;
   const more = shown.some(({ longRun }) => longRun?.bounds.length) ? ' more' : '';
   const total = ({ ledger, figures }: RunRecord) =>
-    `${formatNumber(ledger.entries.length + ledger.omitted, 9)} moves, ${formatValue(figures['bytesMoved']?.value ?? null, 'bytes')}`;
+    `${formatNumber(ledger.entries.length + ledger.omitted, 9)} moves, ` +
+    formatValue(figures['bytesMoved']?.value ?? null, 'bytes');
   const list = (record: RunRecord, variant: number) => movesTable(record, variant, mostMoves(shown));
   const reason = (record: RunRecord) => shorten(standstill(record)?.why ?? 'no reason recorded', 200);
   const parts = [charts ?? html`<h2>Why did nothing${more} move?</h2>`];
@@ -81,7 +82,8 @@ export function limitations(
   const calm = shown.every((record) => record.hotspots.length === 0);
   const hot =
     first &&
-    `No node, partition or key stayed above ${formatNumber(first.scenario.hotspot.factor)} × its fair share for ${formatMs(first.scenario.hotspot.forMs)} in the runs that the charts show.`;
+    `No node, partition or key stayed above ${formatNumber(first.scenario.hotspot.factor)} × its fair share ` +
+      `for ${formatMs(first.scenario.hotspot.forMs)} in the runs that the charts show.`;
   const notes = [
     'The picture of the cluster shows the mean load and queue of each step of its clock, and the worst state.',
     ...thinningNotes(page, trials),
@@ -135,5 +137,6 @@ Click a time to see the cluster at that instant.</p>
 <div class="filter"><input type="search" aria-label="Filter events" placeholder="node:… kind:… words"
  spellcheck="false" autocomplete="off"><output aria-live="polite"></output></div>
 <div class="scroll events" tabindex="0" role="region" aria-label="Events">
-<table><thead><tr><th>At</th><th class="text">Kind</th><th class="text">What</th></tr></thead><tbody></tbody></table></div>`;
+<table><thead><tr><th>At</th><th class="text">Kind</th><th class="text">What</th></tr></thead>
+<tbody></tbody></table></div>`;
 }

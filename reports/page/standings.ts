@@ -12,7 +12,9 @@ export function standingsSection(card: Scorecard, { figures, order, closer }: St
     : 'Not ranked: no variant has an exact value of the first figure.';
   return html`<section id="standings"><h2>Standings</h2>
 <p class="look">${ranking} Beside each value is its difference to ${baseline}${card.seeds.length > 1 ? html`, paired by seed: green is significantly better than ${baseline}, red significantly worse, grey may be chance` : '; with one seed, any difference may be chance'}.${card.dropped.length > 0 ? ' A variant that stopped early shows the mean of its own seeds. Its place allows for how hard these seeds were for the others.' : ''}</p>
-<div class="scroll sticky" tabindex="0" role="region" aria-label="Standings"><table class="scorecard standings"><thead><tr><th class="text">Variant</th>${figures.map((row) => html`<th>${shorten(row.label, 60)}</th>`)}</tr></thead><tbody>
+<div class="scroll sticky" tabindex="0" role="region" aria-label="Standings">
+<table class="scorecard standings"><thead><tr><th class="text">Variant</th>
+${figures.map((row) => html`<th>${shorten(row.label, 60)}</th>`)}</tr></thead><tbody>
 ${order.map((variant) => html`<tr class="${variant === card.baseline ? 'baseline' : ''}"><th class="text" scope="row">${shorten(variant, 40)}${remark(variant, card)}</th>${figures.map((row) => standing(row, variant))}</tr>`)}</tbody></table></div>
 <p class="look">The rest of the page shows ${closer.length} of the ${card.variants.length}: ${baseline} and its neighbours in this table, those that the answer recommends, the first in each of these figures, and the last. To see others, add <code>--variants</code> with their names to the same command; their trials are cached.</p>
 </section>`;

@@ -21,7 +21,9 @@ it('names the load that the verdict holds for, where a trace was played', () => 
   };
   expect(opening(partsOf({ comparison, records })).text).not.toContain('Load.');
   expect(opening(partsOf({ comparison: { ...comparison, replay }, records })).text).toContain(
-    '<b>Load.</b> 61 min of &lt;a&gt;.log replayed in 40 s, 91 × faster. The results hold at 1\u202f000 requests/s, 91 × your recorded rate, with data nodes busy for about 40 % of the time.</li>',
+    '<b>Load.</b> 61 min of &lt;a&gt;.log replayed in 40 s, 91 × faster. ' +
+      'The results hold at 1\u202f000 requests/s, 91 × your recorded rate, ' +
+      'with data nodes busy for about 40 % of the time.</li>',
   );
 });
 
@@ -72,4 +74,9 @@ it('gives the range of cluster sizes, and says which variant the busy time is of
     partsOf({ comparison: { ...comparison, replay }, records: [small, ...made(6).records.slice(1)] }),
   );
   expect(text).toMatch(/3 to 6 data nodes.*of the time under small/s);
+});
+
+it('lets a name in the ranking break before its value', () => {
+  const swept = syntheticComparison({ variants: ['<rate>=4000', '<rate>=16000'], seeds: 2, buckets: 20 });
+  expect(opening(partsOf(swept)).text).toContain('&lt;rate&gt;=<wbr>16000</th>');
 });

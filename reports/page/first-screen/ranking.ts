@@ -55,7 +55,12 @@ function line(
   const [kind, mark, meaning] = best.includes(variant) ? ['best', '✓', 'recommended'] : why ? ['unfit', '✗', why] : [];
   const describe = (value: number, i: number) => `seed ${seeds[i]}: ${formatValue(value, unit, atLeast)}`;
   return html`<tr class="${kind}" data-variant="${variants.indexOf(variant)}">
-<th scope="row" title="${shorten(variant, 200)}">${shorten(variant, 40)}</th>
+<th scope="row" title="${shorten(variant, 200)}">${breakable(shorten(variant, 40))}</th>
 <td class="dots">${dots(bySeed, axis, describe, marked)}</td>
 <td class="value">${formatMean(cell, unit)}</td><td class="mark" title="${meaning}">${mark}</td></tr>`;
+}
+
+/** A swept value that breaks in the middle reads as another number. */
+function breakable(name: string): Html[] {
+  return name.split(/(?<==)/).map((piece, i) => (i === 0 ? html`${piece}` : html`<wbr>${piece}`));
 }
