@@ -52,7 +52,7 @@ export function hotNodesLead(compared: Compared): Lead | undefined {
   };
 }
 
-function headlineOf({ overload, hot, pattern, remedies, variant }: HotNodesFinding): string {
+function headlineOf({ overload, hot, pattern, remedies, variant, mayBeHotter }: HotNodesFinding): string {
   const remedy = remedies?.tried.find(({ effect }) => effect !== 'none');
   const helps = remedy?.effect === 'helps' ? 'helps' : 'may help';
   const but = remedy?.failing.length ? ', but requests fail' : '';
@@ -60,6 +60,7 @@ function headlineOf({ overload, hot, pattern, remedies, variant }: HotNodesFindi
   const cured = (...findings: string[]) => firstThatFits(...findings.map((found) => found + cure), ...findings);
   if (overload?.variants.includes(variant))
     return cured(`The cluster is ${describeOverload(overload)} under ${shorten(variant)}`);
+  if (hot === null && mayBeHotter) return 'No node is hot here, but the hot range may be hotter in your store';
   if (hot === null) return cured(`No node is hot under ${shorten(variant)}`);
   const nodes = `${counted(hot.names.length, 'node')} ${hot.names.length === 1 ? 'is' : 'are'} hot`;
   const ofKeys = { tail: 'sequential writes', key: 'one key', prefix: 'one prefix', range: 'one range of keys' };

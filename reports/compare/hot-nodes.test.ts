@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { Hotspot, RunRecord } from '../../sim/record/schema.ts';
 import { comparing } from '../testdata/comparing.ts';
 import { findHotNodes } from './hot-nodes.ts';
+import { hotNodesLead } from './hot-nodes-lead.ts';
 import { leadsOf } from './lead.ts';
 import { scorecard } from './scorecard.ts';
 
@@ -19,11 +20,11 @@ function hot(id: string, share: number, firstKey: string, lastKey: string): Hots
   };
 }
 
-function compared(baseline: Partial<RunRecord>) {
+function compared(baseline: Partial<RunRecord>, remedy = 'salted') {
   const getP99Ms = {
     plain: [99, 100, 102],
     split: [98, 101, 99],
-    salted: [20, 21, 20],
+    [remedy]: [20, 21, 20],
     lucky: [5, 150, 40],
     quieter: [9, 9, 10],
   };
@@ -57,4 +58,22 @@ it.each([
 
 it('says nothing of a hotspot that hurts nobody', () => {
   expect(findHotNodes(compared({ hotspots: [hot('n1', 0, 'a', 'b')] }))).toBeUndefined();
+});
+
+it('has a short headline, in which the keys give way before the remedy', () => {
+  const headline = (key: string, remedy: string) =>
+    hotNodesLead(compared({ hotspots: [hot('n1', 0.5, `${key}1`, `${key}8`)] }, remedy))?.headline;
+  expect(headline('a', 'salted')).toMatch(/^1 node is hot from .*a1.*a8; salted helps$/);
+  expect(headline('k'.repeat(300), 's'.repeat(300))).toMatch(/^1 node is hot; [s…]{48} helps$/);
+});
+
+it('gives no all-clear for a range that may be hotter than in the log', () => {
+  const range = { kind: 'range', prefix: '', firstKey: 'a', lastKey: 'b', share: 0.5, keyShare: 0.1 } as const;
+  const made = compared({ keyMap: { durationMs: 1, columnMs: 1, sampledShare: 1, rows: [], patterns: [range] } });
+  const replay = {
+    ...{ trace: 'a.log', fromMs: 0, lengthMs: 1, playedMs: 1, times: 1, timeScale: 1 },
+    ...{ recordedPerS: 1, requestsPerS: 1, busyShare: 0.4 },
+  };
+  expect(hotNodesLead(made)?.headline).toMatch(/^No node is hot under plain/);
+  expect(hotNodesLead({ ...made, comparison: { ...made.comparison, replay } })?.headline).toContain('may be hotter');
 });

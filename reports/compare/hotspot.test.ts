@@ -118,3 +118,10 @@ it('says what is in a cell of the heatmap', () => {
   const [text] = heatGrids(compared({ none: HOT }).records).map((grid) => describeCell(grid, 0, 1));
   expect(text).toMatch(/^osd.0 under none, .*: 80 % busy, 800 requests\nPartitions: 7 \(75 %\)\nKeys: logo.png \(75 %/);
 });
+
+it.each([
+  ['cache', /^The key logo.png draws 50 % of the requests; cache helps$/],
+  ['c'.repeat(300), /^(?=.{0,100}$).* draws 50 % of the requests; c+…c+ helps$/],
+])('has a short headline with key and remedy: %#', (name, headline) => {
+  expect(hotspotLead(compared({ none: HOT, [name]: at(30, { a: 'b' }) }))?.headline).toMatch(headline);
+});

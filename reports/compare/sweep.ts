@@ -86,7 +86,8 @@ function asDecision({ kind, figure, leaders }: SweepDecision, { apart }: Scoreca
 
 function phraseSweep({ kind, leaders }: SweepDecision, row: ScorecardRow, card: Scorecard, sweep: Axis): string[] {
   const [first = '', ...close] = leaders;
-  if (kind === 'none-fits') return [card.slos.length > 0 ? 'No value meets the objectives' : 'No value did its job'];
+  const allMiss = card.slos.length > 0 && card.fitness.unfit.every(({ missed }) => missed.length > 0);
+  if (kind === 'none-fits') return [allMiss ? 'No value meets the objectives' : 'No value did its job'];
   const values = leadingRows(card)
     .slice(0, 2)
     .map((each) => `${inSentence(each.label)} ${meanText(each, first)}`);
@@ -113,8 +114,8 @@ function headlineOf(decision: SweepDecision, row: ScorecardRow, card: Scorecard,
 }
 
 function amongWhich({ slos, fitness }: Scorecard): string {
-  if (slos.length > 0) return ' within the objectives';
-  return fitness.unfit.length > 0 ? ' of those that did their job' : '';
+  if (fitness.unfit.some(({ missed }) => missed.length === 0)) return ' of those that did their job';
+  return slos.length > 0 ? ' within the objectives' : '';
 }
 
 /** The table marks missed objectives, and the verdict names them. */

@@ -1,5 +1,5 @@
 import type { TopLevelSpec } from 'vega-lite';
-import { quantity, variantColour } from '../../../reports/charts/frame.ts';
+import { legendColumns, quantity, variantColour } from '../../../reports/charts/frame.ts';
 import {
   formatLimits,
   formatList,
@@ -104,8 +104,12 @@ export function capacityFigures({ sought, given, capacities, saturation, growth 
 
 /** Gives the interval, since about half of all runs miss the objectives at the mean. */
 function headlineOf({ sought, given, condition, capacities: [leader], easiest }: CapacityResult): string {
-  if (!leader?.estimate)
-    return `No variant keeps the objectives on every seed, even at ${formatNumber(easiest)} ${UNITS[sought]}`;
+  // A condition is long only if it names faults.
+  const conditions = [condition, 'under these faults'];
+  if (!leader?.estimate) {
+    const even = `even at ${formatNumber(easiest)} ${UNITS[sought]}`;
+    return firstThatFits(...conditions.map((each) => `No variant keeps the objectives on every seed ${each}, ${even}`));
+  }
   const { variant, estimate, isOpen } = leader;
   const range = [...new Set([estimate.low, estimate.high].map((end) => formatNumber(end)))].join(' to ');
   const answer =
@@ -114,8 +118,7 @@ function headlineOf({ sought, given, condition, capacities: [leader], easiest }:
       : `a mean of ${formatNumber(given(variant))} requests/s takes ${isOpen ? 'at most ' : ''}${range} nodes`;
   return firstThatFits(
     `With ${variant}, ${answer} ${condition}`,
-    `At best, ${answer} ${condition}`,
-    `At best, ${answer}`,
+    ...conditions.map((each) => `Best variant: ${answer} ${each}`),
   );
 }
 
@@ -191,7 +194,7 @@ function curvesOf(
   const color = {
     field: 'variant',
     scale: { domain: variants, range: variants.map((_, i) => variantColour(i)) },
-    legend: { columns: Math.floor(widthPx / 150), title: null },
+    legend: { columns: legendColumns(variants, widthPx), title: null },
   };
   const objective = { values: [{ value: limit }] };
   const theory = {

@@ -1,6 +1,6 @@
 import seedrandom from 'seedrandom';
 import { describe, expect, it } from 'vitest';
-import { judge, standingOf } from './answer.ts';
+import { type DuelFigures, duelStudy, judge, standingOf } from './answer.ts';
 
 /** Ten seeds around a latency. */
 function around(ms: number, variant: string) {
@@ -36,5 +36,32 @@ describe('the verdict of a duel', () => {
       [0, 1].some((side) => judge(around(20, `a${i}/${side}`), around(20, `b${i}/${side}`), 'lower').confirmed),
     );
     expect(wrong.filter(Boolean).length).toBeLessThanOrEqual(100);
+  });
+});
+
+describe('the headline of a duel', () => {
+  /** Each has the given latency in its worst case, against 20 ms. */
+  function headline(aMs: number, bMs: number, letters = 1, violation: DuelFigures['violation'] = null) {
+    const worstOf = (ms: number, subject: string, opponent: string) => ({
+      ...judge(around(ms, subject.repeat(letters)), around(20, opponent.repeat(letters)), 'lower'),
+      ...{ ingredients: ['a slow disk'.repeat(letters)], drawn: 1, file: '', command: '' },
+    });
+    const worst = [worstOf(aMs, 'a', 'b'), worstOf(bMs, 'b', 'a')] as const;
+    const figure = { name: 'p99', label: 'p99', unit: 'ms', better: 'lower' } as const;
+    const base = { ...worst[0], nodes: 6, seconds: 6, rate: 100 };
+    return duelStudy({ family: 'balancer', figure, worst, base, cases: 9, trials: 40, violation }, '').headline;
+  }
+
+  it.each([
+    [10, 90, 'b loses to a in p99 with a slow disk'],
+    [90, 90, 'a and b each lose in some case'],
+    [10, 10, 'No difference in p99 was confirmed in a search of 9 cases'],
+  ])('claims only what was confirmed: %i and %i ms', (aMs, bMs, wanted) => {
+    expect(headline(aMs, bMs)).toBe(wanted);
+    expect(headline(aMs, bMs, 300)).toMatch(/^(?=.{0,100}$).* cases?$/);
+  });
+
+  it('is a violated check before any loss', () => {
+    expect(headline(90, 10, 1, { variant: 'b', checks: ['I1'], command: '' })).toBe('A check was violated under b');
   });
 });

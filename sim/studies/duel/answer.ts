@@ -138,14 +138,19 @@ export function duelStudy(figures: DuelFigures, command: string): Study {
   };
 }
 
-function headlineOf({ worst, cases, violation }: DuelFigures): string {
+function headlineOf({ worst, figure, cases, violation }: DuelFigures): string {
   if (violation !== null) return `A check was violated under ${shorten(violation.variant)}`;
   const [loss, reverse] = worst.filter(({ confirmed }) => confirmed);
-  if (loss === undefined) return `No difference was confirmed in a search of ${cases} cases`;
+  const label = shorten(inSentence(figure.label), 40);
+  if (loss === undefined) return `No difference in ${label} was confirmed in a search of ${cases} cases`;
   const [loser, winner] = [loss.subject, loss.opponent].map(({ variant }) => shorten(variant, 30));
   if (reverse !== undefined) return `${loser} and ${winner} each lose in some case`;
   const loses = `${loser} loses to ${winner}`;
-  return firstThatFits(`${loses} ${circumstances(loss.ingredients)}`, `${loses} in one confirmed case`);
+  return firstThatFits(
+    `${loses} in ${label} ${circumstances(loss.ingredients)}`,
+    `${loses} in ${label}, in one confirmed case`,
+    `${loses} in one confirmed case`,
+  );
 }
 
 function sentenceOf({ worst, figure, cases }: DuelFigures): string {

@@ -1,10 +1,18 @@
 import { sumSimple } from 'simple-statistics';
-import { counted, formatBytes, formatMs, formatNumber, formatPercent } from '../../../reports/compare/format.ts';
+import {
+  counted,
+  formatBytes,
+  formatList,
+  formatMs,
+  formatNumber,
+  formatPercent,
+} from '../../../reports/compare/format.ts';
 import { cautionHeadline, firstThatFits } from '../../../reports/compare/headline-length.ts';
 import type { Study } from '../../../reports/page/study.ts';
 import type { DurabilityResult, Row } from './durability.ts';
 import { ageOf, assumptionNotes, methodNotes } from './notes.ts';
 import { pictureOf } from './picture.ts';
+import { misfitCaution } from './repairs.ts';
 
 /** @param replay - The command that plays one loss. */
 export function durabilityStudy(result: DurabilityResult, command: string, replay: string): Study {
@@ -58,18 +66,24 @@ export function durabilityStudy(result: DurabilityResult, command: string, repla
 
 type Risk = Pick<Row, 'probability' | 'low' | 'high'>;
 
-/** The interval in place of the estimate, after the premise that it rests on most. */
-function headlineOf({ durability: [base], assumptions: { cautions, log, hostLog } }: DurabilityResult): string {
-  if (cautions[0] !== undefined) return cautionHeadline(cautions[0]);
+/** The interval in place of the estimate, with its premises. A caution that it is of another cluster displaces it. */
+function headlineOf({ durability: [base], assumptions: { cautions, timed, log, hostLog } }: DurabilityResult): string {
+  const grave = cautions.find((caution) => timed === null || caution !== misfitCaution(timed.disk));
+  if (grave !== undefined) return cautionHeadline(grave);
   const logs = [log, hostLog].filter((each) => each !== null);
-  const premise = [
-    logs.some((each) => each.isTooShort && each.isRateReplaced) && 'Too few failures to tell; at the default rate',
-    logs.some(({ isTooShort }) => isTooShort) && 'Too few failures to tell; by the rates below',
-    log?.machinesFrom === 'log' && 'If the log names all your machines',
-    logs.some(({ closePairs }) => closePairs.isTooMany) && 'Failures cluster more than modelled; by the model',
-  ].find(Boolean);
+  const short = logs.filter(({ isTooShort }) => isTooShort);
+  const rates = short.some(({ isRateReplaced }) => isRateReplaced) ? 'default' : 'assumed';
+  const ofLog = [
+    short.length > 0 && `${rates} rates hold (log too short)`,
+    log?.machinesFrom === 'log' && 'the log names all your machines',
+    logs.some(({ closePairs }) => closePairs.isTooMany) && 'failures cluster less than logged',
+  ].flatMap((premise) => premise || []);
+  const premises = [
+    ...(ofLog.length > 0 ? ofLog : ['the assumed failure rates hold']),
+    ...cautions.map(() => 'repairs fit'),
+  ];
   const risk = `the yearly risk of loss is ${intervalOf(base, leastOf(base))}`;
-  return firstThatFits(`${premise || 'If the assumed failure rates hold'}, ${risk}`);
+  return firstThatFits(`If ${formatList(premises)}, ${risk}`, `If ${premises.length} doubtful premises hold, ${risk}`);
 }
 
 function sentenceOf({ durability: [base], atLogRate, assumptions }: DurabilityResult): string {

@@ -25,6 +25,10 @@ export interface Repairs {
   readonly caution?: string;
 }
 
+export function misfitCaution(disk: string): string {
+  return `the repair of ${disk} does not fit, by what-if, so it may take far longer`;
+}
+
 /** As given; or else what `what-if` says of the disk that holds most. @throws UserError for a rate without bytes */
 export async function repairsOf(
   options: RepairOptions,
@@ -62,6 +66,6 @@ export async function repairsOf(
   return {
     all: cases.map(({ ms, diskBytesPerS }) => ({ ms: Math.round(waitMs + ms), bytesPerS: diskBytesPerS })),
     timed: { disk, waitMs },
-    ...(!fits && { caution: `the repair of ${disk} does not fit, by what-if, so it may take far longer` }),
+    ...(!fits && { caution: misfitCaution(disk) }),
   };
 }
