@@ -34,7 +34,7 @@ export interface AlgorithmDefinition<Options, Context, Instance> extends Algorit
 }
 
 /** A custom definition may omit `options`. */
-export type Custom<Definition extends { readonly options: z.ZodType }> = Omit<Definition, 'options'> &
+export type Custom<Definition extends { readonly options?: z.ZodType }> = Omit<Definition, 'options'> &
   Partial<Pick<Definition, 'options'>>;
 
 /** Adds an empty option schema to a definition that has none. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { algorithmChoice } from '../algorithms/algorithm.ts';
+import { algorithmChoice, type Custom } from '../algorithms/algorithm.ts';
 import type { BalancerDefinition } from '../algorithms/balancers/balancer.ts';
 import type { PlacementDefinition } from '../algorithms/placements/placement.ts';
 import type { RebalancerDefinition } from '../algorithms/rebalancers/rebalancer.ts';
@@ -34,8 +34,10 @@ import { gatePolicySchema } from './gate-policy.ts';
 /** The schema of a scenario: cluster, traffic, faults, variants and checks. */
 
 /** A part by name, by the path of a file or as a custom definition; alone or with options. */
-function part<Definition extends { readonly name: string }>() {
-  const choice = algorithmChoice<Definition>();
+function part<Definition extends { readonly name: string; readonly options?: z.ZodType }>() {
+  // An author may omit `options`. The loader adds them before it parses.
+  const choice: z.ZodType<string | Definition, string | Definition | Custom<Definition>> =
+    algorithmChoice<Definition>();
   const options = z.record(z.string(), z.unknown());
   return z.union(
     [
