@@ -22,7 +22,7 @@ export const MOVE_CAUSES = ['repair', 'join', 'leave', 'drain', 'load', 'heat'] 
 export const ledgerEntrySchema = z.strictObject({
   cause: z.enum(MOVE_CAUSES),
   partition: count,
-  from: z.string().describe('the verified copy that was read'),
+  from: z.string().describe('the former owner, which may be dead and unread; in a refill, a copy that was read'),
   to: z.string(),
   bytes: count,
   blocks: count,

@@ -17,7 +17,7 @@ export function obstacleIn({ scenario }: ResolvedVariant): Obstacle | undefined 
 export function describeObstacle(obstacle: Obstacle): string {
   switch (obstacle.kind) {
     case 'log':
-      return 'the traffic comes from a log, which is never embedded; `trace fit` makes a profile of it';
+      return 'the traffic comes from a log, which is never embedded; `trace profile` makes a profile of it';
     case 'long-run':
       return 'this is a long run; --set cluster.stored=none gives ordinary trials';
     case 'program':

@@ -135,7 +135,10 @@ describe.skipIf(!HAS_CHROMIUM)('the playground', () => {
   it('is left out with a log, in one line', async () => {
     const log = sets('traffic={"trace":"scenarios/examples/nginx.log.gz","rate":100}', 'faults=[]');
     const { code, stdout, stderr } = await compare([OWN_PARTS, '--balancers', 'random', ...log]);
-    expect({ code, stderr }).toEqual({ code: 0, stderr: expect.stringMatching(/^no playground: .*trace fit.*\n$/) });
+    expect({ code, stderr }).toEqual({
+      code: 0,
+      stderr: expect.stringMatching(/^no playground: .*trace profile.*\n$/),
+    });
     expect((await readFile(JSON.parse(stdout).report, 'utf8')).includes('playground.html')).toBe(false);
   });
 });

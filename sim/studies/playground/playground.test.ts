@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { syntheticRecord } from '../../../reports/testdata/synthetic.ts';
 import { loadScenario, resolveVariant } from '../../experiment/load.ts';
 import { isLongRun } from '../../experiment/real-size.ts';
 import { overrides } from '../../experiment/scenario-file/override.ts';
@@ -84,6 +85,13 @@ it('says that a drain of an imported disk moves a stand-in, and that it begins i
   expect(isLongRun(after.scenario)).toBe(false);
   const { warnings } = outcomeOf([await runTrial({ root: HOME, variant: after, seed: 1, command: '' })], faults);
   expect(warnings.join('\n')).toMatch(/warm-up.*\n.*cluster\.stored is none/);
+});
+
+it('warns of a fault that comes too late for clients to feel', () => {
+  const record = syntheticRecord('a', 1, { buckets: 20 });
+  const warned = (at: number) => outcomeOf([record], [{ kind: 'crash', target: 'data-1', at }]).warnings.join();
+  expect(warned(record.scenario.durationMs - 75)).toContain('move it earlier');
+  expect(warned(record.scenario.durationMs - 6_000)).not.toContain('move it earlier');
 });
 
 it.each([

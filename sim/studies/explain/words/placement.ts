@@ -37,9 +37,12 @@ export function placementInFull(call: PlacementCall, cluster: ClusterSpec): stri
       node: ({ id }) => nodeName(ids([id]), cluster),
       'zone/rack': ({ zone, rack }) => `${zone}/${rack}`,
       weight: ({ weight }) => formatNumber(weight),
-      replicas: ({ replicas }) => String(replicas),
-      '× share': ({ share }) => share.toFixed(2),
-      ...(partitions[0]?.earlier && { 'gained, lost': ({ gained, lost }) => `+${gained} −${lost}` }),
+      // A call that failed has placed only some partitions.
+      ...(call.failure === undefined && {
+        replicas: ({ replicas }) => String(replicas),
+        '× share': ({ share }) => share.toFixed(2),
+        ...(partitions[0]?.earlier && { 'gained, lost': ({ gained, lost }) => `+${gained} −${lost}` }),
+      }),
     }),
     ...someLines(
       [...partitions.filter(hasChanged), ...partitions.filter((each) => !hasChanged(each))].map(describe),

@@ -13,6 +13,9 @@ import { type Comparison, RECORD_VERSION, type RunRecord } from '../../../record
 import { formatMs } from '../../../units.ts';
 import type { AddedFault } from './kit.ts';
 
+/** Metadata takes about so long to declare a node down. */
+const LATE_MS = 5_000;
+
 /** The figures of the runs on show, with what a report would warn of. It names no winner. */
 export function outcomeOf(records: readonly RunRecord[], added: readonly AddedFault[]) {
   const comparison = comparisonOf(records);
@@ -23,10 +26,13 @@ export function outcomeOf(records: readonly RunRecord[], added: readonly AddedFa
   const compared = { comparison, records, card: { ...card, rows, fitness } };
   const warmupMs = Math.max(...records.map(({ scenario }) => scenario.warmupMs));
   const early = `A fault begins in the warm-up: the figures of requests leave out the first ${formatMs(warmupMs)}`;
+  const endMs = Math.min(...records.map(({ scenario }) => scenario.durationMs));
+  const late = `A fault begins in the last ${formatMs(LATE_MS)} of the traffic: move it earlier to see its effect`;
   return {
     warnings: [
       added.some(({ at }) => at < warmupMs) ? early : [],
       [standInLead(compared) ?? [], provisoLeads(compared)].flat().flatMap(({ sentences }) => sentences),
+      added.some(({ at }) => at > endMs - LATE_MS) ? late : [],
       malfunctions(card).map(({ sentence }) => sentence),
       expectedViolations(card),
       closedLoopWarning(records) ?? [],
