@@ -170,8 +170,21 @@ const FIELDS = {
     return true;
   }),
   /** HAProxy's `pool/server`. */
-  server: field('server', 'pool/server', (request, text, _from, to) => {
+  server: field('server', 'pool/server', (request, text, from, to) => {
     request.isCached = text.endsWith('<CACHE>', to);
+    request.isUnforwarded = !request.isCached && text[to - 1] === '>';
+    if (!request.isUnforwarded) request.pool = text.slice(from, text.lastIndexOf('/', to));
+    return true;
+  }),
+  /** The server to which a load balancer passed the request. */
+  backend: field('backend', "an address or '-'", (request, text, from) => {
+    request.isUnforwarded = text[from] === '-';
+    return true;
+  }),
+  /** A name, or the ARN of a target group, which has it between slashes. */
+  pool: field('pool', "a name or '-'", (request, text, from, to) => {
+    const name = text.slice(from, to);
+    if (name !== '-') request.pool = name.split('/')[1] ?? name;
     return true;
   }),
   /**

@@ -3,6 +3,7 @@ import { fieldNamed } from './fields.ts';
 import { BadField, type TraceFormat } from './format.ts';
 import { isObject, jsonLine } from './json-line.ts';
 import { isMessage } from './messages.ts';
+import { UnreadFields } from './unread-fields.ts';
 
 /** A log whose lines are JSON objects. */
 interface JsonLog {
@@ -12,6 +13,8 @@ interface JsonLog {
   readonly mark: string;
   /** Its fields, by their names in `fields.ts`, and where an object holds them; versions may have other places. */
   readonly fields: Readonly<Record<string, string>>;
+  /** Its usual fields that repeat those, or change no replay. Any others are named. */
+  readonly irrelevant: readonly string[];
   /** The objects that a line names beside its own. */
   readonly objects?: (line: Readonly<Record<string, unknown>>) => readonly string[] | undefined;
 }
@@ -35,6 +38,7 @@ const LOGS: readonly JsonLog[] = [
       sent: 'sentBytes',
       milliseconds: 'durationMs',
     },
+    irrelevant: ['server error'],
   },
   {
     // docs/logging/README.md of MinIO
@@ -55,6 +59,10 @@ const LOGS: readonly JsonLog[] = [
       contentRange: 'responseHeader.Content-Range',
       longest: 'api.timeToResponse',
     },
+    irrelevant: [
+      'deploymentid event trigger type error tags parentUser requestClaims requestPath requestHost requestNode',
+      'api.status api.objects api.txHeaders api.timeToResponseInNS api.timeToFirstByteInNS',
+    ],
     objects: (line) => {
       const objects = valueAt(line, [['api', 'objects']]);
       return Array.isArray(objects) ? objects.filter(isObject).map((each) => String(each['objectName'])) : undefined;
@@ -78,6 +86,10 @@ const LOGS: readonly JsonLog[] = [
       contentRange: 'response.headers.Content-Range',
       nanoseconds: 'callStats.duration',
     },
+    irrelevant: [
+      'status statusMsg error type host duration size callStats.ttfb',
+      'request.time request.method request.body response.time response.body',
+    ],
   },
   {
     // https://doc.traefik.io/traefik/observability/access-logs/
@@ -95,8 +107,15 @@ const LOGS: readonly JsonLog[] = [
       sent: 'DownstreamContentSize',
       range: 'request_Range',
       contentRange: 'downstream_Content-Range',
+      cache: 'downstream_Cache-Status downstream_X-Cache-Status downstream_X-Cache',
+      pool: 'ServiceName BackendName',
       nanoseconds: 'Duration',
     },
+    irrelevant: [
+      'ClientAddr ClientUsername RequestAddr RequestPort RequestScheme RequestLine RequestCount entryPointName',
+      'RouterName FrontendName ServiceAddr ServiceURL BackendAddr BackendURL RetryAttempts Overhead',
+      'OriginContentSize OriginDuration OriginStatus OriginStatusLine DownstreamStatusLine',
+    ],
   },
   {
     // https://caddyserver.com/docs/logging
@@ -117,16 +136,19 @@ const LOGS: readonly JsonLog[] = [
       cache: 'resp_headers.Cache-Status.0 resp_headers.X-Cache.0',
       seconds: 'duration',
     },
+    irrelevant: ['user_id common_log'],
   },
 ];
 
-export const jsonLogs: readonly TraceFormat[] = LOGS.map(({ mark, fields, objects, ...about }) =>
-  accessLog({ ...about, gridMs: 0, reader: () => jsonReader(mark, fields, objects) }),
+export const jsonLogs: readonly TraceFormat[] = LOGS.map((log) =>
+  accessLog({ name: log.name, title: log.title, gridMs: 0, reader: () => jsonReader(log) }),
 );
 
-function jsonReader(mark: string, paths: JsonLog['fields'], objects: JsonLog['objects']): LineReader {
+function jsonReader({ mark, fields: paths, irrelevant, objects }: JsonLog): LineReader {
   const fields = Object.entries(paths).map(([name, places]) => ({ field: fieldNamed(name), places: placesOf(places) }));
+  const unread = new UnreadFields([...Object.values(paths), ...irrelevant].join(' ').split(' '));
   return {
+    unread: () => unread.paths,
     isMessage: (line) => !line.includes(mark) && isMessage(line),
     take(line, request) {
       // A server writes other messages into the same log.
@@ -141,6 +163,7 @@ function jsonReader(mark: string, paths: JsonLog['fields'], objects: JsonLog['ob
         const text = typeof value === 'string' ? value : textOf(value);
         if (!field.take(request, text, 0, text.length)) throw new BadField(field.name, text, field.accepted);
       }
+      unread.add(object);
       request.objects = objects?.(object);
       return true;
     },

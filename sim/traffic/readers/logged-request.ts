@@ -30,6 +30,10 @@ export class LoggedRequest {
   isCut = false;
   /** True if a cache in front of the store gave the answer. */
   isCached = false;
+  /** True if a load balancer passed it to no server. */
+  isUnforwarded = false;
+  /** The group of servers that a proxy chose. */
+  pool = '';
 
   clear(): void {
     this.timeMs = -1;
@@ -50,5 +54,7 @@ export class LoggedRequest {
     this.tookMs = -1;
     this.isCut = false;
     this.isCached = false;
+    this.isUnforwarded = false;
+    this.pool = '';
   }
 }

@@ -14,10 +14,10 @@ interface SpacedLog {
   readonly ownPaths?: RegExp;
   /** Text that precedes the fields, after the time that the server's general log puts first. */
   readonly marker?: string;
-  /** Its fields, by their names in `fields.ts`, for each of its versions and usual configurations. A dash is a field that is not used, like those after the last one. */
+  /** Its fields, by their names in `fields.ts`, for each version and usual configuration. A dash is irrelevant. */
   readonly orders: readonly string[];
-  /** For each order, the number of fields after which a configuration may add its own. */
-  readonly lengths?: readonly number[];
+  /** For each order, the number of known fields. A configuration or a later version may add others. */
+  readonly lengths: readonly number[];
 }
 
 /** Durations of load balancers, which log how long they waited for the header of the answer. */
@@ -30,6 +30,7 @@ const LOGS: readonly SpacedLog[] = [
     title: 'Amazon S3 server access log',
     gridMs: 1000,
     orders: ['- bucket time client - - call s3Key request status - sent size milliseconds'],
+    lengths: [27],
   },
   {
     // https://docs.aws.amazon.com/elasticloadbalancing/latest/application/load-balancer-access-logs.html
@@ -37,7 +38,11 @@ const LOGS: readonly SpacedLog[] = [
     title: 'AWS Application Load Balancer',
     gridMs: 0,
     durations: UNTIL_ANSWERED,
-    orders: ['- isoTime - clientPort - seconds seconds seconds status - received sent request'],
+    orders: [
+      '- isoTime - clientPort backend seconds seconds seconds status - received sent request - - - pool',
+      '- isoTime - clientPort backend seconds seconds seconds status - received sent request',
+    ],
+    lengths: [33, 33],
   },
   {
     // https://docs.aws.amazon.com/elasticloadbalancing/latest/classic/access-log-collection.html
@@ -45,7 +50,8 @@ const LOGS: readonly SpacedLog[] = [
     title: 'AWS Classic Load Balancer',
     gridMs: 0,
     durations: UNTIL_ANSWERED,
-    orders: ['isoTime - clientPort - seconds seconds seconds status - received sent request'],
+    orders: ['isoTime - clientPort backend seconds seconds seconds status - received sent request'],
+    lengths: [15],
   },
   {
     // rgw_asio_frontend.cc of Ceph: it counts the bytes of request and answer together.
@@ -60,6 +66,7 @@ const LOGS: readonly SpacedLog[] = [
       '- client - - writtenTime request status transferred - - range',
       '- client - - writtenTime request status transferred',
     ],
+    lengths: [12, 12, 12],
   },
   {
     // https://docs.haproxy.org/2.8/configuration.html#8.2.3
@@ -91,23 +98,22 @@ const LOGS: readonly SpacedLog[] = [
   },
 ];
 
-export const spacedLogs: readonly TraceFormat[] = LOGS.map(({ orders, lengths = [], marker = '', ...about }) => {
+export const spacedLogs: readonly TraceFormat[] = LOGS.map(({ orders, lengths, marker = '', ...about }) => {
   const readers = (first: readonly string[]) =>
     orders.map((order, i) => () => ({
       ...spacedReader(fieldsOf(order), marker),
-      unread: () => added(first, lengths[i]),
+      unread: () => added(first, marker, lengths[i]),
     }));
   return accessLog({ ...about, reader: (first) => bestReader(readers(first), first) });
 });
 
 /** Samples of what lines hold beyond their usual fields, and of the headers that HAProxy captures. */
-function added(lines: readonly string[], length: number | undefined): readonly string[] {
-  if (length === undefined) return [];
+function added(lines: readonly string[], marker: string, length = 0): readonly string[] {
   const tokens = new Tokens();
   const samples = lines
-    .filter((line) => !isMessage(line))
+    .filter((line) => (marker === '' ? !isMessage(line) : line.includes(marker)))
     .map((line) => {
-      tokens.split(line, 0);
+      tokens.split(line, line.indexOf(marker) + marker.length);
       const further = Array.from({ length: tokens.count - length }, (_, i) => tokens.text(length + i));
       return [...(line.match(/(?<=^[^"]* )\{[^}]*\}/g) ?? []), ...further].filter((text) => /\w/.test(text));
     });

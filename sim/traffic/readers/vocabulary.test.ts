@@ -32,6 +32,19 @@ const cloudFront = '2024-05-13 12:00:00 FRA2 50 192.0.2.7 PUT d.example /a 200 -
 const haproxy = (server: string, headers = '') =>
   `192.0.2.7:1 [13/May/2024:12:00:00.000] f p/${server} 0/0/1/8/10 200 50 - - ---- 1/1/0/0/0 0/0 ` +
   `${headers}"GET /a HTTP/1.1"`;
+const elb = (backend: string) =>
+  `${time} lb 192.0.2.7:1 ${backend} 0.001 0.010 0.001 200 200 9 50 "GET http://h:80/a HTTP/1.1" "curl" - -`;
+const alb = (group: string, backend = '192.0.2.9:80') => `http ${elb(backend)} arn:aws:targetgroup/${group}/6f "-"`;
+const s3 = (query: string) =>
+  `o b ${stamp} 192.0.2.7 - 1 REST.DELETE.OBJECT a "DELETE /b/a${query} HTTP/1.1" 204 - - - 12${' -'.repeat(13)}`;
+const beast = `${time} 7f2a 1 beast: 0x7f: 192.0.2.7 - u ${stamp} "GET /b/a HTTP/1.1" 200 50 - "curl" - latency=0.012s`;
+const traefik = { StartUTC: time, RequestMethod: 'GET', RequestPath: '/a', DownstreamStatus: 200, RequestCount: 7 };
+const caddy = {
+  ...{ level: 'info', ts: timeMs / 1000, logger: 'http.log.access', msg: 'handled request', status: 200 },
+  request: { method: 'GET', uri: '/a', remote_port: '1', headers: { Accept: ['*/*'] }, tls: { resumed: true } },
+  resp_headers: { 'Cache-Control': ['no-cache'], 'X-Cache': ['MISS'] },
+};
+const minio = { deploymentid: '5', time, api: { name: 'PutObject', bucket: 'b', object: 'a', status: 'OK' } };
 const rgw = { time, bucket: 'b', operation: 'get_obj', http_status: '200', object_size: 50, total_time: 12 };
 const trail = {
   eventTime: time,
@@ -120,6 +133,13 @@ it.each<[string, Line[], Partial<TraceRecord>, string?]>([
     { timeMs: timeMs + 250, key: '/a', sizeBytes: 50 },
     '$msec $time_iso8601 "$request" $uri $body_bytes_sent $bytes_sent',
   ],
+  ['ALB', [alb('store')], { key: '/a' }],
+  ['ELB', [elb('192.0.2.9:80')], { key: '/a' }],
+  ['S3', [s3('?versionId=null')], { key: 'b/a' }],
+  ['beast', [beast], { key: '/b/a' }],
+  ['Traefik', [traefik], { key: '/a' }],
+  ['Caddy', [caddy], { key: '/a' }],
+  ['MinIO', [minio], { key: 'b/a' }],
 ])('reads %s, with nothing left to name', async (_what, lines, record, format) => {
   const { records, notes } = await read(lines, format);
   expect([records.at(-1), notes]).toMatchObject([record, '']);
@@ -142,6 +162,26 @@ it.each<[string, Line[], string?]>([
   ['not read: $tenant', [`${time} "GET /a" x`], '$time_iso8601 "$request" $tenant'],
   ['not read: x-tier', ['#Fields: date time cs-method cs-uri-stem x-tier', '2024-05-13 12:00:00 GET /a cold']],
   ['one request, whatever it has in sample_rate', [{ ...get, sample_rate: 100 }]],
+  ['not read: one such as "x"', [`${s3('')} x`]],
+  ['not read: one such as "tenant=x"', [`${beast} tenant=x`]],
+  ['not read: one such as "x"', [`${elb('192.0.2.9:80')} x`]],
+  ['not read: tenant', [...many(caddy), { ...caddy, tenant: 'x' }]],
+  [
+    'not read: GzipRatio',
+    [
+      { ...traefik, GzipRatio: 0 },
+      { ...traefik, GzipRatio: 3 },
+    ],
+  ],
+  ['not read: requestHeader.X-Amz-Storage-Class', [{ ...minio, requestHeader: { 'X-Amz-Storage-Class': 'COLD' } }]],
+  ['on the object itself: 1', [s3('?versionId=3')]],
+  ['on the object itself: 1', [{ ...minio, requestQuery: { versionId: '3' } }]],
+  ['further pools: 1, such as shop', [alb('store'), alb('shop')]],
+  ['further pools: 1, such as b@file', ['a@file', 'b@file'].map((ServiceName) => ({ ...traefik, ServiceName }))],
+  ['further pools: 1, such as q', [haproxy('s1'), haproxy('s1').replace(' p/', ' q/')]],
+  ['passed to no server', [alb('store', '-')]],
+  ['passed to no server', [elb('-')]],
+  ['passed to no server', [haproxy('<NOSRV>')]],
   ['latency has no unit', [{ ...get, latency: 12 }]],
   ['reached the store: 1 of 2', [web(' 0.012 HIT'), web(' 0.012 MISS')]],
   ['reached the store: 1 of 2', [web(' cs="HIT"'), web(' cs="-"')]],
