@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { sharedData } from '../../testdata/shared-data.ts';
 import { longRun, RATE, TB } from './testdata/runs.ts';
 
-describe('ready questions on real listings', () => {
+describe('ready questions on real listings', { timeout: 300_000 }, () => {
   it.for([
     ['rack-loss', 'small-24', /^host0\d \(4 disks\) lost/, 15, 23],
     ['rack-loss', 'racks-104', /^rack\d \(\d+ disks\) lost/, 165, 210],
@@ -29,5 +29,5 @@ describe('ready questions on real listings', () => {
     expect(Number(run.bytesMoved.value) / TB).toBeCloseTo(388, -1);
     expect(Number(run.timeToFullRedundancyMs.value) / ((1_000 * 388 * TB) / (32 * RATE))).toBeCloseTo(1, 1);
     expect(run.nearlyFullDisks.value).toBeGreaterThan(200);
-  }, 300_000);
+  });
 });

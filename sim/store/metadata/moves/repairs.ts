@@ -104,11 +104,15 @@ export class Repairs {
     const subject = `partition ${number} without ${from}`;
     if (partition === undefined) return undefined;
     const reads = this.#reads(partition, from);
-    if (reads.length === 0) {
+    const [source] = reads;
+    if (source === undefined) {
       const why = `${this.#tooFew()} its blocks`;
       this.#leader.decideOnce({ by: 'repair', subject, chose: 'wait', why });
       return undefined;
     }
+    // Thousands of repairs may wait for a busy source, and must not each look for a target in each round.
+    const isLarge = state.map.nodes.length > MAX_EXPLAINED_NODES;
+    if (isLarge && !this.#control.hasTokens('repair', reads, source)) return undefined;
     const rejected: Rejection[] = [];
     for (const to of this.#crowdedLast(partition, from)) {
       const why = `${reason}, ${this.#left(task)}`;
