@@ -62,7 +62,7 @@ const outagesSchema = z.strictObject({
   closestCall: z
     .strictObject({ atMs: ms, forMs: ms, shardsLeft: count, partitions: count, down: z.string() })
     .optional()
-    .describe('when partitions had the fewest shards in service, and most of them at once'),
+    .describe('the longest period with the fewest shards in service, at its peak'),
 });
 
 /** Repair and rebalancing of a cluster's real bytes. Times run from 0 of the scenario, for as long as it took. */

@@ -7,13 +7,16 @@ interface Call {
   readonly shardsLeft: number;
   readonly partitions: number;
   readonly down: readonly Disk[];
+  /** Since when some partition has had so few. */
+  readonly sinceMs: number;
   /** When no partition had so few any more. */
-  untilMs?: number;
+  readonly untilMs?: number;
 }
 
-/** Finds the moment with the fewest shards in service, and of those the one that hit the most partitions. */
+/** Finds the longest period with the fewest shards in service, and its moment that hit the most partitions. */
 export class ClosestCall {
-  worst: Call | undefined;
+  #open: Call | undefined;
+  #longest: Required<Call> | undefined;
   readonly #nodes: ReadonlyMap<NodeId, ModelNode>;
   readonly #shardsOf = new Map<number, number>();
   /** Degraded partitions, by the shards that they have left. */
@@ -24,6 +27,11 @@ export class ClosestCall {
     this.#withShards = Array.from({ length: width }, () => new Set());
   }
 
+  /** A period that never ends is the longest. */
+  get worst(): Call | undefined {
+    return this.#open ?? this.#longest;
+  }
+
   set(partition: number, shards: number): void {
     this.#withShards[this.#shardsOf.get(partition) ?? shards]?.delete(partition);
     this.#withShards[shards]?.add(partition);
@@ -31,14 +39,23 @@ export class ClosestCall {
   }
 
   tick(nowMs: number, ownersOf: (partition: number) => readonly NodeId[]): void {
-    const { worst } = this;
     const shardsLeft = this.#withShards.findIndex(({ size }) => size > 0);
     const hit = this.#withShards[shardsLeft];
-    if (worst && (hit === undefined || shardsLeft > worst.shardsLeft)) worst.untilMs ??= nowMs;
-    if (hit === undefined || (worst && (shardsLeft - worst.shardsLeft || worst.partitions - hit.size) >= 0)) return;
+    if (this.#open && shardsLeft !== this.#open.shardsLeft) this.#close({ ...this.#open, untilMs: nowMs });
+    const open = this.#open;
+    if (hit === undefined || shardsLeft > (this.#longest?.shardsLeft ?? Infinity)) return;
+    if (open && open.partitions >= hit.size) return;
     const owners = new Set([...hit].flatMap(ownersOf));
     const stopped = [...this.#nodes.values()].flatMap(({ process, disk }) => (process === 'serving' ? [] : disk));
     const hosts = new Set(stopped.flatMap(({ id, host }) => (owners.has(id) ? host : [])));
-    this.worst = { atMs: nowMs, shardsLeft, partitions: hit.size, down: stopped.filter(({ host }) => hosts.has(host)) };
+    const down = stopped.filter(({ host }) => hosts.has(host));
+    this.#open = { atMs: nowMs, sinceMs: open?.sinceMs ?? nowMs, shardsLeft, partitions: hit.size, down };
+  }
+
+  #close(call: Required<Call>): void {
+    const lengthOf = ({ sinceMs, untilMs }: Required<Call>) => untilMs - sinceMs;
+    const old = this.#longest;
+    if (!old || call.shardsLeft < old.shardsLeft || lengthOf(call) > lengthOf(old)) this.#longest = call;
+    this.#open = undefined;
   }
 }

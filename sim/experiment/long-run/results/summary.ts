@@ -57,7 +57,7 @@ function outagesOf(run: LongRun, cautions: string[] = []): NonNullable<LongRunRe
     ...(call && {
       closestCall: {
         atMs: roundTime(call.atMs),
-        forMs: roundTime((call.untilMs ?? run.servedMs) - call.atMs),
+        forMs: roundTime((call.untilMs ?? run.servedMs) - call.sinceMs),
         shardsLeft: call.shardsLeft,
         partitions: call.partitions,
         down: listed(hosts.map((disks) => nameOf(disks, start.disks))),
