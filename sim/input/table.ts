@@ -56,7 +56,9 @@ const SEPARATORS = [',', ';', '\t', '|', '  ', ' '];
 /** Empty lines, those that rule tables drawn by shells and wikis, and the fences of code. */
 const NO_ROW = /^[-+=|:\s]*$|^```/;
 /** Labels of sums in a spreadsheet. */
-const TOTAL = /^(?:grand |sub-?)?(?:totals?|sum|summe|gesamt):?$/i;
+const TOTAL = /^(?:grand |sub-?)?(?:totals?|sum|summe|gesamt|average|avg|mean):?$/i;
+/** A sum may have a unit: `48 TB`, `3h 20m`, `12 disks`. */
+const QUANTITY = /^\P{L}*$|^\d\P{L}*\p{L}+(?: \d+ ?\p{L}+)*$/u;
 /** A number or a time cannot be a column title. */
 const NUMBER = /^[-\d.,:+]+$|^[-\d./]+[ T]\d\d?:/;
 /** Most lines that are searched for the header, or for the end of a quote. */
@@ -104,7 +106,7 @@ export function tableOf<Column extends string>(
 
 /** Whether the row is a spreadsheet's total. */
 function isTotal(cells: readonly string[]): boolean {
-  return cells.some((cell) => TOTAL.test(cell)) && cells.every((cell) => !/\p{L}/u.test(cell) || TOTAL.test(cell));
+  return cells.some((cell) => TOTAL.test(cell)) && cells.every((cell) => QUANTITY.test(cell) || TOTAL.test(cell));
 }
 
 interface Layout<Column extends string> {

@@ -60,6 +60,10 @@ describe('what a listing holds beside its disks', () => {
     [{ usedBytes: 8e11, otherBytes: 3e11 }, HDFS.replace('Remaining: 15', 'Remaining: 12')],
     [{ capacityBytes: 4e12, usedBytes: 3e12 }, 'Host (short),Size (raw TB),Free TB\na,4,1'],
     [{ zone: 'z' }, '== STAGED ROLE CHANGES ==\nID  Tags  Zone  Capacity\n1111111111111111  []  z  2.0 TB'],
+    [{ capacityBytes: 4e12, usedBytes: 1e11 }, 'host,capacity (terabytes),used (GBytes)\na,4,100'],
+    [{ capacityBytes: 4 * TIB }, 'host,size (tebibytes)\na,4'],
+    [{ usedBytes: 3e12, otherBytes: 2e12 }, 'host,size,used,avail\na,4TB,1TB,1TB'],
+    [{ host: 'a' }, 'host,size,used\nTotal,8 TB,2 TB\nAverage,4TB,25 %\na,4 TB,1 TB'],
   ])('is used: %j', (device, text) => {
     expect(readTopology(text).devices[0]).toMatchObject(device);
   });
@@ -76,6 +80,17 @@ describe('what a listing holds beside its disks', () => {
     ['only 4 of its 40 devices', SWIFT.replace('4 devices', '40 devices')],
     ['worker1 (decommission in progress)', HDFS.replace('Normal', 'Decommission in progress')],
     ['Missing blocks (7)', `Under replicated blocks: 0\nMissing blocks: 7\n${HDFS}`],
+    ['dispersion is 12.5', SWIFT.replace('0.00 dispersion', '12.50 dispersion')],
+    ['between datacenters', `${NODETOOL.replace(' (effective)', '')}Datacenter: west\nUN  db9  1 TB  16  ?  5d1f  r1`],
+    ['take data in a run: b', 'shards disk.used disk.total node\n4 1gb 9gb a\n0 0b 9gb b'],
+    ['b (failed)', 'host,size,state\na,4TB,up\nb,0,failed'],
+    ['not used: Disks, Draining', 'host,Disks,size,Draining,owner\na,12,4TB,yes,me'],
+    ['not used: Replicas', 'host,size,Replicas\na,4TB,2'],
+    ['no rack, and so share one: b, d', 'host,rack,size\na,r1,4TB\nb,,4TB\nc,r2,4TB\nd,,4TB'],
+    ['counted twice: a/sdb', 'host,disk,size\na,sdb,4TB\nb,sdb,4TB\na,sdb,4TB'],
+    ['one host: n[1-4]', 'host,size\nn[1-4],4TB'],
+    ['more than their capacity: a', 'host,size,used\na,4TB,5TB'],
+    ['if 0.8 means 80 %', 'host,size,used %\na,4TB,0.75'],
   ])('is named: %s', (caution, text) => {
     expect(readTopology(text).cautions.join()).toContain(caution);
   });
@@ -83,6 +98,17 @@ describe('what a listing holds beside its disks', () => {
   it('is no caution in a healthy cluster, or once the user has stated the copies', () => {
     const all = [NODETOOL, SWIFT, HDFS].map((text) => readTopology(text));
     expect([...all, readTopology(TIERS, { hasCode: true })].flatMap(({ cautions }) => cautions)).toEqual([]);
+  });
+
+  it.each([
+    [['a'], true],
+    [['rack-of:b'], true],
+    [[], true],
+    [['a/sda', 'host:b'], false],
+  ])('includes the other classes that %j may strike: %s', (named, isStruck) => {
+    const text = 'host,disk,class,size,used\na,sda,hdd,8TB,40%\na,sdb,ssd,1TB,82%\nb,sda,hdd,8TB,40%';
+    const { cautions } = readTopology(text, { oneClass: { named, setting: '' } });
+    expect(cautions).toEqual(isStruck ? [expect.stringContaining('ssd (82 % full)')] : []);
   });
 
   it('keeps a question within the tier that it names', () => {
@@ -95,5 +121,5 @@ it('a folder of dumps has the disks of its listing, and their pools', async () =
   const folder = await readCluster('scenarios/examples/small-24');
   const { devices } = await readCluster('scenarios/examples/small-24/osd-df-tree.json.gz');
   expect(folder.devices).toEqual(devices.map((each) => ({ ...each, weight: expect.closeTo(each.weight, 4) })));
-  expect(folder).toMatchObject({ settings: { replication: 3 }, warnings: [expect.stringContaining('(code 2+2)')] });
+  expect(folder).toMatchObject({ settings: { replication: 3 }, cautions: [expect.stringContaining('(code 2+2, ')] });
 });

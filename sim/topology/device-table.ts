@@ -1,8 +1,9 @@
+import { groupBy } from '../collections.ts';
 import { atLine, InputError, inField } from '../input/input-error.ts';
 import { numbersLike } from '../input/numbers.ts';
 import { type Row, type Table, tableOf } from '../input/table.ts';
 import { bytesPer, splitSize } from '../units.ts';
-import { deviceOn, type Listing, TIB } from './device.ts';
+import { type Device, deviceOn, type Listing, TIB } from './device.ts';
 import { naming } from './notes.ts';
 import { MIN_UNITLESS_BYTES } from './sizes.ts';
 
@@ -34,6 +35,13 @@ type Column = keyof typeof COLUMNS;
 
 const HEALTHY = /^(?:up|in|ok|un|online|active|healthy|normal|ready|running|live|alive|good|in service)?$/i;
 
+/** Titles that may say how many disks a line stands for, whether they serve, or how much they may hold. */
+const TELLING =
+  /^(?:up|in|out|down)$|disks|drives|osds|\bcount\b|qty|quantity|drain|decom|health|stat[eu]|limit|reserv/i;
+const OF_REDUNDANCY = /^(?:rf|ec|code)$|replica|copies|erasure|redundan/i;
+/** The share of a disk by which rounded sizes may fail to add up. */
+const ROUNDING = 0.03;
+
 /** The first of these that tells disks apart gives the zones. */
 const ZONE_COLUMNS = ['zone', 'datacenter', 'room', 'region'] as const;
 
@@ -50,7 +58,10 @@ export function deviceTable(text: string): Listing | undefined {
   const divides = (column: Column) => new Set(table.rows.map((row) => place(row, column))).size > 1;
   const zone = levels.find(divides) ?? levels[0] ?? 'zone';
   const unused = [...table.ignored, ...levels.filter((level) => level !== zone).map(table.title)];
-  const warnings = unused.length === 0 ? [] : [`these columns are not used: ${unused.join(', ')}`];
+  const titled = groupBy(unused, (title = '') => [OF_REDUNDANCY, TELLING].find((kind) => kind.test(title)));
+  const unusedOf = (kind?: RegExp) =>
+    titled.has(kind) ? [`these columns are not used: ${titled.get(kind)?.join(', ')}`] : [];
+  const warnings = unusedOf();
   const sizes = (column: 'capacity' | 'used' | 'free', wholes: readonly number[] = []) => {
     try {
       return sizesIn(table, column, wholes);
@@ -66,36 +77,75 @@ export function deviceTable(text: string): Listing | undefined {
   const weight = numbersOf(table, 'weight');
   const capacities = sizes('capacity');
   const reweight = numbersOf(table, 'reweight');
-  const used =
-    table.columns.used === undefined && capacities.length > 0
-      ? sizes('free', capacities).map((free, at) => Math.max(0, (capacities[at] ?? 0) - free))
-      : sizes('used', capacities);
+  const [used, free] = [sizes('used', capacities), capacities.length > 0 ? sizes('free', capacities) : []];
   if (capacities.length === 0)
     warnings.push(...naming('not used without a capacity', [table.title('free') ?? []].flat()));
   const isNamed = table.samples('host').length > 0;
   const devices = table.rows.flatMap((row, at) =>
     atLine(row.line, () => {
-      const [capacityBytes, usedBytes] = [capacities[at], used[at]];
+      const capacityBytes = capacities[at];
+      const usage = usageOf(capacityBytes, used[at], free[at]);
       const share = (weight(row) ?? (capacityBytes ?? 0) / TIB) * (reweight(row) ?? 1);
-      if ((share === 0 && !usedBytes) || capacityBytes === 0) return [];
+      const state = HEALTHY.test(row.cell('state')) ? undefined : row.cell('state');
+      if (state === undefined && ((share === 0 && !usage.usedBytes) || capacityBytes === 0)) return [];
       if (row.cell('host') === '' && isNamed)
         throw new InputError('host: found nothing; accepted: a name on each line');
       const host = place(row, 'host') || `host-${row.line - 1}`;
       return deviceOn(host, {
-        ...{ weight: share, capacityBytes, usedBytes, deviceClass: row.cell('deviceClass').toLowerCase() },
+        ...{ weight: capacityBytes === 0 ? 0 : share, state, deviceClass: row.cell('deviceClass').toLowerCase() },
+        ...usage,
         ...{ root: place(row, 'root'), zone: place(row, zone), rack: place(row, 'rack') },
-        state: HEALTHY.test(row.cell('state')) ? undefined : row.cell('state'),
         // 5 in the column `osd` is osd.5.
         name: row.cell('name').replace(/^\d+$/, (id) => `${table.title('name')?.toLowerCase()}.${id}`) || host,
       });
     }),
   );
-  return { devices, warnings };
+  const cautions = [...unusedOf(TELLING), ...doubtsAbout(table, devices)];
+  return { devices, warnings, cautions, codeCautions: unusedOf(OF_REDUNDANCY) };
+}
+
+/** What is neither used nor free is reserved, or another program's. */
+function usageOf(capacityBytes?: number, usedBytes?: number, freeBytes?: number): Partial<Device> {
+  if (capacityBytes === undefined || freeBytes === undefined) return { capacityBytes, usedBytes };
+  const takenBytes = Math.max(0, capacityBytes - freeBytes);
+  const otherBytes = takenBytes - (usedBytes ?? takenBytes);
+  if (otherBytes > ROUNDING * capacityBytes) return { capacityBytes, usedBytes: takenBytes, otherBytes };
+  return { capacityBytes, usedBytes: usedBytes ?? takenBytes };
+}
+
+/** What spreadsheets do to a table: they save a merged cell once, and 80 % as 0.8. */
+function doubtsAbout(table: Table<Column>, devices: readonly Device[]): string[] {
+  const hosts = (isSo: (device: Device) => boolean) => devices.filter(isSo).map(({ host }) => host);
+  const levels = (['zone', 'rack'] as const).filter((level) => devices.some((each) => each[level]));
+  const fillOf = ({ usedBytes = 0, capacityBytes }: Device) => usedBytes / (capacityBytes || Infinity);
+  const fullest = devices.reduce((most, each) => Math.max(most, fillOf(each)), 0);
+  const areShares = unitInTitle(table, 'used') === '%' && fullest > 0 && fullest <= 0.01;
+  return [
+    ...levels.flatMap((level) =>
+      naming(
+        `these have no ${level}, and so share one`,
+        hosts((each) => !each[level]),
+      ),
+    ),
+    ...naming(
+      'each read as one host',
+      hosts(({ host }) => /\[\d+[-,].*\]|\d\.\.+\w|\w, ?\w/.test(host)),
+    ),
+    ...naming(
+      'these use more than their capacity',
+      hosts((each) => fillOf(each) > 1),
+    ),
+    ...(areShares ? [`no disk is over 1 % full by ${table.title('used')}; if 0.8 means 80 %, write 80`] : []),
+  ];
 }
 
 function unitInTitle(table: Table<Column>, column: Column): string | undefined {
   const title = table.title(column)?.toLowerCase() ?? '';
-  return [...UNITS, '%'].find((unit) => title.includes(unit));
+  const short = title.replace(/(?:kilo|mega|giga|tera|peta)(?=bytes?)|(?:ki|me|gi|te|pe)bi(?=bytes?)/, (prefix) =>
+    prefix.endsWith('bi') ? `${prefix[0]}i` : prefix.charAt(0),
+  );
+  // `GBytes` holds `bytes` too.
+  return ['%', ...UNITS.toReversed()].find((unit) => short.includes(unit));
 }
 
 /** Bytes by row; none if the table lacks the column. Percentages refer to `wholes`. */

@@ -1,7 +1,11 @@
 import { sum } from 'simple-statistics';
 import { groupBy } from '../collections.ts';
+import { percent } from '../units.ts';
 import type { Device, ListedPool, Listing } from './device.ts';
 import { naming } from './notes.ts';
+
+/** Pools of another code that hold less, such as indexes, hardly change what moves. */
+const MIN_TELLING_SHARE = 0.05;
 
 /** A run has one pool. It takes the code under which these disks hold most, and names what that leaves out. */
 export function redundancyOn(devices: readonly Device[], pools: readonly ListedPool[]): Partial<Listing> {
@@ -15,16 +19,18 @@ export function redundancyOn(devices: readonly Device[], pools: readonly ListedP
   const isUsual = m === undefined ? main.minSize === 2 : main.minSize <= k + 1;
   const writeQuorum = isUsual ? undefined : main.minSize;
   const others = largestFirst.filter(({ code }) => code !== main.code);
-  const weaker = others.filter(({ code }) => survives(code) < survives(main.code));
+  const holdMuch = shareOf(others) >= MIN_TELLING_SHARE * shareOf(here);
+  const telling = others.filter(({ code }) => holdMuch || survives(code) < survives(main.code));
+  const part = (share: number) => (holdMuch ? `, ${percent(share / shareOf(here), { decimals: 0 })} of it` : '');
   const note = (some: readonly ListedPool[]) =>
     naming(
       `all data counts as ${codeName(main.code)}, also these pools`,
-      some.map(({ name, code }) => `${name} (${codeName(code)})`),
+      some.map(({ name, code, share }) => `${name} (${codeName(code)}${part(share)})`),
     );
   return {
     settings: { replication: k + (m ?? 0), code: m === undefined ? undefined : main.code, writeQuorum },
-    warnings: note(others.filter((pool) => !weaker.includes(pool))),
-    codeCautions: note(weaker),
+    warnings: note(others.filter((pool) => !telling.includes(pool))),
+    codeCautions: note(telling),
     cautions: spreadCautions(devices, largestFirst),
   };
 }

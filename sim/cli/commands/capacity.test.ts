@@ -5,6 +5,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { resolveVariant } from '../../experiment/load.ts';
 import { isLongRun } from '../../experiment/real-size.ts';
 import { overrides, parseOverride } from '../../experiment/scenario-file/override.ts';
+import { capacityStudy } from '../../studies/capacity/answer.ts';
 import { capacityOf, monthsUntil, type Probe } from '../../studies/capacity/estimate.ts';
 import { peakRateOf, planCapacity } from '../../studies/capacity/plan.ts';
 import { parseObjectives } from '../../studies/compare/objectives.ts';
@@ -103,4 +104,11 @@ it.each([
 ])('refuses %j before any trial', async (words, message) => {
   const ended = await evenkeel('capacity', 'web-day', '--variants', 'random', ...words);
   expect(ended).toEqual({ code: 2, stdout: '', stderr: expect.stringMatching(message) });
+});
+
+it('says first where the simulated cluster is not the listed one', async () => {
+  const cluster = 'scenarios/examples/small-24';
+  const plan = await planCapacity(process.cwd(), 'outages', { cluster, set: [], cache: false, out: '' });
+  const study = capacityStudy({ ...plan, scenario: '', capacities: [], curves: [], easiest: 1, growth: undefined }, '');
+  for (const text of [study.headline, study.sentence]) expect(text).toMatch(/^Caution: all data counts as 3 copies/);
 });

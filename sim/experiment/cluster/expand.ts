@@ -7,6 +7,7 @@ import { describeTopology } from '../../topology/describe.ts';
 import type { Device } from '../../topology/device.ts';
 import { readCluster, type Topology } from '../../topology/read.ts';
 import { SYSTEMS } from '../../topology/systems.ts';
+import { usualRateCautions } from '../../topology/usual-rate.ts';
 import { formatBytes } from '../../units.ts';
 import { DEFAULT_WRITE_QUORUM } from '../cluster-code.ts';
 import { importSchema } from '../cluster-import.ts';
@@ -85,8 +86,9 @@ export async function withImportedCluster(
     const keepsFaults = setPaths.some((set) => set.split('.')[0] === 'faults');
     const { faults, warnings } = keepsFaults ? { faults: {}, warnings: [] } : faultsOn(data.count, raw, own);
     const expanded = { ...raw, ...faults, cluster: imported };
-    const guessed = options.capacity === undefined ? guessedCapacity(topology, layout.meanDiskBytes) : [];
-    const cautions = [...topology.cautions, ...guessed.map(({ message }) => message)];
+    const guessed = options.capacity === undefined ? guessedCapacity(topology, layout.meanDiskBytes, isLong) : [];
+    const slow = isGuest && cluster['backfillRate'] === undefined ? usualRateCautions(topology) : [];
+    const cautions = [...topology.cautions, ...guessed.map(({ message }) => message), ...slow];
     // A long run says both in its answer.
     const placed = topology.system.name === SYSTEMS.ceph.name && !isLong ? NOT_CRUSH : '';
     const notes = [...(isLong ? [] : topology.cautions), ...topology.warnings];
@@ -166,9 +168,11 @@ function replicasOn(count: number, cluster: Readonly<Record<string, unknown>>): 
   };
 }
 
-function guessedCapacity({ devices }: Topology, assumedBytes: number): readonly Warning[] {
+function guessedCapacity({ devices, system }: Topology, assumedBytes: number, isLong: boolean): readonly Warning[] {
+  // A long run fills the disks, and only Ceph's weights are TiB by custom.
+  const areAllFilled = isLong && system.name !== SYSTEMS.ceph.name;
   const isFillGuessed = devices.some(
-    ({ usedBytes, capacityBytes }) => usedBytes !== undefined && capacityBytes === undefined,
+    ({ usedBytes, capacityBytes }) => (areAllFilled || usedBytes !== undefined) && capacityBytes === undefined,
   );
   if (!isFillGuessed) return [];
   const message = `the file gives no capacities, so fill assumes disks of ${formatBytes(assumedBytes)}; set yours`;

@@ -9,7 +9,7 @@ import { isLongRun, withoutRealTimeLogs } from '../real-size.ts';
 import { dataNodeIds, type FaultInput, type Scenario, scenarioSchema } from '../scenario.ts';
 import { UserError } from '../user-error.ts';
 import type { Rewritten, Warning } from '../warning.ts';
-import type { Failure, Outage, Warn } from './failure.ts';
+import type { Outage, Warn } from './failure.ts';
 import { FAILURE_FORMATS, formatOf } from './formats.ts';
 import { replay, type Stage } from './replay.ts';
 import { replayCautions, replayText, replayWarnings } from './replay-notes.ts';
@@ -40,6 +40,7 @@ export async function withFailureLogs(raw: unknown, root: string, place: string)
   if (!parsed.success || !parsed.data.faults.some(isLog) || typeof raw !== 'object') return { raw, warnings: [] };
   const scenario = parsed.data;
   const stage = await stageOf(scenario, root);
+  const isLong = stage.endMs === Infinity;
   const faults: FaultInput[] = [];
   const warnings: Warning[] = [];
   let outages: Scenario['outages'];
@@ -51,9 +52,12 @@ export async function withFailureLogs(raw: unknown, root: string, place: string)
     const path = `faults.${position}`;
     const where = `${place}: ${path}`;
     const written = parseLog(fault, where);
-    const log = stage.endMs === Infinity && written.timeScale === 'fit' ? { ...written, timeScale: 1 } : written;
-    const warn: Warn = (...notes) => warnings.push(...notes.map((message) => ({ path: `${path}.file`, message })));
-    const played = replay(await readFailures(log, root, `${where}.file`, warn), log, stage);
+    const log = isLong && written.timeScale === 'fit' ? { ...written, timeScale: 1 } : written;
+    const read = await readFailures(log, root, `${where}.file`);
+    // A long run says the cautions in its answer.
+    const notes = [...(isLong ? [] : read.cautions), ...read.warnings];
+    warnings.push(...notes.map((message) => ({ path: `${path}.file`, message })));
+    const played = replay(read.failures, log, stage);
     const { length } = played.outages;
     if (length === 0 && log.nodes === undefined && played.unknown.size > 0)
       throw new UserError(`${where}: the cluster has no ${listed([...played.unknown])}; accepted: its disks and hosts`);
@@ -73,9 +77,9 @@ export async function withFailureLogs(raw: unknown, root: string, place: string)
       repairTime,
       copySpeed: copySpeed(scenario.cluster) || undefined,
       played: [...(outages?.played ?? []), replayText(basename(log.file), played, stage.endMs)],
-      ...(stage.endMs === Infinity && { cautions: [...(outages?.cautions ?? []), ...replayCautions(log, played)] }),
+      ...(isLong && { cautions: [...(outages?.cautions ?? []), ...read.cautions, ...replayCautions(log, played)] }),
     };
-    if (repairTime !== undefined && scenario.cluster.backfillRate !== undefined && stage.endMs < Infinity)
+    if (repairTime !== undefined && scenario.cluster.backfillRate !== undefined && !isLong)
       warnings.push({ path: 'cluster.backfillRate', message: `a log that is sped up repairs in ${path}.repairTime` });
     faults.push(...played.outages.map(crashOf));
     warnings.push(
@@ -136,18 +140,16 @@ function parseLog(fault: FaultInput, where: string): FailureLog {
 }
 
 /** @throws UserError prefixed with `where`, if the file is not a failure log. */
-export async function readFailures(
-  { file, format }: Pick<FailureLog, 'file' | 'format'>,
-  root: string,
-  where: string,
-  warn: Warn = () => {},
-): Promise<readonly Failure[]> {
+export async function readFailures({ file, format }: Pick<FailureLog, 'file' | 'format'>, root: string, where: string) {
   try {
     const text = await readText(resolve(root, file));
     // Names and causes are printed, so control characters are removed.
     const plain = (words: string) => words.replace(/\p{Cc}+/gu, ' ');
-    const failures = FAILURE_FORMATS[format ?? formatOf(text)](text, (...notes) => warn(...notes.map(plain)));
-    return failures.map((failure) => ({ ...failure, node: plain(failure.node), cause: plain(failure.cause) }));
+    const notes = { warnings: [] as string[], cautions: [] as string[] };
+    const warn: Warn = (kind, more) => notes[kind].push(...more.map(plain));
+    const written = FAILURE_FORMATS[format ?? formatOf(text)](text, warn);
+    const failures = written.map((failure) => ({ ...failure, node: plain(failure.node), cause: plain(failure.cause) }));
+    return { failures, ...notes };
   } catch (error) {
     throw error instanceof InputError ? new UserError(`${where}: ${error.about(file)}`) : error;
   }

@@ -25,8 +25,8 @@ export interface Outage {
   readonly cause: string;
 }
 
-/** Takes notes on what a file holds that is not used, or is used on a guess. */
-export type Warn = (...notes: string[]) => void;
+/** Takes notes on what a file holds that is not used, or is used on a guess. Cautions can overturn an answer. */
+export type Warn = (kind: 'warnings' | 'cautions', notes: readonly string[]) => void;
 
 /**
  * Parses a whole log of one format.

@@ -45,7 +45,7 @@ it.each([
 
 function noted(text: string) {
   const notes: string[] = [];
-  return { failures: FAILURE_FORMATS.csv(text, (...more) => notes.push(...more)), notes };
+  return { failures: FAILURE_FORMATS.csv(text, (_kind, more) => notes.push(...more)), notes };
 }
 
 it.each([
@@ -58,6 +58,8 @@ it.each([
   'Number,Opened,Resolved,Server,Short description\nI1,2025-02-03 23:00,2025-02-04 00:25,a,fan',
   'node,start,end,duration,cause\na,2025-02-03 23:00,,0-01:25:00,fan',
   'node,start,end,state,cause\na,2025-02-01,2025-02-03,UP,\na,2025-02-03 23:00,2025-02-04 00:25,DOWN,fan',
+  'node,start,Duration (hh:mm),cause\na,2025-02-03 23:00,1:25,fan\nTotal,,1h 25m,',
+  'node,start,end,duration,cause\na,2025-02-03 23:00,2025-02-04 00:25,1.4 h,fan',
 ])('reads all of %j', (text) => {
   const startMs = Date.UTC(2025, 1, 3, 23);
   expect(noted(text)).toEqual({
@@ -77,9 +79,17 @@ it.each([
   expect(noted(`node,start,end\n"${cell}",1,2`).failures.map(({ node }) => node)).toEqual(names);
 });
 
+it.each([
+  ['1M 2d 3h', 771],
+  ['1,5', 1.5],
+])('reads the duration %j', (duration, hours) => {
+  expect(read(`node;start;duration (h)\na;0;${duration}`)).toEqual([`a 0 ${hours * 3_600_000}`]);
+});
+
 it('keeps the disk of a host, but no other device', () => {
   const { failures } = noted('host,device,start,end\na,/dev/sdb,1,2\na,eth0,3,4');
   expect(failures.map(({ disk }) => disk)).toEqual(['/dev/sdb', undefined]);
+  expect(noted('host,osd,start,end\na,sdb,1,2').failures).toMatchObject([{ node: 'a', disk: 'sdb' }]);
 });
 
 it.each([
@@ -88,6 +98,11 @@ it.each([
   ['node,start,end,State\na,1,,resolved', 'lost for good'],
   ['node,start,end\nant bee,1,2', "commas separate several: 'ant bee'"],
   ['node,time,event\na,1,up\nb,2,down', 'without a start are left out: a'],
+  ['node,start,end,cause\na,1,,reboot\nb,2,,disk', 'a passing one: a'],
+  ['node,start,end\na,46082.4167,46082.5\nb,46085.25,46086', 'read as ms'],
+  ['node,date,duration\na,2025-02-03,1h\nb,2025-02-03,1h\nc,2025-02-04,1h', 'or last no time: b'],
+  ['node,start,end\na,2025-02-03,2025-02-03', 'or last no time: a'],
+  ['node,start,end,duration\na,2025-02-03 10:00,2025-02-06 10:00,20 min', 'end and duration disagree'],
 ])('names what it does not use of %j', (text, note) => {
   expect(noted(text).notes).toEqual([expect.stringContaining(note)]);
 });

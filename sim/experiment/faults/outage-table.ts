@@ -1,9 +1,11 @@
+import { extent } from 'simple-statistics';
+import { groupBy } from '../../collections.ts';
 import { atLine, InputError, inField } from '../../input/input-error.ts';
 import { timesLike } from '../../input/moments.ts';
 import { type Row, type Table, tableOf } from '../../input/table.ts';
 import { isDiskName } from '../../topology/node-names.ts';
 import { naming } from '../../topology/notes.ts';
-import { DAY_MS, msPer, TIME_WORDS } from '../../units.ts';
+import { DAY_MS, MINUTE_MS, msPer, TIME_WORDS } from '../../units.ts';
 import { type Failure, lasting, type Warn } from './failure.ts';
 import { machinesIn } from './machine-list.ts';
 import { checkStarts, goesDownAndUp, isDown, isUp, outagesOf, saysDown, withoutRepeats } from './state-changes.ts';
@@ -49,6 +51,14 @@ const IRRELEVANT = /^(?:id|no|number|ticket|user|owner|assignee|ack|acknowledged
 /** Values that mean that there is none. Programs in Go write the year 1, and Slurm `Unknown`. */
 const NONE = /^(?:[-–—]+|n\/?a|null|\\n|none|nan|nat|open|ongoing|unknown|0001-01-01T.*)?$/i;
 const TIME_OF_DAY = /^\d\d?:\d\d(?::\d\d)?(?: ?[ap]m)?$/i;
+const PASSING = /\b(?:reboot|restart|upgrade|update|patch|maintenance)/i;
+/** Smaller numbers are no dates: a spreadsheet counts this many days until the year 2000. */
+const MIN_DATE_NUMBER = 36_526;
+
+interface Line {
+  readonly row: Row<Column>;
+  readonly failure: Failure;
+}
 
 /** A table with a line for each outage, or for each start and each end. @throws InputError */
 export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
@@ -72,7 +82,7 @@ export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
         'name one so, and leave it empty where a machine never came back',
     );
   const unused = ignored.filter((title) => !IRRELEVANT.test(title));
-  if (unused.length > 0) warn(`these columns are not used: ${unused.join(', ')}`);
+  if (unused.length > 0) warn('warnings', [`these columns are not used: ${unused.join(', ')}`]);
   const clock = clockOf(table, end);
   const machinesOf = machinesReader(table);
   const lines = rows.flatMap((row) =>
@@ -83,7 +93,8 @@ export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
     }),
   );
   const spaced = lines.flatMap(({ failure: { node } }) => (/\s\D/.test(node) ? `'${node}'` : []));
-  warn(...naming('each read as one machine; commas separate several', spaced));
+  warn('warnings', naming('each read as one machine; commas separate several', spaced));
+  warn('cautions', clockCautions(lines, clock));
   if (hasEnds || columns.event === undefined) return wholeOutages(lines, table.title('event'), warn);
   checkStarts(events);
   if (clock.isUnitAssumed && samples('start').some((time) => /[.,]/.test(time)))
@@ -95,18 +106,41 @@ export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
 }
 
 /** Lines with a start and an end. Their state may say that they are no outage, or contradict the end. */
-function wholeOutages(lines: readonly { row: Row<Column>; failure: Failure }[], title: string | undefined, warn: Warn) {
+function wholeOutages(lines: readonly Line[], title: string | undefined, warn: Warn) {
   const all = lines.map(({ row, failure }) => ({ failure, state: row.cell('event') }));
   // If lines that say down have ended, the state is that of the period, and not that of today.
   const arePeriods = all.some(({ state, failure }) => /^(?:down|offline)/i.test(state) && failure.endMs !== null);
   const kept = all.filter(({ state }) => !arePeriods || !/^(?:up|online|ok)$/i.test(state));
   const odd = kept.flatMap(({ state }) => (NONE.test(state) || isUp(state) || saysDown(state) ? [] : state));
   const unended = kept.flatMap(({ state, failure }) => (isUp(state) && failure.endMs === null ? failure.node : []));
-  warn(
+  const failures = withoutRepeats(kept.map(({ failure }) => failure));
+  const passing = failures.flatMap(({ node, endMs, cause }) => (endMs === null && PASSING.test(cause) ? node : []));
+  warn('cautions', [
     ...naming(`lines count as outages whatever their ${title}`, odd),
     ...naming(`lost for good, since they have no end, though their ${title} says otherwise`, unended),
-  );
-  return withoutRepeats(kept.map(({ failure }) => failure));
+    ...naming('lost for good, since they have no end, though their cause is a passing one', passing),
+  ]);
+  return failures;
+}
+
+/** Signs that the times, as they were read, are not those of the outages. */
+function clockCautions(lines: readonly Line[], clock: ReturnType<typeof clockOf>): string[] {
+  const machines = (isSo: (line: Line) => boolean) => lines.filter(isSo).map(({ failure }) => failure.node);
+  const byStart = groupBy(lines, ({ failure }) => failure.startMs);
+  const [first, last] = lines.length > 0 ? extent([...byStart.keys()]) : [0, 0];
+  const mayBeDates = clock.isUnitAssumed && first >= MIN_DATE_NUMBER && last > first && last < 1.05 * first;
+  const needsHour = ({ row, failure: { startMs, endMs } }: Line) =>
+    endMs === startMs || (endMs !== null && byStart.get(startMs)?.[0]?.row !== row);
+  const disagrees = ({ row, failure: { startMs, endMs } }: Line) =>
+    endMs !== null && Math.abs(endMs - startMs - clock.statedMs(row)) > Math.max(5 * MINUTE_MS, (endMs - startMs) / 2);
+  return [
+    ...(mayBeDates ? [`times such as ${first} are read as ms; if they are dates, write 2024-05-13 08:15`] : []),
+    ...naming(
+      'without a time of day, outages of one day begin together, or last no time',
+      machines((line) => clock.lacksHour(line.row) && needsHour(line)),
+    ),
+    ...naming('end and duration disagree, and the end counts', machines(disagrees)),
+  ];
 }
 
 function machinesReader({ columns, samples, title }: Table<Column>) {
@@ -121,7 +155,7 @@ function machinesReader({ columns, samples, title }: Table<Column>) {
     // A device may also be a fan or a network card.
     const isDisk = (name: string) => (/device/i.test(title('disk') ?? '') ? isDiskName(name) : !/^all$/i.test(name));
     if (columns.disk === columns.node) return nodes.map((node) => (isDisk(node) ? { node, disk: node } : { node }));
-    const disks = namesIn('disk').filter(isDisk);
+    const disks = [...namesIn('disk').filter(isDisk), ...namesIn('osd').filter(isDiskName)];
     return nodes.flatMap((node) => (disks.length === 0 ? { node } : disks.map((disk) => ({ node, disk }))));
   };
 }
@@ -137,7 +171,11 @@ function clockOf({ columns, rows, separator, title }: Table<Column>, end: Column
   const times = timesLike(written, { fromStart: 'ms', separator });
   const msIn = (column: Column, time: string) =>
     times.ms(time) * (times.assumed === undefined ? 1 : msPer(unitIn(title(column))) || 1);
+  const statedMs = ({ cell }: Row<Column>) => durationMs(cell('duration'), title('duration') ?? '');
   return {
+    statedMs,
+    lacksHour: (row: Row<Column>) =>
+      times.dated && !startOf(row).includes(':') && times.ms(startOf(row)) % DAY_MS === 0,
     isUnitAssumed: times.assumed !== undefined && !msPer(unitIn(title('start'))),
     startMs: (row: Row<Column>) => inField('start', () => msIn('start', startOf(row))),
     endMs(row: Row<Column>, startMs: number): number | null {
@@ -149,7 +187,10 @@ function clockOf({ columns, rows, separator, title }: Table<Column>, end: Column
       // Monitors give an open outage its duration so far.
       const isOpen = columns[end] !== undefined && (cell(end) !== '' || (cell('event') !== '' && !isUp(cell('event'))));
       if (isOpen || NONE.test(cell('duration'))) return null;
-      return startMs + inField('duration', () => durationMs(cell('duration'), unitIn(title('duration'))));
+      if (statedMs(row) >= 0) return startMs + statedMs(row);
+      throw new InputError(
+        `duration: found '${cell('duration')}'; accepted: a time with its unit, such as 85 min or 1h 25m`,
+      );
     },
   };
 }
@@ -159,15 +200,19 @@ function unitIn(title = ''): string {
   return /[a-z]+(?=\W*$)/i.exec(title)?.[0].toLowerCase() ?? '';
 }
 
-/** `85 min`, `1h 25m`, `1:25:00`, `2-01:25:00`, or a number in the unit of the column's title. */
-function durationMs(text: string, titled: string): number {
+/** `85 min`, `1h 25m`, `1:25:00`, `2-01:25:00`, or a number in the unit of the column's title; otherwise NaN. */
+function durationMs(written: string, title: string): number {
+  const text = written
+    .replace(/^\d+:\d\d$/, (time) => (/h:mm(?!:)/i.test(title) ? `${time}:00` : time))
+    .replace(/^(\d+),(?=\d\d?(?!\d))/, '$1.')
+    // Zabbix writes a month as `1M`.
+    .replace(/^(\d+)M(?= \d+[dhm]\b)/, (_all, months: string) => `${30 * Number(months)}d`);
   const [, days = 0, hours, minutes, seconds] = /^(?:(\d+)(?:-| days?,? ))?(\d+):([0-5]\d):([0-5]\d)$/.exec(text) ?? [];
   const parts = hours === undefined ? text.replaceAll(', ', ' ') : `${days}d ${hours}h ${minutes}m ${seconds}s`;
   let total = 0;
   const left = parts.replace(/([\d.]+)\s*([a-z]*)/gi, (_all, value: string, unit: string) => {
-    total += Number(value) * msPer(unit || titled);
+    total += Number(value) * msPer(unit || unitIn(title));
     return '';
   });
-  if (left.trim() === '' && total >= 0) return total;
-  throw new InputError(`found '${text}'; accepted: a time with its unit, such as 85 min or 1h 25m`);
+  return text !== '' && left.trim() === '' ? total : Number.NaN;
 }

@@ -1,6 +1,8 @@
+import { isDiskName } from '../../topology/node-names.ts';
 import { listed, naming } from '../../topology/notes.ts';
 import { formatMs } from '../../units.ts';
 import type { Warning } from '../warning.ts';
+import type { Failure } from './failure.ts';
 import type { Replay } from './replay.ts';
 import type { FailureLog } from './schema.ts';
 
@@ -59,10 +61,30 @@ export function replayWarnings(
 }
 
 /** Where a replay on the user's own cluster is not what happened to it. */
-export function replayCautions({ nodes }: FailureLog, { unknown, widened, isInTurn }: Replay): string[] {
+export function replayCautions(
+  { nodes, downFor }: FailureLog,
+  { failures, unknown, widened, isInTurn }: Replay,
+): string[] {
+  const lastStarts = new Map(failures.map(({ node, startMs }) => [node, startMs]));
+  const returned = failures.flatMap(({ node, startMs, endMs }) =>
+    endMs === null && downFor === undefined && startMs !== lastStarts.get(node) ? node : [],
+  );
+  const emptied = failures.flatMap((failure) => (failure.endMs !== null && isEmptied(failure) ? failure.node : []));
   return [
     ...(isInTurn ? ['the cluster has none of the log’s names, so single disks stand in for its machines'] : []),
-    ...naming('outages are left out, since the cluster lacks these names', nodes === undefined ? unknown : []),
+    ...naming(
+      'outages are left out, since no simulated disk or host has these names',
+      nodes === undefined ? unknown : [],
+    ),
     ...naming(WIDENED, widened),
+    ...naming('lost for good, since an outage has no end, though they fail again later', returned),
+    ...naming('these return with their data, though their cause says that it was gone', emptied),
   ];
+}
+
+/** A new fan costs no data, but a new disk does. */
+function isEmptied({ node, disk, cause }: Failure): boolean {
+  if (/\b(?:wiped?|zapped|reformat|re-?imag)/i.test(cause)) return true;
+  const isOfDisk = disk !== undefined || isDiskName(node) || /\b(?:disk|drive|hdd|ssd|nvme)s?\b/i.test(cause);
+  return isOfDisk && /\b(?:replac|swap|rma\b)/i.test(cause) && !/cable|controller|backplane/i.test(cause);
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Failure } from './failure.ts';
 import { replay } from './replay.ts';
+import { replayCautions } from './replay-notes.ts';
 import { failureLogSchema } from './schema.ts';
 
 const MINUTE = 60_000;
@@ -127,4 +128,13 @@ describe('a fitted log', () => {
     expect(outages[0]?.startMs).toBe(20_000);
     expect(outages[0]?.endMs).toBeLessThan(RUN);
   });
+});
+
+it.each([
+  [[failure('a', 0, null), failure('a', DAY, DAY + HOUR)], ['fail again later: a']],
+  [[{ ...failure('a', 0, HOUR), cause: 'Disk replaced' }], ['it was gone: a']],
+  [[{ ...failure('a', 0, HOUR), cause: 'fan replaced' }, failure('a', DAY, null)], []],
+])('says where the log contradicts its replay: %j', (log, cautions) => {
+  const played = replay(log, settings({ timeScale: 1 }), stage(['a', 'b'], Infinity));
+  expect(replayCautions(settings(), played)).toEqual(cautions.map((text) => expect.stringContaining(text)));
 });

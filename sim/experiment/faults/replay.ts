@@ -17,6 +17,8 @@ export interface Replay {
   readonly unknown: ReadonlySet<string>;
   /** Machines that fail as a whole, since the cluster does not have the disk that the log names. */
   readonly widened: readonly string[];
+  /** The lines of the log that fall on the cluster, by their start. */
+  readonly failures: readonly Failure[];
   /** The cluster has none of the log's names, so its nodes take turns. */
   readonly isInTurn: boolean;
   readonly timeScale: number;
@@ -54,9 +56,9 @@ export function replay(failures: readonly Failure[], log: FailureLog, { nodes, e
     .sort((a, b) => a.startMs - b.startMs);
   const firstMs = wanted[0]?.startMs ?? 0;
   const standIns = new StandIns(log.nodes, nodes, wanted);
+  const chosen = wanted.filter(({ startMs }) => startMs >= firstMs + from && startMs < firstMs + until);
   const logged = merged(
-    wanted.flatMap(({ node, startMs, endMs: fixedMs, cause }) => {
-      if (startMs < firstMs + from || startMs >= firstMs + until) return [];
+    chosen.flatMap(({ node, startMs, endMs: fixedMs, cause }) => {
       const target = standIns.of(node);
       return target === undefined ? [] : [{ target, startMs, endMs: fixedMs ?? startMs + downFor, cause }];
     }),
@@ -70,6 +72,7 @@ export function replay(failures: readonly Failure[], log: FailureLog, { nodes, e
     loggedMs: lengthOf(logged.slice(0, played.length)),
     omitted: outages.length - played.length,
     standIns: new Map([...standIns.given].filter(([name]) => names.has(name))),
+    failures: chosen.filter(({ node }) => standIns.given.has(node)),
     unknown: standIns.unknown,
     widened: wanted.flatMap(({ node, disk }) => (disk && standIns.given.get(node)?.startsWith('host:') ? node : [])),
     isInTurn: log.nodes === undefined && [...standIns.given.keys()].every((name) => !known.targetOf(name)),

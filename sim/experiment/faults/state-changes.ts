@@ -79,6 +79,6 @@ export function outagesOf(changes: readonly StateChange[], warn: Warn): Failure[
       open.delete(machine);
     }
   }
-  warn(...naming('ends without a start are left out', unstarted));
+  warn('warnings', naming('ends without a start are left out', unstarted));
   return [...ended, ...Array.from(open.values(), ({ failure }) => failure)].sort((a, b) => a.startMs - b.startMs);
 }

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { fullestOf, longRecords } from '../../../reports/compare/long-run-case.ts';
-import { longRun } from '../../experiment/long-run/testdata/runs.ts';
+import { longRun, trialOf } from '../../experiment/long-run/testdata/runs.ts';
 import { readComparison } from '../../record/comparison-file.ts';
 import { evenkeel } from '../../testdata/command-line.ts';
 import { HOUR_MS, MINUTE_MS } from '../../units.ts';
@@ -45,7 +45,8 @@ describe('the commands agree on small-24', { timeout: 300_000 }, () => {
     const listed = await study('what-if --lose host05 --backfill-rate 60', LISTING);
     const { said, records } = await compare('rack-loss', '--set faults.0.target=host05', FOLDER);
     for (const answer of [exact, listed]) expect(answer).toMatchObject({ fits: false, limitPercent: 90 });
-    expect(said).toMatch(/^On evenkeel’s own placement, with host05 \(4 disks\) lost, it does not fit.* what-if/);
+    expect(said).toMatch(/^Caution: all data counts as 3 copies, .*code 2\+2/);
+    expect(said).toMatch(/\. On evenkeel’s own placement, with host05 \(4 disks\) lost, it does not fit.* what-if/);
     const fullest = 100 * Math.max(...longRecords(records).map((record) => fullestOf(record.longRun)));
     expect(listed.fullest.percent).toBeCloseTo(fullest, 1);
     expect(said).toContain(`ends at ${Number(fullest.toFixed(1))} %`);
@@ -108,3 +109,25 @@ it.each([
     if (!fits) expect(run.obstacle).toMatchObject({ neededFill: expect.closeTo(0.88, 3) });
   },
 );
+
+it('says that capacities are guessed before it says that data does not fit', { timeout: 120_000 }, async () => {
+  const file = fileOf(['host,weight,used', ...[...'abcd'].map((host) => `${host},1,800 GiB`)].join('\n'));
+  const { sentence } = await study('what-if --lose a --backfill-rate 60', file);
+  expect(sentence).toMatch(/^Caution: the file lacks capacities.*does not fit/);
+});
+
+it('says that weights stand in for capacities, also where no bytes are listed', async () => {
+  const file = fileOf('host,weight\na,4\nb,4\nc,4\nd,4');
+  const { variant } = await trialOf('drain', { 'cluster.import': file, 'cluster.stored': '30%' });
+  expect(variant.scenario.listing?.cautions).toEqual([expect.stringContaining('assumes disks of 4.4 TB')]);
+});
+
+it('says in each command that a large node copies like one disk', { timeout: 120_000 }, async () => {
+  const file = fileOf(['host,size,used', ...[...'abcd'].map((host) => `${host},96 TB,1 TB`)].join('\n'));
+  for (const words of ['what-if --lose a', 'durability --code 3 --years 200'])
+    expect((await study(words, file)).sentence).toMatch(/^Caution: a node of 96 TB/);
+  const cautions = async (more = {}) =>
+    (await trialOf('rack-loss', { 'cluster.import': file, ...more })).variant.scenario.listing?.cautions;
+  expect(await cautions()).toEqual([expect.stringContaining('a node of 96 TB')]);
+  expect(await cautions({ 'cluster.backfillRate': 5e8 })).toEqual([]);
+});

@@ -5,7 +5,14 @@ const estimate = { value: 500, low: 480, high: 520 };
 const leader = { variant: 'least', bySeed: [490, 510], estimate, isOpen: false, limitedBy: [], peakRate: 900 };
 const result: CapacityResult = {
   ...{ scenario: 'day', sought: 'rate', given: () => 12, condition: 'with zone:a lost', easiest: 10 },
-  ...{ capacities: [leader], saturation: { mean: 900, peak: 600 }, curves: [], growth: undefined, notes: [] },
+  ...{
+    capacities: [leader],
+    saturation: { mean: 900, peak: 600 },
+    curves: [],
+    growth: undefined,
+    notes: [],
+    cautions: [],
+  },
 };
 const long = 'x'.repeat(300);
 

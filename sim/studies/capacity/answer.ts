@@ -9,7 +9,7 @@ import {
   inSentence,
   shorten,
 } from '../../../reports/compare/format.ts';
-import { firstThatFits } from '../../../reports/compare/headline-length.ts';
+import { cautionHeadline, firstThatFits } from '../../../reports/compare/headline-length.ts';
 import type { Study } from '../../../reports/page/study.ts';
 import { type Capacity, type Growth, monthsUntil, type Probe, type Reading, type Sought } from './estimate.ts';
 
@@ -36,6 +36,8 @@ export interface CapacityResult {
   readonly curves: readonly (Probe & { readonly variant: string })[];
   readonly growth: Growth | undefined;
   readonly notes: readonly string[];
+  /** Where the simulated cluster is not the user's. */
+  readonly cautions: readonly string[];
 }
 
 const UNITS = { rate: 'requests/s', nodes: 'data nodes' };
@@ -46,7 +48,7 @@ const MAX_LINES = 8;
 
 /** @internal */
 export function capacityStudy(result: CapacityResult, command: string): Study {
-  const { scenario, sought, given, capacities, saturation, growth, curves } = result;
+  const { scenario, sought, given, capacities, saturation, growth, curves, cautions } = result;
   const drawn = curves[0]?.readings[0];
   const seeds = capacities[0]?.bySeed.length;
   const level = (value: number) => `${formatNumber(Number(value.toPrecision(3)))} ${UNITS[sought]}`;
@@ -55,8 +57,8 @@ export function capacityStudy(result: CapacityResult, command: string): Study {
       sought === 'rate'
         ? `How much load does ${scenario} carry?`
         : `How many data nodes does ${scenario} need for ${formatNumber(given(capacities[0]?.variant ?? ''))} requests/s?`,
-    headline: headlineOf(result),
-    sentence: sentenceOf(result),
+    headline: cautions[0] === undefined ? headlineOf(result) : cautionHeadline(cautions[0]),
+    sentence: [...cautions.map((text) => `Caution: ${text}`), sentenceOf(result)].join('. '),
     table: {
       head: [
         'variant',

@@ -18,7 +18,8 @@ export interface PlanOptions extends SessionOptions {
 }
 
 /** What a capacity search varies, and over which range. */
-export interface CapacityPlan extends Pick<CapacityResult, 'sought' | 'given' | 'condition' | 'saturation' | 'notes'> {
+export interface CapacityPlan
+  extends Pick<CapacityResult, 'sought' | 'given' | 'condition' | 'saturation' | 'notes' | 'cautions'> {
   readonly session: PlannedSession;
   /** Mean requests per second of the scenario, or of the log as it was recorded. */
   readonly currentRate: number;
@@ -59,7 +60,7 @@ export async function planCapacity(
   }
   const options = { ...asked, set: [...asked.set, ...sets] };
   const session = await planSession(root, reference, options);
-  const { scenario } = session.loaded;
+  const { scenario, clusterCautions: cautions = [] } = session.loaded;
   const varied =
     rate === undefined
       ? /^traffic(\..*(rate|timeScale))?$/
@@ -91,7 +92,7 @@ export async function planCapacity(
   if (meanRate !== baseRate)
     notes.push(`The mean rate of this traffic is ${(meanRate / baseRate).toFixed(2)} × the rate in its scenario file.`);
   // Most warnings of the linter hold only at the scenario's own rate, which the search changes.
-  for (const warning of session.warnings)
+  for (const warning of session.warnings.filter(({ message }) => !cautions.includes(message)))
     if (warning.path === 'cluster.partitions' || session.loaded.warnings?.includes(warning))
       notes.push(`Warning: ${warning.message}.`);
   if (session.replay !== undefined)
@@ -122,7 +123,7 @@ export async function planCapacity(
     notes.push(`The variants have different codes; the saturation is that of ${session.variants[0]}.`);
   if (new Set(session.variants.map((name) => JSON.stringify(dataOf(name)))).size > 1)
     notes.push(`The variants have different data nodes; the saturation is that of ${session.variants[0]}.`);
-  const common = { session, condition, notes, currentRate: session.replay?.recordedPerS ?? meanRate };
+  const common = { session, condition, notes, cautions, currentRate: session.replay?.recordedPerS ?? meanRate };
   if (rate === undefined) {
     const saturation = { mean: meanRate / mean, peak: meanRate / peak };
     const least = Math.max(

@@ -59,12 +59,9 @@ export async function questionOf(options: DurabilityOptions, root: string): Prom
   const { cluster, failures, zones = [3, 1], racks = 4, outages = PUBLISHED_OUTAGES } = options;
   const hasCode = (options.code ?? options.replicas) !== undefined;
   const imported = cluster === undefined ? undefined : await importedHardware(root, cluster, options.class, hasCode);
-  const logWarnings: string[] = [];
-  const logged =
-    failures === undefined
-      ? undefined
-      : await readFailures({ file: failures }, root, '--failures', (...notes) => logWarnings.push(...notes));
-  const logs = logged ? logsOf(logged, imported, options, Boolean(options.afr || options.age || options.survival)) : [];
+  const logged = failures === undefined ? undefined : await readFailures({ file: failures }, root, '--failures');
+  const hasRate = Boolean(options.afr || options.age || options.survival);
+  const logs = logged ? logsOf(logged.failures, imported, options, hasRate) : [];
   const [log] = logs;
   const count =
     imported?.nodes.length ??
@@ -81,8 +78,8 @@ export async function questionOf(options: DurabilityOptions, root: string): Prom
   const repairs = await repairsOf(options, imported?.topology, codes[0] ?? codeOf(1, 2), root);
   return {
     ...designsOf({ hardwares, codes, repairs: repairs.all }, count, options, root),
-    ...{ afr, survival, outages, logs, logWarnings, timed: repairs.timed },
-    cautions: [imported?.topology?.cautions ?? [], caution ?? [], repairs.caution ?? []].flat(),
+    ...{ afr, survival, outages, logs, logWarnings: logged?.warnings ?? [], timed: repairs.timed },
+    cautions: [imported?.topology?.cautions, logged?.cautions, caution, repairs.cautions].flatMap((some) => some ?? []),
   };
 }
 

@@ -2,6 +2,7 @@ import type { Code } from '../../algorithms/codes/code.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { storedOn } from '../../topology/device.ts';
 import type { Topology } from '../../topology/read.ts';
+import { usualRateCautions } from '../../topology/usual-rate.ts';
 import { HOUR_MS } from '../../units.ts';
 import { repairTimes } from '../what-if/repair-time.ts';
 import type { Repair } from './designs.ts';
@@ -22,7 +23,7 @@ export interface Repairs {
   readonly all: readonly Repair[];
   /** The disk whose loss `what-if` timed, and the wait before its repair. */
   readonly timed?: { readonly disk: string; readonly waitMs: number };
-  readonly caution?: string;
+  readonly cautions?: readonly string[];
 }
 
 export function misfitCaution(disk: string): string {
@@ -58,7 +59,7 @@ export async function repairsOf(
   if (!times)
     return {
       all: USUAL,
-      caution: `what-if --lose ${disk} finds no whole repair, so its time is a guess (--repair-time)`,
+      cautions: [`what-if --lose ${disk} finds no whole repair, so its time is a guess (--repair-time)`],
     };
   const { fast, slow, fits } = times;
   const waitMs = topology.system.replaceAfterMs;
@@ -66,6 +67,6 @@ export async function repairsOf(
   return {
     all: cases.map(({ ms, diskBytesPerS }) => ({ ms: Math.round(waitMs + ms), bytesPerS: diskBytesPerS })),
     timed: { disk, waitMs },
-    ...(!fits && { caution: misfitCaution(disk) }),
+    cautions: [...(fits ? [] : [misfitCaution(disk)]), ...(backfillRate ? [] : usualRateCautions(topology))],
   };
 }

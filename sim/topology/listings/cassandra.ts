@@ -15,6 +15,7 @@ const STATES: Readonly<Record<string, string>> = {
 };
 /** Ownership is printed to a tenth of a percent. */
 const ROUNDING = 0.001;
+const ACROSS_DATACENTERS = 'a run moves data between datacenters, which Cassandra does not; list one alone';
 
 /** Cassandra and ScyllaDB. A datacenter is a zone, and a node weighs its tokens over the mean of its datacenter. */
 export const cassandra: ListingFormat = {
@@ -45,6 +46,7 @@ export const cassandra: ListingFormat = {
     return {
       devices,
       warnings: unknown.map((name) => `${name} reports no load, and counts as empty`),
+      cautions: devices.some((node) => node.zone !== devices[0]?.zone) ? [ACROSS_DATACENTERS] : [],
       ...(/Owns\s+\(effective\)/.test(text) && owned.size > 0 && redundancyOf(owned)),
     };
   },

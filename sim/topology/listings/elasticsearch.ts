@@ -29,6 +29,7 @@ export const elasticsearch: ListingFormat = {
   read(text) {
     const devices: Device[] = [];
     const unsized: string[] = [];
+    const shardless: string[] = [];
     const shardBytes: number[] = [];
     const titles = new Set<string>();
     const shards = { unassigned: 0, undesired: 0 };
@@ -50,6 +51,7 @@ export const elasticsearch: ListingFormat = {
         shardBytes.push(storedOn(device) / Number(cell('shards')));
       shards.undesired += Math.max(0, Number(cell('shards.undesired')));
       for (const title of Object.keys(row)) titles.add(title);
+      if (cell('shards') === '0') shardless.push(name);
       devices.push(device);
     };
     if (hasJson(text)) jsonIn(text).flat().filter(isObject).forEach(add);
@@ -62,9 +64,12 @@ export const elasticsearch: ListingFormat = {
         ...naming('these columns are not used', unused),
         ...unequalShards(shardBytes),
       ],
-      cautions: Object.entries(shards).flatMap(([state, count]) =>
-        count > 0 ? `the moves of ${state} shards (${count}) are left out` : [],
-      ),
+      cautions: [
+        ...Object.entries(shards).flatMap(([state, count]) =>
+          count > 0 ? `the moves of ${state} shards (${count}) are left out` : [],
+        ),
+        ...naming('these hold no shard and may be excluded, but take data in a run', shardless),
+      ],
       codeCautions: ['the file gives no number of copies; Elasticsearch keeps two by default, which is --code 2'],
     };
   },

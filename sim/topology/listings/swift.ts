@@ -32,7 +32,7 @@ export const swift: ListingFormat = {
     });
     const hasRegions = devices.some(({ zone }) => zone !== devices[0]?.zone);
     const total = (what: string) => Number(new RegExp(`, ([\\d.]+) ${what}`).exec(text)?.[1]);
-    const [replicas, balance] = [total('replicas'), total('balance')];
+    const [replicas, balance, dispersion] = [total('replicas'), total('balance'), total('dispersion')];
     const areCopies = Number.isInteger(replicas) && replicas > 0 && replicas <= MAX_COPIES;
     return {
       devices: hasRegions ? devices : devices.map((device) => ({ ...device, zone: device.rack, rack: '' })),
@@ -41,6 +41,7 @@ export const swift: ListingFormat = {
         ...naming('left out with their partitions, since their weight is 0', emptying),
         ...cutShort(devices.length, total('devices'), 'devices'),
         ...(balance > MAX_BALANCE ? [`the ring's balance is ${balance}, but a run places partitions by weight`] : []),
+        ...(dispersion > 0 ? [`the ring's dispersion is ${dispersion}, but a run keeps all replicas apart`] : []),
       ],
       codeCautions:
         replicas > 0 && !areCopies

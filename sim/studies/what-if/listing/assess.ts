@@ -14,6 +14,7 @@ import type { LongRunRecord, Obstacle } from '../../../record/schema.ts';
 import { storedOn } from '../../../topology/device.ts';
 import { readCluster, type Topology } from '../../../topology/read.ts';
 import { SYSTEMS, type System } from '../../../topology/systems.ts';
+import { usualRateCautions } from '../../../topology/usual-rate.ts';
 import type { Scene } from '../latency.ts';
 import { blaming, type OnStage, type Question, type Rates, ratesOf, slowProgress } from '../question.ts';
 import { counting, type DiskFill, type Duration, fitOf, type Health, type ShardMove, type WhatIf } from '../result.ts';
@@ -98,6 +99,7 @@ function outcomeOf(
   // A long run expects new disks to get their full share, but a goal asks for less.
   const meetsGoal = typeof question.balance === 'number' && fit.fullest.percent <= 100 * question.balance;
   const isDone = meetsGoal && fit.fits && obstacle?.kind === 'planner';
+  const cautions = [...topology.cautions, ...(question.backfillRate ? [] : usualRateCautions(topology))];
   return {
     placement: 'evenkeel',
     ...totals,
@@ -109,12 +111,12 @@ function outcomeOf(
     plan: null,
     hasRealSizes: false,
     warnings: [
-      ...topology.cautions.map((text) => ({ kind: 'caution', text }) as const),
+      ...cautions.map((text) => ({ kind: 'caution', text }) as const),
+      ...(topology.devices.some((each) => !each.capacityBytes) ? [{ kind: 'no-capacities' } as const] : []),
       ...crowdingBetween(run.firstMap, run.metadata.state.map)
         .flatMap(({ level, partitions }) => counting('crowded-domain', level === 'host' ? 0 : partitions))
         .slice(0, 1),
       ...topology.warnings.map((text) => ({ kind: 'listing', text }) as const),
-      ...(topology.devices.some((each) => !each.capacityBytes) ? [{ kind: 'no-capacities' } as const] : []),
       ...counting('crowded', crowded),
       ...counting('unmatched', assumed.unmatched.length),
     ],

@@ -35,6 +35,11 @@ export function premisesOf(warnings: readonly Warning[]): readonly string[] {
   return doubtsOf(warnings, PREMISES);
 }
 
+/** Then it is no surer that data does not fit than that it does. */
+export function areFillsGuessed(warnings: readonly Warning[]): boolean {
+  return warnings.some(({ kind }) => kind === 'no-capacities');
+}
+
 export function doubtsOf(warnings: readonly Warning[], kinds = DOUBTS): readonly string[] {
   return warnings.filter(({ kind }) => kinds.includes(kind)).map((warning) => `Caution: ${warningText(warning)}`);
 }

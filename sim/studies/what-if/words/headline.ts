@@ -8,7 +8,7 @@ import {
 } from '../../../../reports/compare/format.ts';
 import type { Question } from '../question.ts';
 import type { WhatIf } from '../result.ts';
-import { doubtsOf, premisesOf } from './caveats.ts';
+import { areFillsGuessed, doubtsOf, premisesOf } from './caveats.ts';
 
 /** The worst comes first: lost, inactive, does not fit. Doubts come before any good news. */
 export function headlineOf(result: WhatIf, question: Question): string {
@@ -18,14 +18,14 @@ export function headlineOf(result: WhatIf, question: Question): string {
     limitPercent,
     warnings,
   } = result;
+  const misfit = !fits && misfitOf(result, question);
   return [
     ...premisesOf(warnings),
     lost > 0 && `Data is lost: too few shards are left of ${partitions(lost, result)}`,
     inactive > 0 &&
       `${partitions(inactive, result)} ${inactive === 1 ? 'is' : 'are'} inactive, ` +
         'with too few shards to serve all requests',
-    !fits && misfitOf(result, question),
-    ...doubtsOf(warnings),
+    ...(areFillsGuessed(warnings) ? [...doubtsOf(warnings), misfit] : [misfit, ...doubtsOf(warnings)]),
     movementOf(result, changesOf(question)),
     fits && `${lost > 0 ? 'The rest' : 'It'} fits below ${formatNumber(limitPercent)} %: ${peakOf(result)}`,
   ]

@@ -1,7 +1,7 @@
 import { capitalised, counted, formatBytes, formatMs } from '../../../../reports/compare/format.ts';
 import { cautionHeadline, firstThatFits } from '../../../../reports/compare/headline-length.ts';
 import { type EachLoss, verdictOf, type WhatIf } from '../result.ts';
-import { doubtsOf, premisesOf } from './caveats.ts';
+import { areFillsGuessed, doubtsOf, premisesOf } from './caveats.ts';
 import { fill, partitions } from './headline.ts';
 
 /** The page's headline, in the order of the whole answer: a failed premise, harm, a doubt, and only then good news. */
@@ -19,7 +19,7 @@ function harmOf(result: WhatIf): string[] | undefined {
   const { health, fits, unfinished, fullest, balanceFits } = result;
   if (health.lost > 0) return [`data is lost in ${partitions(health.lost, result)}`];
   if (health.inactive > 0) return [`${partitions(health.inactive, result)} would be inactive`];
-  if (fits) return undefined;
+  if (fits || areFillsGuessed(result.warnings)) return undefined;
   if (unfinished) return [`it stops with ${formatBytes(unfinished.leftBytes)} left`];
   const misfit = `it does not fit${balanceFits ? ' without a plan' : ''}`;
   const why =
