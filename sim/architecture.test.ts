@@ -35,6 +35,7 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
   ['sim/installation.ts', []],
   ['sim/math.ts', []],
   ['sim/names.ts', []],
+  ['sim/packed-sources.ts', ['sim/installation.ts']],
   ['sim/units.ts', []],
   ['sim/input', ['sim/names.ts']],
   ['sim/algorithms', ['sim/host.ts', 'sim/names.ts']],
@@ -69,6 +70,7 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
       'sim/record',
       'sim/check',
       'sim/mutants',
+      'sim/packed-sources.ts',
     ],
   ],
   [
@@ -113,7 +115,17 @@ const MAY_IMPORT: readonly (readonly [place: string, others: readonly string[]])
       'reports',
     ],
   ],
-  ['reports', ['sim/collections.ts', 'sim/files.ts', 'sim/installation.ts', 'sim/names.ts', 'sim/record/schema.ts']],
+  [
+    'reports',
+    [
+      'sim/collections.ts',
+      'sim/files.ts',
+      'sim/installation.ts',
+      'sim/names.ts',
+      'sim/packed-sources.ts',
+      'sim/record/schema.ts',
+    ],
+  ],
   ['scenarios', []],
 ];
 

@@ -5,7 +5,8 @@ import { dirname, join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { build, type Plugin } from 'esbuild';
 import { writeWhole } from '../../sim/files.ts';
-import { HOME, programFolder } from '../../sim/installation.ts';
+import { programFolder } from '../../sim/installation.ts';
+import { sourceFolder } from '../../sim/packed-sources.ts';
 import { digest } from './style.ts';
 
 /** The scripts of a report, minified. */
@@ -15,41 +16,36 @@ export interface PageScripts {
   readonly application: { readonly packed: string; readonly digest: string };
 }
 
+/** A package has these among its packed sources: built, they would hold Vega, which npm installs anyway. */
+export const PAGE_SOURCES = { boot: 'reports/page/browser/boot.ts', application: 'reports/page/browser/app.ts' };
+
 let bundled: Promise<PageScripts> | null = null;
 
 const KEPT = 'page-scripts.json.gz';
 
 /** The scripts are the same for every report, so a built program keeps them. */
 export function pageScripts(): Promise<PageScripts> {
-  bundled ??= programFolder === undefined ? bundleBoth().then(({ scripts }) => scripts) : kept(programFolder);
+  bundled ??= programFolder === undefined ? bundleBoth() : kept(join(programFolder, KEPT));
   return bundled;
 }
 
-async function kept(folder: string): Promise<PageScripts> {
-  if (!existsSync(join(folder, KEPT))) await keepPageScripts(folder);
-  return JSON.parse(gunzipSync(await readFile(join(folder, KEPT))).toString());
+async function kept(file: string): Promise<PageScripts> {
+  if (existsSync(file)) return JSON.parse(gunzipSync(await readFile(file)).toString());
+  const scripts = await bundleBoth();
+  // A read-only installation bundles them in each process.
+  await writeWhole(file, gzipSync(JSON.stringify(scripts))).catch(() => {});
+  return scripts;
 }
 
-/** Bundles the scripts into the folder of a built program. Gives the files that went into them. */
-export async function keepPageScripts(folder: string): Promise<readonly string[]> {
-  const { scripts, inputs } = await bundleBoth();
-  await writeWhole(join(folder, KEPT), gzipSync(JSON.stringify(scripts)));
-  return inputs;
+async function bundleBoth(): Promise<PageScripts> {
+  const [boot, application] = await Promise.all([bundle(PAGE_SOURCES.boot), bundle(PAGE_SOURCES.application)]);
+  return { boot, application: { packed: pack(application, 9), digest: digest(application) } };
 }
 
-async function bundleBoth() {
-  const [boot, application] = await Promise.all([bundle('boot'), bundle('app')]);
-  return {
-    scripts: { boot: boot.text, application: { packed: pack(application.text, 9), digest: digest(application.text) } },
-    inputs: [...boot.inputs, ...application.inputs],
-  };
-}
-
-async function bundle(entry: 'boot' | 'app') {
+async function bundle(entry: string): Promise<string> {
   const result = await build({
-    entryPoints: [`reports/page/browser/${entry}.ts`],
-    absWorkingDir: HOME,
-    metafile: true,
+    entryPoints: [entry],
+    absWorkingDir: sourceFolder(),
     bundle: true,
     minify: true,
     write: false,
@@ -62,7 +58,7 @@ async function bundle(entry: 'boot' | 'app') {
   });
   const [file] = result.outputFiles;
   if (file === undefined) throw new Error(`page script ${entry}: esbuild gave no output`);
-  return { text: file.text, inputs: Object.keys(result.metafile.inputs) };
+  return file.text;
 }
 
 /** The parts of Vega that the charts use. All of it is a third larger again: maps, force layouts, word clouds, trees. */

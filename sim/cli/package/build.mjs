@@ -26,7 +26,7 @@ const withoutLocales = {
   setup: (each) => each.onLoad({ filter: /zod.v4.locales.index\.js$/ }, () => ({ contents: 'export {};' })),
 };
 
-/** `entries` are further entry points; the other `options` are esbuild's. */
+/** `entries` are further entry points; the other `options` are esbuild's. Gives its list of the built files. */
 export async function buildProgram(home, folder, { entries = [], ...options }) {
   const { metafile } = await build({
     entryPoints: [...ENTRIES, ...entries].map((entry) => ({
@@ -54,6 +54,7 @@ export async function buildProgram(home, folder, { entries = [], ...options }) {
   });
   for (const [file, { entryPoint }] of Object.entries(metafile.outputs))
     if (ENTRIES.includes(entryPoint)) writeFileSync(join(home, `${file}.sha256`), digestOf(home, file, metafile));
+  return metafile;
 }
 
 /** Digest of all code that an entry point can run: the trial cache's key. Names of chunks are left out, since a comment changes them. */

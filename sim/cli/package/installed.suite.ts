@@ -36,6 +36,7 @@ async function newProject(type: 'commonjs' | 'module', address: string) {
   await run(`${EVENKEEL} init`);
   await run('npx --no-install vitest run scenarios');
   expect(await run(`${EVENKEEL} compare my-cluster --junit junit.xml`)).toMatch(/mine .*better\sthan.*round-robin/s);
+  expect(existsSync(join(root, 'node_modules/evenkeel/.built/page-scripts.json.gz'))).toBe(true);
   expect(readFileSync(join(root, 'junit.xml'), 'utf8')).toContain('classname="my-cluster.mine"');
   expect(await run(`${EVENKEEL} gate`, 2)).toContain(`${EVENKEEL} gate accept`);
   // The pull request that brings the workflow must pass it.
@@ -93,6 +94,9 @@ it.concurrent('works from a git address, in a module project', async () => {
   const { root, run, write } = await newProject('module', `git+file://${HOME}`);
   // One shipped scenario needs a shipped profile, the other a defect planted in the store's sources.
   await run(`${EVENKEEL} run web-day --variants power-of-two && ${EVENKEEL} run lost-registrations --jobs 1`);
+
+  await run(`${EVENKEEL} init --placement --language python && npx --no-install vitest run my-placement`);
+  await run(`${EVENKEEL} run my-layout --variants mine --jobs 1`);
 
   const watching = spawn('node_modules/.bin/evenkeel', ['run', 'my-cluster', '--watch'], { cwd: root });
   let printed = '';

@@ -2,16 +2,18 @@
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { basename, join, relative } from 'node:path';
 import { brotliCompressSync } from 'node:zlib';
 import { build, transform } from 'esbuild';
-import { keepPageScripts } from '../../../reports/page/bundle.ts';
-import { PACKED_SOURCES } from '../../experiment/sweep/packed-sources.ts';
+import { PAGE_SOURCES } from '../../../reports/page/bundle.ts';
 import { WORKER } from '../../experiment/sweep/worker-pool.ts';
 import { HOME, PACKAGED_PROGRAM } from '../../installation.ts';
 import { MUTANTS } from '../../mutants/mutants.ts';
+import { MATH, PACKED_SOURCES } from '../../packed-sources.ts';
 import { PLAYGROUND_SOURCES } from '../../studies/playground/bundle.ts';
 import { buildProgram } from './build.mjs';
+import { reachableTypes } from './reachable-types.ts';
+import { shortTypes } from './short-types.ts';
 
 /** What `exports` in package.json names, without the ending. All but the first share their code with the program. */
 const INDEX = 'sim/index';
@@ -21,27 +23,38 @@ const EXPORTS = [INDEX, CONFORMANCE, ...API];
 
 const LIBRARY = { absWorkingDir: HOME, bundle: true, packages: 'external', platform: 'node', format: 'esm' };
 
-const MATH = 'sim/math.ts';
-const BUILT_MATH = join(PACKAGED_PROGRAM, 'math.mjs');
-
 /** Imports the one built copy of the math module, from the program's folder by this relative path. */
 const mathFrom = (folder) => ({
   name: 'built-math',
   setup: (each) => each.onResolve({ filter: /\/math\.ts$/ }, () => ({ path: `${folder}/math.mjs`, external: true })),
 });
 
+/** A package does not offer these commands, which need the checkout. */
+const withoutCheckoutCommands = {
+  name: 'without-checkout-commands',
+  setup: (each) =>
+    each.onLoad({ filter: /cli.(commands.mutants|gate.power-command)\.ts$/ }, () => ({
+      contents: 'export let mutantsCommand, powerCommand;',
+    })),
+};
+
 async function add() {
   // Bundled, because stdlib would make users install some 170 packages.
   const bundling = { ...LIBRARY, packages: 'bundle', legalComments: 'none', minify: true, metafile: true };
-  const math = await build({ ...bundling, entryPoints: [MATH], outfile: BUILT_MATH });
+  const math = await build({ ...bundling, entryPoints: [MATH.source], outfile: MATH.built });
   // npm installs the dependencies anyway, so bundling them would ship them twice.
-  await buildProgram(HOME, PACKAGED_PROGRAM, {
+  const program = await buildProgram(HOME, PACKAGED_PROGRAM, {
     entries: [`${CONFORMANCE}.ts`],
     packages: 'external',
     minify: true,
-    plugins: [mathFrom('.')],
+    // Only bundled packages need it.
+    banner: {},
+    // Chunks name each other a few thousand times.
+    chunkNames: 'c-[hash]',
+    plugins: [mathFrom('.'), withoutCheckoutCommands],
   });
-  writeLicences([...Object.keys(math.metafile.inputs), ...(await keepPageScripts(PACKAGED_PROGRAM))]);
+  dropImpliedImports(program);
+  writeLicences(Object.keys(math.metafile.inputs));
   await writeSources();
   writeDeclarations();
   // These would shadow the sources, so they come last.
@@ -62,20 +75,40 @@ function remove() {
     rmSync(path, { recursive: true, force: true });
 }
 
-/** Shipped incidents plant their defects in the text of the store, so the files that they edit stay as they are. */
+/** esbuild lets an entry import every chunk below it, also those that its other imports load. */
+function dropImpliedImports({ outputs }) {
+  const importsOf = (file) =>
+    outputs[file].imports.flatMap(({ path, kind, external }) => (kind === 'import-statement' && !external ? path : []));
+  for (const file of Object.keys(outputs)) {
+    const implied = new Set(importsOf(file).flatMap(importsOf));
+    let text = readFileSync(join(HOME, file), 'utf8');
+    for (const chunk of implied) {
+      text = text.replace(`import"./${basename(chunk)}";`, '');
+      for (const next of importsOf(chunk)) implied.add(next);
+    }
+    writeFileSync(join(HOME, file), text);
+  }
+}
+
+/** What a package bundles when it is asked to: the store with a planted defect, and the scripts of pages. */
 async function writeSources() {
-  const entryPoints = [WORKER, ...Object.values(PLAYGROUND_SOURCES)];
+  const entryPoints = [WORKER, ...[PAGE_SOURCES, PLAYGROUND_SOURCES].flatMap(Object.values)];
   const { metafile } = await build({ ...LIBRARY, entryPoints, outdir: PACKAGED_PROGRAM, write: false, metafile: true });
-  const files = [...Object.keys(metafile.inputs), 'tsconfig.json'].sort();
-  const edited = new Set(MUTANTS.flatMap(({ edits }) => edits.map(({ file }) => file))).add('sim/mutants/planted.ts');
-  const texts = await Promise.all(
-    files.map(async (file) => {
-      const text = readFileSync(file === MATH ? BUILT_MATH : join(HOME, file), 'utf8');
-      if (edited.has(file) || !file.endsWith('.ts')) return [file, text];
-      return [file, (await transform(text, { loader: 'ts', format: 'esm', target: 'node20', minify: true })).code];
-    }),
-  );
+  const files = [...Object.keys(metafile.inputs), 'tsconfig.json'].filter((file) => file !== MATH.source).sort();
+  const texts = await Promise.all(files.map(async (file) => [file, await shortened(file)]));
   writeFileSync(PACKED_SOURCES, brotliCompressSync(JSON.stringify(texts)));
+}
+
+/** Defects are planted in the text, so a file that one of them edits loses only comments. */
+async function shortened(file) {
+  const text = readFileSync(join(HOME, file), 'utf8');
+  if (!file.endsWith('.ts') || file === 'sim/mutants/planted.ts') return text;
+  const edits = MUTANTS.flatMap(({ edits }) => edits).filter((edit) => edit.file === file);
+  if (edits.length === 0) return (await transform(text, { loader: 'ts', target: 'node20', minify: true })).code;
+  const bare = text.replace(/^ *(\/\*\*[\s\S]*?\*\/|\/\/.*)\n/gm, '');
+  const codeOf = async (source) => (await transform(source, { loader: 'ts', minifyWhitespace: true })).code;
+  const fits = edits.every(({ find }) => bare.split(find).length === 2);
+  return fits && (await codeOf(bare)) === (await codeOf(text)) ? bare : text;
 }
 
 /** Declarations of the exports, and of nothing that they do not refer to. */
@@ -85,7 +118,6 @@ function writeDeclarations() {
   const compilerOptions = {
     noEmit: false,
     declaration: true,
-    // Keeps the types of pages and charts out, where they share a file with a study's result.
     stripInternal: true,
     emitDeclarationOnly: true,
     rootDir: HOME,
@@ -95,15 +127,10 @@ function writeDeclarations() {
   writeFileSync(config, JSON.stringify({ extends: '../tsconfig.json', compilerOptions, files, include: [] }));
   execFileSync(process.execPath, [join(HOME, 'node_modules/typescript/bin/tsc'), '-p', config], { stdio: [0, 2, 2] });
   rmSync(config);
-  const needed = new Set(EXPORTS.map((name) => join(folder, `${name}.d.ts`)));
-  for (const file of needed) {
-    const text = readFileSync(file, 'utf8').replace(/^( {4})+/gm, '');
-    writeFileSync(file, text);
-    for (const [, path] of text.replace(/\/\*.*?\*\//gs, '').matchAll(/(?:from |import\()['"](\.[^'"]*)\.ts['"]/g))
-      needed.add(join(dirname(file), `${path}.d.ts`));
-  }
-  for (const file of readdirSync(folder, { recursive: true }))
-    if (file.endsWith('.d.ts') && !needed.has(join(folder, file))) rmSync(join(folder, file));
+  const entries = EXPORTS.map((name) => join(folder, `${name}.d.ts`));
+  const needed = reachableTypes(entries, (file) => readFileSync(file, 'utf8'));
+  for (const file of readdirSync(folder, { recursive: true })) if (file.endsWith('.d.ts')) rmSync(join(folder, file));
+  for (const [file, text] of needed) writeFileSync(file, shortTypes(text));
   // TypeScript lets both CommonJS and module projects import CommonJS declarations, whatever their `module` setting.
   writeFileSync(join(folder, 'package.json'), '{ "type": "commonjs" }\n');
 }

@@ -9,8 +9,10 @@ import { loadScenario } from '../load.ts';
 import { scenarioFiles } from '../scenario-file/find.ts';
 import { readScenario } from '../scenario-file/read.ts';
 import { scenarioJsonSchema } from './json-schema.ts';
+import { definitionOf, definitionsOf, isSchema } from './schema-parts.ts';
+import { withSharedFields } from './shared-fields.ts';
 
-const schema = scenarioJsonSchema();
+const schema = withSharedFields(scenarioJsonSchema());
 const validator = z.fromJSONSchema(schema);
 const isValid = (changes: string) => validator.safeParse({ ...smallScenario(), ...JSON.parse(changes) }).success;
 
@@ -28,6 +30,17 @@ function outlined(value: unknown, indent = ''): string {
 describe('the JSON Schema of scenarios', () => {
   it('is committed as it is generated; run this file with --update to rewrite it', async () => {
     await expect(`${outlined(schema)}\n`).toMatchFileSnapshot('../../scenario.schema.json');
+  });
+
+  it('says the same with its repeated fields shared', () => {
+    const plain = scenarioJsonSchema();
+    const added = Object.keys(definitionsOf(schema)).filter((name) => !(name in definitionsOf(plain)));
+    const definitions = Object.fromEntries(Object.entries(definitionsOf(schema)).slice(0, -added.length));
+    const spelledOut = JSON.stringify({ ...schema, definitions }, (_, value) =>
+      isSchema(value) && added.includes(definitionOf(value)) ? definitionsOf(schema)[definitionOf(value)] : value,
+    );
+    expect(added).toContain('holdMs');
+    expect(JSON.parse(spelledOut)).toEqual(plain);
   });
 
   it.each(['scenarios', 'scenarios/incidents', 'scenarios/gate'])('accepts everything in %s', async (folder) => {

@@ -100,7 +100,10 @@ export interface FaultKind<
   /** All fields, strict. */
   readonly schema: z.ZodType<FaultSpec>;
   readonly fields: readonly string[];
-  /** @throws z.ZodError if the fields are not acceptable. */
+  /**
+   * @throws z.ZodError if the fields are not acceptable.
+   * @internal It would draw the whole simulator into the package's declarations.
+   */
   bind(fault: unknown): BoundFault;
 }
 

@@ -46,7 +46,6 @@ const TITLES = { rate: 'mean requests/s', nodes: 'data nodes' };
 /** As many lines as there are colours. */
 const MAX_LINES = 8;
 
-/** @internal */
 export function capacityStudy(result: CapacityResult, command: string): Study {
   const { scenario, sought, given, capacities, saturation, growth, curves, cautions } = result;
   const drawn = curves[0]?.readings[0];

@@ -96,7 +96,6 @@ export function circumstances(ingredients: readonly string[]): string {
   return ingredients.length === 0 ? 'on a healthy cluster under even traffic' : `with ${formatList(ingredients)}`;
 }
 
-/** @internal */
 export function duelStudy(figures: DuelFigures, command: string): Study {
   const { figure, worst, base } = figures;
   const names = worst.map(({ subject }) => subject.variant);

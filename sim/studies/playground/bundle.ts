@@ -4,11 +4,11 @@ import { type BuildOptions, build } from 'esbuild';
 import { z } from 'zod';
 import { pack } from '../../../reports/page/bundle.ts';
 import { digest } from '../../../reports/page/style.ts';
-import { PACKED_SOURCES, sourceFolder } from '../../experiment/sweep/packed-sources.ts';
 import { externalInputOf } from '../../experiment/sweep/program.ts';
 import { messageOf } from '../../experiment/user-error.ts';
 import { writeWhole } from '../../files.ts';
 import { isPackaged, programFolder } from '../../installation.ts';
+import { PACKED_SOURCES, sourceFolder } from '../../packed-sources.ts';
 import type { Obstacle } from './obstacle.ts';
 
 /** A package has these among its packed sources, so it needs no second, built simulator. */

@@ -12,14 +12,17 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
-import { HOME, isPackaged, PACKAGED_PROGRAM } from '../../installation.ts';
+import { HOME, isPackaged, PACKAGED_PROGRAM } from './installation.ts';
 
-/** The sources of a trial and of the playground in a package: pairs of path and text, as compressed JSON. */
+/** The sources of trials and of pages' scripts in a package: pairs of path and text, as compressed JSON. */
 export const PACKED_SOURCES = join(PACKAGED_PROGRAM, 'sources.json.br');
+
+/** The math module is built with its libraries, which users do not install. The program and the sources share it. */
+export const MATH = { source: 'sim/math.ts', built: join(PACKAGED_PROGRAM, 'math.mjs') };
 
 let unpacked: string | undefined;
 
-/** A folder with the sources that a trial runs. A package unpacks them for as long as this process runs. */
+/** A folder with these sources. A package unpacks them for as long as this process runs. */
 export function sourceFolder(): string {
   if (!isPackaged) return HOME;
   unpacked ??= unpack();
@@ -35,6 +38,7 @@ function unpack(): string {
   };
   const files: readonly [string, string][] = JSON.parse(brotliDecompressSync(readFileSync(PACKED_SOURCES)).toString());
   for (const [file, text] of files) writeFileSync(placed(file), text);
+  writeFileSync(placed(MATH.source), readFileSync(MATH.built));
   const fromHome = createRequire(join(HOME, 'package.json'));
   for (const name of Object.keys(fromHome('./package.json').dependencies)) {
     const installed = fromHome.resolve.paths(name)?.find((each) => existsSync(join(each, name)));
