@@ -157,5 +157,6 @@ export function listingNotes({ listing }: WhatIf): readonly string[] {
   const { system, limitName, seeds } = listing;
   const exact =
     system === 'Ceph' ? ' Ceph picks other disks, and may not keep racks apart: give what-if a folder of dumps.' : '';
-  return [`This is ${seeds > 1 ? `the worst of ${seeds} seeds` : 'one seed'}, judged by ${limitName}.${exact}`];
+  const more = `${exact} Another seed may take longer.`;
+  return [`This is ${seeds > 1 ? `the worst of ${seeds} seeds` : 'one seed'}, judged by ${limitName}.${more}`];
 }
