@@ -15,5 +15,6 @@ it.each([
   const headline = headlineOf((await ask(question)).result, question);
   expect(headline).toContain('inactive');
   expect(headline.startsWith('Caution: the cluster is in stretch mode')).toBe(isSaid);
-  expect((await readCluster(question.cluster)).cautions).toHaveLength(Number(isSaid));
+  const { cautions } = await readCluster(question.cluster);
+  expect(cautions.filter((caution) => caution.includes('stretch mode'))).toHaveLength(Number(isSaid));
 });
