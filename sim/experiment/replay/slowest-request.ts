@@ -33,7 +33,7 @@ export async function replaySlowest(
   };
 }
 
-/** Starts an operation of a client. `onEnd` is called before whoever asked for it hears of its end. */
+/** Starts an operation of a client. `onEnd` is called before its caller hears of its end. */
 type Send = (onEnd?: () => void) => void;
 
 /** A client whose operations, the methods that take a handler, go through `onOperation`. */
