@@ -226,7 +226,10 @@ export class LongRun {
 
   #follow(cue: Cue): void {
     if ('event' in cue) {
-      this.moves.timeline.setRunning(cue.node, cue.event.kind === 'process-started', this.kernel.nowMs);
+      const { nowMs } = this.kernel;
+      // The load is steady, so moves for heat after a rest are due to the node that stops or starts.
+      if (this.#rounds.hasRested(nowMs)) this.moves.timeline.endRest(nowMs);
+      this.moves.timeline.setRunning(cue.node, cue.event.kind === 'process-started', nowMs);
       this.cluster.onFault(cue.node, cue.event);
     } else if (!isReadRequest(cue.request) && !isGroupRequest(cue.request))
       cue.answer(this.metadata.ask(OPERATOR, cue.request));

@@ -26,7 +26,9 @@ export class Ledger {
   readonly #flows = new Flows();
   /** A rebuilt shard counts with all its sources. */
   readonly #repairReads = { inTraffic: 0, later: 0 };
-  #hasLateMoves = false;
+  /** Whether a move or a node's return competed with the repairs after the traffic. */
+  #hasLateRace = false;
+  #downNodes: readonly NodeId[] = [];
 
   /** `measureImbalance` returns the current data imbalance, to show whether a move helped. */
   constructor(buckets: Buckets, measureImbalance: () => number | null) {
@@ -54,6 +56,9 @@ export class Ledger {
 
   setMap(map: ClusterMap, nowMs: number): void {
     this.#flows.setMap(map);
+    const down = map.nodes.filter(({ liveness }) => liveness === 'down').map(({ id }) => id);
+    this.#hasLateRace ||= this.#isLate(nowMs) && this.#downNodes.some((id) => !down.includes(id));
+    this.#downNodes = down;
     this.#imbalance = undefined;
     // Metadata announces the end of a move before the map that shows it.
     for (const move of this.#justDone.splice(0)) if (move.entry.endMs === roundTime(nowMs)) this.#judge(move, nowMs);
@@ -61,19 +66,19 @@ export class Ledger {
 
   repairBytesRead(whyMore: string | undefined): Reading {
     const { inTraffic, later } = this.#repairReads;
-    // A move may restore a replica before its repair does, and more traffic changes which comes first.
-    return later > 0 && this.#hasLateMoves
-      ? soFar(inTraffic, 'both repairs and moves outlasted the traffic')
+    // Either may restore a replica before its repair does, and more traffic changes which comes first.
+    return later > 0 && this.#hasLateRace
+      ? soFar(inTraffic, "repairs raced with moves or a node's return after the traffic")
       : soFar(inTraffic + later, whyMore);
   }
 
   /** Body bytes arrived at node `to`. */
   copied(event: Copied, to: NodeId, nowMs: number): void {
     this.#flows.copied(event, to);
-    const isLate = nowMs >= this.#buckets.count * this.#buckets.widthMs;
+    const isLate = this.#isLate(nowMs);
     if (event.cause === 'repair')
       this.#repairReads[isLate ? 'later' : 'inTraffic'] += event.readBytes ?? event.sizeBytes;
-    else this.#hasLateMoves ||= isLate;
+    else this.#hasLateRace ||= isLate;
     const open = this.#open.get(event.transferId);
     if (open !== undefined) open.entry.bytes += event.sizeBytes;
     if (isLate) return;
@@ -96,6 +101,10 @@ export class Ledger {
     if (event.outcome !== 'done') return;
     this.#judge(open, nowMs);
     this.#justDone.push(open);
+  }
+
+  #isLate(nowMs: number): boolean {
+    return nowMs >= this.#buckets.count * this.#buckets.widthMs;
   }
 
   /** A measurement reads the whole map, so it is reused within a second of the same map. */

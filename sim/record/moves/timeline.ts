@@ -108,6 +108,11 @@ export class MoveTimeline {
     this.#hasRested ||= isAtRest;
   }
 
+  /** A fault strikes a cluster in which nothing else could start a move. It then counts as a change of any kind. */
+  endRest(nowMs: number): void {
+    if (this.isAtRest(nowMs)) this.#change(nowMs, nowMs);
+  }
+
   /** The latest fault for which data may still move. Work that is left began no later. */
   latestCauseMs(nowMs: number): number | undefined {
     this.#passTo(nowMs);

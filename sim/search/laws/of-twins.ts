@@ -133,6 +133,17 @@ export const LAWS_OF_TWINS: readonly Law[] = [
     },
   },
   {
+    name: 'without-fault',
+    async judge(run) {
+      // Only a long run has a steady load, under which levelling ends. A fault on the first day may meet it.
+      const firstMs = Math.min(...run.scenario.faults.map(({ at }) => Number(at)));
+      if (run.record.longRun === undefined || firstMs < DAY_MS || firstMs === Infinity) return undefined;
+      const twin = await run.twin({ faults: [] });
+      if (!isExact(twin, 'bytesMoved') || twin.truth.bytesAfter(firstMs / 2) > 0) return undefined;
+      return [equal('bytesMovedWithoutFault', valueIn(run, 'bytesMovedWithoutFault'), twin.truth.bytesAfter(-1), 1)];
+    },
+  },
+  {
     name: 'steps-apart',
     async judge(run) {
       const { faults } = run.scenario;

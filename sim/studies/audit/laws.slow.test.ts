@@ -84,6 +84,10 @@ const PLANTED: Readonly<Record<string, readonly [scenario: object, Defect]>> = {
   'warm-up': [{}, scaled('bytesMoved', 0.99, 'twin')],
   'twice-the-bytes': [long, scaled('balanceCopyingMs', 0.9, 'twin')],
   'days-later': [long, scaled('balanceCopyingMs', 1.1, 'twin')],
+  'without-fault': [
+    { ...long, faults: [crash('data-1', 86_400_000)] },
+    returning(MoveTimeline.prototype, 'begin', { replica: '', startMs: 0, faultMs: null, bytes: 0 }),
+  ],
   'steps-apart': [
     { ...long, faults: [{ ...crash('data-1'), duration: 3_600_000 }] },
     returning(MoveTimeline.prototype, 'setAtRest', undefined),
@@ -124,6 +128,8 @@ it.each([
   ['repairs that race with moves after the traffic', 722_433, 'longer-run'],
   ['a move whose sources return later', 720_431, 'over-least'],
   ['a move to a crashed node after the traffic', 720_052, 'longer-run'],
+  ["repairs that a node's return cancels after the traffic", 800_396, 'longer-run'],
+  ['moves for heat that follow a second crash', 801_206, 'steps-apart'],
 ])('keeps the figures of %s lawful', async (_, seed, law) => {
   const verdict = await auditTask({ root: ROOT, trial: drawAudit(seed) });
   expect(verdict).toMatchObject({ failures: [], checks: { [law]: 'held' } });
