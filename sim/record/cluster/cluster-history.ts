@@ -114,7 +114,7 @@ export class ClusterHistory {
       }
       case 'move-ended': {
         const transfer = this.#transfers.get(event.transferId);
-        if (transfer !== undefined) this.#timeline.end(transfer, nowMs);
+        if (transfer !== undefined) this.#timeline.end(transfer, event.outcome === 'done', nowMs);
         this.#transfers.delete(event.transferId);
         return this.#ledger.end(event, nowMs);
       }

@@ -75,7 +75,7 @@ export class MoveTimeline {
   readonly #incomplete = new Map<string, number | null>();
   /** Nodes whose replicas go to others because they are down. */
   readonly #replaced = new Set<NodeId>();
-  /** By partition and node: replicas that a transfer has reached. */
+  /** By partition and node: replicas that a transfer has completed. */
   readonly #moved = new Set<string>();
   #firstMap: ClusterMap | undefined;
   #map: ClusterMap | undefined;
@@ -170,7 +170,6 @@ export class MoveTimeline {
   carry(transfer: Transfer, bytes: number, nowMs: number): void {
     if (bytes === 0) return;
     this.#passTo(nowMs);
-    if (transfer.bytes === 0) this.#moved.add(transfer.replica);
     transfer.bytes += bytes;
     this.copying.add(transfer.startMs, nowMs);
     const { faultMs = this.#changeMs } = transfer;
@@ -185,8 +184,10 @@ export class MoveTimeline {
     if (faultMs === undefined) this.levelledMs = nowMs;
   }
 
-  end({ startMs, bytes }: Transfer, nowMs: number): void {
-    if (bytes > 0) this.copying.add(startMs, nowMs);
+  end({ replica, startMs, bytes }: Transfer, isDone: boolean, nowMs: number): void {
+    if (bytes === 0) return;
+    if (isDone) this.#moved.add(replica);
+    this.copying.add(startMs, nowMs);
   }
 
   /** Takes in the scheduled changes before this time. @returns Whether there were any. */

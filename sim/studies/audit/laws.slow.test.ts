@@ -130,6 +130,7 @@ it.each([
   ['a move to a crashed node after the traffic', 720_052, 'longer-run'],
   ["repairs that a node's return cancels after the traffic", 800_396, 'longer-run'],
   ['moves for heat that follow a second crash', 801_206, 'steps-apart'],
+  ['a repair that loses its source halfway', 910_381, 'over-least'],
 ])('keeps the figures of %s lawful', async (_, seed, law) => {
   const verdict = await auditTask({ root: ROOT, trial: drawAudit(seed) });
   expect(verdict).toMatchObject({ failures: [], checks: { [law]: 'held' } });

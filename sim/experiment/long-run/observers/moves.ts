@@ -37,5 +37,6 @@ export class Moves {
     move.bytes = Math.round(transfer.bytes);
     move.endMs = roundTime(nowMs);
     move.isDone = leftBytes <= 0;
+    if (move.isDone) this.timeline.end(transfer, true, nowMs);
   }
 }
