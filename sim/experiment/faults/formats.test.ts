@@ -86,6 +86,22 @@ it.each([
   expect(read(`node;start;duration (h)\na;0;${duration}`)).toEqual([`a 0 ${hours * 3_600_000}`]);
 });
 
+it.each([
+  ['Start (UTC+2),End (UTC)', '2025-02-03 10:00,2025-02-03 09:00'],
+  ['Start (GMT-05:30),End', '2025-02-03 2:30 AM,2025-02-03 03:30:00'],
+  ['Start,End [+0100]', '03.02.2025 09:00,03.02.2025 10:00'],
+  ['Start (UTC+2),End', '2025-02-03T08:00Z,2025-02-03 04:00-05:00'],
+  ['Date (UTC+9),Start,End', '2025-02-03,17:00,18:00'],
+  ['Start (CET),End (UTC+2)', '1738569600,1738573200'],
+])('reads times in the zones of the titles %s', (titles, cells) => {
+  const [startMs, endMs] = [8, 9].map((hour) => Date.UTC(2025, 1, 3, hour));
+  expect(noted(`node,${titles}\na,${cells}`)).toMatchObject({ failures: [{ startMs, endMs }], notes: [] });
+});
+
+it.each(['Start (CST),End (UTC)', 'Start (local time),End (PST)'])('does not guess the offset between %s', (titles) => {
+  expect(() => read(`node,${titles}\na,2025-02-03 10:00,2025-02-03 19:00`)).toThrow('an offset in each title');
+});
+
 it('keeps the disk of a host, but no other device', () => {
   const { failures } = noted('host,device,start,end\na,/dev/sdb,1,2\na,eth0,3,4');
   expect(failures.map(({ disk }) => disk)).toEqual(['/dev/sdb', undefined]);
@@ -103,6 +119,8 @@ it.each([
   ['node,date,duration\na,2025-02-03,1h\nb,2025-02-03,1h\nc,2025-02-04,1h', 'or last no time: b'],
   ['node,start,end\na,2025-02-03,2025-02-03', 'or last no time: a'],
   ['node,start,end,duration\na,2025-02-03 10:00,2025-02-06 10:00,20 min', 'end and duration disagree'],
+  ['node,start,end\na,2025-02-03 10:00+02:00,2025-02-03 11:00', "read as UTC: '2025-02-03 11:00'"],
+  ['node,start (Europe/Berlin),end\na,2025-03-30 01:00,2025-03-30 04:00', 'summer time'],
 ])('names what it does not use of %j', (text, note) => {
   expect(noted(text).notes).toEqual([expect.stringContaining(note)]);
 });

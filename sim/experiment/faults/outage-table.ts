@@ -3,6 +3,7 @@ import { groupBy } from '../../collections.ts';
 import { atLine, InputError, inField } from '../../input/input-error.ts';
 import { timesLike } from '../../input/moments.ts';
 import { type Row, type Table, tableOf } from '../../input/table.ts';
+import { inZone, zoneIn, zoneNotes } from '../../input/time-zones.ts';
 import { isDiskName } from '../../topology/node-names.ts';
 import { naming } from '../../topology/notes.ts';
 import { DAY_MS, MINUTE_MS, msPer, TIME_WORDS } from '../../units.ts';
@@ -94,6 +95,7 @@ export function outageTable(text: string, warn: Warn = () => {}): Failure[] {
   );
   const spaced = lines.flatMap(({ failure: { node } }) => (/\s\D/.test(node) ? `'${node}'` : []));
   warn('warnings', naming('each read as one machine; commas separate several', spaced));
+  warn('warnings', clock.warnings);
   warn('cautions', clockCautions(lines, clock));
   if (hasEnds || columns.event === undefined) return wholeOutages(lines, table.title('event'), warn);
   checkStarts(events);
@@ -134,6 +136,7 @@ function clockCautions(lines: readonly Line[], clock: ReturnType<typeof clockOf>
   const disagrees = ({ row, failure: { startMs, endMs } }: Line) =>
     endMs !== null && Math.abs(endMs - startMs - clock.statedMs(row)) > Math.max(5 * MINUTE_MS, (endMs - startMs) / 2);
   return [
+    ...clock.cautions,
     ...(mayBeDates ? [`times such as ${first} are read as ms; if they are dates, write 2024-05-13 08:15`] : []),
     ...naming(
       'without a time of day, outages of one day begin together, or last no time',
@@ -163,8 +166,12 @@ function machinesReader({ columns, samples, title }: Table<Column>) {
 /** Reads start and end, whose days may have columns of their own. */
 function clockOf({ columns, rows, separator, title }: Table<Column>, end: Column) {
   const dated = (day: string, time: string) => (TIME_OF_DAY.test(time) ? `${day} ${time}`.trim() : time);
-  const startOf = ({ cell }: Row<Column>) => dated(cell('startDay'), cell('start'));
-  const endOf = ({ cell }: Row<Column>) => dated(cell('endDay') || cell('startDay'), cell(end) || cell('endDay'));
+  const titled = (time: Column, day: Column) => zoneIn(title(time)) ?? zoneIn(title(day));
+  const startZone = titled('start', 'startDay') ?? titled(end, 'endDay');
+  const endZone = titled(end, 'endDay') ?? startZone;
+  const startOf = ({ cell }: Row<Column>) => inZone(dated(cell('startDay'), cell('start')), startZone);
+  const endOf = ({ cell }: Row<Column>) =>
+    inZone(dated(cell('endDay') || cell('startDay'), cell(end) || cell('endDay')), endZone);
   const hint = `${title('start')} ${title('startDay')}`.toLowerCase();
   const example = /(?:dd\Wmm|mm\Wdd)\Wyy/.exec(hint)?.[0].replace('dd', '31').replace('mm', '12').replace('yy', '2005');
   const written = [...rows.map(startOf), ...rows.map(endOf), example ?? ''].filter((time) => !NONE.test(time));
@@ -173,6 +180,7 @@ function clockOf({ columns, rows, separator, title }: Table<Column>, end: Column
     times.ms(time) * (times.assumed === undefined ? 1 : msPer(unitIn(title(column))) || 1);
   const statedMs = ({ cell }: Row<Column>) => durationMs(cell('duration'), title('duration') ?? '');
   return {
+    ...zoneNotes(written, [startZone, endZone]),
     statedMs,
     lacksHour: (row: Row<Column>) =>
       times.dated && !startOf(row).includes(':') && times.ms(startOf(row)) % DAY_MS === 0,

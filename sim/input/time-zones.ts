@@ -1,0 +1,55 @@
+import { InputError } from './input-error.ts';
+
+/** `UTC`, `GMT+2`, `(-05:30)`. */
+const OFFSET = /(?:\b(?:UTC|GMT) ?|[([])([+−-]) ?(\d\d?)(?::?(\d\d))?|\b(?:UTC|GMT)\b/i;
+/** `CET`, `Europe/Berlin`, `local time`. Such a name may stand for several offsets, by season or by country. */
+const NAME =
+  /(?<=[([].*)\b(?:[A-Z]{1,3}T|MES?Z|MSK|[A-Z][a-z]{3,}\/[\w/]+|[Ll]ocal|Eastern|Central|Mountain|Pacific)\b/;
+const WITH_OFFSET = /:\d\d(?:[.,]\d+)?(?: ?[ap]\.?m\.?)?\s*(?:Z|UTC|GMT|[+-]\d\d(?::?\d\d)?)$/i;
+const WITHOUT_OFFSET = /\d:\d\d(?:[.,]\d+)?(?: ?[ap]\.?m\.?)?$/i;
+const NOT_UTC = /[+-](?!00(?::?00)?$)[\d:]+$/;
+
+/** The time zone that a column's title names: an offset as ISO 8601 writes it, or else its name. */
+export function zoneIn(title = ''): string | undefined {
+  const [found, sign = '+', hours = '0', minutes = '00'] = OFFSET.exec(title) ?? [];
+  if (found === undefined) return NAME.exec(title)?.[0];
+  return `${sign === '+' ? '+' : '-'}${hours.padStart(2, '0')}:${minutes}`;
+}
+
+/** A time with the offset of its column, unless it has its own. */
+export function inZone(time: string, zone: string | undefined): string {
+  return zone !== undefined && isOffset(zone) && lacksOffset(time) ? `${time} ${zone}` : time;
+}
+
+/**
+ * Says where these times, each {@link inZone}, may be on different clocks.
+ *
+ * @throws InputError if a zone's offset is needed, and its name does not give it
+ */
+export function zoneNotes(times: readonly string[], zones: readonly (string | undefined)[]) {
+  const bare = times.find(lacksOffset);
+  if (bare === undefined) return { warnings: [], cautions: [] };
+  const explicit = times.filter((time) => WITH_OFFSET.test(time));
+  const [name, other] = new Set(zones.filter((zone) => zone !== undefined && !isOffset(zone)));
+  if (name === undefined) {
+    const shifted = explicit.find((time) => NOT_UTC.test(time));
+    const cautions = shifted ? [`times without an offset are read as UTC: '${bare}', beside '${shifted}'`] : [];
+    return { warnings: [], cautions };
+  }
+  if (other !== undefined || explicit.length > 0)
+    throw new InputError(
+      `has times in the zone '${name}' beside others; accepted: one zone, or an offset in each title: Start (UTC+2)`,
+    );
+  return {
+    warnings: [`times in the zone '${name}' are an hour off across a change to or from summer time`],
+    cautions: [],
+  };
+}
+
+function isOffset(zone: string): boolean {
+  return /^[+-]/.test(zone);
+}
+
+function lacksOffset(time: string): boolean {
+  return WITHOUT_OFFSET.test(time) && !WITH_OFFSET.test(time);
+}
