@@ -36,6 +36,16 @@ it('recommends no value that did not finish, and none by chance', () => {
   expect(lead(100, { times: [400, 400.1, 400.2] })).toMatchObject({ best: [], facts: { kind: 'unsure' } });
 });
 
+it.each([1, 6])('puts none of two equal values ahead, on %i seeds', (seeds) => {
+  const times = (mean: number) => NOISE.slice(0, seeds).map((noise) => mean + noise);
+  const figures = { timeToBalanceMs: { a: times(800), b: times(200), c: times(200) } };
+  const { records, ...made } = comparing(figures, { answeredBy: ['timeToBalanceMs'] });
+  const comparison = { ...made.comparison, sweep: { path: 'v', setting: 'v', values: [], lines: [] } };
+  const found = sweepLead({ comparison, records, card: scorecard(comparison, records) });
+  expect(found?.headline).toMatch(/winner; 2 values tie$/);
+  expect(found?.sentences).toEqual([expect.stringContaining('b and c tie in')]);
+});
+
 it.each<[number, Parameters<typeof lead>[1], RegExp]>([
   [50, {}, /^v1 is best within the objectives: .* 401 ms$/],
   [100, { times: [400, 400.1, 400.2] }, /^No clear winner; v0 leads within the objectives$/],

@@ -92,13 +92,21 @@ function phraseSweep({ kind, leaders }: SweepDecision, row: ScorecardRow, card: 
     .slice(0, 2)
     .map((each) => `${inSentence(each.label)} ${meanText(each, first)}`);
   const found = `${amongWhich(card)}: ${values.join(', ')}`;
+  const tied = tiedOf(leaders, row);
+  const share = `${namesOf(sweep, tied)} tie in ${inSentence(row.label)}${amongWhich(card)}: ${meanText(row, first)}`;
+  if (card.seeds.length === 1 && tied.length > 1) return [`On one seed, ${share}`];
   if (card.seeds.length === 1) return [`On one seed, ${sweptName(sweep, first)} is best${found}`];
-  if (kind === 'unsure')
-    return [`No clear winner over ${card.seeds.length} seeds; ${sweptName(sweep, first)} has the best mean${found}`];
-  const tie = `No significant difference in ${inSentence(row.label)} separates it from ${namesOf(sweep, close)}`;
-  return close.length > 0
-    ? [`${sweptName(sweep, first)} has the best mean${found}`, tie]
-    : [`${sweptName(sweep, first)} is best${found}`];
+  const ahead = tied.length > 1 ? share : `${sweptName(sweep, first)} has the best mean${found}`;
+  if (kind === 'unsure') return [`No clear winner over ${card.seeds.length} seeds; ${ahead}`];
+  if (close.length === 0) return [`${sweptName(sweep, first)} is best${found}`];
+  const near = leaders.filter((variant) => !tied.includes(variant));
+  const separates = `separates ${tied.length > 1 ? 'them' : 'it'} from ${namesOf(sweep, near)}`;
+  return near.length > 0 ? [ahead, `No significant difference in ${inSentence(row.label)} ${separates}`] : [ahead];
+}
+
+/** The first leader, and those with the same mean. Only their order in the sweep puts one of them first. */
+function tiedOf(leaders: readonly string[], row: ScorecardRow): readonly string[] {
+  return leaders.filter((variant) => cellOf(row, variant)?.mean === cellOf(row, leaders[0] ?? '')?.mean);
 }
 
 function headlineOf(decision: SweepDecision, row: ScorecardRow, card: Scorecard, sweep: Axis): string {
@@ -107,7 +115,8 @@ function headlineOf(decision: SweepDecision, row: ScorecardRow, card: Scorecard,
   const [name, within] = [sweptName(sweep, first), amongWhich(card)];
   if (card.seeds.length === 1 || decision.kind === 'unsure' || close.length > 0) {
     const doubt = card.seeds.length === 1 ? 'One seed names no winner' : 'No clear winner';
-    return firstThatFits(`${doubt}; ${name} leads${within}`, doubt);
+    const { length } = tiedOf(decision.leaders, row);
+    return firstThatFits(`${doubt}; ${length > 1 ? `${length} values tie` : `${name} leads`}${within}`, doubt);
   }
   const best = `${name} is best${within}`;
   return firstThatFits(`${best}: ${inSentence(row.label)} ${meanText(row, first)}`, best);

@@ -93,7 +93,7 @@ describe('verdict', () => {
     );
     const said = verdict(card);
     expect(said[0]).toMatch(/^p2c beats ring on get p99 by 40 % /);
-    expect(said[1]).toBe('p2c and least are the same, event by event: what differs between them never took effect');
+    expect(said[1]).toBe('p2c and least are the same, event by event: what differs between them changed no decision');
     expect(said.join()).not.toMatch(/\btie/);
     expect(['p2c', 'least', 'ring'].filter((variant) => card.rows[0] && isBest(card.rows[0], variant, card))).toEqual([
       'p2c',

@@ -101,7 +101,8 @@ function describeDropped({ dropped, rows, seeds: all }: Scorecard): string[] {
 
 /** Says that variants had identical runs, which is more than a statistical tie. */
 export function describeIdentical(variants: readonly string[]): string {
-  return `${formatSome(variants.map((name) => shorten(name)))} are the same, event by event: what differs between them never took effect`;
+  const names = formatSome(variants.map((name) => shorten(name)));
+  return `${names} are the same, event by event: what differs between them changed no decision`;
 }
 
 /** An unmet expectation, a metastable run, a violated check or a missed objective. */
