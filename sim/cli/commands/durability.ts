@@ -38,7 +38,7 @@ export function durabilityCommand(): Command {
         'the base design; each further value adds a row',
     )
     .addOption(new Option('--cluster <path>', `your cluster: ${CLUSTER_FILES}`).conflicts(['nodes', 'zones', 'racks']))
-    .option('--class <name>', 'only its disks of this device class')
+    .option('--class <name>', 'only its disks of this device class; by default the one that holds most')
     .option('--nodes <n>', "data nodes (default: 120, or the log's machines up to 1000)", wholeBetween(1, 20_000))
     .option('--zones <list>', 'numbers of zones (default: 3,1)', listOf(wholeBetween(1, 1_000)))
     .option('--racks <n>', 'racks in each zone (default: 4)', parseCount)

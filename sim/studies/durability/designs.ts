@@ -16,6 +16,7 @@ import { overrides } from '../../experiment/scenario-file/override.ts';
 import { parseValue } from '../../experiment/scenario-file/set-path.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import type { Topology } from '../../topology/read.ts';
+import { selectDevices } from '../../topology/select.ts';
 import type { Model } from './model.ts';
 
 /** The data nodes, and the fields of a scenario's `cluster` that give them. */
@@ -25,6 +26,8 @@ export interface Hardware {
   readonly warnings: readonly string[];
   /** Of `--cluster`, with its devices in the order of `nodes`. */
   readonly topology?: Topology | undefined;
+  /** With the disks of all classes, if these are of one. */
+  readonly whole?: Hardware;
 }
 
 const choiceSchema = z.object({ name: z.string(), options: z.record(z.string(), z.unknown()).default({}) });
@@ -57,7 +60,25 @@ export function uniformHardware(count: number, zones: number, racksPerZone: numb
   return hardwareOf({ zones: Array.from({ length: zones }, (_, i) => `z${i + 1}`), racksPerZone, data: { count } }, []);
 }
 
+/** Replicas stay within their device class, so this takes one: as given, or else the one that holds most. */
 export async function importedHardware(
+  root: string,
+  file: string,
+  given: string | undefined,
+  hasCode: boolean,
+): Promise<Hardware> {
+  const whole = await listedHardware(root, file, undefined, hasCode);
+  if (given !== undefined) return { ...(await listedHardware(root, file, given, hasCode)), whole };
+  const chosen = selectDevices(whole.topology?.devices ?? [], { oneClass: { named: [], setting: '--class' } });
+  if (chosen.devices.length === whole.nodes.length) return whole;
+  const { topology, warnings, ...taken } = await listedHardware(root, file, chosen.devices[0]?.deviceClass, hasCode);
+  return {
+    ...{ ...taken, whole, warnings: [...warnings, ...chosen.warnings] },
+    topology: topology && { ...topology, cautions: [...new Set([...chosen.cautions, ...topology.cautions])] },
+  };
+}
+
+async function listedHardware(
   root: string,
   file: string,
   deviceClass: string | undefined,

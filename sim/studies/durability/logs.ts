@@ -46,7 +46,9 @@ export function logsOf(
   hasRate: boolean,
 ): Log[] {
   const { only = '' } = options;
-  const failures = chosen(all, options).map(identifier(cluster, options));
+  const period = chosen(all, options);
+  const others = new Set(ofOtherClasses(period, cluster, options));
+  const failures = period.filter((failure) => !others.has(failure)).map(identifier(cluster, options));
   const nodes = cluster?.nodes ?? [];
   const areAlike = countDomains(nodes, 'host') === nodes.length;
   const hasDisks = failures.some(({ isDisk }) => isDisk);
@@ -63,13 +65,20 @@ export function logsOf(
       options.machines && unit === 'host' && hasDisks
         ? Math.max(named, Math.round((options.machines * hosts) / nodes.length))
         : options.machines;
-    const fit = fitLog(own, { ...options, machines: given ?? (isOfCluster ? population : undefined) }, failures);
+    const fit = fitLog(own, { ...options, machines: given ?? (isOfCluster ? population : undefined) }, period);
     const hasDrives = areAlike || unit === 'node';
     const isGiven = hasDrives && hasRate;
     const isTooShort = !isGiven && options.afr !== 0 && tellsTooLittle(fit, hasDrives ? DRIVE_FAILURES_A_YEAR : 0);
     const machinesFrom = given ? 'option' : isOfCluster ? 'cluster' : 'log';
     return { ...fit, unit, machinesFrom, hasDrives, isTooShort, isRateReplaced: isGiven || isTooShort };
   });
+}
+
+/** Outages of disks and hosts that the cluster has only in other classes. `--machines` counts all of the log's. */
+export function ofOtherClasses(all: readonly Failure[], cluster: Hardware | undefined, options: LogChoice) {
+  if (cluster?.whole === undefined || options.machines !== undefined) return [];
+  const [inWhole, inClass] = [identifier(cluster.whole, options), identifier(cluster, options)];
+  return all.filter((failure) => inWhole(failure).isKnown && !inClass(failure).isKnown);
 }
 
 /** Few failures in a large fleet do tell something: that its rate is below the usual one. */

@@ -2,9 +2,10 @@ import { type Code, codeOf, parseCode } from '../../algorithms/codes/code.ts';
 import { readFailures } from '../../experiment/faults/expand.ts';
 import { UserError } from '../../experiment/user-error.ts';
 import { log2 } from '../../math.ts';
+import { naming } from '../../topology/notes.ts';
 import { type Design, type Hardware, importedHardware, placementsIn, type Repair, uniformHardware } from './designs.ts';
 import { type DomainOutage, DRIVE_FAILURES_A_YEAR, PUBLISHED_OUTAGES } from './hazards.ts';
-import { type Log, type LogChoice, logsOf } from './logs.ts';
+import { type Log, type LogChoice, logsOf, ofOtherClasses } from './logs.ts';
 import { countDomains } from './model.ts';
 import { type RepairOptions, type Repairs, repairsOf } from './repairs.ts';
 import { BACKBLAZE_SURVIVAL, readSurvival, type Survival } from './survival.ts';
@@ -63,6 +64,8 @@ export async function questionOf(options: DurabilityOptions, root: string): Prom
   const hasRate = Boolean(options.afr || options.age || options.survival);
   const logs = logged ? logsOf(logged.failures, imported, options, hasRate) : [];
   const [log] = logs;
+  const others = ofOtherClasses(logged?.failures ?? [], imported, options).map(({ node }) => node);
+  const logWarnings = [...(logged?.warnings ?? []), ...naming('outages in other device classes are left out', others)];
   const count =
     imported?.nodes.length ??
     options.nodes ??
@@ -78,7 +81,7 @@ export async function questionOf(options: DurabilityOptions, root: string): Prom
   const repairs = await repairsOf(options, imported?.topology, codes[0] ?? codeOf(1, 2), root);
   return {
     ...designsOf({ hardwares, codes, repairs: repairs.all }, count, options, root),
-    ...{ afr, survival, outages, logs, logWarnings: logged?.warnings ?? [], timed: repairs.timed },
+    ...{ afr, survival, outages, logs, logWarnings, timed: repairs.timed },
     cautions: [imported?.topology?.cautions, logged?.cautions, caution, repairs.cautions].flatMap((some) => some ?? []),
   };
 }

@@ -1,0 +1,32 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { type DurabilityOptions, questionOf } from './question.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'evenkeel-classes-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+const disks = Array.from({ length: 12 }, (_, i) => `osd.${i},h${i % 4},${i < 8 ? 'hdd,8 TB,4 TB' : 'ssd,2 TB,1 TB'}`);
+const outages = [1, 2, 9, 3].map((osd, month) => `osd.${osd},2025-0${month + 1}-01 10:00,`);
+writeFileSync(join(root, 'disks.csv'), ['name,host,class,capacity,used', ...disks].join('\n'));
+writeFileSync(join(root, 'log.csv'), ['node,start,end', ...outages].join('\n'));
+const ask = (options: DurabilityOptions) =>
+  questionOf({ cluster: 'disks.csv', failures: 'log.csv', repairTime: [3_600_000], ...options }, root);
+
+it('takes the device class that holds most, with a caution on the others', async () => {
+  const { base, cautions } = await ask({});
+  expect(base.hardware.nodes).toHaveLength(8);
+  expect(cautions).toEqual([expect.stringMatching(/^only class hdd .*--class.*ssd/)]);
+});
+
+it('charges a class with its own failures, over the period of the whole log', async () => {
+  const [hdd, ssd] = [await ask({ class: 'hdd' }), await ask({ class: 'ssd' })];
+  expect(hdd.logs).toMatchObject([{ machines: 8, destructive: { length: 3 } }]);
+  expect(ssd.logs).toMatchObject([{ machines: 4, destructive: { length: 1 }, periodMs: hdd.logs[0]?.periodMs }]);
+  expect(hdd.logWarnings).toEqual([expect.stringContaining('left out: osd.9')]);
+});
+
+it('keeps all failures of a log whose machines are counted', async () => {
+  expect((await ask({ machines: 12 })).logs).toMatchObject([{ machines: 12, destructive: { length: 4 } }]);
+});
