@@ -1,5 +1,6 @@
 import type { CrushBucket } from '../../../algorithms/placements/crush/crush-map.ts';
 import { InputError } from '../../../input/input-error.ts';
+import { pow } from '../../../math.ts';
 import { type Bucket, type Crush, FULL_WEIGHT, fixedWeight, type OsdMap, type Pool } from './osd-map.ts';
 
 /** The key of the weight set that serves every pool without one of its own. */
@@ -55,7 +56,7 @@ function strawsOf({ items }: Bucket, version: number): Uint32Array {
   for (const weight of rising) {
     const rivals = rivalsAt(weight);
     // Ceph multiplies in 32 bits here. Cutting a straw to 16 binary places hides the last bit of the power.
-    if (below > 0) length *= (1 / (below / (below + (Math.imul(rivals, weight - lighter) >>> 0)))) ** (1 / rivals);
+    if (below > 0) length *= pow(1 / (below / (below + (Math.imul(rivals, weight - lighter) >>> 0))), 1 / rivals);
     lengths.set(weight, length * FULL_WEIGHT);
     below += (weight - lighter) * rivals;
     lighter = weight;
