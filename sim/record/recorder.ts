@@ -227,7 +227,8 @@ export class Recorder {
     const { timeline } = this;
     const { workLeft, leastBytes } = end;
     const isDegraded = redundancy.stillUnderReplicated || redundancy.lostPartitions > 0;
-    const moves = moveFigures({ timeline, workLeft, leastBytes, isDegraded, untilMs: durationMs });
+    const race = this.#history.lateRace.why(faults);
+    const moves = moveFigures({ timeline, workLeft, race, leastBytes, isDegraded, untilMs: durationMs });
     const { wasThrottled } = this.#history;
     const measured = {
       ...{ ...span, runState, operations, phases, imbalance, moves, redundancy, elections },
@@ -244,7 +245,7 @@ export class Recorder {
     };
     const figures = {
       ...figuresOf(measured),
-      ...this.#codeFigures(workLeft?.kind === 'planned' ? undefined : moves.bytesMoved.why),
+      ...this.#codeFigures(workLeft?.kind === 'planned' ? undefined : moves.bytesMoved.why, race !== undefined),
       ...this.#loads.finish(measured, end.openByLoad ?? new Map()),
     };
     return {
@@ -270,10 +271,10 @@ export class Recorder {
     };
   }
 
-  #codeFigures(whyMoreRepairs: string | undefined): RunRecord['figures'] {
+  #codeFigures(whyMoreRepairs: string | undefined, hasRaced: boolean): RunRecord['figures'] {
     const code = parseCode(this.#input.scenario.code ?? '');
     if (code === undefined) return {};
-    const repairBytesRead = this.#ledger.repairBytesRead(whyMoreRepairs);
+    const repairBytesRead = this.#ledger.repairBytesRead(whyMoreRepairs, hasRaced);
     return codeFigures(code, { repairBytesRead, stripeReads: this.#stripeReads });
   }
 

@@ -92,6 +92,15 @@ describe("an operator's orders", () => {
     expect(orders.accepted).toBe(1);
   });
 
+  it('are repeated at once if the one that they reverse is carried out after them', () => {
+    const { kinds, order, answer } = stage();
+    order(drain);
+    order(undrain);
+    answer(1, done);
+    answer(0, done);
+    expect(kinds()).toEqual(['admin.drain', 'admin.undrain', 'admin.undrain']);
+  });
+
   it('keep the reason of a refusal', () => {
     const { order, answer } = stage();
     const orders = order(drain);

@@ -32,6 +32,7 @@ interface Order {
   readonly confirm: boolean;
   done: boolean;
   refusal?: string;
+  send(): void;
 }
 
 /** The newest order on each subject, per cluster. Older ones are not retried. */
@@ -63,17 +64,16 @@ export class OperatorOrders implements MetadataHandler, TimerHandler {
     if (console === undefined) throw new Error(`${request.kind}: no client to give the order from`);
     const subject = subjectOf(request);
     const confirm = subject !== undefined && this.#newest().has(subject);
-    const order = { request, retry, console, tries: 0, confirm, done: false };
+    const tag = this.#orders.length;
+    const order = { request, retry, console, tries: 0, confirm, done: false, send: () => this.onTimer(tag) };
     if (subject !== undefined) this.#newest().set(subject, order);
     this.#orders.push(order);
-    this.onTimer(this.#orders.length - 1);
+    order.send();
   }
 
   onTimer(tag: number): void {
     const order = this.#orders[tag];
-    if (order === undefined || order.tries >= TRIES) return;
-    const subject = subjectOf(order.request);
-    if (subject !== undefined && this.#newest().get(subject) !== order) return;
+    if (order === undefined || order.tries >= TRIES || this.#successor(order) !== undefined) return;
     order.tries += 1;
     const { console, request } = order;
     console.metadata.ask(request, console.host.clock.nowMs() + DEADLINE_MS, this, tag);
@@ -98,11 +98,18 @@ export class OperatorOrders implements MetadataHandler, TimerHandler {
     return known;
   }
 
+  #successor(order: Order): Order | undefined {
+    const latest = this.#newest().get(subjectOf(order.request) ?? '');
+    return latest === order ? undefined : latest;
+  }
+
   #onDone(tag: number): void {
     const order = this.#orders[tag];
     if (order === undefined || order.done) return;
     order.done = true;
     this.accepted += 1;
+    // It may have arrived after the order that replaces it.
+    this.#successor(order)?.send();
     if (order.confirm) this.#retry(tag, CONFIRM_MS);
   }
 

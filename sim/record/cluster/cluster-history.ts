@@ -3,6 +3,7 @@ import { describeExposure, exposureIn } from '../../algorithms/codes/exposure.ts
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
+import { LateRace } from '../moves/late-race.ts';
 import type { MoveTimeline, Transfer } from '../moves/timeline.ts';
 import { roundTime } from '../round.ts';
 import { type Decision, OPERATOR, type RunRecord } from '../schema.ts';
@@ -22,6 +23,7 @@ export class ClusterHistory {
   readonly #table: NodeTable;
   readonly #ledger: Ledger;
   readonly truth = new ReplicaTruth();
+  readonly lateRace: LateRace;
   readonly #durability: Durability;
   readonly #decisions = new CappedList<Decision>(2_000);
   readonly #epochs = new CappedList<RunRecord['epochs'][number]>(2_000);
@@ -50,6 +52,7 @@ export class ClusterHistory {
     this.#ledger = ledger;
     this.#timeline = timeline;
     this.#run = run;
+    this.lateRace = new LateRace(run.durationMs);
     this.#durability = new Durability(this.truth, buckets, run.durationMs);
     for (const node of table.all) this.truth.setRunning(node.info.id, node.process === 'up');
   }
@@ -81,6 +84,7 @@ export class ClusterHistory {
           this.#map = event.map;
           if (nowMs === 0) this.#firstMap = event.map;
           this.#timeline.setMap(event.map, nowMs);
+          this.lateRace.setMap(event.map, nowMs);
           this.#epochs.add({ atMs: roundTime(nowMs), epoch: this.#epoch, why: event.why });
         }
         this.truth.setMap(event.map);
@@ -110,11 +114,15 @@ export class ClusterHistory {
         // Blocks that were on their way still arrive after a transfer is cancelled.
         const transfer = this.#transfers.get(event.transferId) ?? this.#timeline.begin({ ...event, to: id }, nowMs);
         this.#timeline.carry(transfer, event.sizeBytes, nowMs);
+        this.lateRace.onTransfer(transfer, !this.#transfers.has(event.transferId), nowMs);
         return this.#ledger.copied(event, id, nowMs);
       }
       case 'move-ended': {
         const transfer = this.#transfers.get(event.transferId);
-        if (transfer !== undefined) this.#timeline.end(transfer, event.outcome === 'done', nowMs);
+        if (transfer !== undefined) {
+          this.#timeline.end(transfer, event.outcome === 'done', nowMs);
+          this.lateRace.onTransfer(transfer, event.outcome !== 'done', nowMs);
+        }
         this.#transfers.delete(event.transferId);
         return this.#ledger.end(event, nowMs);
       }

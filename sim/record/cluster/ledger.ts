@@ -26,9 +26,6 @@ export class Ledger {
   readonly #flows = new Flows();
   /** A rebuilt shard counts with all its sources. */
   readonly #repairReads = { inTraffic: 0, later: 0 };
-  /** Whether a move or a node's return competed with the repairs after the traffic. */
-  #hasLateRace = false;
-  #downNodes: readonly NodeId[] = [];
 
   /** `measureImbalance` returns the current data imbalance, to show whether a move helped. */
   constructor(buckets: Buckets, measureImbalance: () => number | null) {
@@ -56,29 +53,24 @@ export class Ledger {
 
   setMap(map: ClusterMap, nowMs: number): void {
     this.#flows.setMap(map);
-    const down = map.nodes.filter(({ liveness }) => liveness === 'down').map(({ id }) => id);
-    this.#hasLateRace ||= this.#isLate(nowMs) && this.#downNodes.some((id) => !down.includes(id));
-    this.#downNodes = down;
     this.#imbalance = undefined;
     // Metadata announces the end of a move before the map that shows it.
     for (const move of this.#justDone.splice(0)) if (move.entry.endMs === roundTime(nowMs)) this.#judge(move, nowMs);
   }
 
-  repairBytesRead(whyMore: string | undefined): Reading {
+  repairBytesRead(whyMore: string | undefined, hasRaced: boolean): Reading {
     const { inTraffic, later } = this.#repairReads;
-    // Either may restore a replica before its repair does, and more traffic changes which comes first.
-    return later > 0 && this.#hasLateRace
-      ? soFar(inTraffic, "repairs raced with moves or a node's return after the traffic")
+    return hasRaced
+      ? soFar(inTraffic, 'transfers raced after the traffic, so their reads are left out')
       : soFar(inTraffic + later, whyMore);
   }
 
   /** Body bytes arrived at node `to`. */
   copied(event: Copied, to: NodeId, nowMs: number): void {
     this.#flows.copied(event, to);
-    const isLate = this.#isLate(nowMs);
+    const isLate = nowMs >= this.#buckets.count * this.#buckets.widthMs;
     if (event.cause === 'repair')
       this.#repairReads[isLate ? 'later' : 'inTraffic'] += event.readBytes ?? event.sizeBytes;
-    else this.#hasLateRace ||= isLate;
     const open = this.#open.get(event.transferId);
     if (open !== undefined) open.entry.bytes += event.sizeBytes;
     if (isLate) return;
@@ -101,10 +93,6 @@ export class Ledger {
     if (event.outcome !== 'done') return;
     this.#judge(open, nowMs);
     this.#justDone.push(open);
-  }
-
-  #isLate(nowMs: number): boolean {
-    return nowMs >= this.#buckets.count * this.#buckets.widthMs;
   }
 
   /** A measurement reads the whole map, so it is reused within a second of the same map. */

@@ -6,6 +6,8 @@ import type { MoveTimeline } from './timeline.ts';
 export interface MovesEnd {
   readonly timeline: MoveTimeline;
   readonly workLeft: WorkLeft | undefined;
+  /** Why the bytes that moved after the traffic are not those of a longer run. */
+  readonly race?: string | undefined;
   /** The end of the traffic. Later moves ran without clients, so their time is not that of a longer run. */
   readonly untilMs: number;
   /** What the changes of members and weights had to move; null without such changes. */
@@ -16,8 +18,8 @@ export interface MovesEnd {
 
 /** The figures of repair and rebalancing, for ordinary, long and live runs alike. */
 export function moveFigures(end: MovesEnd) {
-  const { timeline, workLeft, untilMs } = end;
-  const whyMore = workLeft?.kind === 'impossible' ? undefined : workLeft?.why;
+  const { timeline, workLeft, race, untilMs } = end;
+  const whyMore = joined(workLeft?.kind === 'impossible' ? undefined : workLeft?.why, race);
   const isLevelling = timeline.latestCauseMs(untilMs) === undefined;
   return {
     bytesMoved: soFar(Math.round(timeline.chargedBytes + timeline.unchargedBytes), whyMore),
@@ -27,20 +29,25 @@ export function moveFigures(end: MovesEnd) {
   };
 }
 
-function overLeast({ timeline, leastBytes, workLeft, isDegraded }: MovesEnd): Reading {
+function joined(...reasons: readonly (string | undefined)[]): string | undefined {
+  return reasons.filter(Boolean).join('; ') || undefined;
+}
+
+function overLeast({ timeline, leastBytes, workLeft, race, isDegraded }: MovesEnd): Reading {
   if (isDegraded) return absent('replicas are lost or still missing, so the minimum is not known');
   if (leastBytes === null) return absent('no change of members or weights had to move data');
   if (workLeft?.kind === 'possible') return absent(`the minimum is not known yet: ${workLeft.why}`);
   // Otherwise a variant that never rebalances would win.
   if (timeline.relocatedBytes === 0) return absent('nothing moved for the change');
-  return soFar(Math.round(timeline.relocatedBytes) / leastBytes, workLeft?.why);
+  return soFar(Math.round(timeline.relocatedBytes) / leastBytes, joined(workLeft?.why, race));
 }
 
-function times({ timeline, workLeft, untilMs }: MovesEnd) {
+function times({ timeline, workLeft, race, untilMs }: MovesEnd) {
   const { hasFaults, levelledMs, copying } = timeline;
   const levelling = levelledMs === undefined ? [] : [{ startMs: 0, endMs: levelledMs }];
   const steps = hasFaults ? [...timeline.steps.all] : levelling;
-  const isLate = steps.some(({ endMs }) => endMs > untilMs);
+  const hasCause = timeline.latestCauseMs(untilMs) !== undefined;
+  const isLate = steps.some(({ endMs }) => endMs > untilMs) || (race !== undefined && hasCause);
   const why = workLeft?.why ?? (isLate ? 'data was still moving when the traffic ended' : undefined);
   // Only bytes that must still come carry a lower bound past the last byte that came.
   const isDue = workLeft?.kind === 'due' || workLeft?.kind === 'stuck';
@@ -58,7 +65,7 @@ function times({ timeline, workLeft, untilMs }: MovesEnd) {
     if (!hasFaults && steps.length === 0) return absent('no fault struck, and the rebalancer moved nothing');
     // Levelling that is still to come is charged to no fault.
     const isUncharged = workLeft?.kind === 'planned' && steps.length === 0;
-    return isUncharged && timeline.latestCauseMs(untilMs) === undefined ? exact(ms) : soFar(ms, why);
+    return isUncharged && !hasCause ? exact(ms) : soFar(ms, why);
   };
   return {
     timeToBalanceMs: read(totalMs),

@@ -1,5 +1,5 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
-import { HINDRANCES } from '../../record/schema.ts';
+import { AFTER_A_RACE } from '../../record/moves/late-race.ts';
 import { DAY_MS, drawRebalancer } from './draw.ts';
 import {
   atLeast,
@@ -88,15 +88,12 @@ export const LAWS_OF_TWINS: readonly Law[] = [
       const { duration, cluster } = run.scenario;
       // A long run has no end but that of its work.
       if (run.record.longRun || hasWrites(run) || FOLLOW_HEAT.includes(cluster.rebalancer.name)) return undefined;
-      // Under a gray failure further requests delay moves, by the latency limit or by making nodes suspect. Moves for a
-      // fault that ends meanwhile then never happen, so the longer run may truly move less.
-      const late = run.record.faults.filter(({ endMs }) => (endMs ?? Infinity) > duration);
-      const endsLate = late.some(({ kind, endMs }) => endMs !== null && !HINDRANCES.has(kind));
-      if (endsLate && late.some(({ kind }) => HINDRANCES.has(kind))) return undefined;
       const twin = await run.twin({ duration: duration + run.draws.pick([15_000, 30_000, 80_000]) });
       return OF_MOVES.map((name) => {
         const [short, long] = [figure(run, name), figure(twin, name)];
         if (short.value === null || (short.atLeast && !isExact(twin, name))) return false;
+        // These bytes did move (bytes-moved), but clients might have spared some. The figure itself must say so.
+        if (short.why?.endsWith(AFTER_A_RACE) && run.truth.bytesAfter(duration) > 0) return false;
         // A repair after the traffic may end a heartbeat sooner or later than one beside it.
         const slack = name === 'timeToFullRedundancyMs' ? 1_000 + 0.05 * short.value : 0;
         if (short.atLeast) return atLeast(`${name} of the longer run`, valueIn(twin, name), short.value, slack);

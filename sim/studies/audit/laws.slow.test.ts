@@ -131,6 +131,10 @@ it.each([
   ["repairs that a node's return cancels after the traffic", 800_396, 'longer-run'],
   ['moves for heat that follow a second crash', 801_206, 'steps-apart'],
   ['a repair that loses its source halfway', 910_381, 'over-least'],
+  ['moves after the traffic that find their copies in place', 900_809, 'longer-run'],
+  ['cancelled repairs that go on after the traffic', 903_525, 'longer-run'],
+  ['a drain that races with a repair after the traffic', 912_825, 'longer-run'],
+  ['a pause that reaches metadata after its end', 915_100, 'longer-run'],
 ])('keeps the figures of %s lawful', async (_, seed, law) => {
   const verdict = await auditTask({ root: ROOT, trial: drawAudit(seed) });
   expect(verdict).toMatchObject({ failures: [], checks: { [law]: 'held' } });

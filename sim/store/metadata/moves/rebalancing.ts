@@ -151,7 +151,8 @@ export class Rebalancing {
       const { partition, from, to, cause, notBeforeMs = 0 } = planned;
       if (notBeforeMs > nowMs || taken.has(partition) || !this.#control.hasTokens(cause, [from], to)) return true;
       const refusal = this.#refusal(planned, reservations);
-      this.#report(planned, refusal ?? STARTED);
+      // The rebalancer has not seen this state, so a refusal counts only if its next plan repeats the move.
+      this.#rebalancer().onVerdict?.(planned, refusal ?? STARTED);
       if (refusal === undefined) {
         taken.add(partition);
         moves.push(kept.begin(planned));

@@ -1,0 +1,52 @@
+import type { ClusterMap } from '../../algorithms/cluster-map.ts';
+import type { NodeId } from '../../host.ts';
+import { type FaultRecord, HINDRANCES } from '../schema.ts';
+import type { Transfer } from './timeline.ts';
+
+/** How the reason of a figure ends if its bytes include those of a race. */
+export const AFTER_A_RACE = 'after the traffic, so a longer run may move more or less';
+
+/**
+ * Watches the transfers after the traffic. A repair or rebalancing alone moves the same bytes with or without clients.
+ * If it competes with something, the clients' load decides what comes first, and so how much moves.
+ */
+export class LateRace {
+  readonly #untilMs: number;
+  /** Of late transfers: the fault behind each repair, and undefined for other moves. */
+  readonly #causes = new Set<Transfer['faultMs']>();
+  #down: readonly NodeId[] = [];
+  #hasReturn = false;
+  #hasCancelled = false;
+
+  /** @param untilMs - The end of the traffic. */
+  constructor(untilMs: number) {
+    this.#untilMs = untilMs;
+  }
+
+  setMap({ nodes }: ClusterMap, nowMs: number): void {
+    const down = nodes.filter(({ liveness }) => liveness === 'down').map(({ id }) => id);
+    this.#hasReturn ||= nowMs > this.#untilMs && this.#down.some((id) => !down.includes(id));
+    this.#down = down;
+  }
+
+  /** A transfer has carried bytes, or ended. One without bytes counts too: later its copy may no longer be in place. */
+  onTransfer({ faultMs }: Transfer, isCancelled: boolean, nowMs: number): void {
+    if (nowMs <= this.#untilMs) return;
+    this.#causes.add(faultMs);
+    this.#hasCancelled ||= isCancelled;
+  }
+
+  /** Undefined if there was no race. */
+  why(faults: readonly FaultRecord[]): string | undefined {
+    const rival = this.#causes.size === 0 ? undefined : this.#rival(faults);
+    return rival && `transfers raced with ${rival} ${AFTER_A_RACE}`;
+  }
+
+  #rival(faults: readonly FaultRecord[]): string | undefined {
+    const late = faults.find(({ kind, endMs }) => (endMs === null ? HINDRANCES.has(kind) : endMs > this.#untilMs));
+    if (late !== undefined) return `"${late.line}"`;
+    if (this.#hasReturn) return "a node's return";
+    if (this.#hasCancelled) return 'their cancellation';
+    return this.#causes.size > 1 ? 'each other' : undefined;
+  }
+}
