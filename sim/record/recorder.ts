@@ -230,13 +230,15 @@ export class Recorder {
     const race = this.#history.lateRace.why(faults);
     const moves = moveFigures({ timeline, workLeft, race, leastBytes, isDegraded, untilMs: durationMs });
     const { wasThrottled } = this.#history;
+    const hasRaced = race !== undefined;
+    const mayRepairMore = redundancy.stillUnderReplicated || workLeft?.kind === 'possible';
     const measured = {
       ...{ ...span, runState, operations, phases, imbalance, moves, redundancy, elections },
       track: this.#operations.track,
       wholeRun: wholeRun(this.#nodeSeries.map((series) => series.total(this.#endMs - measuredFromMs))),
       ownedPeakToMean: this.#ownedPeakToMean,
       worstP99Ms: this.#operations.worstP99.finish(),
-      timeToRepair: timeToRepair({ ...span, redundancy, workLeft, timeline, nodes, wasThrottled }),
+      timeToRepair: timeToRepair({ ...span, redundancy, workLeft, timeline, nodes, wasThrottled, hasRaced }),
       hotNodeMs,
       refusedMoves: this.#refusals.count,
       attempts: this.#attempts,
@@ -245,7 +247,7 @@ export class Recorder {
     };
     const figures = {
       ...figuresOf(measured),
-      ...this.#codeFigures(workLeft?.kind === 'planned' ? undefined : moves.bytesMoved.why, race !== undefined),
+      ...this.#codeFigures(mayRepairMore && workLeft?.kind !== 'planned' ? moves.bytesMoved.why : undefined, hasRaced),
       ...this.#loads.finish(measured, end.openByLoad ?? new Map()),
     };
     return {

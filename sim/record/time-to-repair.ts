@@ -1,9 +1,10 @@
 import { meanOf } from '../collections.ts';
 import type { Buckets } from './buckets.ts';
 import type { ReducedTimes } from './cluster/durability.ts';
+import { BEFORE_A_RACE } from './moves/late-race.ts';
 import type { MoveTimeline } from './moves/timeline.ts';
 import { absent, type Reading, soFar } from './reading.ts';
-import { type FaultRecord, HINDRANCES, type NodeRecord, type WorkLeft } from './schema.ts';
+import type { FaultRecord, NodeRecord, WorkLeft } from './schema.ts';
 
 interface Repair {
   readonly redundancy: ReducedTimes;
@@ -14,6 +15,8 @@ interface Repair {
   readonly buckets: Buckets;
   readonly durationMs: number;
   readonly wasThrottled: boolean;
+  /** Whether transfers raced after the traffic. */
+  readonly hasRaced: boolean;
 }
 
 /** A time counts as exact if clients could have added no more than this share. */
@@ -23,20 +26,16 @@ const MAX_STRETCH = 0.05;
 export function timeToRepair(repair: Repair): Reading {
   const { longestUnderReplicatedMs, longestInTrafficMs, endedUnderReplicated } = repair.redundancy;
   if (longestUnderReplicatedMs === null) return absent('no partition was under-replicated');
-  const late = endedUnderReplicated ? unsteadyFaultAfterTraffic(repair) : undefined;
+  const late = endedUnderReplicated ? lateFaultOfMetadata(repair) : undefined;
   if (late !== undefined) return soFar(longestInTrafficMs, `both the repair and "${late.line}" outlasted the traffic`);
+  if (endedUnderReplicated && repair.hasRaced) return soFar(longestInTrafficMs, BEFORE_A_RACE);
   return soFar(longestUnderReplicatedMs, whyOpen(repair));
 }
 
-/** Elections, lost messages and timeouts are races, which may go either way with more traffic. */
-function unsteadyFaultAfterTraffic({ faults, nodes, durationMs, timeline }: Repair): FaultRecord | undefined {
+/** An election is a race, which may go either way with more traffic. */
+function lateFaultOfMetadata({ faults, nodes, durationMs }: Repair): FaultRecord | undefined {
   const isMetadata = (target: string) => nodes.some(({ id, role }) => id === target && role === 'metadata');
-  const hasCopied = timeline.steps.totalMs(durationMs) > 0;
-  return faults.find(({ kind, endMs, targets }) =>
-    hasCopied && HINDRANCES.has(kind)
-      ? (endMs ?? Infinity) > durationMs
-      : (endMs ?? 0) > durationMs && targets.some(isMetadata),
-  );
+  return faults.find(({ endMs, targets }) => (endMs ?? 0) > durationMs && targets.some(isMetadata));
 }
 
 function whyOpen(repair: Repair): string | undefined {

@@ -33,6 +33,7 @@ import { nodeSpeeds } from './node-speed.ts';
 import { checkerInput } from './trial-checks.ts';
 import { inTrueTime } from './true-time.ts';
 import { Wholeness } from './wholeness.ts';
+import { WipedDisks } from './wiped-disks.ts';
 import { workLeftIn } from './work-left.ts';
 
 /** More keys than this are read back in a sample, evenly over their names. */
@@ -89,6 +90,7 @@ export class Observation implements KernelObserver {
   #closedMs = Number.POSITIVE_INFINITY;
   /** Data nodes on an older disk that may still lack blocks. */
   readonly #rolledBack = new Set<NodeId>();
+  readonly #wiped: WipedDisks;
   #endState: EndState | undefined;
   #switchedOff: RunRecord['switchedOff'];
 
@@ -97,6 +99,7 @@ export class Observation implements KernelObserver {
     this.#trial = trial;
     this.#kernel = kernel;
     this.#cluster = cluster;
+    this.#wiped = new WipedDisks(cluster.metadataViews);
     this.#plan = plan;
     this.keys = new KeyWatch(scenario.cluster, plan);
     this.#wholeness = new Wholeness(cluster.world, (node) => lacksBlocks(cluster, node));
@@ -261,6 +264,7 @@ export class Observation implements KernelObserver {
       hasHiddenDamage: this.#checker.hasHiddenDamage,
       wasAtRest: recorder.timeline.isAtRest(this.#nowMs()),
       replicas: recorder.replicas,
+      wiped: this.#wiped,
       stored: this.#checker.stored,
     });
     return left && { ...left, why: withUsersNames(left.why, this.#trial.variant.scenario.cluster) };
@@ -309,7 +313,7 @@ export class Observation implements KernelObserver {
       if (!isData) return;
       this.#wholeness.corruptDisk(node);
       this.#rolledBack.add(node);
-    }
+    } else if (isData) this.#wiped.add(node);
     this.#wholeness.loseDisk(node);
     this.#checker.diskDestroyed(node, this.#kernel.nowMs);
     if (this.#stage === 'recording') this.#recorder?.diskDestroyed(node, this.#nowMs());
@@ -324,6 +328,8 @@ export class Observation implements KernelObserver {
       this.#membership.setMap(event.map);
     } else if (event.kind === 'replica') {
       this.#wholeness.setReplica(event.partition, event.node, event.complete);
+      // A new leader reports every replica as it knows it, also those on a disk whose loss it has not heard of.
+      if (event.complete && (this.#wiped.isUnnoticed(event.node) || this.#rolledBack.has(event.node))) return;
     } else if (event.kind === 'election') this.#election = event;
     else if (event.kind === 'move-started') this.#membership.onMove(event, event.blocks === 0);
     this.#pass(node, event);

@@ -8,6 +8,7 @@ import type { FaultWindow } from '../../simulator/faults/injector.ts';
 import type { MetadataView } from '../../store/metadata/view.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { MembershipBytes } from './membership.ts';
+import type { WipedDisks } from './wiped-disks.ts';
 
 /** A cluster at the end of an ordinary trial. */
 export interface ClusterEnd {
@@ -22,6 +23,7 @@ export interface ClusterEnd {
   /** Whether the cluster was at rest when a leader last could tell. */
   readonly wasAtRest: boolean;
   readonly replicas: ReplicaTruth;
+  readonly wiped: WipedDisks;
   readonly stored: PartitionBytes;
 }
 
@@ -41,8 +43,8 @@ export function workLeftIn(end: ClusterEnd): WorkLeft | undefined {
   const stuck = whyStuck(end, missing, reach);
   const due = stuck ?? whyDue(end, missing, leader);
   // A node that only some others cannot reach may keep its data.
-  if (due !== undefined)
-    return { kind: hasOpenFault || reach.divided ? 'possible' : stuck ? 'stuck' : 'due', why: due };
+  const isOpen = hasOpenFault || reach.divided || (!stuck && mayNeedNoCopy(end, reach));
+  if (due !== undefined) return { kind: isOpen ? 'possible' : stuck ? 'stuck' : 'due', why: due };
   const possible = behind ? 'some replicas still lack blocks' : whyPossible(end, reach);
   if (possible !== undefined) return { kind: 'possible', why: possible };
   const hasMoves = Boolean(leader?.backlog()?.moves) || leader?.hasMovesLeft();
@@ -110,9 +112,22 @@ function whyDue(end: ClusterEnd, missing: NodeId | undefined, leader: MetadataVi
   return leader.holdsBackMoves() ? 'moves to nodes below their share are held back' : undefined;
 }
 
-function whyPossible({ faults, map, hasOpenFault, hasHiddenDamage }: ClusterEnd, reach: Reachability) {
+/** Whether all partitions that must change an owner could go back to a former one, which still has them. */
+function mayNeedNoCopy({ cluster, map, stored }: ClusterEnd, reach: Reachability): boolean {
+  const leader = cluster.leader?.view;
+  const going = map.nodes.filter(({ id, membership }) => membership === 'draining' || !reach.has(id));
+  const owed = map.partitions.flatMap(({ replicas }, at) =>
+    stored.bytes(at) > 0 && going.some(({ id }) => replicas.includes(id)) ? at : [],
+  );
+  return owed.length > 0 && owed.every((at) => leader?.hasFormerCopy(at));
+}
+
+function whyPossible({ faults, map, hasOpenFault, hasHiddenDamage, wiped }: ClusterEnd, reach: Reachability) {
   const order = faults.find((fault) => isOnItsWay(fault, map));
   if (order !== undefined) return `"${order.line}" has not taken effect`;
+  // Even a node that has left does so.
+  const blank = map.nodes.find(({ id }) => wiped.isUnnoticed(id) && (reach.has(id) || hasOpenFault));
+  if (blank !== undefined) return `${blank.id} may join anew with its empty disk`;
   // A suspect node whose heartbeats arrive keeps its data.
   const isSuspectSafe = reach.hindrance !== undefined || !(hasOpenFault || reach.divided);
   const steady = isSuspectSafe ? ['up', 'suspect'] : ['up'];

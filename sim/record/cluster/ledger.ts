@@ -2,6 +2,7 @@ import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import type { StoreEvent } from '../../store/events.ts';
 import type { Buckets } from '../buckets.ts';
+import { BEFORE_A_RACE } from '../moves/late-race.ts';
 import { type Reading, soFar } from '../reading.ts';
 import { roundTime, roundValue } from '../round.ts';
 import { type LedgerEntry, MOVE_CAUSES, type MoveCause, type RunRecord } from '../schema.ts';
@@ -60,9 +61,7 @@ export class Ledger {
 
   repairBytesRead(whyMore: string | undefined, hasRaced: boolean): Reading {
     const { inTraffic, later } = this.#repairReads;
-    return hasRaced
-      ? soFar(inTraffic, 'transfers raced after the traffic, so their reads are left out')
-      : soFar(inTraffic + later, whyMore);
+    return hasRaced ? soFar(inTraffic, BEFORE_A_RACE) : soFar(inTraffic + later, whyMore);
   }
 
   /** Body bytes arrived at node `to`. */

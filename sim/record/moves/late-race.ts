@@ -5,6 +5,9 @@ import type { Transfer } from './timeline.ts';
 
 /** How the reason of a figure ends if its bytes include those of a race. */
 export const AFTER_A_RACE = 'after the traffic, so a longer run may move more or less';
+/** The reason of a figure that leaves the race out. */
+export const BEFORE_A_RACE =
+  'it counts only until the traffic ended, since clients would have changed the later repairs';
 
 /**
  * Watches the transfers after the traffic. A repair or rebalancing alone moves the same bytes with or without clients.
@@ -17,6 +20,8 @@ export class LateRace {
   #down: readonly NodeId[] = [];
   #hasReturn = false;
   #hasCancelled = false;
+  /** Whether a move did the work of a repair. Clients can pause the first, but not the second. */
+  #hasStandIn = false;
 
   /** @param untilMs - The end of the traffic. */
   constructor(untilMs: number) {
@@ -30,9 +35,10 @@ export class LateRace {
   }
 
   /** A transfer has carried bytes, or ended. One without bytes counts too: later its copy may no longer be in place. */
-  onTransfer({ faultMs }: Transfer, isCancelled: boolean, nowMs: number): void {
+  onTransfer({ faultMs, cause }: Transfer, isCancelled: boolean, nowMs: number): void {
     if (nowMs <= this.#untilMs) return;
     this.#causes.add(faultMs);
+    this.#hasStandIn ||= cause !== 'repair' && faultMs !== undefined;
     this.#hasCancelled ||= isCancelled;
   }
 
@@ -47,6 +53,7 @@ export class LateRace {
     if (late !== undefined) return `"${late.line}"`;
     if (this.#hasReturn) return "a node's return";
     if (this.#hasCancelled) return 'their cancellation';
+    if (this.#hasStandIn) return 'the wait before a repair';
     return this.#causes.size > 1 ? 'each other' : undefined;
   }
 }

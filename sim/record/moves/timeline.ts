@@ -29,6 +29,7 @@ interface TransferStart {
 }
 
 export interface Transfer {
+  readonly cause: MoveCause;
   /** Its partition and receiver. */
   readonly replica: string;
   readonly startMs: number;
@@ -150,7 +151,7 @@ export class MoveTimeline {
   }
 
   begin({ cause, partition, from, to }: TransferStart, nowMs: number): Transfer {
-    const transfer = { replica: `${partition} ${to}`, startMs: nowMs, bytes: 0 };
+    const transfer = { cause, replica: `${partition} ${to}`, startMs: nowMs, bytes: 0 };
     const isOwnerIn = (map: ClusterMap | undefined) => map?.partitions[partition]?.replicas.includes(to) === true;
     if (cause === 'repair' && isOwnerIn(this.#map)) {
       const faultMs = this.#whyIncomplete(partition, to, nowMs);

@@ -167,6 +167,19 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
     },
   },
   {
+    name: 'missing-replicas',
+    judge(run) {
+      // A write can fill a replica without a copy.
+      if (run.truth.degraded.length === 0 || hasWrites(run)) return undefined;
+      const untilMs = run.record.longRun?.servedMs ?? run.scenario.duration;
+      const lengths = run.truth.degraded.map(({ startMs, endMs }) => Math.max(0, Math.min(endMs, untilMs) - startMs));
+      return [
+        atLeast('timeToFullRedundancyMs', valueIn(run, 'timeToFullRedundancyMs'), Math.max(...lengths), 1),
+        atLeast('underReplicatedSeconds', valueIn(run, 'underReplicatedSeconds'), sum(lengths) / 1_000, 0.001),
+      ];
+    },
+  },
+  {
     name: 'unfinished',
     judge(run) {
       const { scenario, truth } = run;
@@ -223,10 +236,15 @@ export const LAWS_OF_ONE_RUN: readonly Law[] = [
             const peers = nodes.filter((other) => other !== id && to.diskMs.has(other)).map(shareOf);
             const isHot = hotspots.some((each) => each.id === id && covers(each));
             const isOverload = overloads.some(covers);
-            // Between idle and saturated peers, either name is right.
-            const isTold = peers.every((share) => share > 0.96)
-              ? isOverload
-              : isHot || (isOverload && sum(peers) > peers.length / 2);
+            const areAllBusy = peers.every((share) => share > 0.96);
+            // Either name is right between idle and saturated peers, and while peers stop or start.
+            const isSteady = busy.every(
+              ({ atMs, diskMs }) => atMs < from.atMs || atMs > to.atMs || diskMs.size === peers.length + 1,
+            );
+            const isTold =
+              isSteady && areAllBusy
+                ? isOverload
+                : isHot || (isOverload && (!isSteady || sum(peers) > peers.length / 2));
             return !isTold && `${id} is saturated at ${middleMs} ms; hotspot: ${isHot}, overload: ${isOverload}`;
           });
       });

@@ -4,7 +4,7 @@ import type { LongRunWatcher } from '../../experiment/long-run/long-trial.ts';
 import type { TrialActivity } from '../../experiment/observation/activity.ts';
 import type { TrialStage, TrialState } from '../../experiment/observation/watcher.ts';
 import type { NodeId, TraceEvent } from '../../host.ts';
-import type { WorldEvent } from '../../simulator/events.ts';
+import type { DiskEvent, WorldEvent } from '../../simulator/events.ts';
 import type { World } from '../../simulator/world.ts';
 import type { StoreEvent } from '../../store/events.ts';
 
@@ -24,9 +24,20 @@ export class Truth {
   readonly busy: { readonly atMs: number; readonly diskMs: ReadonlyMap<NodeId, number> }[] = [];
   /** Only long runs have this: by partition, the time in which too few replicas served it. */
   readonly outageMs = new Map<number, number>();
+  /** When an owner of data was stopped, or had nothing of it. */
+  readonly degraded: { readonly startMs: number; endMs: number }[] = [];
   /** At the end: the bytes of one replica by partition, and the partitions on each running data node within reach. */
   partitionBytes: readonly number[] = [];
   held = new Map<NodeId, ReadonlySet<number>>();
+
+  noteOwners(lacks: (node: NodeId, partition: number) => boolean, atMs: number): void {
+    const isDegraded = this.maps.last.partitions.some(
+      ({ replicas }, at) => this.partitionBytes[at] && replicas.some((id) => lacks(id, at)),
+    );
+    const open = this.degraded.find(({ endMs }) => endMs === Infinity);
+    if (isDegraded && !open) this.degraded.push({ startMs: atMs, endMs: Infinity });
+    if (!isDegraded && open) open.endMs = atMs;
+  }
 
   bytesAfter(fromMs: number): number {
     return this.copies.reduce((sum, { atMs, bytes }) => sum + (atMs > fromMs ? bytes : 0), 0);
@@ -54,19 +65,23 @@ export class TruthWatcher implements LongRunWatcher {
   truth = new Truth();
   #originMs = Infinity;
   #isOver = false;
+  readonly #stopped = new Set<NodeId>();
+  /** By node whose disk was wiped: the partitions of which it has got a block since. */
+  readonly #refilled = new Map<NodeId, Set<number>>();
   #world: World | undefined;
   #long: { readonly run: LongRun; readonly atMs: number; readonly writtenBytes: number } | undefined;
 
   onEvent(node: NodeId, traced: TraceEvent, nowMs: number): void {
     if (this.#isOver) return;
     const { maps, copies, stops, requests, reads } = this.truth;
-    const event = traced as StoreEvent | WorldEvent;
+    const event = traced as StoreEvent | WorldEvent | DiskEvent;
     const atMs = nowMs - this.#originMs;
     if (event.kind === 'epoch' && event.map.epoch > maps.last.epoch) {
       maps.last = event.map;
       if (!maps.first.partitions[0]?.replicas.length) maps.first = event.map;
     }
     if (atMs < 0) return;
+    this.#followOwners(node, event, atMs);
     if (event.kind === 'copied') copies.push({ atMs, bytes: event.sizeBytes });
     if (event.kind === 'process-ended' && node.startsWith('data')) stops.push(`${node} at ${Math.round(atMs)}`);
     if (event.kind === 'served' && event.op === 'read' && event.ok) reads.push({ node, atMs });
@@ -74,6 +89,15 @@ export class TruthWatcher implements LongRunWatcher {
       const { key, latencyMs, status } = event;
       requests.push({ key, latencyMs, calledMs: atMs - latencyMs, isOk: status === 'ok' });
     }
+  }
+
+  #followOwners(node: NodeId, event: StoreEvent | WorldEvent | DiskEvent, atMs: number): void {
+    if (event.kind === 'process-ended') this.#stopped.add(node);
+    else if (event.kind === 'process-started') this.#stopped.delete(node);
+    else if (event.kind === 'disk-wiped') this.#refilled.set(node, new Set());
+    else if (event.kind === 'copied') this.#refilled.get(node)?.add(event.partition);
+    else if (event.kind !== 'epoch') return;
+    this.truth.noteOwners((id, at) => this.#stopped.has(id) || this.#refilled.get(id)?.has(at) === false, atMs);
   }
 
   onProgress(activity: TrialActivity): void {
@@ -123,6 +147,7 @@ export class TruthWatcher implements LongRunWatcher {
       else if (truth.held.delete(id)) truth.stops.push(`${id} at ${Math.round(now.atMs)}`);
     }
     truth.maps.last = map;
+    truth.noteOwners((id, at) => !truth.held.get(id)?.has(at), now.atMs);
     this.#long = now;
   }
 }

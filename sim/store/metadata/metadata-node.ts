@@ -140,6 +140,14 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
     return this.#leader?.safeMode.active ? undefined : this.#planner?.isRebalancing;
   }
 
+  diskOf(node: NodeId): string | undefined {
+    return this.#machine.state.nodes.get(node)?.description.diskId;
+  }
+
+  hasFormerCopy(partition: number): boolean {
+    return Boolean(this.#machine.state.partition(partition)?.former.size);
+  }
+
   whyNotReplaced(node: NodeId): string | undefined {
     return this.#leader?.blockers.get(node);
   }

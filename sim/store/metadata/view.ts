@@ -24,6 +24,10 @@ export interface MetadataView {
   readonly map: ClusterMap;
   /** Bytes of one replica of each partition, by which moves are planned: of all blocks that are not collected yet. */
   partitionBytes(): readonly number[];
+  /** The id of the disk with which a node last registered. */
+  diskOf(node: NodeId): string | undefined;
+  /** Whether a former owner of the partition still has its copy. */
+  hasFormerCopy(partition: number): boolean;
   /** The copies on `node` that this member knows of. */
   copiesOn(node: NodeId): Iterable<KnownCopy>;
   /** Whether the block is among {@link copiesOn}, or in a partition that `node` must drop, even if it has no order yet. */

@@ -4,6 +4,7 @@ import { Cluster } from '../../experiment/cluster/cluster.ts';
 import * as components from '../../experiment/cluster/components.ts';
 import { HottestNodes } from '../../experiment/cluster/hottest.ts';
 import { Outages } from '../../experiment/long-run/observers/outages.ts';
+import { WipedDisks } from '../../experiment/observation/wiped-disks.ts';
 import * as workLeft from '../../experiment/observation/work-left.ts';
 import { MoveTimeline } from '../../record/moves/timeline.ts';
 import { audit } from '../../search/laws/audit.ts';
@@ -12,7 +13,7 @@ import { play, type Run } from '../../search/laws/law.ts';
 import { Repairs } from '../../store/metadata/moves/repairs.ts';
 import { ROOT, smallScenario } from '../../testdata/trials.ts';
 import * as designs from '../durability/designs.ts';
-import auditTask, { LAWS } from './worker.ts';
+import { LAWS } from './worker.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -60,6 +61,13 @@ const PLANTED: Readonly<Record<string, readonly [scenario: object, Defect]>> = {
   'last-byte': [long, scaled('timeToBalanceMs', 0.99)],
   reasons: [{}, { record: ({ record }) => Object.assign(record.figures['timeToBalanceMs'] ?? {}, { value: null }) }],
   unavailable: [{ ...long, faults: [crash('role:data')] }, returning(Outages.prototype, 'meanShare', 0)],
+  'missing-replicas': [
+    {
+      cluster: { ...cluster, metadata: { count: 3 } },
+      faults: [crash('leader'), { kind: 'wipe-disk', target: 'data-1', at: 600, duration: 500 }],
+    },
+    returning(WipedDisks.prototype, 'isUnnoticed', false),
+  ],
   unfinished: [{ cluster: { ...cluster, rebalancer: 'none' } }, alwaysDone],
   crowding: [
     { cluster: { ...cluster, zones: ['a', 'b', 'c'] }, faults: [drain('data-1'), drain('data-4')] },
@@ -135,7 +143,15 @@ it.each([
   ['cancelled repairs that go on after the traffic', 903_525, 'longer-run'],
   ['a drain that races with a repair after the traffic', 912_825, 'longer-run'],
   ['a pause that reaches metadata after its end', 915_100, 'longer-run'],
+  ['a late drain whose copies are in place', 906_417, 'longer-run'],
+  ['a disk that is wiped during an election', 922_881, 'missing-replicas'],
+  ['a repair to a node that is suspected after the traffic', 926_471, 'longer-run'],
+  ['a cluster that holds back moves, but needs no repair', 926_866, 'longer-run'],
+  ['a late drain of a dead node', 927_032, 'longer-run'],
+  ['a drained node that returns with an empty disk', 927_273, 'longer-run'],
+  ['a saturated node whose last peer stops', 929_592, 'saturation'],
 ])('keeps the figures of %s lawful', async (_, seed, law) => {
-  const verdict = await auditTask({ root: ROOT, trial: drawAudit(seed) });
+  const laws = LAWS.map((each) => (each.name === law ? { ...each, share: 1 } : each));
+  const verdict = await audit(drawAudit(seed), laws, (input, variant) => play(ROOT, input, variant, seed));
   expect(verdict).toMatchObject({ failures: [], checks: { [law]: 'held' } });
 });
