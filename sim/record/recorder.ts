@@ -227,11 +227,12 @@ export class Recorder {
     const { timeline } = this;
     const { workLeft, leastBytes } = end;
     const isDegraded = redundancy.stillUnderReplicated || redundancy.lostPartitions > 0;
-    const race = this.#history.lateRace.why(faults);
+    const race = this.#history.lateRace.finish(faults);
     const moves = moveFigures({ timeline, workLeft, race, leastBytes, isDegraded, untilMs: durationMs });
     const { wasThrottled } = this.#history;
     const hasRaced = race !== undefined;
-    const mayRepairMore = redundancy.stillUnderReplicated || workLeft?.kind === 'possible';
+    const areOnlyMovesLeft =
+      workLeft?.kind === 'planned' || (workLeft?.kind === 'due' && !redundancy.stillUnderReplicated);
     const measured = {
       ...{ ...span, runState, operations, phases, imbalance, moves, redundancy, elections },
       track: this.#operations.track,
@@ -247,7 +248,7 @@ export class Recorder {
     };
     const figures = {
       ...figuresOf(measured),
-      ...this.#codeFigures(mayRepairMore && workLeft?.kind !== 'planned' ? moves.bytesMoved.why : undefined, hasRaced),
+      ...this.#codeFigures(areOnlyMovesLeft ? undefined : moves.bytesMoved.why, hasRaced),
       ...this.#loads.finish(measured, end.openByLoad ?? new Map()),
     };
     return {
@@ -340,8 +341,10 @@ export class Recorder {
     const { isMigrating } = this.#history;
     if (!isMigrating && this.#wasMigrating) this.#phases.endMigrations(atMs);
     this.#wasMigrating = isMigrating;
-    if (this.#bucket === this.buckets.count)
+    if (this.#bucket === this.buckets.count) {
       this.#ownedPeakToMean = ownedPeakToMean(this.#table.data, this.#gauges, this.#history.partitions);
+      this.#history.lateRace.endTraffic(this.timeline.steps.all);
+    }
     this.#history.startBucket(this.#bucket);
   }
 

@@ -42,10 +42,11 @@ export function workLeftIn(end: ClusterEnd): WorkLeft | undefined {
   const { missing, behind, hopeless } = damageIn(end, reach);
   const stuck = whyStuck(end, missing, reach);
   const due = stuck ?? whyDue(end, missing, leader);
+  const unsettled = whyPossible(end, reach);
   // A node that only some others cannot reach may keep its data.
-  const isOpen = hasOpenFault || reach.divided || (!stuck && mayNeedNoCopy(end, reach));
+  const isOpen = hasOpenFault || reach.divided || (!stuck && (unsettled !== undefined || mayNeedNoCopy(end, reach)));
   if (due !== undefined) return { kind: isOpen ? 'possible' : stuck ? 'stuck' : 'due', why: due };
-  const possible = behind ? 'some replicas still lack blocks' : whyPossible(end, reach);
+  const possible = behind ? 'some replicas still lack blocks' : unsettled;
   if (possible !== undefined) return { kind: 'possible', why: possible };
   const hasMoves = Boolean(leader?.backlog()?.moves) || leader?.hasMovesLeft();
   if (hasMoves) return { kind: 'planned', why: 'the rebalancer still has moves to make' };
@@ -122,7 +123,7 @@ function mayNeedNoCopy({ cluster, map, stored }: ClusterEnd, reach: Reachability
   return owed.length > 0 && owed.every((at) => leader?.hasFormerCopy(at));
 }
 
-function whyPossible({ faults, map, hasOpenFault, hasHiddenDamage, wiped }: ClusterEnd, reach: Reachability) {
+function whyPossible({ cluster, faults, map, hasOpenFault, hasHiddenDamage, wiped }: ClusterEnd, reach: Reachability) {
   const order = faults.find((fault) => isOnItsWay(fault, map));
   if (order !== undefined) return `"${order.line}" has not taken effect`;
   // Even a node that has left does so.
@@ -135,6 +136,10 @@ function whyPossible({ faults, map, hasOpenFault, hasHiddenDamage, wiped }: Clus
     ({ id, liveness }) => !steady.includes(liveness) && (reach.has(id) || hasOpenFault),
   );
   if (silent !== undefined) return `${silent.id} is ${silent.liveness}, and may return or be replaced`;
+  const ordered = new Set(cluster.leader?.view.backlog()?.transfers.map(({ transferId }) => transferId));
+  for (const [id, { openTransfers }] of cluster.dataNodes)
+    if (reach.has(id) && openTransfers.some((each) => !ordered.has(each)))
+      return `${id} still copies for a transfer that metadata has given up`;
   return hasHiddenDamage ? 'a disk has damage that no node has found yet' : undefined;
 }
 

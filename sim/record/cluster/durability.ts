@@ -92,7 +92,7 @@ export class Durability {
         underReplicatedMs: underReplicated.reducedMs,
         unavailableMs: unavailable.reducedMs,
         /** The two times above stop with the traffic. */
-        endedUnderReplicated: underReplicated.outlastsTraffic,
+        endedUnderReplicated: underReplicated.outlastsTraffic || unavailable.outlastsTraffic,
         endedUnavailable: unavailable.outlastsTraffic,
         /** Until full redundancy, even after the end of traffic; a lower bound if `stillUnderReplicated`. */
         longestUnderReplicatedMs: underReplicated.longestMs,

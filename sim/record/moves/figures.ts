@@ -1,13 +1,13 @@
 import { absent, exact, type Reading, soFar } from '../reading.ts';
 import type { WorkLeft } from '../schema.ts';
+import type { Race } from './late-race.ts';
 import type { MoveTimeline } from './timeline.ts';
 
 /** How a run's repair and rebalancing stood when it ended. */
 export interface MovesEnd {
   readonly timeline: MoveTimeline;
   readonly workLeft: WorkLeft | undefined;
-  /** Why the bytes that moved after the traffic are not those of a longer run. */
-  readonly race?: string | undefined;
+  readonly race?: Race | undefined;
   /** The end of the traffic. Later moves ran without clients, so their time is not that of a longer run. */
   readonly untilMs: number;
   /** What the changes of members and weights had to move; null without such changes. */
@@ -19,7 +19,7 @@ export interface MovesEnd {
 /** The figures of repair and rebalancing, for ordinary, long and live runs alike. */
 export function moveFigures(end: MovesEnd) {
   const { timeline, workLeft, race, untilMs } = end;
-  const whyMore = joined(workLeft?.kind === 'impossible' ? undefined : workLeft?.why, race);
+  const whyMore = joined(workLeft?.kind === 'impossible' ? undefined : workLeft?.why, race?.why);
   const isLevelling = timeline.latestCauseMs(untilMs) === undefined;
   return {
     bytesMoved: soFar(Math.round(timeline.chargedBytes + timeline.unchargedBytes), whyMore),
@@ -39,14 +39,14 @@ function overLeast({ timeline, leastBytes, workLeft, race, isDegraded }: MovesEn
   if (workLeft?.kind === 'possible') return absent(`the minimum is not known yet: ${workLeft.why}`);
   // Otherwise a variant that never rebalances would win.
   if (timeline.relocatedBytes === 0) return absent('nothing moved for the change');
-  return soFar(Math.round(timeline.relocatedBytes) / leastBytes, joined(workLeft?.why, race));
+  return soFar(Math.round(timeline.relocatedBytes) / leastBytes, joined(workLeft?.why, race?.why));
 }
 
 function times({ timeline, workLeft, race, untilMs }: MovesEnd) {
   const { hasFaults, levelledMs, copying } = timeline;
   const levelling = levelledMs === undefined ? [] : [{ startMs: 0, endMs: levelledMs }];
-  const steps = hasFaults ? [...timeline.steps.all] : levelling;
-  const hasCause = timeline.latestCauseMs(untilMs) !== undefined;
+  const steps = hasFaults ? [...(race?.sureSteps ?? timeline.steps.all)] : levelling;
+  const hasCause = timeline.chargedBytes > 0 || timeline.latestCauseMs(untilMs) !== undefined;
   const isLate = steps.some(({ endMs }) => endMs > untilMs) || (race !== undefined && hasCause);
   const why = workLeft?.why ?? (isLate ? 'data was still moving when the traffic ended' : undefined);
   // Only bytes that must still come carry a lower bound past the last byte that came.

@@ -1,6 +1,7 @@
 import type { ClusterMap } from '../../algorithms/cluster-map.ts';
 import type { NodeId } from '../../host.ts';
 import { type FaultRecord, HINDRANCES } from '../schema.ts';
+import type { Span } from './spans.ts';
 import type { Transfer } from './timeline.ts';
 
 /** How the reason of a figure ends if its bytes include those of a race. */
@@ -8,6 +9,12 @@ export const AFTER_A_RACE = 'after the traffic, so a longer run may move more or
 /** The reason of a figure that leaves the race out. */
 export const BEFORE_A_RACE =
   'it counts only until the traffic ended, since clients would have changed the later repairs';
+
+export interface Race {
+  readonly why: string;
+  /** If a fault's end could have made the late transfers needless: the steps without them. */
+  readonly sureSteps: readonly Span[] | undefined;
+}
 
 /**
  * Watches the transfers after the traffic. A repair or rebalancing alone moves the same bytes with or without clients.
@@ -18,6 +25,7 @@ export class LateRace {
   /** Of late transfers: the fault behind each repair, and undefined for other moves. */
   readonly #causes = new Set<Transfer['faultMs']>();
   #down: readonly NodeId[] = [];
+  #stepsInTraffic: readonly Span[] = [];
   #hasReturn = false;
   #hasCancelled = false;
   /** Whether a move did the work of a repair. Clients can pause the first, but not the second. */
@@ -42,10 +50,19 @@ export class LateRace {
     this.#hasCancelled ||= isCancelled;
   }
 
-  /** Undefined if there was no race. */
-  why(faults: readonly FaultRecord[]): string | undefined {
+  endTraffic(steps: readonly Span[]): void {
+    this.#stepsInTraffic = [...steps];
+  }
+
+  finish(faults: readonly FaultRecord[]): Race | undefined {
     const rival = this.#causes.size === 0 ? undefined : this.#rival(faults);
-    return rival && `transfers raced with ${rival} ${AFTER_A_RACE}`;
+    if (rival === undefined) return undefined;
+    const mayUndo =
+      this.#hasReturn || faults.some(({ kind, endMs }) => (endMs ?? 0) > this.#untilMs && !HINDRANCES.has(kind));
+    return {
+      why: `transfers raced with ${rival} ${AFTER_A_RACE}`,
+      sureSteps: mayUndo ? this.#stepsInTraffic : undefined,
+    };
   }
 
   #rival(faults: readonly FaultRecord[]): string | undefined {

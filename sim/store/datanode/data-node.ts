@@ -76,6 +76,11 @@ export class DataNode {
     return this.#log === undefined ? [] : heldBlocks(this.#log);
   }
 
+  /** The ids of the transfers for which it is fetching blocks. */
+  get openTransfers(): readonly number[] {
+    return this.#agent?.openTransfers ?? [];
+  }
+
   /** Space that is reserved for incoming copies and for compaction, and not written yet. */
   get reservedBytes(): number {
     return this.#log?.space.reservedBytes ?? 0;

@@ -32,6 +32,10 @@ export class MetadataAgent {
     service.onOrdersWaiting = () => this.reportNow();
   }
 
+  get openTransfers(): readonly number[] {
+    return this.executor.transfers.flatMap(({ report }) => (report.state === 'copying' ? report.transferId : []));
+  }
+
   get served(): HistoryMark {
     return this.#service.history.mark;
   }

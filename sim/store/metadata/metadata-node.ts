@@ -187,6 +187,7 @@ class MetadataNode implements LogObserver<Command, CommandResult>, MetadataView 
 
   onCommitted(_revision: number, command: Command, result: CommandResult): void {
     this.#announcer?.onCommitted(command, result);
+    if (command.kind === 'node.register') this.#planner?.onRegistered();
     this.#lookups.notifyWatchers();
   }
 }

@@ -173,6 +173,11 @@ export class Planner implements TimerHandler, ReadHandler, ProposalHandler<Comma
     return this.#rebalancing.isBusy;
   }
 
+  /** A node may bring back lost blocks. From that instant the owners that lack them are incomplete. */
+  onRegistered(): void {
+    if (this.#leader.state.created) this.#upkeep.reportReplicas();
+  }
+
   hasMovesLeft(): boolean {
     const { state } = this.#leader;
     return state.created && this.#rebalancing.hasMovesLeft(new Reservations(state, this.control.transfers));

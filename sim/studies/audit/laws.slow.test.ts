@@ -150,6 +150,12 @@ it.each([
   ['a late drain of a dead node', 927_032, 'longer-run'],
   ['a drained node that returns with an empty disk', 927_273, 'longer-run'],
   ['a saturated node whose last peer stops', 929_592, 'saturation'],
+  ['a late drain that is called off', 1_005_897, 'longer-run'],
+  ['lost blocks that return', 1_010_528, 'missing-replicas'],
+  ['a node that has not heard of a cancellation', 1_019_243, 'longer-run'],
+  ['a replaced node that is about to register', 1_103_669, 'longer-run'],
+  ['data that is given up after the traffic', 1_203_686, 'longer-run'],
+  ['a late return beside an unfinished join', 1_209_117, 'longer-run'],
 ])('keeps the figures of %s lawful', async (_, seed, law) => {
   const laws = LAWS.map((each) => (each.name === law ? { ...each, share: 1 } : each));
   const verdict = await audit(drawAudit(seed), laws, (input, variant) => play(ROOT, input, variant, seed));

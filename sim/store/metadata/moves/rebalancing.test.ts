@@ -298,3 +298,30 @@ describe('a plan', () => {
     );
   });
 });
+
+it('counts no refusal for a move that became impossible while its plan was kept', () => {
+  let next: ((view: RebalanceView) => PlannedMove) | undefined;
+  const once = (view: RebalanceView) => {
+    const moves = next ? [next(view)] : [];
+    next = undefined;
+    return moves;
+  };
+  const made = cluster({ replanEveryMs: 600_000, rebalancer: rebalancer(once) });
+  const owners = made.map().partitions[0]?.replicas ?? [];
+  const to = made.map().nodes.find(({ id }) => !owners.includes(id))?.id ?? '';
+  next = ({ nowMs }) => ({
+    partition: 0,
+    from: owners[0] ?? '',
+    to,
+    cause: 'drain',
+    why: '',
+    notBeforeMs: nowMs + 30_000,
+  });
+  made.run(15_000);
+  expect(next).toBeUndefined();
+  const receiver = made.nodes.get(to);
+  if (receiver) receiver.usedBytes = receiver.capacityBytes;
+  made.run(40_000);
+  expect(made.eventsOf('move-started')).toEqual([]);
+  expect(made.eventsOf('decision').filter(({ chose }) => chose === 'refuse')).toEqual([]);
+});
