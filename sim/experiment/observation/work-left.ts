@@ -136,6 +136,9 @@ function whyPossible({ cluster, faults, map, hasOpenFault, hasHiddenDamage, wipe
     ({ id, liveness }) => !steady.includes(liveness) && (reach.has(id) || hasOpenFault),
   );
   if (silent !== undefined) return `${silent.id} is ${silent.liveness}, and may return or be replaced`;
+  const freed = faults.flatMap(({ kind, endMs, targets }) => (kind === 'full-disk' && endMs !== null ? targets : []));
+  const full = membersOf(map).find(({ id, fullness }) => fullness !== 'ok' && freed.includes(id) && reach.has(id));
+  if (full !== undefined) return `${full.id} still counts as full, and may get data once it has room again`;
   const ordered = new Set(cluster.leader?.view.backlog()?.transfers.map(({ transferId }) => transferId));
   for (const [id, { openTransfers }] of cluster.dataNodes)
     if (reach.has(id) && openTransfers.some((each) => !ordered.has(each)))

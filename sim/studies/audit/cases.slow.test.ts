@@ -233,3 +233,9 @@ it.each([
   expect(values('underReplicatedSeconds')[0]).toBeCloseTo(underReplicated, 2);
   expect(values('unavailableSeconds')[0]).toBeCloseTo(unavailable, 2);
 });
+
+it('calls no moves finished while metadata has not heard that a disk has room again', async () => {
+  const faults = [{ kind: 'full-disk', target: 'data-1', at: '1s', duration: '9s' }];
+  const { all } = await compared('drain-one-of-three', { faults });
+  expect(all('bytesMoved')).toMatchObject([{ atLeast: true, why: expect.stringContaining('still counts as full') }]);
+});
