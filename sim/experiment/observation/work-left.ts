@@ -126,7 +126,7 @@ function mayNeedNoCopy({ cluster, map, stored }: ClusterEnd, reach: Reachability
 function whyPossible({ cluster, faults, map, hasOpenFault, hasHiddenDamage, wiped }: ClusterEnd, reach: Reachability) {
   const order = faults.find((fault) => isOnItsWay(fault, map));
   if (order !== undefined) return `"${order.line}" has not taken effect`;
-  // Even a node that has left does so.
+  // A node with a new disk joins even if it had left.
   const blank = map.nodes.find(({ id }) => wiped.isUnnoticed(id) && (reach.has(id) || hasOpenFault));
   if (blank !== undefined) return `${blank.id} may join anew with its empty disk`;
   // A suspect node whose heartbeats arrive keeps its data.
